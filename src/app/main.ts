@@ -33,7 +33,7 @@ void speak(settings.language).then(async () => {
 // An embedded page installs no service worker: its visitors did not ask to cache the app.
 const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;
 // Load the fonts after the director, unless they are cached. Nothing waits for them.
-const canLoadFonts = worker?.controller ? Promise.resolve() : world.reached;
+const canLoadFonts = worker?.controller ? Promise.resolve() : world.connected;
 void canLoadFonts.then(() => import('./ui/fonts.css'));
 
 /** Real ms after opening until the service worker starts caching everything for offline use. */

@@ -18,7 +18,7 @@
     const { savedJson } = await import('../../worker/saved.ts');
     const found = savedJson(content);
     const isOurs = 'value' in found && progress.import(found.value);
-    world.say(isOurs ? text.now.imported : text.now.notProgress, isOurs ? 'good' : 'bad');
+    world.notify(isOurs ? text.now.imported : text.now.notProgress, isOurs ? 'good' : 'bad');
   }
 </script>
 

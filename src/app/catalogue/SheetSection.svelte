@@ -32,7 +32,7 @@
     } catch {
       const code = button.parentElement?.querySelector('code');
       if (code) getSelection()?.selectAllChildren(code);
-      world.say(text.now.copyFailed, 'bad');
+      world.notify(text.now.copyFailed, 'bad');
     }
   }
 </script>

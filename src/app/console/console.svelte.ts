@@ -113,7 +113,7 @@ class Console {
 
   refusePaste(text: string): void {
     this.refusedPaste = text;
-    world.say(
+    world.notify(
       words.now.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
       'bad',
     );

@@ -1,6 +1,6 @@
 /** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
-import { inTime } from '../stage/beat.ts';
+import { beforeNextDraw } from '../stage/render-loop.ts';
 
 /** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;
@@ -22,7 +22,7 @@ export function blinkCursor(host: HTMLElement, terminal: Terminal): () => void {
     show();
     if (reducedMotion.matches) return;
     timer = setInterval(
-      () => void inTime(false, () => host.toggleAttribute('data-unseen-cursor')),
+      () => void beforeNextDraw(false, () => host.toggleAttribute('data-unseen-cursor')),
       BLINK_MS,
     );
   };

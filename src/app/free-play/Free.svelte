@@ -2,7 +2,7 @@
   /** Without a lesson: one sentence on what to try, and the command for it, run at a click. */
   import type { Action } from '../state/actions.ts';
   import { hasColumn } from '../layout/breakpoints.ts';
-  import { later } from '../stage/beat.ts';
+  import { drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Below from '../narration/Below.svelte';
@@ -26,7 +26,7 @@
     void world.now;
     void words.language;
     if (world.version === 0) return;
-    timer ??= later(300, () => {
+    timer ??= drawLater(300, () => {
       timer = undefined;
       isInPast = world.playback.until - world.now > 1_000;
       // To have been there for a moment is to know the way.

@@ -1,6 +1,6 @@
 /** Asks the world, while its time passes, what of the learner's does not get on. */
 import type { StuckObject } from '../../worker/protocol.ts';
-import { later } from '../stage/beat.ts';
+import { drawLater } from '../stage/render-loop.ts';
 import { world } from '../state/world.svelte.ts';
 
 /** Real ms between two questions. */
@@ -20,7 +20,7 @@ export function watchStuck(): { readonly now: StuckObject | undefined } {
   $effect(() => {
     void world.now;
     void world.version;
-    if (world.isOpen) timer ??= later(ASK_MS, () => void ask());
+    if (world.isOpen) timer ??= drawLater(ASK_MS, () => void ask());
   });
   $effect(() => () => clearTimeout(timer));
   return {

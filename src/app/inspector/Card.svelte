@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** What a card stands for: its facts, who uses it, and what it holds. Secrets stay covered. */
+  /**
+   * The inspector's summary of a card: its fields, contents and users. Secret values are hidden.
+   */
   import type { CardView, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
   import { words } from '../words/index.svelte.ts';
@@ -8,9 +10,9 @@
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();
 
-  /** Of which card the values are to be seen. */
-  let uncovered = $state('');
-  const isCovered = $derived(card.kind === 'Secret' && uncovered !== card.uid);
+  /** The uid of the Secret whose values are revealed. */
+  let revealedUid = $state('');
+  const isHidden = $derived(card.kind === 'Secret' && revealedUid !== card.uid);
 
   const facts = $derived(columnFacts(tables));
   const held = $derived(otherTables(tables));
@@ -39,12 +41,12 @@
     <dl class="data">
       {#each rows as [key, value = ''] (key)}
         <dt>{key}</dt>
-        <dd>{isCovered ? '••••••••' : value}</dd>
+        <dd>{isHidden ? '••••••••' : value}</dd>
       {/each}
     </dl>
     {#if card.kind === 'Secret'}
-      <button class="button" onclick={() => (uncovered = isCovered ? card.uid : '')}
-        >{isCovered ? inspectorWords.now.showValues : inspectorWords.now.hideValues}</button
+      <button class="button" onclick={() => (revealedUid = isHidden ? card.uid : '')}
+        >{isHidden ? inspectorWords.now.showValues : inspectorWords.now.hideValues}</button
       >
     {/if}
   {:else}

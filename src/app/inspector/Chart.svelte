@@ -1,15 +1,17 @@
 <script lang="ts">
-  /** A statechart as it stands: every state, every arrow, where it is, and what it waits for. */
+  /**
+   * Draws a live statechart: its states and arrows, the current state, and the pending transitions.
+   */
   import type { ChartView } from '../../worker/protocol.ts';
   import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
-  import { STATE_HEIGHT, isIn, planChart, waysOn } from './chart-layout.ts';
+  import { STATE_HEIGHT, isActiveState, planChart, nextTransitions } from './chart-layout.ts';
 
   let { chart }: { chart: ChartView } = $props();
   const id = $props.id();
   let width = $state(330);
   const plan = $derived(planChart(chart, width));
-  const ways = $derived(waysOn(chart));
+  const transitions = $derived(nextTransitions(chart));
 
   const left = (dueAt: number): string => `${(Math.max(0, dueAt - world.now) / 1000).toFixed(1)} s`;
 </script>
@@ -41,7 +43,7 @@
       <g
         transform="translate({state.x},{state.y})"
         class="state"
-        class:now={isIn(chart.value, state.path)}
+        class:now={isActiveState(chart.value, state.path)}
       >
         <rect width={state.width} height={STATE_HEIGHT} rx="9" />
         {#if state.isFinal}<rect
@@ -56,9 +58,9 @@
       </g>
     {/each}
   </svg>
-  {#if ways.length > 0}
+  {#if transitions.length > 0}
     <ul>
-      {#each ways as way (way.to)}
+      {#each transitions as way (way.to)}
         <li>
           <span>{way.on.join(', ')}</span>
           → <b>{way.to}</b>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What is known of the selected thing, and what can be done to it. */
+  /** The inspector: details of the selected object, and its actions. */
   import { onMount } from 'svelte';
   import type { Inspection } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
@@ -35,16 +35,16 @@
   let tab = $state<Tab>('summary');
   let found = $state.raw<Inspection | undefined>();
   let isGone = $state(false);
-  let asked = 0;
+  let requestCount = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Asked again when the world has changed, at most so often. */
+  /** The minimum interval between two refreshes while the cluster changes. */
   const REFRESH_MS = 400;
 
-  async function ask(): Promise<void> {
-    const turn = (asked += 1);
+  async function refresh(): Promise<void> {
+    const turn = (requestCount += 1);
     const answer = await world.director?.inspect(subjectOf(key));
-    if (turn !== asked) return;
+    if (turn !== requestCount) return;
     isGone = answer === undefined;
     if (answer !== undefined) found = answer;
   }
@@ -52,14 +52,14 @@
   $effect(() => {
     void key;
     found = undefined;
-    void ask();
+    void refresh();
   });
   $effect(() => {
     void world.version;
     void world.resets;
     timer ??= setTimeout(() => {
       timer = undefined;
-      void ask();
+      void refresh();
     }, REFRESH_MS);
   });
   $effect(() => () => clearTimeout(timer));
@@ -102,7 +102,7 @@
     yaml: 'yaml',
   };
 
-  function walk(event: KeyboardEvent): void {
+  function onTabKey(event: KeyboardEvent): void {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
@@ -152,7 +152,7 @@
       {/each}
     </div>
   {/if}
-  <div class="tabs" role="tablist" tabindex="-1" onkeydown={walk}>
+  <div class="tabs" role="tablist" tabindex="-1" onkeydown={onTabKey}>
     {#each tabs as each (each)}
       <button
         role="tab"

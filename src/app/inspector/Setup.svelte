@@ -1,6 +1,9 @@
 <script lang="ts">
-  /** Of a machine: why it is NotReady, its member of etcd, kubeadm's steps, and what is installed. */
-  import { setup } from '../stage/late-setup.svelte.ts';
+  /**
+   * A machine's setup state: why it is NotReady, its etcd member, kubeadm's steps, and its
+   * packages.
+   */
+  import { setupOverlay } from '../stage/lazy-overlay.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { key }: { key: string } = $props();
@@ -9,7 +12,7 @@
     void world.version;
     const [type, name = '', component = ''] = key.split('/');
     const machine = world.model.machines.get(name);
-    const all = (machine && setup.now?.sections(machine)) ?? [];
+    const all = (machine && setupOverlay.module?.sections(machine)) ?? [];
     if (component === 'step') {
       const run = all.filter(({ id }) => id === 'kubeadm');
       return run.map((each) => ({ ...each, items: each.items.filter((item) => item.key === key) }));

@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** The facts that the stage has of a thing, and the director's tables. */
+  /**
+   * The inspector's summary: an object's fields from the cluster view, and the director's tables.
+   */
   import { flagsOf } from '../../scene/text.ts';
   import type { EventLine, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
@@ -13,17 +15,17 @@
     events,
   }: { key: string; tables: Inspection['tables']; events: readonly EventLine[] } = $props();
 
-  /** Letters: a cell of more is a sentence, and goes over several lines. */
+  /** A cell with more characters than this wraps over several lines. */
   const LONG = 32;
 
-  /** Looks at which nothing is wrong. */
-  const WELL = new Set(['ready', 'succeeded', 'terminating']);
+  /** The display states that are not a problem. */
+  const HEALTHY = new Set(['ready', 'succeeded', 'terminating']);
 
-  /** What Kubernetes complained of last, as long as it is not well. */
-  const trouble = $derived.by(() => {
+  /** The last Warning event, while the Pod is unhealthy. */
+  const warning = $derived.by(() => {
     void world.version;
     const pod = world.model.pods.get(key);
-    if (pod === undefined || WELL.has(pod.look)) return undefined;
+    if (pod === undefined || HEALTHY.has(pod.look)) return undefined;
     return events.findLast(({ type }) => type === 'Warning');
   });
 
@@ -45,7 +47,7 @@
     return world.model.pods.get(key)?.containers ?? [];
   });
 
-  /** Containers have a place of their own above the tables. */
+  /** The other tables. Containers have their own section above them. */
   const more = $derived(
     containers.length > 0
       ? tables.filter(({ title }) => title !== 'Containers')
@@ -106,8 +108,8 @@
   {/each}
 </dl>
 <Setup {key} />
-{#if trouble}
-  <p class="trouble"><b>{trouble.reason}</b> {trouble.message}</p>
+{#if warning}
+  <p class="trouble"><b>{warning.reason}</b> {warning.message}</p>
 {/if}
 {#if flags.length > 0}
   <p class="flags">

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Why a thing is as it is: who did what to it, and to what made it, back to somebody's command. */
+  /** The "Why?" tab: the writes to an object and to its owners, back to the user's command. */
   import type { Cause } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { reasonText } from '../words/reason-text.ts';
@@ -7,11 +7,11 @@
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
-  import { chainOf } from './chain.ts';
+  import { groupCauses } from './cause-groups.ts';
 
   let { causes }: { causes: readonly Cause[] } = $props();
 
-  const chain = $derived(chainOf(causes));
+  const chain = $derived(groupCauses(causes));
 
   const did = (verb: string): string => {
     if (verb === 'create') return inspectorWords.now.madeIt;
@@ -51,7 +51,7 @@
     position: relative;
     padding: 0 0 16px 18px;
   }
-  /* A line from each thing to what made it. */
+  /* A line from each object to its owner. */
   .link::before {
     content: '';
     position: absolute;

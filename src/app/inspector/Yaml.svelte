@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The object as YAML, keys and values told apart; read only, to copy or to take to the editor. */
+  /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
 
@@ -24,7 +24,7 @@
     try {
       await navigator.clipboard.writeText(yaml);
     } catch {
-      // Marked, to be copied by hand.
+      // Select the text so that it can be copied by hand.
       return getSelection()?.selectAllChildren(text);
     }
     isCopied = true;

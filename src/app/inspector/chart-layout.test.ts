@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ChartView } from '../../worker/protocol.ts';
-import { newestOf, waysOn } from './chart-layout.ts';
+import { newestOf, nextTransitions } from './chart-layout.ts';
 
-it('shows of a container that was started again where it is now', () => {
+it('shows only the newest chart of a restarted container', () => {
   const chart = (subject: string, value: string) => ({
     ...{ id: 'container', states: [], arrows: [] },
     ...{ subject, value },
@@ -11,7 +11,7 @@ it('shows of a container that was started again where it is now', () => {
   expect(newestOf([old, other, now])).toEqual([now, other]);
 });
 
-it('tells each way on once, with all that leads there', () => {
+it('lists each next state once, with all events that lead to it', () => {
   const chart: ChartView = {
     id: 'sandbox',
     subject: 'web',
@@ -24,5 +24,7 @@ it('tells each way on once, with all that leads there', () => {
       { from: 'ready', to: 'notReady', on: 'lost', dueAt: 7_000 },
     ],
   };
-  expect(waysOn(chart)).toEqual([{ to: 'notReady', on: ['pauseExited', 'lost'], dueAt: 7_000 }]);
+  expect(nextTransitions(chart)).toEqual([
+    { to: 'notReady', on: ['pauseExited', 'lost'], dueAt: 7_000 },
+  ]);
 });

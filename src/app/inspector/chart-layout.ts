@@ -1,4 +1,4 @@
-/** Places for a statechart's states: ranks by distance from the first, arrows between them. */
+/** Lays out a statechart: states in rows by distance from the initial one, with arrows between. */
 import type { ChartView } from '../../worker/protocol.ts';
 
 export interface StateBox {
@@ -15,8 +15,8 @@ export interface ArrowPath {
   readonly isNext: boolean;
 }
 
-/** Where it can go from here, and on what; the moment, when a timer runs for it. */
-export interface Way {
+/** A possible next state, the events that lead to it, and the due time if a timer is running. */
+export interface NextTransition {
   readonly to: string;
   readonly on: readonly string[];
   readonly dueAt: number | undefined;
@@ -48,30 +48,32 @@ export function planChart(chart: ChartView, width: number): ChartPlan {
   const arrows = chart.arrows.flatMap((arrow, index) => {
     const [from, to] = [at.get(arrow.from), at.get(arrow.to)];
     if (from === undefined || to === undefined || from === to) return [];
-    return [arrowPath(arrow, index, from, to, { width, isNext: isIn(chart.value, arrow.from) })];
+    return [
+      arrowPath(arrow, index, from, to, { width, isNext: isActiveState(chart.value, arrow.from) }),
+    ];
   });
   return { states, arrows, height: ranks.length * RANK_HEIGHT - RANK_HEIGHT + STATE_HEIGHT + 16 };
 }
 
-/** A container that was started again leaves its earlier charts behind: the newest tells of now. */
+/** Returns the newest chart of each subject. A restarted container leaves older ones behind. */
 export const newestOf = (charts: readonly ChartView[]): readonly ChartView[] => [
   ...new Map(charts.map((chart) => [`${chart.id} ${chart.subject}`, chart])).values(),
 ];
 
-/** Arrows between the same two states are one way. */
-export function waysOn({ value, arrows }: ChartView): readonly Way[] {
-  const ways = new Map<string, Way>();
+/** Returns the transitions from the current state, merging arrows with the same target. */
+export function nextTransitions({ value, arrows }: ChartView): readonly NextTransition[] {
+  const transitions = new Map<string, NextTransition>();
   for (const { from, to, on, dueAt } of arrows) {
-    if (from === to || !isIn(value, from)) continue;
-    const known = ways.get(to);
+    if (from === to || !isActiveState(value, from)) continue;
+    const known = transitions.get(to);
     const names = new Set([...(known?.on ?? []), on]);
-    ways.set(to, { to, on: [...names], dueAt: known?.dueAt ?? dueAt });
+    transitions.set(to, { to, on: [...names], dueAt: known?.dueAt ?? dueAt });
   }
-  return [...ways.values()];
+  return [...transitions.values()];
 }
 
-/** A state is active when the value is it, or lies in it. */
-export const isIn = (value: string, path: string): boolean =>
+/** Whether a state is active: the chart's value is that state or one of its children. */
+export const isActiveState = (value: string, path: string): boolean =>
   value === path || value.startsWith(`${path}.`);
 
 function ranksOf(chart: ChartView): string[][] {
@@ -117,7 +119,7 @@ function arrowPath(
     return { ...base, d };
   }
   if (to.y === from.y) {
-    // Side by side: straight across, or over those between.
+    // In the same row: straight across, or curved over the states between.
     const isRightward = to.x > from.x;
     const [x1, x2] = isRightward ? [from.x + from.width, to.x - 2] : [from.x, to.x + to.width + 2];
     const y = from.y + STATE_HEIGHT / 2 + (isRightward ? -5 : 5);
@@ -125,7 +127,7 @@ function arrowPath(
     const d = `M${x1} ${y}C${x1} ${y + bow} ${x2} ${y + bow} ${x2} ${y}`;
     return { ...base, d };
   }
-  // Back, or over a rank: round by the side that is nearer.
+  // Backwards or past a row: around the nearer side.
   const isRight = (fx + tx) / 2 >= context.width / 2;
   const edge = isRight ? context.width - 6 - (index % 3) * 4 : 6 + (index % 3) * 4;
   const [x1, x2] = isRight ? [from.x + from.width, to.x + to.width + 2] : [from.x, to.x - 2];

@@ -1,4 +1,4 @@
-/** The row of `kubectl get`, which the director gives as a table, as facts: a name and a value each. */
+/** Converts the director's `kubectl get` row into name and value pairs. */
 import type { Inspection } from '../../worker/protocol.ts';
 
 type Tables = Inspection['tables'];

@@ -6,7 +6,7 @@
   import type { Activity } from '../../worker/protocol.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
-  import { isSlow, later } from '../stage/beat.ts';
+  import { isSlow, drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import StorySentence from './StorySentence.svelte';
@@ -24,7 +24,7 @@
   $effect(() => {
     void world.version;
     void world.lesson;
-    timer ??= later(REFRESH_MS, () => {
+    timer ??= drawLater(REFRESH_MS, () => {
       timer = undefined;
       story = toldStory();
     });

@@ -2,7 +2,7 @@
 import type { UpdateMessage } from '../../worker/protocol.ts';
 import { shell } from '../console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { pictureOf } from '../session/picture.ts';
+import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { settings } from '../state/settings.svelte.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -86,11 +86,11 @@ class Audience {
     const { windows } = this;
     if ('bye' in message) {
       this.windows = new Set([...windows].filter((each) => each !== message.bye));
-      if (this.windows.size === 0) world.onlooker = undefined;
+      if (this.windows.size === 0) world.mirror = undefined;
       return;
     }
     this.windows = new Set([...windows, message.hello]);
-    world.onlooker = (report) => this.#tell({ report });
+    world.mirror = (report) => this.#tell({ report });
     this.isBlocked = false;
     this.#tell({ report: wholeWorld(), to: message.hello });
     this.#tell({ seen: this.#seen });
@@ -101,7 +101,7 @@ class Audience {
 function wholeWorld(): UpdateMessage {
   const { model, playback, terminal, transcript, isAtPrompt } = world;
   const text = { terminal, text: transcript, isAtPrompt };
-  const { update } = pictureOf(model, playback, text, world.lesson);
+  const { update } = viewSnapshotOf(model, playback, text, world.lesson);
   const { flights, cards } = model;
   return { update: { ...update, flights, cards: [...cards.values()] }, playback };
 }

@@ -42,17 +42,17 @@ export async function verify(session: SessionFile): Promise<void> {
   const replayed = solvedStepsOf(view);
   const reached = replayed.filter((step) => steps.includes(step));
   if (replayed.length + result.reached.length === 0) {
-    return world.say(messages.current.certificateEmpty, 'bad');
+    return world.notify(messages.current.certificateEmpty, 'bad');
   }
   const name = result.name.slice(0, 80);
   const counts = [name || messages.current.somebody, reached.length, steps.length] as const;
   if (!result.reached.every((step) => replayed.includes(step))) {
-    return world.say(messages.current.certificateFalse(...counts), 'bad');
+    return world.notify(messages.current.certificateFalse(...counts), 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
   const go = (): void =>
     void showCertificate({ module, steps, reached, date: new Date(result.at), name });
-  world.say(
+  world.notify(
     messages.current.certificateTrue(...counts) +
       (gained > 0 ? messages.current.certificateOlder(gained) : ''),
     'good',

@@ -2,7 +2,7 @@
  * Three ways to begin again: the step, the lesson, everything. Each says what it takes away, and gives
  * it back when one has thought better of it.
  */
-import { removeLessons, saveSession, LESSON } from '../session/store.ts';
+import { removeLessons, saveSession, LESSON_KEY_PREFIX } from '../session/store.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
@@ -47,7 +47,8 @@ export async function resetAll(): Promise<void> {
   sayWithUndo(messages.current.allReset, async () => {
     back();
     for (const [tab, kept] of removed) {
-      if (tab !== LESSON + lessonId) await saveSession(tab, kept.session).catch(() => undefined);
+      if (tab !== LESSON_KEY_PREFIX + lessonId)
+        await saveSession(tab, kept.session).catch(() => undefined);
     }
     if (lessonId !== undefined) await world.openLesson(lessonId, false, session);
   });

@@ -1,4 +1,4 @@
-/** Whether something read from a file, a link or the browser's store is a session of ours. */
+/** Validates a session that was read from a file, a link or the browser's store. */
 import { isObject } from '../../lib/json.ts';
 import type { SessionProblem, SessionFile } from '../../worker/protocol.ts';
 
@@ -6,29 +6,29 @@ export const isRefusal = (result: SessionFile | SessionProblem): result is Sessi
   'error' in result;
 
 /**
- * Refuses what is not ours, what is damaged, and what another version wrote: before the session
- * that is open is let go of. The director looks into the inputs themselves.
+ * Rejects foreign, damaged and other-version files before the open session is replaced. The
+ * director validates the inputs themselves.
  */
 export function checkSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value) || value['format'] !== 'kubarium-session') {
     return { error: 'damaged', detail: 'it does not say that it is a Kubarium session' };
   }
-  // A program that writes texts may have written it.
+  // Some tools write the version as a string.
   if (String(value['version']) !== '1') {
     return { error: 'other-version', detail: `version ${String(value['version'])}` };
   }
-  const wrong = firstWrong(value);
+  const wrong = firstInvalidField(value);
   if (wrong !== undefined) return { error: 'damaged', detail: `bad ${wrong}` };
   return { ...value, version: 1 } as unknown as SessionFile;
 }
 
-/** The lesson that a session is of. */
+/** Returns the id of a session's lesson. */
 export function lessonOf(session: unknown): string | undefined {
   const lesson = isObject(session) ? session['lesson'] : undefined;
   return isObject(lesson) && typeof lesson['id'] === 'string' ? lesson['id'] : undefined;
 }
 
-function firstWrong(value: Record<string, unknown>): string | undefined {
+function firstInvalidField(value: Record<string, unknown>): string | undefined {
   if (typeof value['world'] !== 'string') return 'world';
   for (const name of ['seed', 'epoch', 'until']) {
     if (typeof value[name] !== 'number' || !Number.isFinite(value[name])) return name;
@@ -55,7 +55,7 @@ function areInputs(value: unknown): boolean {
   );
 }
 
-/** Reads a session out of text that a program wrote. */
+/** Parses and validates a session from JSON text. */
 export function parseSession(text: string): SessionFile | SessionProblem {
   try {
     return checkSession(JSON.parse(text));

@@ -1,4 +1,4 @@
-/** What is other than it was in a session that an earlier version has saved: in one sentence. */
+/** Describes in one sentence how a session saved by an earlier version differs now. */
 import type { SessionDifference, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
 import { settings } from '../state/settings.svelte.ts';
@@ -29,24 +29,29 @@ const zh: typeof en = {
   end: '。',
 };
 
-/** Says it, and offers the session as it was. */
-export function sayDifferences(
+/** Shows the differences, and offers the original session for download. */
+export function showDifferences(
   differences: readonly SessionDifference[],
   session: SessionFile,
 ): void {
   const go = (): void => download('kubarium-session.json', JSON.stringify(session));
-  world.say(wordsFor(differences), 'bad', { text: words.now.download, go });
+  world.notify(describeAll(differences), 'bad', { text: words.now.download, go });
 }
 
-/** The first one is said, the others are counted. */
-function wordsFor(differences: readonly SessionDifference[]): string {
-  const told = settings.language === 'zh' ? zh : en;
+/** Describes the first difference and counts the others. */
+function describeAll(differences: readonly SessionDifference[]): string {
+  const messages = settings.language === 'zh' ? zh : en;
   const [first] = differences;
   if (first === undefined) return '';
-  return told.head + oneOf(first, told) + told.more(differences.length - 1) + told.end;
+  return (
+    messages.head +
+    describeOne(first, messages) +
+    messages.more(differences.length - 1) +
+    messages.end
+  );
 }
 
-function oneOf(difference: SessionDifference, words: typeof en): string {
+function describeOne(difference: SessionDifference, words: typeof en): string {
   switch (difference.what) {
     case 'fails':
       return words.fails(difference.command);

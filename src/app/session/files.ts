@@ -25,7 +25,7 @@ export async function readSession(file: File, asManifest?: (text: string) => voi
       ? checkSession(found.value)
       : { error: 'damaged' as const, detail: found.problem, place: found };
   if (!isRefusal(session)) return openSession(session);
-  world.say(refusalText(session, 'file'), 'bad');
+  world.notify(refusalText(session, 'file'), 'bad');
 }
 
 async function openSession(session: SessionFile): Promise<void> {
@@ -47,12 +47,15 @@ export async function readManifest(file: File, opened: (text: string) => void): 
  */
 export async function readFileText(file: File): Promise<string | undefined> {
   if (file.size > FILE_MAX) {
-    world.say(words.now.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`), 'bad');
+    world.notify(
+      words.now.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`),
+      'bad',
+    );
     return undefined;
   }
   const { savedText } = await import('../../worker/saved.ts');
   const text = savedText(new Uint8Array(await file.arrayBuffer()));
   if (typeof text === 'string') return text;
-  world.say(words.now.fileNoUnicode(text.line), 'bad');
+  world.notify(words.now.fileNoUnicode(text.line), 'bad');
   return undefined;
 }

@@ -21,24 +21,24 @@ const crashAt = (lastGood: number, ...inputs: readonly TimedInput[]): CrashRepor
   },
 });
 
-describe('going on after a crash', () => {
+describe('recovery after a crash', () => {
   const [first, second] = [typed(100, 'echo one'), typed(500, 'echo two')];
 
-  it('leaves out what was done after the last good moment', () => {
+  it('drops the inputs after the last good time', () => {
     const { session, at, without } = recoveryOf(crashAt(499, first, second), undefined);
     expect({ at, without }).toEqual({ at: 499, without: undefined });
     expect(session).toMatchObject({ inputs: [first], until: 499 });
     expect(session).not.toHaveProperty('at');
   });
 
-  it('takes back one thing after the other when the same happens again', () => {
+  it('undoes one more input each time the crash repeats', () => {
     const again = recoveryOf(crashAt(700, first, second), 2);
     expect(again).toMatchObject({ at: 499, without: second, session: { inputs: [first] } });
     const more = recoveryOf(crashAt(600, first), 1);
     expect(more).toMatchObject({ at: 99, without: first, session: { inputs: [] } });
   });
 
-  it('takes nothing back for what was done since', () => {
+  it('undoes nothing if there were new inputs since the last recovery', () => {
     expect(recoveryOf(crashAt(700, first, second), 1).without).toBeUndefined();
   });
 });

@@ -1,17 +1,17 @@
-/** How to go on after the simulation threw: from where all was well, without what came after. */
+/** Recovery after the simulation threw: resume from the last good time, without later inputs. */
 import type { CrashReport, SessionFile, TimedInput } from '../../worker/protocol.ts';
 
 export interface RecoveryOption {
   readonly session: SessionFile;
   readonly at: number;
-  /** What is taken back, because the same would happen again. */
+  /** The input that is undone, because it would cause the same crash again. */
   readonly without?: TimedInput;
 }
 
 /**
- * The same history throws at the same moment. So when it throws again and nothing was done since
- * the last recovery, what was done last before it is taken back, and so on.
- * @param recovered how many inputs the last recovery went on with.
+ * Returns the session to recover with. The same inputs crash at the same time, so if it crashes
+ * again with no new input since the last recovery, the last input is undone.
+ * @param recovered the number of inputs that the last recovery kept.
  */
 export function recoveryOf(
   { session, lastGood }: CrashReport,
@@ -23,7 +23,7 @@ export function recoveryOf(
   const without = isAgain && inputs.length === session.inputs.length ? last : undefined;
   const at = without === undefined ? lastGood : without.at - 1;
   const kept = without === undefined ? inputs : inputs.slice(0, -1);
-  // What was kept of its end does not come in this one.
+  // The saved time and record belong to the old end of the session.
   const { at: _at, record: _record, ...rest } = session;
   return {
     session: { ...rest, inputs: kept, until: at },

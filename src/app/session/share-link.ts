@@ -1,26 +1,26 @@
-/** A link that holds the whole session, for the clipboard. */
+/** Copies a link that contains the whole session to the clipboard. */
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from './share.ts';
 
-/** Discord takes so many characters a message; older programs of Microsoft hardly more in a link. */
+/** Discord's message limit. Older Microsoft programs allow hardly more in a link. */
 const LONG = 2_000;
 
 export async function share(): Promise<void> {
   const session = await world.director?.export();
   const fragment = session === undefined ? undefined : toFragment(session);
   if (fragment === undefined) {
-    return world.say(words.now.shareTooLong, 'bad', world.exporting);
+    return world.notify(words.now.shareTooLong, 'bad', world.exportAction);
   }
   const link = location.origin + location.pathname + fragment;
   try {
     await navigator.clipboard.writeText(link);
     const { shareCopied, shareFromHere, shareLong } = words.now;
-    if (link.length > LONG) return world.say(shareLong, 'good', world.exporting);
-    world.say(session?.at === undefined ? shareCopied : shareFromHere, 'good');
+    if (link.length > LONG) return world.notify(shareLong, 'good', world.exportAction);
+    world.notify(session?.at === undefined ? shareCopied : shareFromHere, 'good');
   } catch {
-    // To be copied by hand; it goes with the next thing that is done.
+    // Put the link in the address bar to be copied by hand. The next input removes it.
     history.replaceState(null, '', location.search + fragment);
-    world.say(words.now.shareInAddress, 'good');
+    world.notify(words.now.shareInAddress, 'good');
   }
 }

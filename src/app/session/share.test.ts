@@ -24,12 +24,12 @@ const errorOf = (hash: string): string | undefined => {
 describe('a session in a link', () => {
   const link = toFragment(session) as string;
 
-  it('comes back as it was', () => {
+  it('round-trips', () => {
     expect(isSessionLink(link)).toBe(true);
     expect(fromFragment(link)).toEqual(session);
   });
 
-  it('is made of letters that links may have', () => {
+  it('uses only URL-safe characters', () => {
     expect(link).toMatch(/^#s=[A-Za-z0-9_-]+$/);
   });
 
@@ -42,11 +42,11 @@ describe('a session in a link', () => {
     expect(errorOf(hash)).toBe('damaged');
   });
 
-  it('of another packing: another version', () => {
+  it('reports an unknown encoding as another version', () => {
     expect(errorOf(link.replace('#s=1', '#s=9'))).toBe('other-version');
   });
 
-  it('is not made of a session too long for one', () => {
+  it('is not created for a session that is too long', () => {
     const inputs = Array.from({ length: 9000 }, (_, index) => ({
       at: index,
       input: { type: 'line' as const, terminal: 'console', text: `echo ${(index * 7919) % 10007}` },
@@ -55,7 +55,7 @@ describe('a session in a link', () => {
   });
 });
 
-describe('what is a session', () => {
+describe('session validation', () => {
   it.each([
     ['another version', { ...session, version: 2 }, 'other-version'],
     ['another format', { ...session, format: 'x' }, 'damaged'],
@@ -70,7 +70,7 @@ describe('what is a session', () => {
     expect(isRefusal(result) && result.error).toBe(error);
   });
 
-  it('reads one from text, and refuses what is not JSON', () => {
+  it('parses a session from text, and rejects invalid JSON', () => {
     expect(parseSession(JSON.stringify(session))).toEqual(session);
     expect(isRefusal(parseSession('{"format":'))).toBe(true);
   });

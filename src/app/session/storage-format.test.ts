@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { bringUpToDate, type Migration } from './storage-format.ts';
+import { migrateStorage, type Migration } from './storage-format.ts';
 
-/** As much of a browser's storage as is asked for. */
+/** Returns a minimal fake Storage. */
 function storageWith(entries: Record<string, string>): Storage {
   const all = new Map(Object.entries(entries));
   return {
@@ -20,22 +20,22 @@ const marked: Migration = (storage) => {
 
 test('each migration runs once, in order', () => {
   const storage = storageWith({ theme: 'dark' });
-  bringUpToDate(storage, [dark]);
+  migrateStorage(storage, [dark]);
   expect(storage.getItem('theme')).toBe('abyss');
-  bringUpToDate(storage, [dark, marked]);
-  bringUpToDate(storage, [dark, marked]);
+  migrateStorage(storage, [dark, marked]);
+  migrateStorage(storage, [dark, marked]);
   expect(storage.getItem('theme')).toBe('abyss!');
 });
 
-test('what a later release has written stays as it is', () => {
+test('leaves data from a later release unchanged', () => {
   const storage = storageWith({ theme: 'abyss!', 'kubarium.format': '3' });
-  bringUpToDate(storage, [dark]);
+  migrateStorage(storage, [dark]);
   expect(storage.getItem('theme')).toBe('abyss!');
   expect(storage.getItem('kubarium.format')).toBe('3');
 });
 
-test('today’s format is that of 37c7164', () => {
+test('the current format is still that of commit 37c7164', () => {
   const storage = storageWith({ 'kubarium.settings': '{}' });
-  bringUpToDate(storage);
+  migrateStorage(storage);
   expect(storage.getItem('kubarium.format')).toBeNull();
 });

@@ -1,110 +1,111 @@
-/** What this browser keeps: sessions, each tab's own, and what was typed in the editor. */
+/** The IndexedDB store: each tab's session, and the editor's drafts. */
 import type { DBSchema, IDBPDatabase } from 'idb';
 import { openDB } from 'idb';
 import type { SessionFile } from '../../worker/protocol.ts';
 
-export interface Kept {
+export interface StoredSession {
   /** Real ms since 1970. */
   readonly savedAt: number;
   readonly session: SessionFile;
 }
 
-interface Shelves extends DBSchema {
-  /** By the tab that saved them last. */
+interface StoreSchema extends DBSchema {
+  /** Keyed by the tab that saved them last. */
   sessions: { key: string; value: unknown };
   drafts: { key: string; value: string };
 }
 
-/** Some browsers never answer, in private windows for one: nobody waits for them longer. */
-const PATIENCE_MS = 5_000;
-/** Of each kind: who takes many lessons keeps the clusters of before. */
-const SESSIONS_MOST = 12;
-const LESSONS_MOST = 40;
+/** The timeout for opening the database. Some browsers never respond, as in private windows. */
+const OPEN_TIMEOUT_MS = 5_000;
+/** Separate limits, so that taking many lessons does not evict the user's own clusters. */
+const MAX_SESSIONS = 12;
+const MAX_LESSON_SESSIONS = 40;
 
-/** How the names of sessions begin that are of a lesson: the lesson's own name follows. */
-export const LESSON = 'lesson/';
-export const isOfLesson = (tab: string): boolean => tab.startsWith(LESSON);
+/** The key prefix of lesson sessions. The lesson's id follows. */
+export const LESSON_KEY_PREFIX = 'lesson/';
+export const isLessonKey = (tab: string): boolean => tab.startsWith(LESSON_KEY_PREFIX);
 
-let opening: Promise<IDBPDatabase<Shelves>> | undefined;
+let opening: Promise<IDBPDatabase<StoreSchema>> | undefined;
 
-/** Who comes after one whose patience was over may still find it open. */
-const database = (): Promise<IDBPDatabase<Shelves>> => {
-  opening ??= openDB<Shelves>('kubarium', 1, {
+/** Opens the database once. After a timeout, a later call may still succeed. */
+const database = (): Promise<IDBPDatabase<StoreSchema>> => {
+  opening ??= openDB<StoreSchema>('kubarium', 1, {
     upgrade(db) {
       db.createObjectStore('sessions');
       db.createObjectStore('drafts');
     },
-    // A later release, in another tab, wants to migrate the store: this one lets go of it.
+    // A later release in another tab wants to migrate the store, so close this connection.
     blocking: (_now, _wanted, event) => (event.target as IDBDatabase).close(),
   });
   const late = new Promise<never>((_, reject) => {
-    setTimeout(() => reject(new Error('the browser’s store does not answer')), PATIENCE_MS);
+    setTimeout(() => reject(new Error('the browser’s store does not answer')), OPEN_TIMEOUT_MS);
   });
   return Promise.race([opening, late]);
 };
 
-/** What a connection says that the browser has closed in the background, as iOS does. */
-const LOST = ['InvalidStateError', 'UnknownError'];
+/** The errors of a connection that the browser closed in the background, as iOS does. */
+const CONNECTION_LOST_ERRORS = ['InvalidStateError', 'UnknownError'];
 
-/** Does something in the store; opens it once more when its connection was lost meanwhile. */
+/** Runs a database operation. Reopens and retries once if the connection was lost. */
 async function inStore<Result>(
-  run: (db: IDBPDatabase<Shelves>) => Promise<Result>,
+  run: (db: IDBPDatabase<StoreSchema>) => Promise<Result>,
 ): Promise<Result> {
   const db = await database();
   try {
     return await run(db);
   } catch (problem) {
-    if (!(problem instanceof DOMException) || !LOST.includes(problem.name)) throw problem;
+    if (!(problem instanceof DOMException) || !CONNECTION_LOST_ERRORS.includes(problem.name))
+      throw problem;
     opening = undefined;
     return run(await database());
   }
 }
 
-/** All sessions by tab, the newest first. What is damaged is among them. */
-export async function loadSessions(): Promise<Map<string, Kept>> {
+/** Returns all sessions by tab, newest first, including damaged ones. */
+export async function loadSessions(): Promise<Map<string, StoredSession>> {
   const [keys, values] = await inStore((db) =>
     Promise.all([db.getAllKeys('sessions'), db.getAll('sessions')]),
   );
-  const kept = keys.map((key, i): [string, Kept] => [key, keptOf(values[i])]);
-  return new Map(kept.toSorted(([, a], [, b]) => b.savedAt - a.savedAt));
+  const stored = keys.map((key, i): [string, StoredSession] => [key, toStoredSession(values[i])]);
+  return new Map(stored.toSorted(([, a], [, b]) => b.savedAt - a.savedAt));
 }
 
 export async function loadSession(tab: string): Promise<SessionFile | undefined> {
   const value = await inStore((db) => db.get('sessions', tab));
-  return value === undefined ? undefined : keptOf(value).session;
+  return value === undefined ? undefined : toStoredSession(value).session;
 }
 
-/** Before each tab had its own, a session lay there bare. */
-function keptOf(value: unknown): Kept {
-  const kept = value as Partial<Kept> | undefined;
-  return typeof kept?.savedAt === 'number'
-    ? (kept as Kept)
+/** Reads a stored value. Early releases stored a bare session, without `savedAt`. */
+function toStoredSession(value: unknown): StoredSession {
+  const stored = value as Partial<StoredSession> | undefined;
+  return typeof stored?.savedAt === 'number'
+    ? (stored as StoredSession)
     : { savedAt: 0, session: value as SessionFile };
 }
 
 export async function saveSession(tab: string, session: SessionFile): Promise<void> {
-  const kept: Kept = { savedAt: Date.now(), session };
-  await inStore((db) => db.put('sessions', kept, tab));
+  const stored: StoredSession = { savedAt: Date.now(), session };
+  await inStore((db) => db.put('sessions', stored, tab));
 }
 
-/** Lets go of all that are of lessons, and hands them over. */
-export async function removeLessons(): Promise<ReadonlyMap<string, Kept>> {
-  const all = new Map([...(await loadSessions())].filter(([tab]) => isOfLesson(tab)));
+/** Deletes all lesson sessions and returns them. */
+export async function removeLessons(): Promise<ReadonlyMap<string, StoredSession>> {
+  const all = new Map([...(await loadSessions())].filter(([tab]) => isLessonKey(tab)));
   await inStore((db) => Promise.all([...all.keys()].map((tab) => db.delete('sessions', tab))));
   return all;
 }
 
-/** Lets go of the oldest ones. */
-export async function tidySessions(): Promise<void> {
+/** Deletes the oldest sessions beyond the limits. */
+export async function pruneSessions(): Promise<void> {
   const tabs = [...(await loadSessions()).keys()];
   const old = [
-    ...tabs.filter((tab) => !isOfLesson(tab)).slice(SESSIONS_MOST),
-    ...tabs.filter(isOfLesson).slice(LESSONS_MOST),
+    ...tabs.filter((tab) => !isLessonKey(tab)).slice(MAX_SESSIONS),
+    ...tabs.filter(isLessonKey).slice(MAX_LESSON_SESSIONS),
   ];
   await inStore((db) => Promise.all(old.map((tab) => db.delete('sessions', tab))));
 }
 
-/** What was typed in the editor and not yet saved on the machine, by file. */
+/** Stores a file's unsaved editor text, or deletes the draft if `text` is undefined. */
 export async function saveDraft(path: string, text: string | undefined): Promise<void> {
   await inStore<unknown>((db) =>
     text === undefined ? db.delete('drafts', path) : db.put('drafts', text, path),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The stage: the picture, its camera, and what pointing at it means. */
+  /** The cluster view: the renderer, its camera, and pointer handling. */
   import { onMount, untrack } from 'svelte';
   import type { Frame, CardArea } from '../../scene/frame.ts';
   import { activeComponentCheck } from '../../scene/active-component.ts';
@@ -14,10 +14,10 @@
   import { nameOf, termOf } from '../state/subject.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { isSlow, startBeat } from './beat.ts';
-  import { Camera, LETTER, shotOf, unitOf } from './camera.ts';
+  import { isSlow, startRenderLoop } from './render-loop.ts';
+  import { Camera, BASE_FONT_SIZE, transformToFit, unitOf } from './camera.ts';
   import { cued } from './cued.svelte.ts';
-  import { setup } from './late-setup.svelte.ts';
+  import { setupOverlay } from './lazy-overlay.svelte.ts';
   import { awaitLongPress } from './long-press.ts';
 
   let {
@@ -25,7 +25,7 @@
     covered,
   }: {
     onmenu: (key: string, at: { x: number; y: number }) => void;
-    /** Pixels on the right that something else lies over. */
+    /** The pixels on the right that the inspector covers. */
     covered: number;
   } = $props();
 
@@ -33,37 +33,37 @@
   let svg: SVGSVGElement;
   let dots: HTMLCanvasElement;
   let flights: HTMLCanvasElement;
-  let picture: SceneRenderer | undefined;
+  let renderer: SceneRenderer | undefined;
   let camera: Camera | undefined;
   let frame: Frame | undefined;
   let width = $state(0);
   let height = $state(0);
-  /** Size of the picture's smallest letters: the stage's own letters, for a class they are large. */
-  let letter = LETTER;
+  /** The font size of the scene's smallest text. It is larger in presentation mode. */
+  let fontSize = BASE_FONT_SIZE;
   let isZoomed = $state(false);
-  /** Whether the camera stands where the frame asks for since the stage has this size. */
+  /** Whether the camera has been positioned since the last resize. */
   let isPlaced = false;
   let hint = $state<{ text: string; meaning: string; x: number; y: number } | undefined>();
-  /** What the frame on the page was composed from. */
+  /** The signature of the state that the current frame was composed from. */
   let drawn = '';
-  let crowd = $state(false);
+  let hasManyPods = $state(false);
   let isFar = $state(false);
 
-  const CROWD = 60;
-  const CROWD_FRAME_MS = 40;
+  const MANY_PODS = 60;
+  const MANY_PODS_FRAME_MS = 40;
   let cardArea: CardArea | undefined;
   let composedAt = 0;
-  /** Real ms that drawing may take of one frame: style, layout and paint come on top. */
+  /** The real ms per frame that drawing may take, not counting style, layout and paint. */
   const DRAW_MS = 5;
   let isBehind = false;
 
   const now = () => performance.now();
 
-  /** Changes that alter the frame, told apart from those that only move the clock. */
+  /** Returns a string that changes whenever the frame must be composed again. */
   function signature(): string {
     const { selected, hovered, focused, expanded, version, resets } = world;
-    const shot = camera?.shot ?? { x: 0, y: 0, k: 1 };
-    const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, letter);
+    const shot = camera?.transform ?? { x: 0, y: 0, k: 1 };
+    const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, fontSize);
     const lens = isOpening
       ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
       : '';
@@ -84,75 +84,75 @@
   });
 
   function redraw(): void {
-    if (picture === undefined || width === 0) return;
+    if (renderer === undefined || width === 0) return;
     if (isBehind && frame !== undefined) {
-      isBehind = !picture.draw(frame, DRAW_MS);
+      isBehind = !renderer.draw(frame, DRAW_MS);
       return;
     }
     const wanted = signature();
     if (wanted === drawn) return;
-    // In a crowd the eye cannot follow single changes: half as many frames leave room for the rest.
-    const isCrowd = world.model.pods.size > CROWD;
-    if (isCrowd && now() - composedAt < CROWD_FRAME_MS) return;
+    // With many Pods, single changes cannot be followed, so compose at half the frame rate.
+    const isCrowd = world.model.pods.size > MANY_PODS;
+    if (isCrowd && now() - composedAt < MANY_PODS_FRAME_MS) return;
     composedAt = now();
     drawn = wanted;
-    const { x, y, k } = camera?.shot ?? { x: 0, y: 0, k: 1 };
+    const { x, y, k } = camera?.transform ?? { x: 0, y: 0, k: 1 };
     const view = { x: -x / k, y: -y / k, width: width / k, height: height / k };
     const { selected, hovered, focused, expanded } = world;
-    if (world.model.cards.size > 0) void fetchShelf();
-    setup.fetchFor(world.model);
-    const overlay = setup.now?.overlay();
+    if (world.model.cards.size > 0) void loadCardArea();
+    setupOverlay.loadIfNeeded(world.model);
+    const overlay = setupOverlay.module?.overlay();
     const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.keys };
-    const unit = unitOf(width, height, letter);
+    const unit = unitOf(width, height, fontSize);
     const room = { width: width / unit, height: height / unit };
     frame = compose(
       world.model,
       { ...room, scale: k / unit, view },
       { ...viewState, messages: sceneMessages() },
     );
-    crowd = isCrowd;
-    leaveWhatMoved(frame);
-    isBehind = !picture.draw(frame, isPlaced ? DRAW_MS : Infinity);
-    const fit = fitting();
+    hasManyPods = isCrowd;
+    clearHoverIfMoved(frame);
+    isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
+    const fit = fitScale();
     camera?.limit({ ...frame.bounds, width: frame.bounds.width + covered / fit }, fit);
-    const shown = camera?.shot;
+    const shown = camera?.transform;
     const isOff = !isPlaced || Math.abs((shown?.k ?? fit) - fit) > 0.001;
     if (!isZoomed && isOff) showAll(true);
     isPlaced = true;
   }
 
-  /** Cards come with the first thing that needs one. */
-  async function fetchShelf(): Promise<void> {
-    if (isShelfAsked) return;
-    isShelfAsked = true;
+  /** Loads the code for cards, when the first one is needed. */
+  async function loadCardArea(): Promise<void> {
+    if (isCardAreaRequested) return;
+    isCardAreaRequested = true;
     ({ cardArea } = await import('../../scene/shelf/card-area.ts'));
-    picture?.add(cardArea.layer);
+    renderer?.add(cardArea.layer);
     drawn = '';
   }
-  let isShelfAsked = false;
+  let isCardAreaRequested = false;
 
-  /** The scale at which the whole picture fills the stage. */
-  function fitting(): number {
+  /** Returns the scale at which the whole scene fits the view. */
+  function fitScale(): number {
     const bounds = frame?.bounds ?? { width, height };
-    return Math.min(unitOf(width, height, letter), width / bounds.width, height / bounds.height);
+    return Math.min(unitOf(width, height, fontSize), width / bounds.width, height / bounds.height);
   }
 
-  /** Glides are drawn by the browser with each of its frames: too much for a slow computer. */
-  let isHurried = $state(false);
+  /** Whether transitions are off, because a slow computer cannot draw them on every frame. */
+  let isSlowDevice = $state(false);
 
-  function beat(): boolean {
-    isHurried = isSlow();
-    // A crowd and what flies through it take turns: neither makes a long frame alone.
+  function renderFrame(): boolean {
+    isSlowDevice = isSlow();
+    // With many Pods, objects and flights are drawn in alternate frames to keep each one short.
     isTurnOfFlights = !isTurnOfFlights;
-    if (!crowd || !isTurnOfFlights) redraw();
-    return (crowd && !isTurnOfFlights) || tick();
+    if (!hasManyPods || !isTurnOfFlights) redraw();
+    return (hasManyPods && !isTurnOfFlights) || tick();
   }
   let isTurnOfFlights = false;
 
   function tick(): boolean {
     const { model, playback } = world;
-    if (picture === undefined) return false;
-    return picture.tick({
+    if (renderer === undefined) return false;
+    return renderer.tick({
       now: world.now,
       flights: model.flights,
       isStill: !playback.isPlaying,
@@ -162,19 +162,19 @@
   }
 
   onMount(() => {
-    picture = createRenderer({ svg, dots, flights });
+    renderer = createRenderer({ svg, dots, flights });
     camera = new Camera(svg, (shot, isByHand) => {
       if (isByHand) {
         isZoomed = true;
         hide();
       }
-      picture?.setCamera(shot);
+      renderer?.setCamera(shot);
       isFar = shot.k < 0.72;
     });
     const observer = new ResizeObserver(() => resize());
     observer.observe(host);
     resize();
-    const stop = startBeat(beat);
+    const stop = startRenderLoop(renderFrame);
     return () => {
       observer.disconnect();
       stop();
@@ -184,38 +184,38 @@
   function resize(): void {
     width = host.clientWidth;
     height = host.clientHeight;
-    letter = parseFloat(getComputedStyle(host).fontSize) || LETTER;
-    picture?.resize(width, height, Math.min(2, devicePixelRatio));
-    picture?.restyle();
+    fontSize = parseFloat(getComputedStyle(host).fontSize) || BASE_FONT_SIZE;
+    renderer?.resize(width, height, Math.min(2, devicePixelRatio));
+    renderer?.restyle();
     isPlaced = false;
     if (!isZoomed) showAll(true);
   }
 
   $effect(() => {
     void settings.theme;
-    picture?.restyle();
+    renderer?.restyle();
   });
 
   $effect(() => {
-    if (setup.now === undefined) return;
-    picture?.add(setup.now.layer);
+    if (setupOverlay.module === undefined) return;
+    renderer?.add(setupOverlay.module.layer);
     drawn = '';
   });
 
   export function showAll(isCut = false): void {
     isZoomed = false;
     const bounds = frame?.bounds ?? { x: 0, y: 0, width, height };
-    const k = fitting();
+    const k = fitScale();
     const x = Math.max(0, (width - bounds.width * k) / 2);
-    shift = hiddenOf(k, x);
-    camera?.to({ x: x - shift, y: 0, k }, isCut || settings.isMotionReduced);
+    shift = coveredWidthOf(k, x);
+    camera?.moveTo({ x: x - shift, y: 0, k }, isCut || settings.isMotionReduced);
   }
 
-  /** So far the whole picture stands to the left of its place. */
+  /** How far the whole scene is shifted to the left. */
   let shift = $state(0);
 
-  /** How far the selected thing would lie under what covers the stage. */
-  function hiddenOf(k: number, x: number): number {
+  /** Returns how far the selected object would extend under the inspector. */
+  function coveredWidthOf(k: number, x: number): number {
     const box = covered > 0 ? frame?.places.get(world.selected ?? '') : undefined;
     if (box === undefined) return 0;
     return Math.max(0, x + (box.x + box.width) * k + UNCOVERED - (width - covered));
@@ -232,21 +232,21 @@
     if (frame?.places.has(key) === true) lookAt([key], key.startsWith('group/') ? 8 : 3);
   }
 
-  /** Goes as near as still shows all of these. */
+  /** Zooms in as far as still shows all of these keys. */
   export function lookAt(keys: readonly string[], closest = 1.4): void {
     const boxes = keys.flatMap((key) => frame?.places.get(key) ?? []);
     if (boxes.length === 0) return showAll();
     const box = boundingBox(boxes);
     isZoomed = true;
-    camera?.to(shotOf(box, width - covered, height, closest), settings.isMotionReduced);
+    camera?.moveTo(transformToFit(box, width - covered, height, closest), settings.isMotionReduced);
   }
 
   function zoomBy(factor: number): void {
     if (camera === undefined) return;
-    const { x, y, k } = camera.shot;
+    const { x, y, k } = camera.transform;
     const next = k * factor;
     isZoomed = true;
-    camera.to(
+    camera.moveTo(
       {
         k: next,
         x: width / 2 - ((width / 2 - x) * next) / k,
@@ -256,14 +256,14 @@
     );
   }
 
-  /** Where on the stage. */
+  /** Returns an event's position relative to the cluster view. */
   function pointOf(event: MouseEvent): { x: number; y: number } {
     const { left, top } = host.getBoundingClientRect();
     return { x: event.clientX - left, y: event.clientY - top };
   }
 
   function keyAt(event: MouseEvent): string | undefined {
-    const dot = picture?.hit(pointOf(event));
+    const dot = renderer?.hit(pointOf(event));
     if (dot !== undefined) return dot;
     const mark = (event.target as Element).closest('[data-key]');
     return mark?.getAttribute('data-key') ?? undefined;
@@ -275,7 +275,7 @@
   function click(event: MouseEvent): void {
     hide();
     const note = (event.target as Element).closest('[data-folds]');
-    if (note !== null) return world.fold(note.getAttribute('data-folds') ?? '');
+    if (note !== null) return world.toggleExpanded(note.getAttribute('data-folds') ?? '');
     const key = keyAt(event);
     if (key?.startsWith('group/') === true) return zoomTo(key);
     world.selected = isMark(key) ? key : undefined;
@@ -290,21 +290,21 @@
         ? undefined
         : { key: world.hovered, box: frame?.places.get(world.hovered) };
     const at = pointOf(event);
-    const said = hintFor(world.hovered);
+    const tooltip = hintFor(world.hovered);
     hide();
-    if (said === undefined) return;
+    if (tooltip === undefined) return;
     const x = Math.min(at.x + 14, width - covered - 300);
     const y = Math.min(at.y + 18, height - 80);
     // Asked again: the definitions may have loaded in the meantime.
-    hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? said), x, y }), HINT_MS);
+    hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? tooltip), x, y }), HINT_MS);
   }
   let hinting: ReturnType<typeof setTimeout> | undefined;
   const HINT_MS = 320;
 
-  /** Where the thing was when the pointer came to it: it may move away, or go. */
+  /** The hovered object and its box when the pointer entered it. It may move or disappear. */
   let pointed: { key: string; box: Box | undefined } | undefined;
 
-  function leaveWhatMoved({ places }: Frame): void {
+  function clearHoverIfMoved({ places }: Frame): void {
     if (pointed === undefined || pointed.key !== world.hovered) return;
     const [was, is] = [pointed.box, places.get(pointed.key)];
     if (was?.x === is?.x && was?.y === is?.y) return;
@@ -318,7 +318,7 @@
     hint = undefined;
   }
 
-  /** What the mark itself has no room to say. */
+  /** Returns the tooltip for an object. */
   function hintFor(key: string | undefined): { text: string; meaning: string } | undefined {
     if (key === undefined || key.startsWith('machine/')) return undefined;
     const pod = world.model.pods.get(key);
@@ -346,12 +346,15 @@
 
 <section
   class="stage"
-  class:glides={!settings.isMotionReduced && !world.playback.isSeeking && !crowd && !isHurried}
+  class:glides={!settings.isMotionReduced &&
+    !world.playback.isSeeking &&
+    !hasManyPods &&
+    !isSlowDevice}
   class:far={isFar}
   aria-label={words.now.stage}
   bind:this={host}
 >
-  <!-- The tree below says and does the same for the keyboard and for screen readers. -->
+  <!-- The tree below offers the same content and actions to the keyboard and screen readers. -->
   <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
   <div
     class="picture"

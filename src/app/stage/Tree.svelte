@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** The stage as text: a tree that arrow keys walk and screen readers read. */
+  /** The cluster view as text: a tree for arrow keys and screen readers. */
   import { enterInspector } from '../layout/focus-areas.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { later } from './beat.ts';
-  import { setup } from './late-setup.svelte.ts';
-  import type { Branch } from './outline.ts';
+  import { drawLater } from './render-loop.ts';
+  import { setupOverlay } from './lazy-overlay.svelte.ts';
+  import type { OutlineNode } from './outline.ts';
   import { flatten, outline } from './outline.ts';
 
   let {
@@ -18,23 +18,23 @@
 
   let list: HTMLElement;
   let at = $state(0);
-  let shown = $state.raw<readonly Branch[]>([]);
+  let shown = $state.raw<readonly OutlineNode[]>([]);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  // The words change some times a second at most, however fast the world does.
+  // Update the text at most a few times a second, however fast the simulation runs.
   $effect(() => {
     void world.version;
     void words.language;
-    void setup.now;
-    timer ??= later(world.model.pods.size > 60 ? 700 : 250, () => {
+    void setupOverlay.module;
+    timer ??= drawLater(world.model.pods.size > 60 ? 700 : 250, () => {
       timer = undefined;
-      shown = outline(world.model, words.now, setup.now?.branches);
+      shown = outline(world.model, words.now, setupOverlay.module?.branches);
     });
   });
 
   const rows = $derived(flatten(shown));
-  /** Lines: a cluster of some machines and Pods has fewer. */
-  const CROWD = 80;
+  /** The number of rows above which the tree counts as large. */
+  const MANY_ROWS = 80;
 
   function focusRow(index: number): void {
     at = Math.max(0, Math.min(rows.length - 1, index));
@@ -76,7 +76,7 @@
 <!-- svelte-ignore a11y_interactive_supports_focus -->
 <div
   class="tree unseen"
-  class:crowded={rows.length > CROWD}
+  class:crowded={rows.length > MANY_ROWS}
   role="tree"
   aria-label="{words.now.stage}. {words.now.stageHelp}"
   id="stage-tree"
@@ -106,8 +106,8 @@
     contain: strict;
   }
   /*
-   * Off the page, and laid out only while it is walked: with hundreds of Pods its lines change always.
-   * Screen readers find its lines when it has the focus, not before: so only then.
+   * A large tree changes constantly, so it is laid out only while it has the focus. Screen readers
+   * cannot find its rows before that, so small trees do not get this.
    */
   .crowded {
     left: -9999px;

@@ -1,48 +1,48 @@
 <script lang="ts">
   /**
-   * While there is no world yet: that it starts; and how far a replay is, where it takes long. The
-   * console is there before its world is: one may type, and nothing is lost.
+   * Shows that the world is starting, or the progress of a long replay. The user can already type
+   * in the console, and no input is lost.
    */
   import type { ReplayProgress } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
-  /** Real ms before anything is said, and between two looks. */
-  const PATIENCE_MS = 700;
-  const LOOK_MS = 200;
+  /** Real ms before anything is shown, and between two polls of the progress. */
+  const DELAY_MS = 700;
+  const POLL_MS = 200;
 
   let isLong = $state(false);
-  let way = $state.raw<ReplayProgress | undefined>();
-  const isComing = $derived(!world.isOpen || world.isOpening);
-  const isAway = $derived(isComing || world.playback.isSeeking);
-  /** Whoever comes for the first time has nothing that could be replayed. */
-  const isStarting = $derived(isLong && isComing && world.isNew);
+  let progress = $state.raw<ReplayProgress | undefined>();
+  const isLoading = $derived(!world.isOpen || world.isOpening);
+  const isBusy = $derived(isLoading || world.playback.isSeeking);
+  /** A new session has nothing to replay, so it shows only that it is starting. */
+  const isStarting = $derived(isLong && isLoading && world.isNew);
 
   $effect(() => {
-    if (!isAway) return;
+    if (!isBusy) return;
     let isOver = false;
     let timer = setTimeout(() => {
       isLong = true;
-      void look();
-    }, PATIENCE_MS);
-    async function look(): Promise<void> {
+      void poll();
+    }, DELAY_MS);
+    async function poll(): Promise<void> {
       const found = await world.director?.replayProgress().catch(() => undefined);
       if (isOver) return;
-      way = found;
-      timer = setTimeout(look, LOOK_MS);
+      progress = found;
+      timer = setTimeout(poll, POLL_MS);
     }
     return () => {
       isOver = true;
       clearTimeout(timer);
-      way = undefined;
+      progress = undefined;
       isLong = false;
     };
   });
 </script>
 
-<!-- It is there before it has something to say: so screen readers say it. -->
-<div class="said" role="status" data-open={!isComing}>
+<!-- A live region must exist before its text appears, or screen readers do not announce it. -->
+<div class="said" role="status" data-open={!isLoading}>
   {#if isStarting}
     <div class="way">
       {words.now.starting}
@@ -50,19 +50,19 @@
     </div>
   {/if}
 </div>
-{#if way && !isStarting}
-  {@const text = words.now.replayed(formatClock(way.now, 1), formatClock(way.until))}
+{#if progress && !isStarting}
+  {@const text = words.now.replayed(formatClock(progress.now, 1), formatClock(progress.until))}
   <div
     class="way number"
     role="progressbar"
     aria-label={words.now.seeking}
     aria-valuemin="0"
-    aria-valuemax={Math.round(way.until)}
-    aria-valuenow={Math.round(way.now)}
+    aria-valuemax={Math.round(progress.until)}
+    aria-valuenow={Math.round(progress.now)}
     aria-valuetext={text}
   >
     {text}
-    <div class="rail"><div style:width="{(100 * way.now) / way.until}%"></div></div>
+    <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
   </div>
 {:else if world.version === 0 && !isStarting}
   <div class="opening">{words.now.loading}</div>

@@ -1,71 +1,72 @@
-/** The camera: wheel, drag and pinch by d3-zoom; flights of its own, eased by the wall clock. */
+/** The camera: wheel, drag and pinch through d3-zoom, and its own eased animations. */
 import { select } from 'd3-selection';
 import type { ZoomBehavior, ZoomTransform } from 'd3-zoom';
 import type { Box } from '../../scene/geometry.ts';
 
-export interface Shot {
+export interface CameraTransform {
   readonly x: number;
   readonly y: number;
   readonly k: number;
 }
 
-const FLIGHT_MS = 380;
+const ANIMATION_MS = 380;
 export const SCALE_MAX = 24;
 
 export class Camera {
   #host: SVGSVGElement;
-  #moved: (shot: Shot, isByHand: boolean) => void;
-  /** Wheel, drag and pinch: they come right after the first picture, which needs none of them. */
-  #hands:
-    { zoom: ZoomBehavior<SVGSVGElement, unknown>; at: (shot: Shot) => ZoomTransform } | undefined;
+  #moved: (shot: CameraTransform, isByUser: boolean) => void;
+  /** The d3-zoom gestures. They are loaded after the first render, which does not need them. */
+  #gestures:
+    | { zoom: ZoomBehavior<SVGSVGElement, unknown>; at: (shot: CameraTransform) => ZoomTransform }
+    | undefined;
   #bounds: { box: Box; fit: number } | undefined;
   #moving = 0;
-  /** The event cannot tell: until a wheel has rested, d3-zoom counts each move as the wheel's. */
+  /** Whether code is moving the camera. d3-zoom attributes every move to a recent wheel event. */
   #isOwnMove = false;
-  shot: Shot = { x: 0, y: 0, k: 1 };
+  transform: CameraTransform = { x: 0, y: 0, k: 1 };
 
-  constructor(host: SVGSVGElement, moved: (shot: Shot, isByHand: boolean) => void) {
+  constructor(host: SVGSVGElement, moved: (shot: CameraTransform, isByUser: boolean) => void) {
     this.#host = host;
     this.#moved = moved;
-    // Without them the stage still shows everything.
-    this.#giveHands().catch(() => undefined);
+    // The view still works if the gestures fail to load.
+    this.#loadGestures().catch(() => undefined);
   }
 
-  async #giveHands(): Promise<void> {
+  async #loadGestures(): Promise<void> {
     const { zoom, zoomIdentity } = await import('d3-zoom');
-    const hands = zoom<SVGSVGElement, unknown>()
+    const gestures = zoom<SVGSVGElement, unknown>()
       .scaleExtent([0.2, SCALE_MAX])
       .filter((event: Event) => isForCamera(event))
-      .on('zoom', (event: { transform: Shot }) => {
-        const isByHand = !this.#isOwnMove;
-        if (isByHand) cancelAnimationFrame(this.#moving);
+      .on('zoom', (event: { transform: CameraTransform }) => {
+        const isByUser = !this.#isOwnMove;
+        if (isByUser) cancelAnimationFrame(this.#moving);
         const { x, y, k } = event.transform;
-        this.shot = { x, y, k };
-        this.#moved(this.shot, isByHand);
+        this.transform = { x, y, k };
+        this.#moved(this.transform, isByUser);
       });
-    select(this.#host).call(hands).on('dblclick.zoom', null);
-    this.#hands = { zoom: hands, at: ({ x, y, k }) => zoomIdentity.translate(x, y).scale(k) };
+    select(this.#host).call(gestures).on('dblclick.zoom', null);
+    this.#gestures = { zoom: gestures, at: ({ x, y, k }) => zoomIdentity.translate(x, y).scale(k) };
     if (this.#bounds !== undefined) this.limit(this.#bounds.box, this.#bounds.fit);
-    this.#set(this.shot);
+    this.#set(this.transform);
   }
 
-  /** The picture's least scale, at which all of it shows, and how far it may be dragged. */
+  /** Sets the minimum scale, at which the whole scene is visible, and the limits for dragging. */
   limit(box: Box, fit: number): void {
     const slack = 80;
     this.#bounds = { box, fit };
-    this.#hands?.zoom.scaleExtent([fit, SCALE_MAX]).translateExtent([
+    this.#gestures?.zoom.scaleExtent([fit, SCALE_MAX]).translateExtent([
       [box.x - slack, box.y - slack],
       [box.x + box.width + slack, box.y + box.height + slack],
     ]);
   }
 
-  to(target: Shot, isCut: boolean): void {
+  moveTo(target: CameraTransform, isInstant: boolean): void {
     cancelAnimationFrame(this.#moving);
-    const from = this.shot;
-    if (isCut) return this.#set(target);
+    const from = this.transform;
+    if (isInstant) return this.#set(target);
     const start = performance.now();
     const move = (time: number): void => {
-      const share = Math.min(1, Math.max(0, (time - start) / FLIGHT_MS));
+      const share = Math.min(1, Math.max(0, (time - start) / ANIMATION_MS));
       const eased = 1 - (1 - share) ** 3;
       const k = from.k * (target.k / from.k) ** eased;
       const mix = target.k === from.k ? eased : (k - from.k) / (target.k - from.k);
@@ -79,37 +80,39 @@ export class Camera {
     this.#moving = requestAnimationFrame(move);
   }
 
-  #set(shot: Shot): void {
-    if (this.#hands === undefined) {
-      this.shot = shot;
+  #set(shot: CameraTransform): void {
+    if (this.#gestures === undefined) {
+      this.transform = shot;
       return this.#moved(shot, false);
     }
-    const { zoom, at } = this.#hands;
+    const { zoom, at } = this.#gestures;
     this.#isOwnMove = true;
     select(this.#host).call(zoom.transform, at(shot));
     this.#isOwnMove = false;
   }
 }
 
-/** What the picture is drawn for; a larger stage shows it larger, up to this many times. */
+/** The size that the scene is designed for. A larger view scales it up, by at most `UNIT_MAX`. */
 const PAGE = { width: 1180, height: 500 };
 const UNIT_MAX = 1.6;
 
-/** Its smallest letters. */
-export const LETTER = 11;
+/** The size of the scene's smallest text. */
+export const BASE_FONT_SIZE = 11;
 
-/**
- * Pixels of the page for one of the picture: everything grows where there is room for it, and where
- * the smallest letters must have a certain size.
- */
-export const unitOf = (width: number, height: number, letter = LETTER): number =>
+/** Returns the page pixels per scene pixel: more in a large view, or when text must be larger. */
+export const unitOf = (width: number, height: number, fontSize = BASE_FONT_SIZE): number =>
   Math.max(
-    letter / LETTER,
+    fontSize / BASE_FONT_SIZE,
     Math.min(UNIT_MAX, Math.max(1, Math.min(width / PAGE.width, height / PAGE.height))),
   );
 
-/** The shot that shows a box whole, with some air around it. */
-export function shotOf(box: Box, width: number, height: number, closest = 4): Shot {
+/** Returns the transform that shows a whole box with a margin around it. */
+export function transformToFit(
+  box: Box,
+  width: number,
+  height: number,
+  closest = 4,
+): CameraTransform {
   const k = Math.min(closest, (width * 0.86) / box.width, (height * 0.82) / box.height);
   return {
     k,

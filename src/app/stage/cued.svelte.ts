@@ -1,2 +1,2 @@
-/** Keys of the marks that a lesson's cue points at. */
+/** The keys of the objects that a lesson's cue highlights. */
 export const cued = $state({ keys: [] as readonly string[] });

@@ -1,11 +1,13 @@
-/** A finger that rests asks for the menu: Android says so by itself, Safari on an iPhone does not. */
+/**
+ * Opens the context menu on a long press. Android does this itself, Safari on an iPhone does not.
+ */
 
-/** Real ms: a little longer than Android waits. */
-const REST_MS = 600;
-/** Pixels that a resting finger may tremble. */
-const TREMBLE = 10;
+/** Real ms: a little longer than Android's own delay. */
+const LONG_PRESS_MS = 600;
+/** The pixels that a finger may move during a long press. */
+const MOVE_TOLERANCE = 10;
 
-/** For `pointerdown`: sends `contextmenu`, unless the finger moves or leaves, or another one comes. */
+/** Handles `pointerdown`: dispatches `contextmenu` unless the finger moves, lifts or is joined. */
 export function awaitLongPress(down: PointerEvent): void {
   const { pointerType, isPrimary, target, clientX, clientY } = down;
   if (pointerType === 'mouse' || !isPrimary) return;
@@ -13,13 +15,13 @@ export function awaitLongPress(down: PointerEvent): void {
   const timer = setTimeout(() => {
     end();
     target?.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
-  }, REST_MS);
+  }, LONG_PRESS_MS);
   function end(): void {
     clearTimeout(timer);
     pressing.abort();
   }
   function move(event: PointerEvent): void {
-    if (Math.hypot(event.clientX - clientX, event.clientY - clientY) > TREMBLE) end();
+    if (Math.hypot(event.clientX - clientX, event.clientY - clientY) > MOVE_TOLERANCE) end();
   }
   const options = { capture: true, signal: pressing.signal };
   addEventListener('pointermove', move, options);

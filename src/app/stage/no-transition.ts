@@ -1,4 +1,4 @@
-/** Stands in for d3-transition: the camera eases its own flights, nothing is to be interrupted. */
+/** A stub for d3-transition. The camera animates itself, so there is nothing to interrupt. */
 import { selection } from 'd3-selection';
 
 (selection.prototype as unknown as Record<string, unknown>)['interrupt'] = function interruptAll(

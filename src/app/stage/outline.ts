@@ -1,4 +1,4 @@
-/** What is on the stage, in words: machines with their Pods, owners, Services, Pods that wait. */
+/** The cluster view as a text outline: machines with their Pods, owners, Services, pending Pods. */
 import type {
   CardView,
   MachineView,
@@ -13,33 +13,36 @@ import { sortMachines } from '../../scene/machine-boxes.ts';
 import { severityOf, isSystem } from '../../scene/text.ts';
 import type { Words } from '../words/en.ts';
 
-export interface Branch {
+export interface OutlineNode {
   readonly id: string;
-  /** What it stands for on the stage; absent for a heading. */
+  /** Its key in the cluster view. Absent for a heading. */
   readonly key?: string;
   readonly text: string;
-  readonly children: readonly Branch[];
+  readonly children: readonly OutlineNode[];
 }
 
-export interface Row {
+export interface OutlineRow {
   readonly id: string;
   readonly key?: string;
   readonly text: string;
   readonly depth: number;
 }
 
-/** More Pods than this under one machine are told as a number. */
+/** A machine's Pods beyond this number are only counted. */
 const PODS_MAX = 24;
 
-/** @param more what else is to be said of a machine. */
+/**
+ * Builds the outline.
+ * @param more returns additional nodes for a machine.
+ */
 export function outline(
   model: SceneModel,
   words: Words,
-  more?: (machine: MachineView) => Branch[],
-): Branch[] {
+  more?: (machine: MachineView) => OutlineNode[],
+): OutlineNode[] {
   const pods = [...model.pods.values()];
   const machines = sortMachines(model.machines.values()).map((machine) =>
-    machineBranch(
+    machineNode(
       machine,
       pods.filter((pod) => pod.node === machine.name),
       words,
@@ -59,27 +62,27 @@ export function outline(
     ...section(
       'owners',
       words.owners,
-      owners.map((owner) => ownerBranch(owner, words)),
+      owners.map((owner) => ownerNode(owner, words)),
     ),
     ...section(
       'services',
       words.services,
-      services.map((each) => serviceBranch(each, words)),
+      services.map((each) => serviceNode(each, words)),
     ),
-    ...section('cards', words.cards, [...model.cards.values()].map(cardBranch)),
-    ...section('waiting', words.waitingPods, podBranches(waiting, words)),
+    ...section('cards', words.cards, [...model.cards.values()].map(cardNode)),
+    ...section('waiting', words.waitingPods, podNodes(waiting, words)),
   ];
 }
 
-const section = (id: string, text: string, children: readonly Branch[]): Branch[] =>
+const section = (id: string, text: string, children: readonly OutlineNode[]): OutlineNode[] =>
   children.length === 0 ? [] : [{ id, text, children }];
 
-function machineBranch(
+function machineNode(
   machine: MachineView,
   pods: readonly PodView[],
   words: Words,
-  more: readonly Branch[],
-): Branch {
+  more: readonly OutlineNode[],
+): OutlineNode {
   const facts = [
     machine.name,
     machine.role,
@@ -98,25 +101,25 @@ function machineBranch(
     id: machineKey(machine.name),
     key: machineKey(machine.name),
     text: facts.filter(Boolean).join(', '),
-    children: [...podBranches(pods, words), ...components, ...more],
+    children: [...podNodes(pods, words), ...components, ...more],
   };
 }
 
-function podBranches(pods: readonly PodView[], words: Words): Branch[] {
+function podNodes(pods: readonly PodView[], words: Words): OutlineNode[] {
   const sorted = pods.toSorted(
     (a, b) =>
       Number(isSystem(a.namespace)) - Number(isSystem(b.namespace)) ||
       severityOf(b.look) - severityOf(a.look) ||
       (a.name < b.name ? -1 : 1),
   );
-  const shown = sorted.slice(0, PODS_MAX).map((pod) => podBranch(pod, words));
+  const shown = sorted.slice(0, PODS_MAX).map((pod) => podNode(pod, words));
   const left = sorted.length - shown.length;
   const first = sorted[PODS_MAX];
   if (first === undefined) return shown;
   return [...shown, { id: `more/${first.uid}`, text: words.more(left), children: [] }];
 }
 
-function podBranch(pod: PodView, words: Words): Branch {
+function podNode(pod: PodView, words: Words): OutlineNode {
   const restarts = pod.containers.reduce((sum, each) => sum + each.restarts, 0);
   const facts = [
     `Pod ${pod.name}`,
@@ -128,21 +131,21 @@ function podBranch(pod: PodView, words: Words): Branch {
   return { id: pod.uid, key: pod.uid, text: facts.filter(Boolean).join(', '), children: [] };
 }
 
-const ownerBranch = (owner: OwnerView, words: Words): Branch => ({
+const ownerNode = (owner: OwnerView, words: Words): OutlineNode => ({
   id: owner.uid,
   key: owner.uid,
   text: `${owner.kind} ${owner.name}, ${words.readyOf(owner.ready, owner.wanted)}`,
   children: [],
 });
 
-const cardBranch = ({ uid, kind, name, note }: CardView): Branch => ({
+const cardNode = ({ uid, kind, name, note }: CardView): OutlineNode => ({
   id: uid,
   key: uid,
   text: [`${kind} ${name}`, note].filter(Boolean).join(', '),
   children: [],
 });
 
-const serviceBranch = (service: ServiceView, words: Words): Branch => ({
+const serviceNode = (service: ServiceView, words: Words): OutlineNode => ({
   id: service.uid,
   key: service.uid,
   text: [
@@ -154,8 +157,8 @@ const serviceBranch = (service: ServiceView, words: Words): Branch => ({
   children: [],
 });
 
-export function flatten(branches: readonly Branch[], depth = 0): Row[] {
-  return branches.flatMap(({ children, ...row }) => [
+export function flatten(nodes: readonly OutlineNode[], depth = 0): OutlineRow[] {
+  return nodes.flatMap(({ children, ...row }) => [
     { ...row, depth },
     ...flatten(children, depth + 1),
   ]);

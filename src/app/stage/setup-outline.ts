@@ -1,4 +1,4 @@
-/** What the overlay shows of a machine, in words: for the stage's tree and for the inspector. */
+/** The overlay's information about a machine as text, for the tree and the inspector. */
 import { memberKey } from '../../scene/frame.ts';
 import { quorumOf, quorumStatus } from '../../scene/overlay/quorum.ts';
 import { stepKey, describeStep, stepTitle } from '../../scene/overlay/kubeadm-steps.ts';
@@ -6,31 +6,31 @@ import type { InventoryView, KubeadmRun, MachineView } from '../../worker/protoc
 import type { SetupWords } from '../words/setup.en.ts';
 
 /** One fact. */
-export interface Item {
-  /** What it stands for on the stage. */
+export interface SetupItem {
+  /** Its key in the cluster view. */
   readonly key?: string;
   readonly text: string;
   readonly isAmiss?: boolean;
-  /** What it means. */
+  /** An explanation. */
   readonly note?: string;
-  /** In the machine's own words: paths, objects, messages. */
+  /** Verbatim text from the machine: paths, objects, messages. */
   readonly quotes?: readonly string[];
 }
 
-export interface Section {
+export interface SetupSection {
   readonly id: 'not-ready' | 'raft' | 'kubeadm' | 'inventory';
   readonly title: string;
-  readonly items: readonly Item[];
+  readonly items: readonly SetupItem[];
 }
 
-/** What is most pressing comes first. */
+/** Returns a machine's sections, most urgent first. */
 export function sectionsOf(
   machine: MachineView,
   all: readonly MachineView[],
   words: SetupWords,
-): Section[] {
+): SetupSection[] {
   const { name, notReady, kubeadm, inventory, raft } = machine;
-  const sections: (Section | undefined)[] = [
+  const sections: (SetupSection | undefined)[] = [
     notReady && {
       id: 'not-ready',
       title: `NotReady: ${words.notReady[notReady.cause]}`,
@@ -49,7 +49,7 @@ function raftSection(
   name: string,
   all: readonly MachineView[],
   words: SetupWords,
-): Section | undefined {
+): SetupSection | undefined {
   const quorum = quorumOf(all);
   const { role, raft } = quorum?.members.find((each) => each.name === name) ?? {};
   if (quorum === undefined || role === undefined || raft === undefined) return undefined;
@@ -67,7 +67,7 @@ function raftSection(
   };
 }
 
-const runSection = (machine: string, run: KubeadmRun, words: SetupWords): Section => ({
+const runSection = (machine: string, run: KubeadmRun, words: SetupWords): SetupSection => ({
   id: 'kubeadm',
   title: `kubeadm ${run.command}`,
   items: run.steps.map((step) => ({
@@ -82,7 +82,7 @@ const runSection = (machine: string, run: KubeadmRun, words: SetupWords): Sectio
 const inventorySection = (
   { system, settings, packages }: InventoryView,
   words: SetupWords,
-): Section => ({
+): SetupSection => ({
   id: 'inventory',
   title: system,
   items: [

@@ -2,7 +2,7 @@
 import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../layout/breakpoints.ts';
 import type { Language } from '../words/index.svelte.ts';
-import { bringUpToDate } from '../session/storage-format.ts';
+import { migrateStorage } from '../session/storage-format.ts';
 import { languageOfBrowser, speak } from '../words/index.svelte.ts';
 
 export type Theme = 'abyss' | 'chart';
@@ -42,7 +42,7 @@ function initial(): Settings {
 
 function read(): Partial<Settings> {
   try {
-    bringUpToDate(localStorage);
+    migrateStorage(localStorage);
     return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Settings>;
   } catch {
     // Without storage, or with a corrupt value, use the defaults.

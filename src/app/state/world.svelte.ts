@@ -1,6 +1,6 @@
 /**
- * What the page knows of the world: the scene's model fed by the director, and what the learner
- * looks at. The page decides nothing about the cluster; it shows, and hands inputs over.
+ * The page's state: the scene's model, updated by the director, and what the learner has selected.
+ * The page decides nothing about the cluster; it only shows it and forwards inputs.
  */
 import type {
   Breakpoint,
@@ -30,10 +30,14 @@ import { fetchLesson, missingLessonNotice } from '../lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from '../session/address.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import { isEmbedded, isGuest } from './page-mode.ts';
-import { type Earlier, type Found, Keeper } from '../session/keeper.ts';
-import { pictureOf } from '../session/picture.ts';
-import { Saver } from '../session/saver.ts';
-import { inTime } from '../stage/beat.ts';
+import {
+  type EarlierSession,
+  type ResumedSession,
+  SessionKeeper,
+} from '../session/session-keeper.ts';
+import { viewSnapshotOf } from '../session/view-snapshot.ts';
+import { AutoSaver } from '../session/auto-saver.ts';
+import { beforeNextDraw } from '../stage/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { words } from '../words/index.svelte.ts';
@@ -41,7 +45,7 @@ import { refusalText } from '../words/refusals.ts';
 
 type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 
-/** Simulated ms: as near to the end as this is the end. */
+/** A time within this many simulated ms of the end counts as the present. */
 const PRESENT_MS = 50;
 const DEFAULT_WORLD = 'three-nodes';
 
@@ -51,12 +55,12 @@ class World {
   now = $state(0);
   /** Follows the model's version, at most once a frame. */
   version = $state(0);
-  /** Grows with each reset: what was drawn before has no motion to what is drawn now. */
+  /** Increases with each reset, after which nothing is animated from the earlier state. */
   resets = $state(0);
   isOpen = $state(false);
-  /** Another session has been asked for, and nothing of it has come. */
+  /** Whether another session was requested and its first update has not arrived. */
   isOpening = $state(false);
-  /** It begins: there is no history that it comes with. */
+  /** Whether the session is new, with no history to replay. */
   isNew = $state(true);
   selected = $state<string | undefined>();
   hovered = $state<string | undefined>();
@@ -64,156 +68,156 @@ class World {
   expanded = $state.raw<ReadonlySet<string>>(new Set());
   breakpoints = $state.raw<readonly Breakpoint[]>([]);
   crash = $state.raw<CrashReport | undefined>();
-  /** How many inputs the last recovery went on with. */
+  /** The number of inputs that the last crash recovery kept. */
   recovered: number | undefined;
   notice = $state.raw<Notice | undefined>();
-  /** Sessions that this browser keeps, beside the one that is open. */
-  earlier = $state.raw<readonly Earlier[]>([]);
-  /** What programs have given to an editor and wait for. */
+  /** The stored sessions other than the open one. */
+  earlier = $state.raw<readonly EarlierSession[]>([]);
+  /** Files that programs have opened in the editor and are waiting for. */
   openFiles = $state.raw<readonly OpenFile[]>([]);
-  /** What the laptop's web browser shows. */
+  /** The state of the laptop's web browser. */
   browser = $state.raw<BrowserView | undefined>();
-  /** The lesson that the session is of; that one plays freely, when there is none. */
+  /** The session's lesson. Undefined in free play. */
   lessonId = $state<string | undefined>();
-  /** How far one has come in it, at the moment that is shown. */
+  /** The learner's progress at the time that is shown. */
   lesson = $state.raw<LessonView | undefined>();
   terminal = $state('console');
   isAtPrompt = $state(false);
   director: Director | undefined;
-  /** The whole text of the terminal, for whoever starts to listen later. */
+  /** The whole text of the terminal, for listeners that subscribe later. */
   transcript = '';
 
   #listeners = new Set<TerminalListener>();
-  readonly #saver = new Saver(
+  readonly #saver = new AutoSaver(
     async () => {
       const session = await this.director?.export();
       if (session !== undefined) await this.#keeper.save(session);
     },
-    () => isEmbedded() || this.say(words.now.saveFailed, 'bad', this.exporting),
+    () => isEmbedded() || this.notify(words.now.saveFailed, 'bad', this.exportAction),
   );
-  readonly #keeper = new Keeper();
-  /** The clock stands because nobody was looking. */
-  #isUnwatched = false;
-  /** The stage has the screen: a class looks at it. */
+  readonly #keeper = new SessionKeeper();
+  /** Whether playback was paused because the user was away. */
+  #isAutoPaused = false;
+  /** Whether the page is in presentation mode. */
   isPresented = false;
-  /** Told of all that this page is told, while a class's window shows it, too. */
-  onlooker: ((report: UpdateMessage) => void) | undefined;
-  #opening: () => void = () => undefined;
-  /** Kept when the first world is open: what is typed before that waits for it. */
-  #opened = new Promise<void>((resolve) => (this.#opening = resolve));
+  /** Receives every update while an audience window is open. */
+  mirror: ((report: UpdateMessage) => void) | undefined;
+  #markOpened: () => void = () => undefined;
+  /** Resolves when the first world is open. Inputs typed before that wait for it. */
+  #opened = new Promise<void>((resolve) => (this.#markOpened = resolve));
 
-  #reach: () => void = () => undefined;
-  /** Kept when the director is there: it opens a world now, and the line is free. */
-  readonly reached = new Promise<void>((resolve) => (this.#reach = resolve));
+  #markConnected: () => void = () => undefined;
+  /** Resolves when the director has loaded, so that other downloads can start. */
+  readonly connected = new Promise<void>((resolve) => (this.#markConnected = resolve));
 
-  /** When the first world is open, and its files can be read. */
+  /** Resolves when the first world is open and its files can be read. */
   get opened(): Promise<void> {
     return this.#opened;
   }
 
-  /** Connects, unless somebody has, and opens what the address or the browser's store says. */
+  /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
-    const heardFiles = (isThere: boolean) => (this.notice = noticeAfterLoad(isThere, this.notice));
-    this.director = director ?? (await connect((isThere) => this.#hearLine(isThere), heardFiles));
-    // The director hears this before anything else: nothing need wait until it is there.
+    const onChunk = (isThere: boolean) => (this.notice = noticeAfterLoad(isThere, this.notice));
+    this.director = director ?? (await connect((isThere) => this.#onConnection(isThere), onChunk));
+    // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
-      (update, playback) => inTime(update.reset, () => this.#hear(update, playback)),
+      (update, playback) => beforeNextDraw(update.reset, () => this.#onUpdate(update, playback)),
       (crash) => (this.crash = crash),
     );
-    void subscribed.then(this.#reach);
+    void subscribed.then(this.#markConnected);
     if (!isGuest()) await this.#openFirst();
     await subscribed;
     this.isOpen = true;
-    this.#opening();
+    this.#markOpened();
     if (isGuest()) return;
-    addEventListener('pagehide', () => this.#keepMoment(true));
-    addEventListener('visibilitychange', () => this.#keepMoment());
-    setInterval(() => this.#keepMoment(), 2_000);
+    addEventListener('pagehide', () => this.#savePosition(true));
+    addEventListener('visibilitychange', () => this.#savePosition());
+    setInterval(() => this.#savePosition(), 2_000);
     pauseWhenAway(document, {
       isPlaying: () => this.playback.isPlaying,
       isShown: () => this.isPresented,
-      isShownElsewhere: () => this.onlooker !== undefined,
+      isShownElsewhere: () => this.mirror !== undefined,
       stop: () => {
-        this.#isUnwatched = true;
+        this.#isAutoPaused = true;
         this.pause();
       },
       resume: () => {
-        this.#isUnwatched = false;
+        this.#isAutoPaused = false;
         this.play();
-        this.say(words.now.unwatched, 'good');
+        this.notify(words.now.unwatched, 'good');
       },
     });
   }
 
-  #hearLine(isThere: boolean): void {
-    if (isThere) this.say(words.now.servedBack, 'good');
-    else this.say(words.now.servedLost, 'bad');
+  #onConnection(isThere: boolean): void {
+    if (isThere) this.notify(words.now.servedBack, 'good');
+    else this.notify(words.now.servedLost, 'bad');
   }
 
-  /** A served world may refuse, and its line may be lost: then the learner reads why. */
-  #ask(asked: Promise<unknown> | undefined): void {
-    asked?.catch((problem: unknown) => {
-      this.say(problem instanceof Error ? problem.message : String(problem), 'bad');
+  /** Shows a notice if a call fails, as when a served world refuses it or disconnects. */
+  #report(request: Promise<unknown> | undefined): void {
+    request?.catch((problem: unknown) => {
+      this.notify(problem instanceof Error ? problem.message : String(problem), 'bad');
     });
   }
 
   async #openFirst(): Promise<void> {
-    const found = await this.#keeper.find().catch(() => this.#keeper.nothing());
+    const found = await this.#keeper.find().catch(() => this.#keeper.startEmpty());
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
-    const asked = lessonInAddress();
-    const isOpen = asked === undefined || asked === lessonOf(found.session);
-    if (!isOpen && (await this.#openLesson(asked))) return;
-    if (await this.#goOn(found)) return;
+    const request = lessonInAddress();
+    const isOpen = request === undefined || request === lessonOf(found.session);
+    if (!isOpen && (await this.#openLesson(request))) return;
+    if (await this.#resume(found)) return;
     await this.#openNew();
   }
 
-  /** @returns false when there is nothing to go on with. */
-  async #goOn(found: Found): Promise<boolean> {
+  /** Resumes a stored session. Returns false if there is none or it is damaged. */
+  async #resume(found: ResumedSession): Promise<boolean> {
     const saved = found.session;
     if (saved === undefined) return false;
     const session = checkSession(saved);
-    if (!isRefusal(session)) this.#showAsLeft(found);
-    const refusal = isRefusal(session) ? session : await this.#openKept(session);
+    if (!isRefusal(session)) this.#showSnapshot(found);
+    const refusal = isRefusal(session) ? session : await this.#openSaved(session);
     if (refusal === undefined) {
       this.#saveSoon();
       return true;
     }
-    // It stays where it is; what is done now is another one.
-    await this.#keeper.renew();
+    // Keep the damaged session, and save further work under a new key.
+    await this.#keeper.startNew();
     const go = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
-    this.say(words.now.saveDamaged, 'bad', { text: words.now.download, go });
+    this.notify(words.now.saveDamaged, 'bad', { text: words.now.download, go });
     return false;
   }
 
-  /** A session, with the lesson that it is of; says so when it is not quite what it was. */
-  async #openKept(session: SessionFile): Promise<SessionProblem | undefined> {
+  /** Opens a session with its lesson. Shows a notice if it replays differently now. */
+  async #openSaved(session: SessionFile): Promise<SessionProblem | undefined> {
     const id = lessonOf(session);
     const found = id === undefined ? undefined : await fetchLesson(id);
     if (id && !found) return { error: 'damaged', detail: `there is no lesson ${id}` };
     const refusal = await this.#open({ session, ...(found && { lesson: found.lesson }) });
     const differences = refusal === undefined ? await this.director?.differences() : undefined;
     if (!differences?.length) return refusal;
-    await this.#keeper.renew(id);
-    (await import('../session/differences.ts')).sayDifferences(differences, session);
+    await this.#keeper.startNew(id);
+    (await import('../session/differences.ts')).showDifferences(differences, session);
     return undefined;
   }
 
   async #openNew(): Promise<void> {
-    const asked = new URLSearchParams(location.search).get('world') ?? DEFAULT_WORLD;
-    // It opens as it did when it was recorded: the page shows that until the world itself is here.
-    if (asked === DEFAULT_WORLD && opening !== undefined) {
-      this.#hear(opening.update, opening.playback);
+    const request = new URLSearchParams(location.search).get('world') ?? DEFAULT_WORLD;
+    // Show the recorded first update until the world itself has started.
+    if (request === DEFAULT_WORLD && opening !== undefined) {
+      this.#onUpdate(opening.update, opening.playback);
     }
-    const refusal = await this.#open({ world: asked });
+    const refusal = await this.#open({ world: request });
     if (refusal === undefined) return;
-    this.say(refusalText(refusal, 'file', asked), 'bad');
+    this.notify(refusalText(refusal, 'file', request), 'bad');
     await this.#open({ world: DEFAULT_WORLD });
   }
 
   /**
-   * A lesson is a session of its own: the one before is kept, and one comes back to it.
-   * @param isAnew whether from its start, also when one has been in it.
-   * @param taken its session, when it is not the one that is kept.
+   * Opens a lesson in its own session. The previous session stays stored.
+   * @param isAnew whether to start again even if the lesson was started before.
+   * @param taken a session to use instead of the stored one.
    */
   async openLesson(id: string, isAnew = false, taken?: SessionFile): Promise<void> {
     await this.#opened;
@@ -227,8 +231,8 @@ class World {
       return false;
     }
     const { lesson } = found;
-    await this.#saver.now();
-    const kept = await this.#keeper.takeUpLesson(id).catch(() => undefined);
+    await this.#saver.saveNow();
+    const kept = await this.#keeper.switchToLesson(id).catch(() => undefined);
     const session = isAnew ? undefined : checkSession(taken ?? kept);
     const isKept = session !== undefined && !isRefusal(session);
     const refusal = isKept ? await this.#open({ session, lesson }) : undefined;
@@ -240,26 +244,26 @@ class World {
     return true;
   }
 
-  /** Back to the session that is no lesson's, as one left it. */
+  /** Returns to the user's own cluster, as it was left. */
   async openSandbox(): Promise<void> {
     await this.#opened;
-    await this.#saver.now();
-    const kept = await this.#keeper.takeUpSandbox().catch(() => undefined);
+    await this.#saver.saveNow();
+    const kept = await this.#keeper.switchToSandbox().catch(() => undefined);
     const session = checkSession(kept);
-    const refusal = isRefusal(session) ? session : await this.#openKept(session);
+    const refusal = isRefusal(session) ? session : await this.#openSaved(session);
     if (refusal !== undefined) {
-      await this.#keeper.renew();
+      await this.#keeper.startNew();
       await this.#openNew();
     }
     this.selected = undefined;
     this.#saveSoon();
   }
 
-  /** Begins a step of the lesson, or answers a question of it. */
+  /** Starts a lesson step, or answers a lesson's question. */
   async move(move: LessonMove): Promise<void> {
     await this.#opened;
     const moved = this.director?.move(move);
-    this.#ask(moved);
+    this.#report(moved);
     await moved?.catch(() => undefined);
     this.#saveSoon();
   }
@@ -269,10 +273,10 @@ class World {
     this.#saveSoon();
   }
 
-  /** As the page was left, until the world has come as far. */
-  #showAsLeft({ session, left, picture }: Found): void {
+  /** Shows the saved snapshot and playback state until the replay catches up. */
+  #showSnapshot({ session, left, picture }: ResumedSession): void {
     this.lessonId = lessonOf(session);
-    if (picture !== undefined) this.#hear(picture.update, picture.playback);
+    if (picture !== undefined) this.#onUpdate(picture.update, picture.playback);
     if (left === undefined) return;
     this.setPace(left.pace);
     this.setBreakpoints(left.breakpoints);
@@ -281,16 +285,16 @@ class World {
   async #openLink(): Promise<boolean> {
     const { fromFragment } = await import('../session/share.ts');
     const linked = fromFragment(location.hash);
-    const refusal = isRefusal(linked) ? linked : await this.#openKept(linked);
-    if (refusal !== undefined) this.say(refusalText(refusal, 'link'), 'bad');
+    const refusal = isRefusal(linked) ? linked : await this.#openSaved(linked);
+    if (refusal !== undefined) this.notify(refusalText(refusal, 'link'), 'bad');
     else await this.#startAnother().then(this.play);
     return refusal === undefined;
   }
 
-  /** The session before stays as it was saved last. */
+  /** Saves under a new key from now on. The previous session stays as it was last saved. */
   async #startAnother(): Promise<void> {
     this.selected = undefined;
-    await this.#keeper.renew(this.lessonId);
+    await this.#keeper.startNew(this.lessonId);
     this.#saveSoon();
   }
 
@@ -299,7 +303,7 @@ class World {
     this.isOpening = true;
     this.isNew = opening.session === undefined;
     this.lessonId = opening.lesson?.id;
-    // What is shown of a session that was left here stays until it is open.
+    // Keep showing a resumed lesson's snapshot until its session is open.
     if (opening.session === undefined || this.lesson?.id !== this.lessonId) this.lesson = undefined;
     const refusal = await this.director?.open(opening);
     if (refusal !== undefined) {
@@ -310,43 +314,43 @@ class World {
     return refusal;
   }
 
-  #hear(update: ViewUpdate, playback: Playback): void {
-    this.onlooker?.({ update, playback });
-    // Another session: what lay ahead in the last one does not lie ahead in this one.
+  #onUpdate(update: ViewUpdate, playback: Playback): void {
+    this.mirror?.({ update, playback });
+    // A new session: drop the previous one's future ticks.
     if (this.isOpening && update.reset) {
       this.model.ticks = [];
       this.isOpening = false;
-    } else if (playback.branch !== this.playback.branch) this.#forgetAhead(playback);
+    } else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
     applyUpdate(this.model, update);
     if (update.reset) this.resets += 1;
     this.playback = playback;
     this.now = update.now;
     this.version = this.model.version;
-    // Somewhere else: a page that is closed right now finds its way back.
-    if (update.reset) this.#keepMoment();
+    // Save the position after a seek, in case the page is closed right away.
+    if (update.reset) this.#savePosition();
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
     if (update.openFiles !== undefined) this.openFiles = update.openFiles;
     if (update.reset || update.browser !== undefined) this.browser = update.browser;
-    for (const text of update.terminals) this.#hearTerminal(text, update.reset);
+    for (const text of update.terminals) this.#onTerminalText(text, update.reset);
   }
 
-  /** What lay ahead on the branch that was left does not happen on this one. */
-  #forgetAhead({ branches }: Playback): void {
+  /** Drops the ticks after the fork, which belong to the branch that was left. */
+  #dropFutureTicks({ branches }: Playback): void {
     const left = branches.find(({ id }) => id === this.playback.branch) ?? branches[0];
     const parted = left?.forkedAt ?? 0;
     this.model.ticks = this.model.ticks.filter(({ at }) => at < parted);
   }
 
-  #hearTerminal(text: TerminalText, isWhole: boolean): void {
+  #onTerminalText(text: TerminalText, isWhole: boolean): void {
     this.terminal = text.terminal;
-    // What a command has done is worth keeping when it has ended.
+    // Save when a command has finished.
     if (text.isAtPrompt && !this.isAtPrompt && !isWhole) this.#saveSoon();
     this.isAtPrompt = text.isAtPrompt;
     this.transcript = isWhole ? text.text : this.transcript + text.text;
     for (const listener of this.#listeners) listener(text, isWhole);
   }
 
-  /** Hears the terminal from its first letter on. */
+  /** Subscribes to the terminal, starting with its whole text. Returns the unsubscribe function. */
   onTerminal(listener: TerminalListener): () => void {
     this.#listeners.add(listener);
     const { terminal, transcript, isAtPrompt } = this;
@@ -354,66 +358,69 @@ class World {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Hands an input to the world; it is saved within the second. */
+  /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
     if (this.notice?.isOfLast === true) this.notice = undefined;
     await this.#opened;
-    // A link that is still there says what is no longer so.
+    // Remove a share link from the address, since it is now out of date.
     showInAddress(this.lessonId);
     const acted = this.director?.act(input);
-    this.#ask(acted);
+    this.#report(acted);
     await acted?.catch(() => undefined);
     this.#saveSoon();
   }
 
-  /** A served world is kept where it is served. */
+  /** A guest page does not save its world. */
   #saveSoon(): void {
-    if (!isGuest()) this.#saver.soon();
+    if (!isGuest()) this.#saver.schedule();
   }
 
-  /** The way out when a session can be kept nowhere else. */
-  get exporting(): Notice['way'] {
+  /** The notice action that exports the session, for when it cannot be stored or shared. */
+  get exportAction(): Notice['way'] {
     return { text: words.now.exportFile, go: () => void this.exportSession() };
   }
 
   async exportSession(): Promise<void> {
     const exported = this.director?.export();
-    this.#ask(exported);
+    this.#report(exported);
     const session = await exported?.catch(() => undefined);
     if (session !== undefined) download('kubarium-session.json', JSON.stringify(session));
   }
 
-  /** @param isLeaving whether nobody may come back to this very page. */
-  #keepMoment(isLeaving = document.hidden): void {
+  /**
+   * Saves the playback position.
+   * @param isLeaving whether the page may be about to close.
+   */
+  #savePosition(isLeaving = document.hidden): void {
     if (!this.isOpen) return;
     const { playback, breakpoints, terminal, transcript, isAtPrompt } = this;
     const { isPlaying, until, pace } = playback;
-    // While it plays, the page is a little behind; what stands still may stand in slow motion.
+    // While playing, the page lags a little. While paused, even a small distance is deliberate.
     const isPresent = until - this.now <= (isPlaying ? PRESENT_MS : 1);
     const now = isPresent ? until : this.now;
-    // Who comes back wants it to go on.
-    const isPaused = !isPlaying && !this.#isUnwatched;
+    // An automatic pause is not saved, so playback resumes on return.
+    const isPaused = !isPlaying && !this.#isAutoPaused;
     const text = { terminal, text: transcript, isAtPrompt };
-    const picture = isLeaving ? pictureOf(this.model, playback, text, this.lesson) : undefined;
-    this.#keeper.keepMoment({ now, until, isPaused, pace, breakpoints }, picture);
+    const picture = isLeaving ? viewSnapshotOf(this.model, playback, text, this.lesson) : undefined;
+    this.#keeper.savePosition({ now, until, isPaused, pace, breakpoints }, picture);
   }
 
-  play = (): void => this.#ask(this.director?.play());
-  /** A world plays when it opens: who stops it before that wants it to stand there. */
-  pause = (): void => this.#ask(this.#opened.then(() => this.director?.pause()));
+  play = (): void => this.#report(this.director?.play());
+  /** Waits for the world to open, because a world starts playing when it opens. */
+  pause = (): void => this.#report(this.#opened.then(() => this.director?.pause()));
   toggle = (): void => (this.playback.isPlaying ? this.pause() : this.play());
-  setPace = (pace: Pace): void => this.#ask(this.director?.setPace(pace));
-  /** So does who goes elsewhere. */
-  seek = (at: number): void => this.#ask(this.#opened.then(() => this.director?.seek(at)));
-  /** Goes to a moment and plays on from there. */
+  setPace = (pace: Pace): void => this.#report(this.director?.setPace(pace));
+  /** Also waits for the world to open. */
+  seek = (at: number): void => this.#report(this.#opened.then(() => this.director?.seek(at)));
+  /** Seeks to a time and plays from there. */
   replay = (at: number): void => {
     this.seek(at);
-    this.#ask(this.#opened.then(() => this.director?.play()));
+    this.#report(this.#opened.then(() => this.director?.play()));
   };
   step = (direction: 1 | -1): void =>
-    this.#ask(this.#opened.then(() => this.director?.step(direction)));
+    this.#report(this.#opened.then(() => this.director?.step(direction)));
 
-  /** Takes the last input back, and says which: it can be had again. */
+  /** Undoes the last input, and shows a notice with a Redo button. */
   undo = async (): Promise<void> => {
     const { playback, now } = this;
     if (!playback.canUndo) return;
@@ -439,34 +446,34 @@ class World {
     void this.director?.setBreakpoints(breakpoints);
   }
 
-  fold(what: string): void {
+  toggleExpanded(what: string): void {
     const next = new Set(this.expanded);
     if (!next.delete(what)) next.add(what);
     this.expanded = next;
   }
 
-  say(text: string, kind: Notice['kind'], way?: Notice['way']): void {
+  notify(text: string, kind: Notice['kind'], way?: Notice['way']): void {
     this.notice = { text, kind, ...(way === undefined ? {} : { way }) };
   }
 
-  /** Opens a session that came from outside; the one before is kept. */
+  /** Opens an imported session. The previous one stays stored. */
   openSession(session: SessionFile): Promise<boolean> {
-    return this.#replace(() => this.#openKept(session));
+    return this.#replace(() => this.#openSaved(session));
   }
 
   async openFresh(world: string): Promise<void> {
     if (await this.#replace(() => this.#open({ world }), world))
-      this.say(words.now.sessionBegun, 'good');
+      this.notify(words.now.sessionBegun, 'good');
   }
 
   async #replace(
     open: () => Promise<SessionProblem | undefined>,
     world?: string,
   ): Promise<boolean> {
-    await this.#saver.now();
+    await this.#saver.saveNow();
     const refusal = await open();
     if (refusal === undefined) await this.#startAnother();
-    else this.say(refusalText(refusal, 'file', world), 'bad');
+    else this.notify(refusalText(refusal, 'file', world), 'bad');
     return refusal === undefined;
   }
 
@@ -474,23 +481,23 @@ class World {
     this.earlier = await this.#keeper.earlier().catch(() => []);
   }
 
-  async openEarlier({ tab }: Earlier): Promise<void> {
-    await this.#saver.now();
-    const session = checkSession(await this.#keeper.takeUp(tab));
-    const refusal = isRefusal(session) ? session : await this.#openKept(session);
+  async openEarlier({ tab }: EarlierSession): Promise<void> {
+    await this.#saver.saveNow();
+    const session = checkSession(await this.#keeper.switchTo(tab));
+    const refusal = isRefusal(session) ? session : await this.#openSaved(session);
     if (refusal === undefined) this.selected = undefined;
     else {
-      await this.#keeper.renew();
-      this.say(refusalText(refusal, 'file'), 'bad');
+      await this.#keeper.startNew();
+      this.notify(refusalText(refusal, 'file'), 'bad');
     }
     this.#saveSoon();
   }
 
-  /** After a crash: where all was well, without what led to it. */
+  /** Recovers from a crash, without the inputs that led to it. */
   async recover({ session }: RecoveryOption): Promise<void> {
     this.crash = undefined;
     this.recovered = session.inputs.length;
-    await this.#openKept(session);
+    await this.#openSaved(session);
     this.#saveSoon();
   }
 }

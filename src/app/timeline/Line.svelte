@@ -1,51 +1,51 @@
 <script lang="ts">
   /**
-   * The line itself: ticks by kind, a peek on hover, a handle to drag or to walk by keys, and under
-   * it the branches that left it.
+   * The timeline's track: ticks, a preview on hover, a handle for dragging and keys, and the other
+   * branches below it.
    */
   import type { Branch, ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import { later } from '../stage/beat.ts';
+  import { drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, timeScale } from './scale.ts';
   import type Strands from './Strands.svelte';
-  import { BEND, LANE, nameOfBranch, strandsOf } from './strands.ts';
+  import { BEND, LANE, nameOfBranch, layOutBranches } from './branch-lines.ts';
 
   let width = $state(600);
   let peekX = $state<number | undefined>();
   let peekedBranch = $state.raw<Branch | undefined>();
   let glimpse = $state.raw<ClusterPreview | undefined>();
   let isDragging = $state(false);
-  /** While the handle is dragged, it is where the finger is: the world follows as fast as it can. */
+  /** The time under the pointer while dragging. The simulation follows as fast as it can. */
   let draggedTo = $state(0);
   let ticks = $state.raw<readonly Tick[]>([]);
   let from = $state(0);
   let until = $state(1);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let looking: ReturnType<typeof setTimeout> | undefined;
+  let previewTimer: ReturnType<typeof setTimeout> | undefined;
   let slider: HTMLElement;
-  let strandsList = $state<Strands | undefined>();
+  let branchList = $state<Strands | undefined>();
 
   const PAD = 8;
   const RAIL = 24;
   const HEIGHT = 44;
   const REFRESH_MS = 160;
-  /** So long the pointer rests before the world is asked what was there. */
+  /** How long the pointer must rest before a preview is requested. */
   const REST_MS = 60;
-  /** More branches than this are found in the list only. */
-  const STRANDS_MOST = 4;
+  /** Further branches appear only in the list. */
+  const MAX_BRANCH_LINES = 4;
 
   $effect(() => {
     void world.now;
-    timer ??= later(REFRESH_MS, () => {
+    timer ??= drawLater(REFRESH_MS, () => {
       timer = undefined;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
-      // The line grows under a pointer that rests.
+      // The scale changes under a resting pointer as the timeline grows.
       const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (glimpse?.at ?? 0);
-      if (Math.abs(moved) > 500) look(peekX);
+      if (Math.abs(moved) > 500) requestPreview(peekX);
     });
   });
 
@@ -56,14 +56,16 @@
 
   let height = $state(innerHeight);
   const room = $derived(Math.max(40, width - 2 * PAD));
-  /** Each takes a line from the stage, which on a small screen has none to spare. */
-  const strandsMost = $derived(width < 240 ? 0 : width < 500 || height < 800 ? 1 : STRANDS_MOST);
+  /** Each branch takes height from the cluster view, so small screens show fewer. */
+  const maxBranchLines = $derived(
+    width < 240 ? 0 : width < 500 || height < 800 ? 1 : MAX_BRANCH_LINES,
+  );
   const others = $derived(
     world.playback.branches
       .filter((branch) => branch.id !== world.playback.branch)
-      .filter((_, at, all) => at >= all.length - strandsMost),
+      .filter((_, at, all) => at >= all.length - maxBranchLines),
   );
-  /** The other branches may have gone on for longer. */
+  /** The right end of the scale. Other branches may be longer than this one. */
   const end = $derived(Math.max(until, ...others.map((branch) => branch.until)));
   const scale = $derived.by(() => {
     const moments = ticks.map((tick) => tick.at);
@@ -73,7 +75,7 @@
   });
   const buckets = $derived(bucketsOf(ticks, scale));
   const shapes = $derived(shapesOf(buckets, RAIL));
-  const strands = $derived(strandsOf(others, scale, room, widthOf));
+  const strands = $derived(layOutBranches(others, scale, room, widthOf));
   const marks = $derived(
     marksOf(scale, end, room).filter((at) =>
       strands.every((strand) => Math.abs(scale.toX(at) - strand.from - BEND / 2) > 26),
@@ -83,7 +85,7 @@
   const handle = $derived(Math.round(scale.toX(isDragging ? draggedTo : world.now)));
   const peeked = $derived(peekX === undefined ? undefined : peekAt(peekX));
 
-  /** In the mono font, eleven pixels high. */
+  /** Estimates the width of a branch's name in the 11 px mono font. */
   function widthOf(branch: Branch): number {
     return nameOfBranch(branch, words.now).length * 6.7 + 11;
   }
@@ -94,13 +96,13 @@
     return { at, ticks: near.flatMap((bucket) => bucket.ticks) };
   }
 
-  /** Asks the world what was there, as soon as the pointer rests. */
-  function look(x: number | undefined): void {
+  /** Requests a preview for a position once the pointer rests. */
+  function requestPreview(x: number | undefined): void {
     peekX = x;
-    clearTimeout(looking);
+    clearTimeout(previewTimer);
     if (x === undefined || isDragging) return void (glimpse = undefined);
     const at = Math.min(until, scale.toTime(x));
-    looking = setTimeout(() => {
+    previewTimer = setTimeout(() => {
       void world.director?.glimpse(at).then(
         (found) => {
           if (peekX !== undefined && found !== undefined) glimpse = found;
@@ -115,17 +117,17 @@
     return Math.min(room, Math.max(0, event.clientX - rect.left - PAD));
   }
 
-  let sought = 0;
+  let lastSeekAt = 0;
   function seekTo(x: number, isLast: boolean): void {
     draggedTo = Math.min(until, scale.toTime(x));
     const time = performance.now();
-    if (!isLast && time - sought < 60) return;
-    sought = time;
+    if (!isLast && time - lastSeekAt < 60) return;
+    lastSeekAt = time;
     world.seek(Math.round(draggedTo));
   }
 
   function press(event: KeyboardEvent): void {
-    // The line is drawn a little later than the world goes on: a key means the world.
+    // The drawn range lags a little behind the simulation, so use the current one.
     const { from: first, until: last } = ends();
     const far = event.shiftKey ? 10_000 : 1_000;
     const moves: Record<string, number> = {
@@ -140,7 +142,7 @@
     if (at === undefined && event.key !== 'ArrowDown') return;
     event.preventDefault();
     event.stopPropagation();
-    if (at === undefined) strandsList?.focus();
+    if (at === undefined) branchList?.focus();
     else world.seek(Math.min(last, Math.max(first, at)));
   }
 </script>
@@ -162,19 +164,19 @@
     onpointerdown={(event) => {
       event.currentTarget.setPointerCapture(event.pointerId);
       isDragging = true;
-      look(undefined);
+      requestPreview(undefined);
       seekTo(xOf(event), false);
     }}
     onpointermove={(event) => {
       if (isDragging) seekTo(xOf(event), false);
-      else if (event.pointerType === 'mouse') look(xOf(event));
+      else if (event.pointerType === 'mouse') requestPreview(xOf(event));
     }}
     onpointerup={(event) => {
       if (isDragging) seekTo(xOf(event), true);
       isDragging = false;
     }}
     onpointercancel={() => (isDragging = false)}
-    onpointerleave={() => look(undefined)}
+    onpointerleave={() => requestPreview(undefined)}
   >
     <svg {width} height={HEIGHT} aria-hidden="true">
       <g transform="translate({PAD},0)">
@@ -197,7 +199,7 @@
     <div class="strands" style:left="{PAD}px" style:width="{room}px">
       {#await import('./Strands.svelte') then { default: Branches }}
         <Branches
-          bind:this={strandsList}
+          bind:this={branchList}
           {strands}
           {scale}
           rail={RAIL}

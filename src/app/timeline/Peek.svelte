@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What was at another moment: the cluster in small, and what happened just then. */
+  /** The preview of another time: a miniature of the cluster, and the events at that time. */
   import type { ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';

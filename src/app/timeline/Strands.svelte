@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** The other branches: each leaves the line where the past was changed, and can be gone to. */
+  /** The other branches, drawn from the point where each forks. Clicking one switches to it. */
   import type { Branch } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import type { TimeScale } from './scale.ts';
-  import { BEND, LANE, type Strand, laneY, nameOfBranch } from './strands.ts';
+  import { BEND, LANE, type BranchLine, laneY, nameOfBranch } from './branch-lines.ts';
 
   let {
     strands,
@@ -13,9 +13,9 @@
     onpeek,
     onleave,
   }: {
-    strands: readonly Strand[];
+    strands: readonly BranchLine[];
     scale: TimeScale;
-    /** Height of the line that they leave. */
+    /** The y of the main track. */
     rail: number;
     onpeek: (branch: Branch | undefined) => void;
     onleave: () => void;
@@ -29,12 +29,12 @@
     onpeek(branch);
   }
 
-  function way({ from, to, lane }: Strand): string {
+  function pathOf({ from, to, lane }: BranchLine): string {
     const y = laneY(lane);
     return `M${from} ${rail}c${BEND * 0.6} 0 ${BEND * 0.3} ${y - rail} ${BEND} ${y - rail}H${to}`;
   }
 
-  /** Down and up walk them; up from the first one goes back to the line. */
+  /** Up and Down move between branches. Up from the first returns to the track. */
   function press(event: KeyboardEvent): void {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (by === undefined) return;
@@ -54,7 +54,7 @@
 <svg aria-hidden="true">
   {#each strands as strand (strand.branch.id)}
     <g class:pointed={pointed === strand.branch.id}>
-      <path pathLength="1" d={way(strand)} />
+      <path pathLength="1" d={pathOf(strand)} />
       {#each strand.branch.done as action, index (index)}
         {#if scale.toX(action.at) > strand.from + BEND && scale.toX(action.at) < strand.to}
           <path class="action" d="M{scale.toX(action.at)} {laneY(strand.lane) - 3}v6" />

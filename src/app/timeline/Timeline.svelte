@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The memory of the world: play, step, speed, and the line of what happened. */
+  /** The timeline: play, step, speed, and the track of events. */
   import type { Breakpoint, Pace } from '../../worker/protocol.ts';
   import { formatClock, formatSpeed } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';
@@ -8,7 +8,7 @@
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Line from './Line.svelte';
-  import { nameOfBranch } from './strands.ts';
+  import { nameOfBranch } from './branch-lines.ts';
 
   const PACES: readonly Pace[] = ['explain', 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
   const BREAKS: readonly (readonly [Breakpoint, keyof Words])[] = [
@@ -19,15 +19,15 @@
   ];
 
   const isBehind = $derived(world.playback.until - world.now > 50);
-  // The present of a served world is others', too: it keeps to the clock.
+  // Others share a served world's present, so explain speed is offered only in its past.
   const paces = $derived(world.playback.isServed && !isBehind ? PACES.slice(1) : PACES);
 
-  /** What the choice of speed does not say already. */
+  /** Whether the actual speed differs from the selected one. */
   const isPaced = $derived(
     world.playback.isPlaying && world.playback.factor !== world.playback.pace,
   );
 
-  /** Slow motion as one would say it; its last digits would only flicker. */
+  /** Formats slow motion as "N times slower", rounded so that it does not flicker. */
   function paceText(factor: number): string {
     if (factor >= 1 || factor <= 0) return formatSpeed(factor);
     return words.now.slower(formatSpeed(Number((1 / factor).toPrecision(1))));
@@ -204,7 +204,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  /* One row: who has little room drags the line. */
+  /* One row without step buttons: on a small screen the user drags the track. */
   @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
     .timeline {
       gap: var(--s2);

@@ -1,4 +1,4 @@
-/** Ticks that would lie on one another, gathered: as many marks as the line has room for. */
+/** Merges ticks that would overlap into buckets, one per mark on the timeline. */
 import type { Tick } from '../../worker/protocol.ts';
 import type { TimeScale } from './scale.ts';
 
@@ -8,7 +8,7 @@ export interface Bucket {
   readonly ticks: readonly Tick[];
 }
 
-/** What matters more is what a full bucket shows. */
+/** The kinds by priority. A bucket is drawn as its highest kind. */
 const RANK: readonly Tick['kind'][] = [
   'input',
   'fault',
@@ -20,7 +20,7 @@ const RANK: readonly Tick['kind'][] = [
   'created',
 ];
 
-/** Each kind has its own height on the line: form, not colour alone. */
+/** Returns a kind's rank. It also sets the mark's height, so kinds differ in more than colour. */
 export const rankOf = (kind: Tick['kind']): number => RANK.indexOf(kind);
 
 export const BUCKET_WIDTH = 5;
@@ -41,7 +41,7 @@ export function bucketsOf(ticks: readonly Tick[], scale: TimeScale): Bucket[] {
   }));
 }
 
-/** How a kind of tick is drawn, from the rail upwards: a flag, a bolt, or a stroke by its weight. */
+/** Returns a bucket's path: a flag for an input, a bolt for a fault, or else a stroke. */
 function shapeOf({ x, kind, ticks }: Bucket, rail: number): string {
   if (kind === 'input') return `M${x} ${rail - 3}v-12h7l-2 2.5 2 2.5h-7`;
   if (kind === 'fault') return `M${x + 2} ${rail - 16}l-4 6h4l-4 6`;
@@ -49,7 +49,7 @@ function shapeOf({ x, kind, ticks }: Bucket, rail: number): string {
   return `M${x} ${rail - 3}v${-height}`;
 }
 
-/** All of a kind in one path: hundreds that move with each second would cost every frame. */
+/** Returns one path per kind, because hundreds of moving elements would slow every frame. */
 export function shapesOf(
   buckets: readonly Bucket[],
   rail: number,

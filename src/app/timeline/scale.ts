@@ -1,44 +1,47 @@
 /**
- * The timeline's scale: time as it was interesting. A gap in which nothing happened takes less
- * room the longer it is, so that the seconds in which all happens stay wide enough to point at.
+ * The timeline's non-linear scale. Long idle gaps are compressed, so that the busy seconds stay
+ * wide enough to point at.
  */
 export interface TimeScale {
   readonly toX: (at: number) => number;
   readonly toTime: (x: number) => number;
 }
 
-/** Up to here, a gap has its full length. */
+/** Gaps up to this length are not compressed. */
 const PLAIN_MS = 3_000;
 
-/** The room for a gap, in the unit of milliseconds of a short one. */
-const room = (gap: number): number =>
+/** Returns a gap's compressed length, in ms. */
+const compress = (gap: number): number =>
   gap <= PLAIN_MS ? gap : PLAIN_MS + PLAIN_MS * 0.5 * Math.log2(1 + (gap - PLAIN_MS) / PLAIN_MS);
 
-/** From when to when, in simulated ms. */
-export interface Span {
+/** A time range in simulated ms. */
+export interface TimeSpan {
   readonly from: number;
   readonly until: number;
 }
 
-export function timeScale(moments: readonly number[], span: Span, width: number): TimeScale {
+export function timeScale(times: readonly number[], span: TimeSpan, width: number): TimeScale {
   const { from, until } = span;
   const stops = [from];
-  for (const moment of moments) {
-    if (moment > (stops.at(-1) as number) && moment < until) stops.push(moment);
+  for (const time of times) {
+    if (time > (stops.at(-1) as number) && time < until) stops.push(time);
   }
   stops.push(Math.max(until, (stops.at(-1) as number) + 1));
   const places = [0];
   for (let index = 1; index < stops.length; index += 1) {
     const gap = (stops[index] as number) - (stops[index - 1] as number);
-    places.push((places[index - 1] as number) + room(gap));
+    places.push((places[index - 1] as number) + compress(gap));
   }
   const whole = places.at(-1) as number;
   const range = places.map((place) => (place / whole) * width);
-  return { toX: (at) => between(stops, range, at), toTime: (x) => between(range, stops, x) };
+  return {
+    toX: (at) => interpolate(stops, range, at),
+    toTime: (x) => interpolate(range, stops, x),
+  };
 }
 
-/** A value carried from one list of rising stops to another, clamped to their ends. */
-function between(from: readonly number[], to: readonly number[], value: number): number {
+/** Interpolates a value between two ascending lists of stops, clamped to their ends. */
+function interpolate(from: readonly number[], to: readonly number[], value: number): number {
   let [low, high] = [0, from.length - 1];
   while (high - low > 1) {
     const middle = (low + high) >> 1;
@@ -52,7 +55,7 @@ function between(from: readonly number[], to: readonly number[], value: number):
 
 const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600].map((each) => each * 1000);
 
-/** Moments to name under the line, at least so many pixels apart. */
+/** Returns the times to label under the track, at least `apart` pixels apart. */
 export function marksOf(scale: TimeScale, until: number, width: number, apart = 84): number[] {
   const marks: number[] = [];
   let last = -apart;
@@ -68,7 +71,7 @@ export function marksOf(scale: TimeScale, until: number, width: number, apart = 
   return marks;
 }
 
-/** The roundest moment between two. */
+/** Returns the roundest time in a range. */
 function roundNear(from: number, to: number): number | undefined {
   for (const step of STEPS.toReversed()) {
     const at = Math.ceil(from / step) * step;

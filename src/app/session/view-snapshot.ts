@@ -1,15 +1,15 @@
 /**
- * What the page shows, as a report that shows it again: whoever comes back sees the cluster as they
- * left it while its history is being replayed. The clock stands and says so.
+ * A snapshot of the page's state as an update. A returning user sees it, paused, while the session
+ * is being replayed.
  */
 import type { SceneModel } from '../../scene/model.ts';
 import type { LessonView, Playback, UpdateMessage, TerminalText } from '../../worker/protocol.ts';
 
-/** Characters of the terminal: some screens full. */
+/** The number of terminal characters kept: a few screens. */
 const TEXT_MAX = 20_000;
 const TICKS_MAX = 400;
 
-export function pictureOf(
+export function viewSnapshotOf(
   model: SceneModel,
   playback: Playback,
   terminal: TerminalText,

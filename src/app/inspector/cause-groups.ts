@@ -1,8 +1,8 @@
-/** A chain of causes as one reads it: thing by thing, and what was done over and over said once. */
+/** Prepares a chain of causes for display: grouped by object, with repeated writes merged. */
 import type { Cause, Reason } from '../../worker/protocol.ts';
 
-export interface Step {
-  /** When it was done last. */
+export interface CauseStep {
+  /** The time of the latest repetition. */
   readonly at: number;
   readonly by: string;
   readonly verb: string;
@@ -10,15 +10,18 @@ export interface Step {
   readonly times: number;
 }
 
-export interface Link {
-  /** `Pod web-1`. */
+export interface CauseGroup {
+  /** For example `Pod web-1`. */
   readonly what: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly CauseStep[];
 }
 
-/** @param causes newest first; each says `VERB KIND NAME`. */
-export function chainOf(causes: readonly Cause[]): Link[] {
-  const links: { what: string; steps: Step[] }[] = [];
+/**
+ * Groups causes by object.
+ * @param causes newest first, each with `what` as `VERB KIND NAME`.
+ */
+export function groupCauses(causes: readonly Cause[]): CauseGroup[] {
+  const links: { what: string; steps: CauseStep[] }[] = [];
   for (const { at, by, what: change, because } of causes) {
     const [, verb = '', what = ''] = /^(\S+) (.*)$/.exec(change) ?? [];
     let link = links.at(-1);

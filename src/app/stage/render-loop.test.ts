@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { inTime, later, startBeat } from './beat.ts';
+import { beforeNextDraw, drawLater, startRenderLoop } from './render-loop.ts';
 
-/** A browser that begins a frame each 17 ms, unless it is still busy with the last one. */
+/** A fake browser that starts a frame every 17 ms, unless it is still busy with the last one. */
 let frames: (() => void)[] = [];
 let painted: (() => void) | undefined;
 const page = new EventTarget();
@@ -25,65 +25,68 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** @param costMs what style, layout and paint take of a frame in which something was drawn. */
+/**
+ * Runs the fake browser.
+ * @param costMs the time for style, layout and paint of a changed frame.
+ */
 function browse(ms: number, costMs: number): void {
   for (const end = performance.now() + ms; performance.now() < end;) {
     const begun = frames;
     frames = [];
     for (const begin of begun) begin();
-    const told = painted;
+    const onPainted = painted;
     painted = undefined;
-    if (told !== undefined) vi.advanceTimersByTime(costMs);
-    told?.();
+    if (onPainted !== undefined) vi.advanceTimersByTime(costMs);
+    onPainted?.();
     vi.advanceTimersByTime(17 - (performance.now() % 17));
   }
 }
 
-test('a quick computer draws with each frame; a slow one half as often, and letters go first', () => {
-  let pictures = 0;
-  const stop = startBeat(() => (pictures += 1));
+test('draws every frame on a fast computer; on a slow one half as often, and typing has priority', () => {
+  let draws = 0;
+  const stop = startRenderLoop(() => (draws += 1));
   browse(1_000, 3);
-  expect(pictures).toBeGreaterThan(55);
+  expect(draws).toBeGreaterThan(55);
 
   browse(1_000, 22);
-  pictures = 0;
+  draws = 0;
   browse(1_000, 22);
-  expect(pictures).toBeGreaterThanOrEqual(29);
-  expect(pictures).toBeLessThan(32);
+  expect(draws).toBeGreaterThanOrEqual(29);
+  expect(draws).toBeLessThan(32);
 
-  pictures = 0;
-  // The frame in which the letter is shown has no picture in it, however late it comes.
+  draws = 0;
+  // The frame that shows the typed character draws nothing else, however late it comes.
   while (frames.length === 0) browse(1, 22);
   page.dispatchEvent(new Event('keydown'));
   browse(1, 22);
-  expect(pictures).toBe(0);
+  expect(draws).toBe(0);
   browse(1, 22);
-  expect(pictures).toBe(1);
+  expect(draws).toBe(1);
   stop();
 });
 
-test('what follows the world some times a second has no frames of its own', () => {
-  const pictures: number[] = [];
+test('delayed work runs in a drawn frame, not in one of its own', () => {
+  const draws: number[] = [];
   const changes: number[] = [];
-  const stop = startBeat(() => pictures.push(performance.now()));
+  const stop = startRenderLoop(() => draws.push(performance.now()));
   browse(1_000, 22);
-  for (const ms of [9, 33, 80]) later(ms, () => changes.push(performance.now()));
+  for (const ms of [9, 33, 80]) drawLater(ms, () => changes.push(performance.now()));
   browse(200, 22);
   expect(changes).toHaveLength(3);
-  expect(pictures).toEqual(expect.arrayContaining(changes));
+  expect(draws).toEqual(expect.arrayContaining(changes));
   stop();
 });
 
-test('what is told is there with the next picture, and at once where nobody sees one', () => {
+test('scheduled work runs before the next draw, or at once if the page is hidden', () => {
   const seen: string[] = [];
-  const stop = startBeat(() => seen.push('picture'));
-  void inTime(false, () => seen.push('told'));
+  const stop = startRenderLoop(() => seen.push('picture'));
+  void beforeNextDraw(false, () => seen.push('told'));
   expect(seen).toEqual([]);
   browse(200, 1);
   expect(seen.slice(0, 2)).toEqual(['told', 'picture']);
   seen.length = 0;
   vi.stubGlobal('document', Object.assign(new EventTarget(), { hidden: true }));
-  void inTime(false, () => seen.push('told'));
+  void beforeNextDraw(false, () => seen.push('told'));
   expect(seen).toEqual(['told']);
   stop();
 });

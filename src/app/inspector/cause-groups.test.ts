@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Cause, Reason } from '../../worker/protocol.ts';
-import { chainOf } from './chain.ts';
+import { groupCauses } from './cause-groups.ts';
 
 const cause = (at: number, by: string, what: string, because: Reason): Cause => ({
   at,
@@ -9,8 +9,8 @@ const cause = (at: number, by: string, what: string, because: Reason): Cause => 
   because,
 });
 
-it('tells causes thing by thing, and what was repeated once', () => {
-  const chain = chainOf([
+it('groups causes by object and merges repeated ones', () => {
+  const chain = groupCauses([
     cause(9, 'kubelet', 'update Pod web-1', ['the kubelet synced the Pod']),
     cause(8, 'kubelet', 'update Pod web-1', ['the kubelet synced the Pod']),
     cause(7, 'replicaset-controller', 'create Pod web-1', ['{} wants {} replicas', 'web', 1]),

@@ -1,25 +1,25 @@
-/** All that the page needs of the overlay, in one piece: fetched when a machine first calls for it. */
+/** The setup overlay's chunk, which is loaded when a machine first needs it. */
 import { createOverlay } from '../../scene/overlay/overlay.ts';
 import type { MachineView } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { setupWords } from '../words/setup.en.ts';
 import { world } from '../state/world.svelte.ts';
-import type { Branch } from './outline.ts';
-import { type Section, sectionsOf } from './setup-outline.ts';
+import type { OutlineNode } from './outline.ts';
+import { type SetupSection, sectionsOf } from './setup-outline.ts';
 
 export { figures as layer } from '../../scene/overlay/layer.ts';
 
-const spoken = () => words.chinese?.setupWords ?? setupWords;
+const currentMessages = () => words.chinese?.setupWords ?? setupWords;
 
-/** In the language of now. */
-export const overlay = () => createOverlay(spoken());
+/** Returns the overlay in the current language. */
+export const overlay = () => createOverlay(currentMessages());
 
-/** For the inspector. */
-export const sections = (machine: MachineView): Section[] =>
-  sectionsOf(machine, [...world.model.machines.values()], spoken());
+/** Returns a machine's sections for the inspector. */
+export const sections = (machine: MachineView): SetupSection[] =>
+  sectionsOf(machine, [...world.model.machines.values()], currentMessages());
 
-/** For the tree. */
-export const branches = (machine: MachineView): Branch[] =>
+/** Returns a machine's nodes for the tree. */
+export const branches = (machine: MachineView): OutlineNode[] =>
   sections(machine).map(({ id, title, items }) => ({
     id: `${id}/${machine.name}`,
     text: title,

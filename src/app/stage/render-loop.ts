@@ -1,0 +1,110 @@
+/**
+ * The render loop. It draws on every animation frame if there is time, and less often if not.
+ * Updates from the director wait for the next draw, so that one frame shows them all. Typing has
+ * priority.
+ */
+
+/** The frame costs in real ms (script, style, layout, paint) that enter and leave slow mode. */
+const SLOW_MS = 10;
+const QUICK_MS = 7;
+/** A frame is requested this long before it is due, since frames start only every 17 ms. */
+const AHEAD_MS = 12;
+/** In slow mode, the interval between draws as a multiple of their cost. */
+const INTERVAL_FACTOR = 1.4;
+/** The longest time for which typing may delay a draw, in real ms. */
+const MAX_TYPING_DELAY_MS = 90;
+
+let waiting: (() => void)[] = [];
+let cost = 0;
+let isBusy = false;
+let isDrawing = false;
+/** Whether a key was pressed and no frame has started since. */
+let isKeyPending = false;
+
+/** Whether this computer is too slow to draw on every frame. */
+export const isSlow = (): boolean => isBusy;
+
+/** Runs work just before the next draw; at once if it is urgent or nothing is being drawn. */
+export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promise<void> {
+  if (isUrgent || document.hidden || !isDrawing) {
+    runWaiting();
+    return work();
+  }
+  return new Promise((resolve) => {
+    waiting.push(() => {
+      work();
+      resolve();
+    });
+  });
+}
+
+/**
+ * Runs work with the first draw after `ms` real ms. Use it for UI that follows the simulation a few
+ * times a second, which would otherwise cost extra frames.
+ */
+export const drawLater = (ms: number, work: () => void): ReturnType<typeof setTimeout> =>
+  setTimeout(() => void beforeNextDraw(false, work), ms);
+
+function runWaiting(): void {
+  const works = waiting;
+  waiting = [];
+  for (const work of works) work();
+}
+
+/**
+ * Starts the loop. Returns a function that stops it.
+ * @param draw returns whether anything changed.
+ */
+export function startRenderLoop(draw: () => boolean): () => void {
+  let began = performance.now();
+  let frame = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const painted = new MessageChannel();
+  const ask = (): void => {
+    frame = requestAnimationFrame(begin);
+  };
+
+  function begin(): void {
+    const now = performance.now();
+    const isKeyFirst = isBusy && isKeyPending && now - began < MAX_TYPING_DELAY_MS;
+    isKeyPending = false;
+    if (isKeyFirst) return ask();
+    began = now;
+    let hasChanged = true;
+    try {
+      runWaiting();
+      hasChanged = draw();
+    } finally {
+      // A frame without changes is not measured.
+      if (hasChanged) painted.port2.postMessage(undefined);
+      else ask();
+    }
+  }
+
+  // The message arrives after the browser has painted the frame.
+  painted.port1.onmessage = () => {
+    const now = performance.now();
+    cost += (Math.min(now - began, 100) - cost) / 10;
+    isBusy = cost > (isBusy ? QUICK_MS : SLOW_MS);
+    const due = isBusy ? began + cost * INTERVAL_FACTOR - AHEAD_MS : now;
+    if (due <= now) ask();
+    else timer = setTimeout(ask, due - now);
+  };
+
+  const type = (): void => {
+    isKeyPending = true;
+  };
+  addEventListener('keydown', type, true);
+  document.addEventListener('visibilitychange', runWaiting);
+  isDrawing = true;
+  ask();
+  return () => {
+    isDrawing = false;
+    removeEventListener('keydown', type, true);
+    document.removeEventListener('visibilitychange', runWaiting);
+    cancelAnimationFrame(frame);
+    clearTimeout(timer);
+    painted.port1.close();
+    runWaiting();
+  };
+}
