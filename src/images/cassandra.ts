@@ -136,11 +136,11 @@ class CassandraNode {
   }
 
   gossipTo(ip: string): void {
-    const { process, connections: lines } = this;
+    const { process, connections } = this;
     const message: Gossip = { type: 'cassandra-gossip', members: this.members };
-    const line = lines.get(ip);
-    if (line !== undefined) return line.send(message, 'gossip');
-    lines.set(
+    const connection = connections.get(ip);
+    if (connection !== undefined) return connection.send(message, 'gossip');
+    connections.set(
       ip,
       process.net.connect(
         process,
@@ -148,7 +148,7 @@ class CassandraNode {
         {
           opened: (open) => open.send(message, 'gossip'),
           received: (payload) => this.mergeGossip((payload as Gossip).members),
-          closed: () => lines.delete(ip),
+          closed: () => connections.delete(ip),
         },
         { timeoutMs: 2_000 },
       ),

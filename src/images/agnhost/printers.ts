@@ -20,16 +20,16 @@ const alphabet = 'bcdfghjklmnpqrstvwxz2456789';
 const logsGenerator: Program = {
   name: 'agnhost',
   *main(process) {
-    const { random: chance } = process.site;
-    const pick = (words: readonly string[]) => words[chance.below(words.length)] ?? '';
+    const { random } = process.site;
+    const pick = (words: readonly string[]) => words[random.below(words.length)] ?? '';
     const total = Number(flagValue(process, 'log-lines-total', flagValue(process, 't', '0')));
     const duration = parseGoDuration(flagValue(process, 'run-duration', '0s')) ?? 0;
     for (let id = 0; id < total; id++) {
-      const pod = Array.from({ length: 3 + chance.below(2) }, () => pick([...alphabet])).join('');
+      const pod = Array.from({ length: 3 + random.below(2) }, () => pick([...alphabet])).join('');
       const url = `/api/v1/namespaces/${pick(['kube-system', 'default', 'ns'])}/pods/${pod}`;
       process.printError(
         `${klogHeader('I', process.site.clock, 1)} logs_generator.go:76] ` +
-          `${id} ${pick(['GET', 'POST', 'PUT'])} ${url} ${200 + chance.below(400)}\n`,
+          `${id} ${pick(['GET', 'POST', 'PUT'])} ${url} ${200 + random.below(400)}\n`,
       );
       yield* sleep(duration / total);
     }

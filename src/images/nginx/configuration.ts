@@ -91,8 +91,8 @@ function validateDirective({ name, args, block }: Directive, context: string): s
   return undefined;
 }
 
-const acceptsArgumentCount = ({ argumentCounts: words }: DirectiveSpec, count: number): boolean =>
-  words === '+' ? count > 0 : words.includes(String(count));
+const acceptsArgumentCount = ({ argumentCounts }: DirectiveSpec, count: number): boolean =>
+  argumentCounts === '+' ? count > 0 : argumentCounts.includes(String(count));
 
 function missingCertificate(files: Files, http: ConfigScope): string | undefined {
   for (const { block = [] } of blocksOf(http.directives, 'server')) {

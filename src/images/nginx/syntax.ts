@@ -84,12 +84,12 @@ class ConfigParser {
       if (token.kind === 'word') args.push(token.text);
       else if (token.kind === ';') {
         if (first.text === 'include') return this.include(args[0] ?? '', location);
-        return [{ name: first.text, args, location: location }];
+        return [{ name: first.text, args, location }];
       } else if (token.kind === '{') {
         const block = this.block(true);
         return block instanceof NginxConfigError
           ? block
-          : [{ name: first.text, args, block, location: location }];
+          : [{ name: first.text, args, block, location }];
       } else if (token.kind === '}') return this.error('unexpected "}"', token);
       else return this.error('unexpected end of file, expecting ";" or "}"', token);
     }

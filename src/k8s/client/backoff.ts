@@ -23,13 +23,13 @@ export const reflectorBackoff: BackoffRule = {
 /** Growing delays between attempts. */
 export class Backoff {
   private readonly rule: BackoffRule;
-  private readonly chance: SeededRandom;
+  private readonly random: SeededRandom;
   private duration = 0;
   private lastAt = -Infinity;
 
-  constructor(rule: BackoffRule, chance: SeededRandom) {
+  constructor(rule: BackoffRule, random: SeededRandom) {
     this.rule = rule;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** How long to wait before the next attempt, in ms. */
@@ -38,6 +38,6 @@ export class Backoff {
     const isFresh = this.duration === 0 || nowMs - this.lastAt > resetMs;
     this.duration = isFresh ? firstMs : Math.min(maxMs, this.duration * factor);
     this.lastAt = nowMs;
-    return jitter === 0 ? this.duration : this.chance.jitter(this.duration, jitter);
+    return jitter === 0 ? this.duration : this.random.jitter(this.duration, jitter);
   }
 }

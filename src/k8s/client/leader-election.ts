@@ -148,8 +148,8 @@ export class LeaderElection {
   }
 
   private denied(): void {
-    const { random: chance } = this.client.process.site;
-    this.actor.send({ type: 'denied', delayMs: chance.jitter(retryPeriodMs, jitterFactor) });
+    const { random } = this.client.process.site;
+    this.actor.send({ type: 'denied', delayMs: random.jitter(retryPeriodMs, jitterFactor) });
   }
 
   private observe(lease: Lease): void {

@@ -136,11 +136,11 @@ export class Reflector implements StreamHandlers {
   }
 
   private watch(): void {
-    const { random: chance } = this.client.process.site;
+    const { random } = this.client.process.site;
     const query = this.query({
       allowWatchBookmarks: 'true',
       resourceVersion: this.resourceVersion,
-      timeoutSeconds: String(Math.floor(chance.jitter(watchTimeoutSeconds, 1))),
+      timeoutSeconds: String(Math.floor(random.jitter(watchTimeoutSeconds, 1))),
       watch: 'true',
     });
     this.watchedSince = this.client.process.site.now;

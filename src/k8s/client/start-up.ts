@@ -52,8 +52,8 @@ export function parseStartupFlags(
 }
 
 /** Lists all flags of a program. The real usage also describes each one. */
-function usage(program: string, { common: usual, all }: FlagList): string {
-  const lines = `${usual}\n${all()}`.split('\n').flatMap((line) => {
+function usage(program: string, { common, all }: FlagList): string {
+  const lines = `${common}\n${all()}`.split('\n').flatMap((line) => {
     const [type = '', ...names] = line.split(' ');
     return names.map(
       (name) => `      --${name}${type === 'bool' ? '' : ` ${goTypes[type] ?? type}`}`,

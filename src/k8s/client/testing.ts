@@ -167,11 +167,11 @@ export class FakeApiServer {
   isUp = true;
   revision = 100;
   private readonly clock: () => number;
-  private readonly chance: SeededRandom;
+  private readonly random: SeededRandom;
 
-  constructor(clock: () => number, chance: SeededRandom) {
+  constructor(clock: () => number, random: SeededRandom) {
     this.clock = clock;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Takes the server down (connections are reset) or up. */
@@ -200,7 +200,7 @@ export class FakeApiServer {
     const next = freeze({
       ...object,
       metadata: {
-        uid: old?.metadata.uid ?? this.chance.uuid(),
+        uid: old?.metadata.uid ?? this.random.uuid(),
         creationTimestamp: old?.metadata.creationTimestamp ?? formatTime(this.clock()),
         ...metadata,
         resourceVersion: String(this.revision),
@@ -324,7 +324,7 @@ export class FakeApiServer {
   private create(path: string, body: JsonObject): ApiResponse {
     if (path.endsWith('/binding')) return this.bind(path, body);
     const { name, generateName } = body['metadata'] as { name?: string; generateName?: string };
-    const made = name ?? `${generateName}${randomSuffix((bound) => this.chance.below(bound))}`;
+    const made = name ?? `${generateName}${randomSuffix((bound) => this.random.below(bound))}`;
     const key = `${path}/${made}`;
     if (this.objects.has(key)) return { status: 409, body: { reason: 'AlreadyExists', code: 409 } };
     const namespace = /\/namespaces\/([^/]+)\//.exec(`${path}/`)?.[1];

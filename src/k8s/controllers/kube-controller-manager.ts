@@ -80,7 +80,7 @@ function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: Is
     if (!servesAll(options.served, kinds)) continue;
     startController(account, (context) => new ControllerRunner(context, controller).start());
   }
-  for (const [name, { account, loop, rateFactor: rateFactor }] of Object.entries(loops)) {
+  for (const [name, { account, loop, rateFactor }] of Object.entries(loops)) {
     if (isEnabled(name)) startController(account, (context) => loop(context, options), rateFactor);
   }
   informers.start();

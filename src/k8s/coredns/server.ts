@@ -64,8 +64,8 @@ export class DnsServer {
   /** The `loop` plugin: sends a query for a random name. If it comes back, there is a loop. */
   sendLoopProbe(): void {
     if (this.plugin('loop') === undefined || this.plugin('forward') === undefined) return;
-    const { random: chance } = this.process.site;
-    this.loopName = `${chance.next()}${chance.next()}.${chance.next()}${chance.next()}`;
+    const { random } = this.process.site;
+    this.loopName = `${random.next()}${random.next()}.${random.next()}${random.next()}`;
     const query = { type: 'dns-query', id: 0, name: this.loopName, recordType: 'HINFO' } as const;
     this.forward(query, () => undefined);
   }
@@ -252,9 +252,9 @@ export class DnsServer {
     const { records } = answer;
     if (records.length < 2 || this.plugin('loadbalance') === undefined) return answer;
     const shuffled = [...records];
-    const { random: chance } = this.process.site;
+    const { random } = this.process.site;
     for (let i = shuffled.length - 1; i > 0; i--) {
-      const j = chance.below(i + 1);
+      const j = random.below(i + 1);
       [shuffled[i], shuffled[j]] = [shuffled[j] as DnsRecord, shuffled[i] as DnsRecord];
     }
     return { ...answer, records: shuffled };

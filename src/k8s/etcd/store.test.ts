@@ -93,23 +93,23 @@ const pairs = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => [key, va
 describe('Store matches a simple reference model', () => {
   for (let seed = 1; seed <= 40; seed++) {
     it(`SEED=${seed}`, () => {
-      const chance = new SeededRandom(seed, 'store');
+      const random = new SeededRandom(seed, 'store');
       const store = new Store();
       const oracle = new Oracle();
-      const key = () => `/${chance.pick(['a', 'b', 'ab'])}/${chance.below(6)}`;
+      const key = () => `/${random.pick(['a', 'b', 'ab'])}/${random.below(6)}`;
       for (let turn = 0; turn < 120; turn++) {
         const name = key();
-        if (chance.fraction() < 0.7) {
+        if (random.fraction() < 0.7) {
           put(store, name, turn);
           oracle.change((state) => state.set(name, turn));
         } else if (store.get(name) !== undefined) {
           store.apply({ compare: [], success: [{ op: 'delete', key: name }], failure: [] });
           oracle.change((state) => state.delete(name));
-        } else if (chance.fraction() < 0.3 && store.revision > store.compacted + 3) {
-          store.compact(store.compacted + 1 + chance.below(store.revision - store.compacted - 1));
+        } else if (random.fraction() < 0.3 && store.revision > store.compacted + 3) {
+          store.compact(store.compacted + 1 + random.below(store.revision - store.compacted - 1));
         }
-        const revision = Math.max(store.compacted, chance.below(store.revision + 1), 1);
-        const prefix = `/${chance.pick(['a', 'b', 'ab'])}/`;
+        const revision = Math.max(store.compacted, random.below(store.revision + 1), 1);
+        const prefix = `/${random.pick(['a', 'b', 'ab'])}/`;
         const found = store.range({ key: prefix, end: prefixEnd(prefix), revision });
         expect(pairs(found.kvs)).toEqual(oracle.at(revision, prefix));
         expect(replayed(store, oracle, revision, prefix)).toEqual(
@@ -132,12 +132,12 @@ function replayed(store: Store, oracle: Oracle, revision: number, prefix: string
 describe('SortedKeys behaves like a sorted set', () => {
   for (let seed = 1; seed <= 5; seed++) {
     it(`SEED=${seed}`, () => {
-      const chance = new SeededRandom(seed, 'keys');
+      const random = new SeededRandom(seed, 'keys');
       const keys = new SortedKeys();
       const all = new Set<string>();
       for (let turn = 0; turn < 3_000; turn++) {
-        const key = chance.below(2_000).toString(36);
-        if (chance.fraction() < 0.7) {
+        const key = random.below(2_000).toString(36);
+        if (random.fraction() < 0.7) {
           keys.add(key);
           all.add(key);
         } else {
@@ -145,7 +145,7 @@ describe('SortedKeys behaves like a sorted set', () => {
           all.delete(key);
         }
       }
-      const from = chance.below(2_000).toString(36);
+      const from = random.below(2_000).toString(36);
       const found: string[] = [];
       keys.walk(from, 'r', (key) => found.push(key) > 0);
       expect(found).toEqual([...all].filter((key) => key >= from && key < 'r').sort());

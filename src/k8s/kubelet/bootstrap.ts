@@ -35,7 +35,7 @@ const pollMs = 1_000;
 export function* bootstrapKubeconfig(
   process: Process,
   nodeName: string,
-  alarms: DaemonTimers,
+  timers: DaemonTimers,
 ): Coroutine {
   const { files } = process;
   const text = files.read(credentialPaths.bootstrap) ?? '';
@@ -49,7 +49,7 @@ export function* bootstrapKubeconfig(
     trust,
     userAgent: `kubelet/${releaseOf(process)}`,
   });
-  yield* obtainCertificate(client, nodeName, alarms);
+  yield* obtainCertificate(client, nodeName, timers);
   const [cluster] = config.clusters.values();
   const authority = decodeBase64(cluster?.certificateAuthorityData ?? '') ?? '';
   files.write(credentialPaths.kubeconfig, kubeletKubeconfig(url, authority), 0o600);
@@ -64,7 +64,7 @@ const minRenewalDelayMs = 10_000;
 /** Renews the certificate whenever most of its lifetime has passed. */
 export function* rotateCertificates(
   client: ApiClient,
-  { nodeName, alarms }: { readonly nodeName: string; readonly alarms: DaemonTimers },
+  { nodeName, timers }: { readonly nodeName: string; readonly timers: DaemonTimers },
   renewed: (credential: Credential | undefined) => void,
 ): Coroutine {
   const { files, site } = client.process;
@@ -76,14 +76,14 @@ export function* rotateCertificates(
   ) {
     const { notBefore, notAfter } = validityOf(own, site);
     const dueAt = notBefore + renewalFraction * (notAfter - notBefore);
-    yield* alarms.sleep(Math.max(minRenewalDelayMs, dueAt - site.clock), 'rotation');
-    yield* obtainCertificate(client, nodeName, alarms);
+    yield* timers.sleep(Math.max(minRenewalDelayMs, dueAt - site.clock), 'rotation');
+    yield* obtainCertificate(client, nodeName, timers);
     renewed(certificateCredential(current()));
   }
 }
 
 /** Creates a CertificateSigningRequest and installs the signed certificate. */
-function* obtainCertificate(client: ApiClient, nodeName: string, alarms: DaemonTimers): Coroutine {
+function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonTimers): Coroutine {
   const { files, site } = client.process;
   const send = (request: ApiRequest): Coroutine<ApiResponse> =>
     waitFor<ApiResponse>((done) => void client.request(request, done));
@@ -128,6 +128,6 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: DaemonT
         return;
       }
     }
-    yield* alarms.sleep(pollMs, 'certificate');
+    yield* timers.sleep(pollMs, 'certificate');
   }
 }

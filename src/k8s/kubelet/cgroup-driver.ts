@@ -15,7 +15,7 @@ const graceMs = 30_000;
 export function* stopPodsWithoutCgroup(
   runtime: ContainerRuntime,
   driver: string,
-  alarms: DaemonTimers,
+  timers: DaemonTimers,
 ): Coroutine {
   const { site } = runtime.machine;
   while (runtime.unreportedCgroupDriver !== undefined) {
@@ -29,6 +29,6 @@ export function* stopPodsWithoutCgroup(
       }
       runtime.stopPodSandbox(id, () => undefined);
     }
-    yield* alarms.sleep(site.random.between(1, timing.resyncInterval / 2), 'cgroups');
+    yield* timers.sleep(site.random.between(1, timing.resyncInterval / 2), 'cgroups');
   }
 }

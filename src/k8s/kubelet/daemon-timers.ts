@@ -29,7 +29,7 @@ export class DaemonTimers {
   after(ms: number, what: string, callback: () => void): number {
     this.lastId += 1;
     const event: DaemonTimerEvent = { type: 'alarm', id: this.lastId, what };
-    this.timers.set(this.lastId, { callback: callback, ticket: this.process.after(ms, event) });
+    this.timers.set(this.lastId, { callback, ticket: this.process.after(ms, event) });
     return this.lastId;
   }
 

@@ -32,8 +32,8 @@ export class EvictionManager {
   watch(pod: Pod): void {
     if (this.isWatching || !isLimited(pod)) return;
     this.isWatching = true;
-    const { timers: alarms } = this.kubelet;
-    alarms.after(timing.evictionMonitoringPeriod, 'eviction manager', () => this.synchronize());
+    const { timers } = this.kubelet;
+    timers.after(timing.evictionMonitoringPeriod, 'eviction manager', () => this.synchronize());
   }
 
   private synchronize(): void {

@@ -63,9 +63,9 @@ function startWithBootstrap(
   const manifests = staticPodPath ? process.files.list(staticPodPath) : [];
   const hasPods = manifests?.some((name) => !name.startsWith('.'));
   const early = hasPods ? new Kubelet(process, anonymous) : undefined;
-  const alarms = early?.timers ?? new DaemonTimers(process);
+  const timers = early?.timers ?? new DaemonTimers(process);
   let working = early && run(early);
-  const task = runTask(bootstrapKubeconfig(process, nodeName, alarms), () => {
+  const task = runTask(bootstrapKubeconfig(process, nodeName, timers), () => {
     const config = read(process);
     if (typeof config === 'string') working = exitWithError(process, config);
     else if ('anonymous' in config || config.credential === undefined) process.end(1);
@@ -73,7 +73,7 @@ function startWithBootstrap(
     else early.useCredential(config.credential);
   });
   return {
-    receive: (event) => (working === undefined ? alarms.receive(event) : working.receive?.(event)),
+    receive: (event) => (working === undefined ? timers.receive(event) : working.receive?.(event)),
     signal: endOnSignal(process),
     ended: () => {
       task.cancel();

@@ -139,7 +139,7 @@ export class Kubelet {
   useCredential(credential: Credential): void {
     this.credential = credential;
     if (this.client === undefined || !this.config.rotatesCertificates) return;
-    const node = { nodeName: this.config.nodeName, alarms: this.timers };
+    const node = { nodeName: this.config.nodeName, timers: this.timers };
     this.run(
       rotateCertificates(this.client, node, (next) => (this.credential = next)),
       () => undefined,

@@ -98,10 +98,10 @@ export class ManifestFolder {
   }
 
   private listLater(): void {
-    const { timers: alarms, machine, process } = this.kubelet;
+    const { timers, machine, process } = this.kubelet;
     const period = timing.fileCheckFrequency;
     const age = machine.site.now - process.startedAt;
-    this.list ??= alarms.after(period - (age % period), 'list manifests', () => {
+    this.list ??= timers.after(period - (age % period), 'list manifests', () => {
       this.list = undefined;
       this.read(true);
     });

@@ -148,11 +148,11 @@ export class PodWorker {
 
   /** Applies a requested CPU or memory resize once the node has room for it. */
   private allocate(): void {
-    const { kubelet, pod, desired: wanted } = this;
-    this.pendingResize = hasResourceChange(wanted, pod)
-      ? kubelet.resizeProblemOf(wanted)
+    const { kubelet, pod, desired } = this;
+    this.pendingResize = hasResourceChange(desired, pod)
+      ? kubelet.resizeProblemOf(desired)
       : undefined;
-    this.pod = this.pendingResize === undefined ? wanted : withResourcesOf(wanted, pod);
+    this.pod = this.pendingResize === undefined ? desired : withResourcesOf(desired, pod);
   }
 
   /**
@@ -273,7 +273,7 @@ export class PodWorker {
   private *sync(): Coroutine<SyncResult> {
     if (this.pendingResize !== undefined) this.allocate();
     const { kubelet, pod, work } = this;
-    const { random: chance } = kubelet.machine.site;
+    const { random } = kubelet.machine.site;
     if (kubelet.health.problem !== undefined) return { again: timing.runtimeStatusPeriod };
     const status = this.reportStatus(['the kubelet synced the Pod']);
     if (isFinal(status.phase)) return 'finished';
@@ -282,7 +282,7 @@ export class PodWorker {
     const problem = pod.spec?.hostNetwork ? undefined : kubelet.networkProblem;
     if (problem !== undefined) {
       kubelet.recordEvent(pod, events.networkNotReady(problem));
-      return { again: chance.jitter(1_000, 0.5) };
+      return { again: random.jitter(1_000, 0.5) };
     }
     if (this.isStatic) kubelet.mirrors.ensure(this);
     if (!(yield* this.mount())) return { again: this.nextMountDelay() };
@@ -291,9 +291,9 @@ export class PodWorker {
     work.tasks.length = 0;
     if (!isSuccess) {
       this.logFailures();
-      return { again: chance.jitter(timing.backOffPeriod, 0.5) };
+      return { again: random.jitter(timing.backOffPeriod, 0.5) };
     }
-    const again = work.hasLiveVolumes ? chance.jitter(timing.resyncInterval, 0.5) : Infinity;
+    const again = work.hasLiveVolumes ? random.jitter(timing.resyncInterval, 0.5) : Infinity;
     const retry = this.pendingResize === undefined ? Infinity : timing.resyncInterval;
     return { again: Math.min(again, left, retry) };
   }
@@ -350,8 +350,8 @@ export class PodWorker {
   }
 
   private *cleanUp(): Coroutine {
-    const { random: chance } = this.kubelet.machine.site;
-    yield* this.kubelet.timers.sleep(chance.between(100, 300), 'unmount volumes');
+    const { random } = this.kubelet.machine.site;
+    yield* this.kubelet.timers.sleep(random.between(100, 300), 'unmount volumes');
   }
 }
 

@@ -34,12 +34,12 @@ const syncPeriodMs = 10_000;
 
 export class StatusManager {
   private readonly client: ApiClient | undefined;
-  private readonly alarms: DaemonTimers;
+  private readonly timers: DaemonTimers;
   private readonly entries = new Map<string, Entry>();
 
-  constructor(client: ApiClient | undefined, alarms: DaemonTimers) {
+  constructor(client: ApiClient | undefined, timers: DaemonTimers) {
     this.client = client;
-    this.alarms = alarms;
+    this.timers = timers;
   }
 
   get(uid: string): PodStatus | undefined {
@@ -86,7 +86,7 @@ export class StatusManager {
 
   private reconcileLater(uid: string, entry: Entry): void {
     if (entry.reconcile !== undefined || conditionsToReconcile(entry) === undefined) return;
-    entry.reconcile = this.alarms.after(syncPeriodMs, `reconcile ${uid}`, () => {
+    entry.reconcile = this.timers.after(syncPeriodMs, `reconcile ${uid}`, () => {
       entry.reconcile = undefined;
       this.reconcile(uid, entry);
     });
@@ -112,8 +112,8 @@ export class StatusManager {
   }
 
   forget(uid: string): void {
-    this.alarms.cancel(this.entries.get(uid)?.retry);
-    this.alarms.cancel(this.entries.get(uid)?.reconcile);
+    this.timers.cancel(this.entries.get(uid)?.retry);
+    this.timers.cancel(this.entries.get(uid)?.reconcile);
     this.entries.delete(uid);
   }
 
@@ -195,7 +195,7 @@ export class StatusManager {
 
   private retryLater(uid: string, entry: Entry): void {
     if (entry.retry !== undefined) return;
-    entry.retry = this.alarms.after(syncPeriodMs, `status ${uid}`, () => {
+    entry.retry = this.timers.after(syncPeriodMs, `status ${uid}`, () => {
       entry.retry = undefined;
       this.write(uid);
     });

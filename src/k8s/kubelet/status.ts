@@ -249,9 +249,9 @@ function stateOf(container: Container): ContainerState {
 
 /** Returns the termination message or, with FallbackToLogsOnError, the end of the log. */
 function terminationMessageOf(container: Container): string {
-  const { end, terminationMessage: lastWords, log, config } = container;
+  const { end, terminationMessage, log, config } = container;
   if (end?.message) return end.message;
-  if (lastWords !== '' || end?.exitCode === 0) return lastWords;
+  if (terminationMessage !== '' || end?.exitCode === 0) return terminationMessage;
   if (config.labels[terminationMessagePolicy] !== 'FallbackToLogsOnError') return '';
   return log.lines
     .slice(-80)

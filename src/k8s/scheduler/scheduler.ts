@@ -155,8 +155,8 @@ export class Scheduler {
   private scheduleOne(queued: QueuedPodInfo): void {
     const { info } = queued;
     const { snapshot } = this.cache;
-    const { random: chance, choices } = this.process.site;
-    const drawn = schedulePod(info, snapshot, this.view, this.nextStart, (n) => chance.below(n));
+    const { random, choices } = this.process.site;
+    const drawn = schedulePod(info, snapshot, this.view, this.nextStart, (n) => random.below(n));
     const decision = applyRecordedChoice(drawn, info.key, choices);
     const count = snapshot.nodes.length;
     if (count > 0) this.nextStart = (this.nextStart + decision.evaluated) % count;

@@ -31,7 +31,7 @@ export interface QueuedPodInfo {
 
 type QueueEvent = { readonly type: 'ready'; readonly key: string } | { readonly type: 'flush' };
 
-const requeueEvents = new Map(plugins.map(({ name, requeueOn: wakesOn = [] }) => [name, wakesOn]));
+const requeueEvents = new Map(plugins.map(({ name, requeueOn = [] }) => [name, requeueOn]));
 
 export class SchedulingQueue {
   private readonly site: Site;

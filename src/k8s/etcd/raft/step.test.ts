@@ -26,7 +26,7 @@ function nextConfiguration({ voters, learners }: Configuration, id: string): Con
 
 /** Five members. Raft's safety properties are checked after every step. */
 class Group {
-  readonly chance: SeededRandom;
+  readonly random: SeededRandom;
   readonly members: Map<string, Raft>;
   readonly wire: Message[] = [];
   readonly cut = new Set<string>();
@@ -36,7 +36,7 @@ class Group {
   private readonly writes = new Map<string, DiskWrite>();
 
   constructor(seed: number, hasPreVote = true) {
-    this.chance = new SeededRandom(seed, 'raft');
+    this.random = new SeededRandom(seed, 'raft');
     this.members = new Map(ids.map((id) => [id, newMember(id, hasPreVote)]));
   }
 
@@ -50,7 +50,7 @@ class Group {
   run(ticks: number): this {
     for (let i = 0; i < ticks; i++) {
       for (const raft of this.members.values()) {
-        tick(raft, this.chance);
+        tick(raft, this.random);
         this.work(raft);
         while (this.wire.length + this.writes.size > 0) {
           for (const each of this.members.values()) this.sync(each);
@@ -63,22 +63,22 @@ class Group {
 
   /** Performs one random action. Messages are reordered, lost and duplicated. */
   randomStep(): void {
-    const { chance, wire } = this;
-    const id = chance.pick(ids);
+    const { random, wire } = this;
+    const id = random.pick(ids);
     const raft = this.members.get(id)!;
-    const roll = chance.below(1_000);
-    const at = chance.below(wire.length);
+    const roll = random.below(1_000);
+    const at = random.below(wire.length);
     if (roll < 600) this.deliver(wire.splice(at, 1)[0]);
     else if (roll < 620) this.deliver(wire[at]);
     else if (roll < 650) wire.splice(at, 1);
     else if (roll < 800) this.sync(raft);
-    else if (roll < 935) tick(raft, chance);
-    else if (roll < 960) propose(raft, { data: chance.next() });
+    else if (roll < 935) tick(raft, random);
+    else if (roll < 960) propose(raft, { data: random.next() });
     // A read's ID is the index that it must see.
     else if (roll < 975) readIndex(raft, String(this.committed.length - 1));
-    else if (roll < 982) propose(raft, { data: chance.pick(ids), isConfChange: true });
+    else if (roll < 982) propose(raft, { data: random.pick(ids), isConfChange: true });
     else if (roll < 986) raft.log.compact(raft.durable.applied);
-    else if (roll < 990) transferLeadership(raft, chance.pick(ids));
+    else if (roll < 990) transferLeadership(raft, random.pick(ids));
     else if (roll < 993) this.cut.add(id);
     else if (roll < 996) this.cut.clear();
     else {

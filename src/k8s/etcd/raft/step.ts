@@ -74,11 +74,11 @@ function handleHigherTerm(raft: Raft, { from, term, body }: Message): boolean {
 }
 
 /** Advances the member's logical clock by one heartbeat interval. */
-export function tick(raft: Raft, chance: SeededRandom): void {
+export function tick(raft: Raft, random: SeededRandom): void {
   raft.elapsed += 1;
   if (raft.role === 'leader') return tickHeartbeat(raft);
   // The timeout is random, so that one member usually campaigns first.
-  raft.timeout ||= raft.electionTicks + chance.below(raft.electionTicks);
+  raft.timeout ||= raft.electionTicks + random.below(raft.electionTicks);
   if (raft.elapsed >= raft.timeout) campaign(raft);
 }
 

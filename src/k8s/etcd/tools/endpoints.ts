@@ -123,9 +123,9 @@ const statusJson = (call: EtcdctlCall, status: EndpointStatus) => ({
 });
 
 export const moveLeader: EtcdctlCommand = function* (call) {
-  const { args: words, endpoints, process } = call;
-  if (words.length !== 2) throw new EtcdctlUsageError('move-leader command needs 1 argument');
-  const member = parseId(words[1] as string);
+  const { args, endpoints, process } = call;
+  if (args.length !== 2) throw new EtcdctlUsageError('move-leader command needs 1 argument');
+  const member = parseId(args[1] as string);
   for (const endpoint of endpoints) {
     const { status } = yield* call.request({ type: 'status' }, 'status', [endpoint]);
     if (status.leader !== status.memberId) continue;
