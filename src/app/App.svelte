@@ -9,7 +9,7 @@
   import Dock, { heightSettingOf, type Pane } from './layout/Dock.svelte';
   import Keys from './layout/Keys.svelte';
   import Notice from './ui/Notice.svelte';
-  import { place } from './lesson/place.svelte.ts';
+  import { route } from './lesson/route.svelte.ts';
   import Reader from './layout/Reader.svelte';
   import {
     hasColumn,
@@ -146,7 +146,7 @@
 </script>
 
 <Address />
-{#if place.page === undefined}<Keys {actions} onescape={escape} ontype={showConsoleNow} />{/if}
+{#if route.page === undefined}<Keys {actions} onescape={escape} ontype={showConsoleNow} />{/if}
 <svelte:body
   ondragover={(event) => {
     event.preventDefault();

@@ -6,7 +6,7 @@ import App from './App.svelte';
 import { missingFileNotice } from './ui/notice.ts';
 import { isAudience, isEmbedded, isHandout } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
-import { speak } from './words/index.svelte.ts';
+import { setLanguage } from './words/index.svelte.ts';
 import { world } from './state/world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));
@@ -24,7 +24,7 @@ if (target === null) throw new Error('the page has no #app');
 const mixesColors = CSS.supports('color', 'color-mix(in srgb, red, red)');
 if (!mixesColors) void import('./older-browsers/color-mix.ts');
 // Load the language first, so that the first render is already translated.
-void speak(settings.language).then(async () => {
+void setLanguage(settings.language).then(async () => {
   if (isAudience()) mount((await import('./present/Audience.svelte')).default, { target });
   else if (isHandout()) mount((await import('./handout/Handout.svelte')).default, { target });
   else mount(App, { target });

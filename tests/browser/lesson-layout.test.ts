@@ -10,7 +10,7 @@ import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/lesson/lesson.svelte.ts';
 import { settings } from '../../src/app/state/settings.svelte.ts';
-import { type Language, speak } from '../../src/app/words/index.svelte.ts';
+import { type Language, setLanguage } from '../../src/app/words/index.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';
@@ -111,9 +111,9 @@ async function faultsIn(module: LessonModule, language: Language): Promise<strin
   const { id, steps } = module.lesson;
   world.lesson = undefined;
   await settle();
-  lesson.forget();
+  lesson.reset();
   lesson.module = module;
-  lesson.required = all
+  lesson.prerequisites = all
     .filter((each) => module.lesson.requires?.includes(each.lesson.id))
     .map(({ lesson: { id: required, minutes }, words: { en, zh } }) => ({
       ...{ id: required, minutes },
@@ -133,7 +133,7 @@ async function faultsIn(module: LessonModule, language: Language): Promise<strin
 
 async function use(language: Language, width: number, height: number): Promise<void> {
   await page.viewport(width, height);
-  await speak(language);
+  await setLanguage(language);
   settings.language = language;
   await tick();
   await new Promise(requestAnimationFrame);

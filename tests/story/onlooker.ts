@@ -1,8 +1,8 @@
 /** Looks at the stage with each sentence of a plot: at every size, and in both languages. */
 import { expect } from 'vitest';
 import { sectionsOf } from '../../src/app/stage/setup-outline.ts';
-import { setupWords as inEnglish } from '../../src/app/words/setup.en.ts';
-import { setupWords as inChinese } from '../../src/app/words/setup.zh.ts';
+import { setupMessages as inEnglish } from '../../src/app/words/setup.en.ts';
+import { setupMessages as inChinese } from '../../src/app/words/setup.zh.ts';
 import type { TraceEntry } from '../../src/kernel/index.ts';
 import { compose } from '../../src/scene/compose.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';

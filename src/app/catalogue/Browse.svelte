@@ -2,7 +2,7 @@
   /** The whole catalogue in order: the path, challenges, demos, sandboxes and the learner's progress. */
   import { addressOfLesson } from '../session/address.ts';
   import Icon from '../ui/Icon.svelte';
-  import { goToLesson } from '../lesson/place.svelte.ts';
+  import { goToLesson } from '../lesson/route.svelte.ts';
   import { isServed } from '../state/served.ts';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';

@@ -2,7 +2,7 @@
   /** The catalogue and the cheat sheet: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
   import Icon from '../ui/Icon.svelte';
-  import { closeCatalogue, place } from '../lesson/place.svelte.ts';
+  import { closeCatalogue, route } from '../lesson/route.svelte.ts';
   import { isEmbedded } from '../state/page-mode.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
@@ -13,7 +13,7 @@
 
   let { onclosed }: { onclosed: () => void } = $props();
 
-  const isSheet = $derived(place.page === 'cheat-sheet');
+  const isSheet = $derived(route.page === 'cheat-sheet');
   const name = $derived(isSheet ? text.now.cheatSheet : text.now.catalogue);
   const back = $derived(
     world.lessonId === undefined ? text.now.backToCluster : text.now.backToLesson,
@@ -21,7 +21,7 @@
   const isDark = $derived(settings.theme === 'abyss');
 
   $effect(() => {
-    if (place.page !== undefined) document.title = `${name} · ${words.now.appName}`;
+    if (route.page !== undefined) document.title = `${name} · ${words.now.appName}`;
   });
 
   onMount(() => {

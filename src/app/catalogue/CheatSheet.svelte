@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
   import { onMount, tick } from 'svelte';
-  import { showCatalogue } from '../lesson/place.svelte.ts';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';

@@ -13,7 +13,7 @@
 <script lang="ts">
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
-  import { place } from '../lesson/place.svelte.ts';
+  import { route } from '../lesson/route.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';
@@ -68,7 +68,7 @@
   if (!isReturning) clearFilters();
 
   $effect(() => {
-    const { page } = place;
+    const { page } = route;
     if (page === undefined || page === 'cheat-sheet') return;
     history.replaceState({ isCatalogueSeen: true }, '');
     main.focus({ preventScroll: true });

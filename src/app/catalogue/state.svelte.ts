@@ -1,7 +1,7 @@
 /** The catalogue's state between visits, and how it opens a lesson. */
 import type { Difficulty, Topic } from '../../worker/protocol.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
-import { goToLesson } from '../lesson/place.svelte.ts';
+import { goToLesson } from '../lesson/route.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
 import { isServed } from '../state/served.ts';
 import { addressOfLesson } from '../session/address.ts';

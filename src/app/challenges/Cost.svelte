@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Where one had to find the way oneself: how much one changed, and how little is enough. */
+  /** For a step without buttons: how many changes the learner made, and the minimum needed. */
   import type { StepWords } from '../../worker/protocol.ts';
   import { isButton } from '../lesson/is-button.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';

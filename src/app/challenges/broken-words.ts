@@ -1,4 +1,4 @@
-/** What the lesson panel says about challenges. */
+/** The lesson panel's messages for challenges. */
 import { words } from '../words/index.svelte.ts';
 
 const en = {

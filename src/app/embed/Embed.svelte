@@ -7,7 +7,7 @@
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { fetchLesson } from '../lesson/fetch-lesson.ts';
-  import { closeCatalogue } from '../lesson/place.svelte.ts';
+  import { closeCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** Without a lesson: one sentence on what to try, and the command for it, run at a click. */
+  /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
   import type { Action } from '../state/actions.ts';
   import { hasColumn } from '../layout/breakpoints.ts';
   import { drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Below from '../narration/Below.svelte';
-  import { showCatalogue } from '../lesson/place.svelte.ts';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
   import type { Suggestion } from './suggestions.ts';
@@ -29,7 +29,7 @@
     timer ??= drawLater(300, () => {
       timer = undefined;
       isInPast = world.playback.until - world.now > 1_000;
-      // To have been there for a moment is to know the way.
+      // Once the user has seen the past, rewinding is no longer suggested.
       hasLookedBack ||= isInPast;
       suggestion = isInPast
         ? { text: world.playback.isServed ? words.now.servedPast : messages.current.tryPast }
@@ -39,12 +39,12 @@
   $effect(() => () => clearTimeout(timer));
 
   const stuck = watchStuck();
-  /** Who takes back what was typed wrong, goes on. */
-  const isWayOut = $derived(suggestion?.command?.includes('rollout undo') === true);
+  /** A suggested rollback takes priority over the hint about the stuck rollout. */
+  const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
   const shown = $derived(
-    stuck.now === undefined || isInPast || isWayOut
+    stuck.current === undefined || isInPast || isRollback
       ? suggestion
-      : suggestionForStuck(stuck.now, messages.current),
+      : suggestionForStuck(stuck.current, messages.current),
   );
 </script>
 
@@ -78,7 +78,7 @@
 </div>
 
 <style>
-  /* The next shown may need a line more: what stands below does not move. */
+  /* A minimum height, so that the content below does not move when a suggestion is longer. */
   .try.short {
     flex: none;
     min-height: 190px;

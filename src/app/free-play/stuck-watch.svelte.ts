@@ -1,17 +1,17 @@
-/** Asks the world, while its time passes, what of the learner's does not get on. */
+/** Polls the director for a stuck object while simulated time passes. */
 import type { StuckObject } from '../../worker/protocol.ts';
 import { drawLater } from '../stage/render-loop.ts';
 import { world } from '../state/world.svelte.ts';
 
-/** Real ms between two questions. */
-const ASK_MS = 600;
+/** Real ms between two polls. */
+const POLL_MS = 600;
 
-/** For a component, as long as it is on the page. */
-export function watchStuck(): { readonly now: StuckObject | undefined } {
+/** Watches for a stuck object while the calling component is mounted. */
+export function watchStuck(): { readonly current: StuckObject | undefined } {
   let stuck = $state.raw<StuckObject | undefined>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  async function ask(): Promise<void> {
+  async function poll(): Promise<void> {
     timer = undefined;
     const found = await world.director?.stuck().catch(() => undefined);
     if (JSON.stringify(found) !== JSON.stringify(stuck)) stuck = found;
@@ -20,11 +20,11 @@ export function watchStuck(): { readonly now: StuckObject | undefined } {
   $effect(() => {
     void world.now;
     void world.version;
-    if (world.isOpen) timer ??= drawLater(ASK_MS, () => void ask());
+    if (world.isOpen) timer ??= drawLater(POLL_MS, () => void poll());
   });
   $effect(() => () => clearTimeout(timer));
   return {
-    get now() {
+    get current() {
       return stuck;
     },
   };

@@ -1,15 +1,16 @@
-/** What to say of something that does not get on, and what to try next. */
+/** Explains a stuck object, and suggests a command to try next. */
 import type { StuckObject } from '../../worker/protocol.ts';
 import type { Suggestion } from './suggestions.ts';
-import type { ReaderWords } from '../lesson/words/en.ts';
+import type { LessonMessages } from '../lesson/words/en.ts';
 
-export function suggestionForStuck(stuck: StuckObject, words: ReaderWords): Suggestion {
+export function suggestionForStuck(stuck: StuckObject, words: LessonMessages): Suggestion {
   const { kind, name, namespace, reason, message } = stuck;
   const where = namespace === 'default' || namespace === '' ? '' : ` -n ${namespace}`;
   const describe = `kubectl describe ${kind.toLowerCase()} ${name}${where}`;
   // A bare name is read as a word: "oops cannot start".
-  const who = `${kind} ${name}`;
-  if (reason === 'Finalizers') return { text: words.stuckDeleted(who, message), command: describe };
+  const subject = `${kind} ${name}`;
+  if (reason === 'Finalizers')
+    return { text: words.stuckDeleted(subject, message), command: describe };
   if (kind === 'PersistentVolumeClaim') {
     return { text: words.stuckClaim(name), command: `kubectl describe pvc ${name}${where}` };
   }
@@ -18,27 +19,30 @@ export function suggestionForStuck(stuck: StuckObject, words: ReaderWords): Sugg
     case 'ImagePullBackOff':
     case 'InvalidImageName':
     case 'ErrImageNeverPull':
-      return { text: words.stuckImage(who), command: describe };
+      return { text: words.stuckImage(subject), command: describe };
     case 'CrashLoopBackOff':
       return {
-        text: words.stuckCrash(who),
+        text: words.stuckCrash(subject),
         command: `kubectl logs ${name}${where} --previous`,
       };
     case 'CreateContainerConfigError':
-      return { text: words.stuckConfig(who, message), command: describe };
+      return { text: words.stuckConfig(subject, message), command: describe };
     case 'FailedMount':
-      return { text: words.stuckVolume(who, message.replace(/^.* : /, '')), command: describe };
+      return { text: words.stuckVolume(subject, message.replace(/^.* : /, '')), command: describe };
     case 'Unhealthy':
-      return { text: words.stuckProbe(who), command: describe };
+      return { text: words.stuckProbe(subject), command: describe };
     case 'FailedCreate':
-      return { text: words.stuckRefused(who), command: `kubectl events --types=Warning${where}` };
+      return {
+        text: words.stuckRefused(subject),
+        command: `kubectl events --types=Warning${where}`,
+      };
     case 'NoAddress':
       return kind === 'Ingress'
         ? { text: words.stuckIngress(name), command: 'kubectl get ingressclasses' }
         : { text: words.stuckBalancer(name), command: `kubectl get service ${name}${where}` };
     case 'Unschedulable':
       return {
-        text: words.stuckNode(who, message.replace(/\.( preemption: .*)?$/s, '')),
+        text: words.stuckNode(subject, message.replace(/\.( preemption: .*)?$/s, '')),
         command: describe,
       };
     case 'NoPods':
@@ -47,6 +51,6 @@ export function suggestionForStuck(stuck: StuckObject, words: ReaderWords): Sugg
         command: `kubectl get pods --show-labels${where}`,
       };
     default:
-      return { text: words.stuckOther(who, message || reason), command: describe };
+      return { text: words.stuckOther(subject, message || reason), command: describe };
   }
 }

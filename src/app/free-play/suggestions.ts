@@ -1,6 +1,6 @@
 /**
- * The one sentence on what to try next: a function of what was done so far. The steps lead through
- * what a cluster does by itself, then through what its owner does with it.
+ * Suggests what to try next in free play, based on what was done so far. The suggestions first show
+ * what a cluster does by itself, and then what its user does with it.
  */
 import type { SceneModel } from '../../scene/model.ts';
 import { isSystem, matchesSelector } from '../../scene/text.ts';
@@ -11,40 +11,42 @@ import {
   type OwnerView,
   type PodView,
 } from '../../worker/protocol.ts';
-import type { Words as PageWords } from '../words/en.ts';
-import type { ReaderWords } from '../lesson/words/en.ts';
+import type { PageMessages as PageWords } from '../words/en.ts';
+import type { LessonMessages } from '../lesson/words/en.ts';
 
-type Words = PageWords & ReaderWords;
+type Words = PageWords & LessonMessages;
 
 export interface Suggestion {
   readonly text: string;
   readonly command?: string;
   readonly fault?: Fault;
   readonly faultText?: string;
-  /** A moment to see again. */
+  /** A time to replay from. */
   readonly again?: number;
 }
 
 const MANIFEST = 'nginx-deployment.yaml';
-/** Simulated ms: a Pod that takes longer to start keeps nobody waiting. */
+/** Suggestions wait for a starting Pod for at most this many simulated ms. */
 const SETTLING_MS = 15_000;
 
-interface Scene {
+interface SuggestionContext {
   readonly model: SceneModel;
   readonly words: Words;
-  /** Whether something was typed, or broken, in which these words occur. */
+  /** Whether any command or fault so far contains this text. */
   readonly did: (part: string) => boolean;
   readonly hasLookedBack: boolean;
   readonly deployment: OwnerView;
-  /** One of its Pods that is Ready: until there is one, there is enough to watch. */
+  /** One of its Ready pods. Until there is one, the user should just watch. */
   readonly pod: PodView | undefined;
 }
 
-/** `done`: on to the next; undefined: this is the moment to watch. */
-type Step = (scene: Scene) => Suggestion | 'done' | undefined;
+/**
+ * Returns a suggestion, `done` to go on to the next step, or undefined while the user should watch.
+ */
+type Step = (scene: SuggestionContext) => Suggestion | 'done' | undefined;
 
 const steps: readonly Step[] = [
-  letIn,
+  removeTaint,
   ({ did, pod, words }) =>
     did('delete pod')
       ? 'done'
@@ -75,8 +77,8 @@ const steps: readonly Step[] = [
 ];
 
 /**
- * How machines become a cluster; undefined where they are one. Whether a machine has joined is seen in
- * the cluster; one whose Node was deleted had, and needs another way back.
+ * Suggests the next step in building a cluster, or returns undefined if it is built. It checks the
+ * cluster for joined machines; one whose Node was deleted needs a different way to rejoin.
  */
 function buildCluster(model: SceneModel, words: Words): Suggestion | undefined {
   const typed = model.ticks.filter(({ kind }) => kind === 'input').map(({ what }) => what);
@@ -94,7 +96,7 @@ function buildCluster(model: SceneModel, words: Words): Suggestion | undefined {
     return { text: words.tryInit, command };
   }
   if (!did('kubeadm init')) return undefined;
-  // The last that `init` creates: until then somebody else sits at the keyboard.
+  // kube-proxy is the last thing that `init` creates. Until then the command is still running.
   const isDone = [...model.owners.values()].some(({ name }) => name === 'kube-proxy');
   if (!isDone) return { text: words.tryWatch };
   if (!did('admin.conf')) {
@@ -133,7 +135,7 @@ export function suggestionFor(
   const pod = [...model.pods.values()].find(
     ({ look, owner = '' }) => look === 'ready' && model.owners.get(owner)?.owner === deployment.uid,
   );
-  // What was tried last has its time, before the next thing is offered.
+  // Let the last action take effect before suggesting the next.
   const isSettling = [...model.pods.values()].some(
     ({ look, node = '', createdAt }) =>
       /pending|pulling|creating/.test(look) &&
@@ -148,15 +150,22 @@ export function suggestionFor(
   return { text: words.tryFree };
 }
 
-/** As kubeadm leaves a single node: with the taint of a control plane. */
-function letIn({ model, words }: Scene): Suggestion | 'done' {
+/** Suggests removing the control plane taint, which kubeadm leaves on a single node. */
+function removeTaint({ model, words }: SuggestionContext): Suggestion | 'done' {
   const nodes = [...model.machines.values()].filter(({ nodeStatus }) => nodeStatus !== undefined);
   const taint = 'node-role.kubernetes.io/control-plane';
-  const isShut = nodes.every(({ taints }) => taints.some((each) => each.startsWith(taint)));
-  return isShut ? { text: words.tryTaint, command: `kubectl taint nodes --all ${taint}-` } : 'done';
+  const isTainted = nodes.every(({ taints }) => taints.some((each) => each.startsWith(taint)));
+  return isTainted
+    ? { text: words.tryTaint, command: `kubectl taint nodes --all ${taint}-` }
+    : 'done';
 }
 
-function relabel({ did, pod, deployment, words }: Scene): Suggestion | 'done' | undefined {
+function relabel({
+  did,
+  pod,
+  deployment,
+  words,
+}: SuggestionContext): Suggestion | 'done' | undefined {
   if (did('label pod')) return 'done';
   const [key] = Object.keys(deployment.selector);
   if (pod === undefined || key === undefined) return undefined;
@@ -166,7 +175,7 @@ function relabel({ did, pod, deployment, words }: Scene): Suggestion | 'done' | 
   };
 }
 
-function killPause({ did, pod, words }: Scene): Suggestion | 'done' | undefined {
+function killPause({ did, pod, words }: SuggestionContext): Suggestion | 'done' | undefined {
   if (did('pause container')) return 'done';
   if (pod === undefined) return undefined;
   const { namespace, name } = pod;
@@ -177,7 +186,7 @@ function killPause({ did, pod, words }: Scene): Suggestion | 'done' | undefined 
   };
 }
 
-function powerOff({ did, pod, model, words }: Scene): Suggestion | 'done' | undefined {
+function powerOff({ did, pod, model, words }: SuggestionContext): Suggestion | 'done' | undefined {
   if (did('power off')) return 'done';
   const machine = model.machines.get(pod?.node ?? '');
   if (machine === undefined) return undefined;
@@ -188,13 +197,18 @@ function powerOff({ did, pod, model, words }: Scene): Suggestion | 'done' | unde
   };
 }
 
-/** First the cluster notices, then it moves the Pods: that is worth waiting for. */
-function powerOn({ did, deployment, model, words }: Scene): Suggestion | 'done' | undefined {
+/** Waits for the cluster to notice the failure and move the Pods, then suggests powering on. */
+function powerOn({
+  did,
+  deployment,
+  model,
+  words,
+}: SuggestionContext): Suggestion | 'done' | undefined {
   const off = [...model.machines.values()].find(({ isOn }) => !isOn);
   if (off === undefined || did('power on')) return 'done';
   const isNoticed = off.nodeStatus?.startsWith('NotReady') === true;
   if (!isNoticed) return { text: words.tryNotice(nodeMonitorGracePeriodMs / 1000) };
-  // For a moment after it is noticed, the count of Ready Pods is still the old one.
+  // Right after the failure is noticed, the count of Ready Pods is still the old one.
   const hasPods = [...model.pods.values()].some(
     ({ node, look, namespace }) =>
       node === off.name && look !== 'terminating' && !isSystem(namespace),
@@ -207,7 +221,7 @@ function powerOn({ did, deployment, model, words }: Scene): Suggestion | 'done' 
   };
 }
 
-/** The rollouts of the documentation are nginx's: of another image no newer version is known. */
+/** Suggests a rollout from the Kubernetes documentation. It works only for nginx images. */
 function rollOut(tag: string, text: 'tryImage' | 'tryTypo'): Step {
   return ({ did, deployment: { name }, pod, words }) => {
     const container = pod?.containers.find((each) => !each.isInit);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Any lesson on paper. The browser's own printing makes A4, Letter, or a PDF of it. */
+  /** A printable version of any lesson. The browser's print dialog chooses the paper or PDF. */
   import { onMount } from 'svelte';
   import { courses } from '../state/lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -8,7 +8,7 @@
   import Stage from '../stage/Stage.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { rehearsal } from './rehearsal.svelte.ts';
+  import { handoutPlayer } from './handout-player.svelte.ts';
   import Sheet from './Sheet.svelte';
   import { printed } from './words.ts';
 
@@ -18,7 +18,7 @@
   let picture = $state('');
   let stage = $state<HTMLElement>();
 
-  // Paper is light.
+  // Printing always uses the light theme.
   settings.theme = 'chart';
   $effect.pre(() => applySettings());
   $effect(() => {
@@ -27,11 +27,11 @@
 
   onMount(() => {
     void world.start();
-    rehearsal.play(id).then(keepPicture, () => (hasFailed = true));
+    handoutPlayer.play(id).then(capturePicture, () => (hasFailed = true));
   });
 
-  /** As it is drawn now, for any width of paper. */
-  function keepPicture(): void {
+  /** Copies the cluster view as SVG that scales to any paper width. */
+  function capturePicture(): void {
     const drawn = stage?.querySelector('svg')?.cloneNode(true) as SVGElement | undefined;
     if (drawn === undefined) return;
     const [width, height] = [drawn.getAttribute('width'), drawn.getAttribute('height')];
@@ -79,7 +79,7 @@
       <Sheet
         lesson={lesson.words}
         ids={lesson.module.lesson.steps.map((step) => step.id)}
-        played={rehearsal.steps}
+        played={handoutPlayer.steps}
         isDemo={lesson.module.lesson.kind === 'demo'}
         {picture}
         hasSolution={hasSolution && !lesson.isSandbox}
@@ -89,7 +89,7 @@
       <div class="making">
         {#if lesson.module}
           {@const { length } = lesson.module.lesson.steps}
-          <p role="status">{printed.now.preparing(rehearsal.steps.length, length)}</p>
+          <p role="status">{printed.now.preparing(handoutPlayer.steps.length, length)}</p>
         {/if}
         <div class="stage-of-paper" bind:this={stage}>
           <Stage covered={0} onmenu={() => undefined} />

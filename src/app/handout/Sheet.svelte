@@ -1,8 +1,10 @@
 <script lang="ts">
-  /** The sheet itself: what there is to do and to guess, how it looks in the end; overleaf, how it is done. */
+  /**
+   * The handout's content: tasks, questions and the final cluster, then the solution on a new page.
+   */
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
-  import type { PlayedStep } from './rehearsal.svelte.ts';
+  import type { PlayedStep } from './handout-player.svelte.ts';
   import Text from './Text.svelte';
   import { printed } from './words.ts';
 
@@ -17,7 +19,7 @@
     lesson: LessonWords;
     ids: readonly string[];
     played: readonly PlayedStep[];
-    /** The stage as it is in the end, as SVG; empty while it is being played. */
+    /** The final cluster view as SVG. Empty while the lesson is being played. */
     picture: string;
     isDemo: boolean;
     hasSolution: boolean;
@@ -95,7 +97,8 @@
     </ol>
     {#if picture !== ''}
       <figure>
-        <!-- What the stage has drawn, with nothing in it that a lesson or a learner wrote as markup. -->
+        <!-- This SVG comes from the renderer, which writes lesson and learner text only as text
+             nodes. -->
         <!-- eslint-disable-next-line svelte/no-at-html-tags -->
         {@html picture}
         <figcaption>{printed.now.inTheEnd}</figcaption>
@@ -231,7 +234,7 @@
     font-size: 9.5pt;
     text-align: center;
   }
-  /* On a sheet of its own: it can stay with the teacher. */
+  /* On a separate page, so that the teacher can keep it. */
   .solution {
     margin-top: 3em;
     padding-top: 2em;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A sentence of a lesson on paper, with the names that objects had when it was played. */
+  /** A lesson's sentence for print, with the object names from the played solution. */
   import { type Span, textOfSpan } from '../../worker/protocol.ts';
 
   let { spans, names }: { spans: readonly Span[]; names: Readonly<Record<string, string>> } =

@@ -8,7 +8,7 @@
   import Icon from '../ui/Icon.svelte';
   import { nameOf, subjectOf, termOf } from '../state/subject.ts';
   import { cardMeanings } from '../words/card-meanings.ts';
-  import type { Words } from '../words/en.ts';
+  import type { PageMessages } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
@@ -94,7 +94,7 @@
     ),
   );
   const shown = $derived(tabs.includes(tab) ? tab : 'summary');
-  const WORDS: Readonly<Record<Tab, keyof Words>> = {
+  const WORDS: Readonly<Record<Tab, keyof PageMessages>> = {
     summary: 'summary',
     why: 'why',
     events: 'events',

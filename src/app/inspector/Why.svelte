@@ -3,7 +3,7 @@
   import type { Cause } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { reasonText } from '../words/reason-text.ts';
-  import { speaker } from '../words/speaker.ts';
+  import { displayUser } from '../words/display-user.ts';
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
@@ -30,7 +30,7 @@
               >{formatClock(step.at, 2)}</button
             >
             <div>
-              <b>{speaker(step.by)}</b>
+              <b>{displayUser(step.by)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}
               <p>{step.because && reasonText(step.because)}</p>
             </div>

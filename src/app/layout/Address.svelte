@@ -2,7 +2,7 @@
   /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../worker/protocol.ts';
   import { fetchLesson } from '../lesson/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, place } from '../lesson/place.svelte.ts';
+  import { closeCatalogue, followAddress, route } from '../lesson/route.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
@@ -21,24 +21,24 @@
   });
   $effect(() => {
     // The catalogue sets its own title.
-    if (place.page !== undefined) return;
+    if (route.page !== undefined) return;
     const title = open?.words[words.language].title;
     document.title = (title === undefined ? '' : `${title} · `) + words.now.appName;
   });
 
   /** F9 must not advance a lesson that the catalogue covers. */
   function guard(event: KeyboardEvent): void {
-    if (place.page !== undefined && event.key === 'F9') event.stopImmediatePropagation();
+    if (route.page !== undefined && event.key === 'F9') event.stopImmediatePropagation();
   }
 </script>
 
 <svelte:window
   onhashchange={() => void followAddress()}
   onkeydowncapture={guard}
-  onfocusin={({ target }) => place.page ?? (opener = target)}
+  onfocusin={({ target }) => route.page ?? (opener = target)}
 />
 
-{#if place.page !== undefined}
+{#if route.page !== undefined}
   {#await import('../catalogue/Catalogue.svelte').catch(closeCatalogue) then loaded}
     {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}

@@ -3,14 +3,14 @@
   import Icon from '../ui/Icon.svelte';
   import Popover from '../ui/Popover.svelte';
   import { settings } from '../state/settings.svelte.ts';
-  import type { Words } from '../words/en.ts';
+  import type { PageMessages } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
 
   /** Each world's name, and the message keys of its title and its description. */
-  const WORLDS: readonly (readonly [string, keyof Words, keyof Words])[] = [
+  const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
     ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
     ['ha', 'worldHa', 'worldHaFor'],

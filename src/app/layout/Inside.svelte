@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What stands in the column once somebody has begun; fetched after the first picture. */
+  /** The lesson panel's content after the welcome screen. It is loaded after the first render. */
   import type { Action } from '../state/actions.ts';
   import { world } from '../state/world.svelte.ts';
   import Free from '../free-play/Free.svelte';

@@ -7,7 +7,7 @@
    */
   import { focusNextArea } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
-  import { moveOf } from '../narration/story-keys.ts';
+  import { stepDirectionOf } from '../narration/narration-keys.ts';
   import { settings } from '../state/settings.svelte.ts';
   import * as keys from './shortcuts.ts';
   import { world } from '../state/world.svelte.ts';
@@ -90,7 +90,7 @@
   }}
   onkeydowncapture={(event) => {
     if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
-    const direction = moveOf(event);
+    const direction = stepDirectionOf(event);
     if (direction === undefined) return;
     // Handled in the capture phase, before the terminal or the editor gets it.
     event.preventDefault();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The column beside the stage: from here somebody who has come to learn is led. */
+  /** The lesson panel beside the cluster view. */
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
@@ -12,16 +12,16 @@
   /** On a phone: whether the sheet was pulled up. */
   let isUp = $state(false);
 
-  // Who has been in a lesson, by a link too, is not welcomed once more.
+  // Opening a lesson, even by a link, dismisses the welcome screen for good.
   $effect(() => {
     if (world.lessonId !== undefined) settings.hasLookedAround = true;
   });
 
-  /** Somebody who has neither begun nor done anything. */
+  /** Whether this is a first-time visitor who has done nothing yet. */
   const isNew = $derived.by(() => {
     void world.version;
     if (world.lessonId !== undefined || settings.hasLookedAround) return false;
-    // Who asks for a world by its name has something in mind.
+    // A visitor who requests a specific world skips the welcome screen.
     if (new URLSearchParams(location.search).has('world')) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
@@ -52,7 +52,7 @@
     onclick={() => (settings.isReaderFolded = true)}><Icon name="column" /></button
   >
   {#if world.version === 0 && world.lessonId === undefined}
-    <!-- Nobody knows yet who has come. -->
+    <!-- It is not yet known whether this is a new visitor. -->
   {:else if isNew}<Welcome />
   {:else}
     {#await import('./Inside.svelte') then { default: Inside }}<Inside {onact} />{/await}
@@ -79,7 +79,7 @@
   .grip {
     display: none;
   }
-  /* What all that stands in it has in common. */
+  /* Styles shared by all contents of the panel. */
   .reader :global(.head) {
     flex: none;
     padding: 10px 48px 0 20px;
@@ -102,7 +102,7 @@
     font-weight: 600;
   }
   .reader :global(.body) {
-    /* Holds what only screen readers see: outside, it would make the page itself scroll. */
+    /* Contains the screen-reader-only text, which would otherwise make the page scroll. */
     position: relative;
     flex: 1;
     min-height: 0;
@@ -151,7 +151,7 @@
   .reader :global(.big:hover) {
     filter: brightness(1.1);
   }
-  /* Few lines: the head is one, and nothing is large. */
+  /* A short panel has a one-line header and smaller text. */
   :global(.page:not(.tall)) .reader :global(.head) {
     display: flex;
     align-items: center;

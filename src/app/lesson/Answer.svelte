@@ -1,16 +1,20 @@
 <script lang="ts">
-  /** A goal that asks for something: it is typed here, or clicked on the stage. */
+  /**
+   * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
+   */
   import { onMount } from 'svelte';
   import type { GoalView } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import { toldObject } from './told-object.ts';
+  import { objectNameOf } from './object-name.ts';
   import { messages } from './words/index.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
-  /** Simulated ms: what is asked later than this has waited for something, and would not be noticed. */
+  /**
+   * A question that appears this many simulated ms after the step started is scrolled into view.
+   */
   const LATE_MS = 1_000;
 
   let text = $state('');
@@ -21,16 +25,16 @@
   });
   const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
 
-  function tell(event: SubmitEvent): void {
+  function submit(event: SubmitEvent): void {
     event.preventDefault();
     if (text.trim() !== '') void world.move({ do: 'tell', goal: goal.id, answer: text.trim() });
   }
 
-  /** What is chosen on the stage is the answer: it opens nothing. */
+  /** A selection in the cluster view is the answer, and does not open the inspector. */
   $effect(() => {
     const { selected } = world;
     if (goal.asks !== 'object' || selected === undefined || !isWaiting) return;
-    const answer = toldObject(selected, world.model);
+    const answer = objectNameOf(selected, world.model);
     if (answer === undefined) return;
     world.selected = undefined;
     void world.move({ do: 'tell', goal: goal.id, answer });
@@ -40,7 +44,7 @@
 {#if goal.asks === 'object'}
   <span class="pick" bind:this={place}>{messages.current.pick}</span>
 {:else}
-  <form onsubmit={tell} bind:this={place}>
+  <form onsubmit={submit} bind:this={place}>
     <input
       bind:value={text}
       aria-labelledby={labelledby}

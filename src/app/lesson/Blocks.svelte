@@ -1,6 +1,6 @@
 <script lang="ts" module>
   /** Whether a button can be used now, after a prediction, or belongs to a step that is solved. */
-  export type Look = 'ready' | 'waiting' | 'over';
+  export type ButtonState = 'ready' | 'waiting' | 'over';
 </script>
 
 <script lang="ts">
@@ -19,7 +19,7 @@
     onact,
   }: {
     blocks: readonly Block[];
-    look?: Look;
+    look?: ButtonState;
     onact: (action: Action) => void;
   } = $props();
 </script>

@@ -1,19 +1,22 @@
 <script lang="ts">
-  /** A command that types itself into the console, to be seen; by hand it counts as well. */
+  /** A button that types its command into the console. Typing it by hand also counts. */
   import { isReadOnlyCommand } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import { shell } from '../console/console.svelte.ts';
   import './action.css';
-  import type { Look } from './Blocks.svelte';
+  import type { ButtonState } from './Blocks.svelte';
   import CommandText from './CommandText.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 
-  let { command, look, onact }: { command: string; look: Look; onact: (action: Action) => void } =
-    $props();
+  let {
+    command,
+    look,
+    onact,
+  }: { command: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
-  const filled = $derived(lesson.filled(command));
-  /** A command that only looks can still be run when the step is solved. */
+  const filled = $derived(lesson.fillNames(command));
+  /** A read-only command can still be run after the step is solved. */
   const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
   const needsGuess = $derived(look === 'waiting' && lesson.isAsking);
   const isOff = $derived(

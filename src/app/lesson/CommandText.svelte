@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** A command as text; labels in it have the colour that they have on the stage. */
+  /** A command as text. Its labels have the same colours as in the cluster view. */
   import { lesson } from './lesson.svelte.ts';
-  import { type Piece, wordsIn } from './pairs.ts';
+  import { type Piece, splitIntoWords } from './command-labels.ts';
 
   let { command }: { command: string } = $props();
 
-  /** Longer words do not fit into a line of the column. */
+  /** Longer words do not fit on one line of the lesson panel, so they may break. */
   const WHOLE_MAX = 26;
 
   const isWhole = (word: readonly Piece[]): boolean => {
@@ -15,7 +15,8 @@
 </script>
 
 <code
-  >{#each wordsIn(lesson.filled(command)) as word, number (number)}<span class:whole={isWhole(word)}
+  >{#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
+      class:whole={isWhole(word)}
       >{#each word as { text, hue }, index (index)}{#if hue === undefined}{text}{:else}<b
             style:color="var(--hue-{hue})">{text}</b
           >{/if}{/each}</span

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Where to look now: the stage goes there, what matters is lit, and words say it to those who do not
-   * see it, or do not want motion. It leads once: whoever looks elsewhere then is left alone.
+   * A cue directs the learner's attention: the cluster view zooms to objects and highlights them,
+   * and a sentence says the same for screen readers and reduced motion. The camera moves only once.
    */
   import { onMount } from 'svelte';
   import type { CueView, StepWords } from '../../worker/protocol.ts';
@@ -10,7 +10,7 @@
   import { world } from '../state/world.svelte.ts';
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
-  import { keyOf } from './told-object.ts';
+  import { keyOf } from './object-name.ts';
   import { messages } from './words/index.ts';
 
   let {

@@ -6,14 +6,14 @@
   import BrokenEntry from '../challenges/BrokenEntry.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { goToLesson } from './place.svelte.ts';
+  import { goToLesson } from './route.svelte.ts';
   import { resetLesson } from '../progress/resets.ts';
   import { messages } from './words/index.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
   let heading: HTMLElement;
 
-  const next = $derived(lesson.following);
+  const next = $derived(lesson.nextLesson);
   const recap = $derived(lesson.words?.recap);
   $effect(() => heading.focus());
 </script>

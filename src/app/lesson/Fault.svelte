@@ -1,21 +1,26 @@
 <script lang="ts">
-  /** What the hand does to the cluster: no command is typed, it happens. */
+  /** A button that injects a fault. No command is typed. */
   import { parseFault } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
-  import type { Look } from './Blocks.svelte';
+  import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
 
-  let { fault, look, onact }: { fault: string; look: Look; onact: (action: Action) => void } =
-    $props();
+  let {
+    fault,
+    look,
+    onact,
+  }: { fault: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
   const isOff = $derived(look !== 'ready' || lesson.isMissing(fault));
-  /** A name may pass on to another: a dead leader has a successor, and that one was not switched off. */
+  /**
+   * The fault as it was run. Its placeholder may now name another machine, such as a new leader.
+   */
   let done = $state<string>();
-  const filled = $derived((isOff ? done : undefined) ?? lesson.filled(fault));
+  const filled = $derived((isOff ? done : undefined) ?? lesson.fillNames(fault));
 
-  /** As the menus of the stage call it, with what it is done to. */
+  /** The fault's label, as in the context menu, and its target. */
   const text = $derived.by(() => {
     const [what, first = '', second = ''] = filled.split(' ');
     const { now } = words;
@@ -29,7 +34,7 @@
       'stop-unit': now.stopUnit(second),
       'start-unit': now.startUnit(second),
     };
-    // A container often has the name of its Pod: once is enough.
+    // A container often has its Pod's name, which is then shown only once.
     return { name: names[what ?? ''] ?? filled, to: first === second ? '' : first };
   });
 

@@ -1,12 +1,15 @@
 <script lang="ts">
-  /** One goal: whether it is met, and if not, why not; where it broke for good, one can go there. */
+  /**
+   * One goal: whether it is met and, if not, why. If it failed for good, a button seeks to that
+   * time.
+   */
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { world } from '../state/world.svelte.ts';
   import Answer from './Answer.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Said from './Said.svelte';
-  import { whyNot } from './why.ts';
+  import { explainGoal } from './explain-goal.ts';
   import { messages } from './words/index.ts';
 
   let {
@@ -23,7 +26,9 @@
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
-  const why = $derived(isMet || !isExplained ? undefined : whyNot(goal, words, messages.current));
+  const why = $derived(
+    isMet || !isExplained ? undefined : explainGoal(goal, words, messages.current),
+  );
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>

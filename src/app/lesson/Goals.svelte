@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What is to come true; ticks come off while the cluster moves. */
+  /** The step's goals, which are ticked off as the cluster changes. */
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
   import Goal from './Goal.svelte';
@@ -8,8 +8,8 @@
 
   let { words }: { words: Pick<StepWords, 'goals' | 'fails'> } = $props();
 
-  /** What is missing at the beginning is the task: it needs no reason. */
-  const hasBegun = $derived.by(() => {
+  /** Whether the learner has acted in this step. Before that, unmet goals need no explanation. */
+  const hasActed = $derived.by(() => {
     void world.version;
     const from = lesson.begunAt;
     const isAction = (kind: string): boolean => kind === 'input' || kind === 'fault';
@@ -18,7 +18,7 @@
     );
   });
 
-  /** Two reasons at a time are enough to act on. A wrong answer and a broken goal always have theirs. */
+  /** The first two unmet goals are explained. Wrong answers and failed goals always are. */
   const next = $derived(lesson.goals.filter(({ why }) => why && why.is !== 'waiting').slice(0, 2));
   const isExplained = (goal: GoalView): boolean =>
     next.includes(goal) || goal.why?.is === 'wrong' || goal.brokenAt !== undefined;
@@ -36,7 +36,7 @@
   {#each lesson.goals as goal (goal.id)}<Goal
       {goal}
       {words}
-      isExplained={hasBegun && isExplained(goal)}
+      isExplained={hasActed && isExplained(goal)}
     />{/each}
 </ul>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Hints that were asked for, one after the other, and advice that has come by itself. */
+  /** The hints that the learner has requested, and advice that appears automatically. */
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import { world } from '../state/world.svelte.ts';
@@ -16,8 +16,8 @@
   const advice = $derived(world.lesson?.advice.at(-1));
   const count = $derived(world.lesson?.hints.length ?? 0);
   const stuck = watchStuck();
-  /** What one is to find out or to guess is not given away. */
-  const isRiddle = $derived(lesson.isBroken || lesson.isAsking || lesson.isForeseeing);
+  /** Whether explaining a stuck object would give away a challenge or a prediction. */
+  const wouldSpoil = $derived(lesson.isChallenge || lesson.isAsking || lesson.awaitsOutcome);
 </script>
 
 <div class="spread hints" aria-live="polite">
@@ -34,8 +34,8 @@
         <Blocks blocks={words[advice] ?? []} {onact} />
       </div>
     {/key}
-  {:else if stuck.now !== undefined && !isRiddle}
-    {@const { text, command = '' } = suggestionForStuck(stuck.now, messages.current)}
+  {:else if stuck.current !== undefined && !wouldSpoil}
+    {@const { text, command = '' } = suggestionForStuck(stuck.current, messages.current)}
     <div class="stuck" {@attach reveal}>
       <p>{text}</p>
       {#key command}<Command {command} look="over" {onact} />{/key}

@@ -9,10 +9,10 @@
   import { world } from '../state/world.svelte.ts';
   import { broken } from '../challenges/broken-words.ts';
   import End from './End.svelte';
-  import { finish } from '../progress/finished.svelte.ts';
+  import { markFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import Past from './Past.svelte';
-  import { showCatalogue } from './place.svelte.ts';
+  import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Show from './Show.svelte';
   import Step from './Step.svelte';
@@ -27,17 +27,17 @@
   const step = $derived(isLoaded ? lesson.step : undefined);
   const stepId = $derived(world.lesson?.step);
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
-  const isLastSolved = $derived(isSolved && lesson.at === lesson.steps.length - 1);
+  const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
   $effect(() => {
     if (isSolved && stepId !== undefined && !world.isOpening) {
-      untrack(() => progress.reach(id, stepId));
+      untrack(() => progress.markSolved(id, stepId));
     }
   });
   // A challenge has no Finish button. Going back in time leaves the end screen.
   $effect(() => {
     if (!isLastSolved) lesson.isAtEnd = false;
-    else if (lesson.isBroken) untrack(() => finish(id));
+    else if (lesson.isChallenge) untrack(() => markFinished(id));
   });
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
@@ -56,9 +56,11 @@
 
 <header class="head">
   <div class="place">
-    <button class="course" onclick={() => showCatalogue(lesson.isBroken ? 'challenges' : 'lessons')}
+    <button
+      class="course"
+      onclick={() => showCatalogue(lesson.isChallenge ? 'challenges' : 'lessons')}
       ><Icon name="left" /><span
-        >{lesson.isBroken ? broken.now.broken : messages.current.lessons}</span
+        >{lesson.isChallenge ? broken.now.broken : messages.current.lessons}</span
       ></button
     >
     {#if isLoaded && lesson.course}
@@ -68,7 +70,7 @@
     {/if}
   </div>
   <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
-  {#if !lesson.isSandbox && !lesson.isBroken}<Steps />{/if}
+  {#if !lesson.isSandbox && !lesson.isChallenge}<Steps />{/if}
 </header>
 
 {#if lesson.hasFailed}

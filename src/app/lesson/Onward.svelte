@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The one way on; F9 is its key, also from the console. */
+  /** The button that continues the lesson. Its shortcut is F9, also from the console. */
   let { text, onclick }: { text: string; onclick: () => void } = $props();
 
   function press(event: KeyboardEvent): void {
@@ -10,7 +10,7 @@
   }
 </script>
 
-<!-- Before the terminal hears it. -->
+<!-- Captured before the terminal gets the key. -->
 <svelte:window onkeydowncapture={press} />
 
 <button class="big" aria-keyshortcuts="F9" {onclick}>{text} <kbd aria-hidden="true">F9</kbd></button

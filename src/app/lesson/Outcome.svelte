@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a solved step says: how the guess turned out, and what the cluster did. */
+  /** The outcome of a solved step: the prediction's result, and what the cluster did. */
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import Blocks from './Blocks.svelte';
@@ -19,7 +19,7 @@
     <h3>
       <svg viewBox="0 0 18 18" aria-hidden="true"
         ><circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" /></svg
-      >{lesson.isBroken
+      >{lesson.isChallenge
         ? `${messages.current.fixed} · ${broken.now.cause}`
         : messages.current.stepDone}
     </h3>

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** One looks back: how to return; and where a goal broke, how to take back what broke it. */
+  /** Shown while the learner looks at the past. Offers to return, or to undo what broke a goal. */
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 
-  /** What was done last before this moment, if a goal broke right now. */
+  /** The last input before this time, if a goal failed at this time. */
   const cause = $derived.by(() => {
     void world.version;
     const { now, model } = world;
@@ -14,7 +14,7 @@
     return isHere && done !== undefined && done.at >= lesson.begunAt ? done.what : undefined;
   });
 
-  async function takeBack(): Promise<void> {
+  async function undo(): Promise<void> {
     await world.undo();
     world.play();
   }
@@ -26,9 +26,7 @@
         .current.inPast}{/if}
   </div>
   {#if cause !== undefined}
-    <button class="button strong" onclick={() => void takeBack()}
-      >{messages.current.takeBack}</button
-    >
+    <button class="button strong" onclick={() => void undo()}>{messages.current.takeBack}</button>
   {/if}
   <button
     class="button"

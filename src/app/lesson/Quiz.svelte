@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A question on what one has seen. A wrong answer is answered, too, and one can try again. */
+  /** A quiz question. A wrong answer gets feedback, and the learner can try again. */
   import './question.css';
   import { untrack } from 'svelte';
   import { plainText, type QuizView, type QuizWords } from '../../worker/protocol.ts';
@@ -25,9 +25,9 @@
   const uid = $props.id();
   const isOver = $derived(quiz.isRight === true || lesson.isInPast);
   const textOf = (option: string) => words.options[option] ?? [option];
-  const plain = (option: string): string => lesson.filled(plainText(textOf(option)));
+  const plain = (option: string): string => lesson.fillNames(plainText(textOf(option)));
 
-  /** What is chosen and not answered yet: options, in an order, or the partner of each. */
+  /** The selection that is not submitted yet: options, an order, or each option's partner. */
   let draft = $state<string[]>(
     untrack(() => [...(quiz.answer ?? (quiz.type === 'order' ? quiz.options : []))]),
   );
@@ -36,8 +36,8 @@
       ? quiz.options.every((_, index) => Boolean(draft[index]))
       : draft.length > 0,
   );
-  /** Feedback is of the answer that was given, not of what is being chosen. */
-  const heard = $derived((quiz.answer ?? []).filter((option) => words.feedback[option]));
+  /** The submitted options that have feedback. The current selection gets none. */
+  const withFeedback = $derived((quiz.answer ?? []).filter((option) => words.feedback[option]));
 
   let card: HTMLElement;
   // Feedback makes the card taller, which may move it to another page.
@@ -136,7 +136,9 @@
       <p class="word" class:good={quiz.isRight}>
         {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}
       </p>
-      {#each heard as option (option)}<p><Said spans={words.feedback[option] ?? []} /></p>{/each}
+      {#each withFeedback as option (option)}<p>
+          <Said spans={words.feedback[option] ?? []} />
+        </p>{/each}
     {/if}
   </div>
 </div>

@@ -1,11 +1,13 @@
 <script lang="ts">
-  /** For whoever comes in by a link: the lesson that this one builds on. Nothing is locked. */
+  /**
+   * Recommends an unfinished prerequisite to a learner who arrives by a link. Nothing is locked.
+   */
   import { words } from '../words/index.svelte.ts';
   import { isFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 
-  const missed = $derived(lesson.required.find(({ id }) => !isFinished(id)));
+  const missed = $derived(lesson.prerequisites.find(({ id }) => !isFinished(id)));
 </script>
 
 {#if missed}

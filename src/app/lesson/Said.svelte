@@ -28,7 +28,7 @@
 </script>
 
 {#snippet piece(span: Span)}
-  {@const text = lesson.filled(textOfSpan(span))}
+  {@const text = lesson.fillNames(textOfSpan(span))}
   {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong
       >{text}</strong
     >{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** While a step is shown: what is done, what comes of it, and the way back. */
+  /** The panel during "Show me": the actions so far, the goals, and a button to return. */
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import CommandText from './CommandText.svelte';
@@ -9,13 +9,13 @@
   import Onward from './Onward.svelte';
   import OpenFile from './OpenFile.svelte';
   import Said from './Said.svelte';
-  import { show } from './show.svelte.ts';
+  import { demonstration } from './demonstration.svelte.ts';
   import { messages } from './words/index.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 
-  /** After a reload nobody goes on with it. */
-  const isOver = $derived(!show.isUnderWay && (lesson.isOver || !show.isDone));
+  /** Also true after a reload, which does not resume a demonstration. */
+  const isOver = $derived(!demonstration.isRunning && (lesson.isOver || !demonstration.isDone));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -25,9 +25,9 @@
     <p class="about">{messages.current.showAbout}</p>
   </div>
   <ol aria-live="polite">
-    {#each show.actions as action, index (index)}
+    {#each demonstration.actions as action, index (index)}
       <li
-        class:now={show.isUnderWay && index === show.actions.length - 1}
+        class:now={demonstration.isRunning && index === demonstration.actions.length - 1}
         {@attach (item) => item.scrollIntoView({ block: 'nearest' })}
       >
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
@@ -36,7 +36,7 @@
           <p class="what">{messages.current.showWrites}</p>
           <OpenFile path={action.write} {onact} />
         {:else if 'visit' in action}{messages.current.showVisits}
-          <code>{lesson.filled(action.visit)}</code>
+          <code>{lesson.fillNames(action.visit)}</code>
         {:else if 'quiz' in action}
           {@const asked = words.questions?.[action.quiz]}
           <p class="what"><Said spans={asked?.question ?? []} /></p>
@@ -45,25 +45,28 @@
           {/each}
         {:else if 'tell' in action}
           {#if typeof action.answer === 'string'}
-            {messages.current.showAnswers} <code>{lesson.filled(action.answer)}</code>
-          {:else}{messages.current.showClicks} <code>{lesson.filled(action.answer.name)}</code>{/if}
+            {messages.current.showAnswers} <code>{lesson.fillNames(action.answer)}</code>
+          {:else}{messages.current.showClicks}
+            <code>{lesson.fillNames(action.answer.name)}</code>{/if}
         {:else}{messages.current.showWaits}{/if}
       </li>
     {/each}
-    {#if show.isDone && !lesson.isOver}<li class="now">{messages.current.showWaits}</li>{/if}
+    {#if demonstration.isDone && !lesson.isOver}<li class="now">
+        {messages.current.showWaits}
+      </li>{/if}
   </ol>
 </div>
 {#if lesson.goals.length > 0}<div class="pinned"><Goals {words} /></div>{/if}
 <div class="foot">
   {#if isOver}
-    {#if show.hasAnother}
-      <button class="button" onclick={() => void show.begin(onact)}
+    {#if demonstration.hasAnother}
+      <button class="button" onclick={() => void demonstration.start(onact)}
         >{messages.current.showAnother}</button
       >
     {/if}
-    <Onward text={messages.current.yourTurn} onclick={() => void show.end()} />
+    <Onward text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
-    <button class="button enough" onclick={() => void show.end()}
+    <button class="button enough" onclick={() => void demonstration.end()}
       >{messages.current.showEnough}</button
     >
   {/if}

@@ -5,7 +5,7 @@
   import type { Action } from '../state/actions.ts';
   import { hasLessonColumn } from '../layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
-  import Blocks, { type Look } from './Blocks.svelte';
+  import Blocks, { type ButtonState } from './Blocks.svelte';
   import { broken } from '../challenges/broken-words.ts';
   import Cue from './Cue.svelte';
   import Goals from './Goals.svelte';
@@ -22,7 +22,7 @@
   import Required from './Required.svelte';
   import { resetLesson, resetStep } from '../progress/resets.ts';
   import { reveal } from './reveal.ts';
-  import { show } from './show.svelte.ts';
+  import { demonstration } from './demonstration.svelte.ts';
   import Trouble from './Trouble.svelte';
   import { messages } from './words/index.ts';
 
@@ -32,7 +32,7 @@
   const quiz = $derived(step.quiz && world.lesson?.quiz);
   const isSolved = $derived(lesson.isSolved);
   const isAsking = $derived(lesson.isAsking);
-  const look = $derived<Look>(
+  const look = $derived<ButtonState>(
     isSolved ? 'over' : isAsking || lesson.isInPast ? 'waiting' : 'ready',
   );
 
@@ -45,19 +45,21 @@
   const questionAt = $derived(Math.min(passed, firstOpen));
   const question = $derived(questions[questionAt]);
 
-  const hasOutcome = $derived(isSolved && !lesson.isForeseeing && question === undefined);
+  const hasOutcome = $derived(isSolved && !lesson.awaitsOutcome && question === undefined);
   let wantsQuiz = $state(false);
   const isInQuiz = $derived(wantsQuiz && hasOutcome);
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
-  const onward = $derived.by(() => {
-    if (lesson.isBroken) return broken.now.more;
+  const nextLabel = $derived.by(() => {
+    if (lesson.isChallenge) return broken.now.more;
     if (lesson.isNextStepNew) return messages.current.tryNewStep;
-    return lesson.at + 1 < lesson.steps.length ? messages.current.next : messages.current.finish;
+    return lesson.stepIndex + 1 < lesson.steps.length
+      ? messages.current.next
+      : messages.current.finish;
   });
 
   function passQuestion(): void {
     const isLast = questionAt === questions.length - 1;
-    if (isLast && step.done.length === 0 && quiz === undefined) void lesson.goOn();
+    if (isLast && step.done.length === 0 && quiz === undefined) void lesson.advance();
     else passed = questionAt + 1;
   }
 
@@ -85,7 +87,7 @@
   <Pager><Quiz {quiz} words={step.quiz} label={messages.current.quiz} /></Pager>
 {:else}
   <Pager>
-    {#if lesson.at === 0 && !isSolved}<Required /><NewSteps />{/if}
+    {#if lesson.stepIndex === 0 && !isSolved}<Required /><NewSteps />{/if}
     {#if questions.length === 0 || !hasOutcome}
       <div class="spread task" bind:this={task}>
         <Blocks blocks={step.task} {onact} {look} />
@@ -128,19 +130,19 @@
   {:else if isInQuiz && quiz?.isRight !== true}
     <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
     <span class="space"></span>
-    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.goOn()}
+    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}
       >{messages.current.skip}</button
     >
   {:else if hasOutcome && !lesson.isInPast}
     {#if isQuizNext}<Onward text={messages.current.next} onclick={() => (wantsQuiz = true)} />
-    {:else}<Onward text={onward} onclick={() => void lesson.goOn()} />{/if}
+    {:else}<Onward text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
     {#if lesson.hasMoreHints}
       <button class="button help" onclick={() => lesson.askForHint()}
         >{lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}</button
       >
     {:else}
-      <button class="button help" onclick={() => void show.begin(onact)}
+      <button class="button help" onclick={() => void demonstration.start(onact)}
         >{messages.current.showMe}</button
       >
     {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How far one has come: a stroke for each step. */
+  /** The lesson's progress bar, with one segment per step. */
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
@@ -7,7 +7,7 @@
 
 <ol>
   {#each lesson.steps as { id, solvedAt }, index (id)}
-    {@const isHere = index === lesson.at && !lesson.isAtEnd}
+    {@const isHere = index === lesson.stepIndex && !lesson.isAtEnd}
     {@const isSolved = solvedAt !== undefined && !(isHere && world.lesson?.isShown)}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
       <span class="unseen"

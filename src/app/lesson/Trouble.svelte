@@ -1,15 +1,17 @@
 <script lang="ts">
-  /** What the lesson itself has let break in this step: whoever reads here would not see it elsewhere. */
-  import { CHANCE } from '../words/story.ts';
+  /** Shows the last fault that the lesson injected in this step, so that the learner notices it. */
+  import { SCRIPTED_FAULT_USER } from '../words/narration.ts';
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import { toldStory } from '../narration/story-told.ts';
+  import { visibleNarration } from '../narration/visible-narration.ts';
   import StoryPhrase from '../narration/StoryPhrase.svelte';
 
   const latest = $derived.by(() => {
     void world.version;
-    return toldStory().findLast(({ at, by }) => by === CHANCE && at >= lesson.begunAt);
+    return visibleNarration().findLast(
+      ({ at, by }) => by === SCRIPTED_FAULT_USER && at >= lesson.begunAt,
+    );
   });
 </script>
 

@@ -2,14 +2,17 @@
   /** A button that opens an address in the laptop's browser. */
   import type { Action } from '../state/actions.ts';
   import './action.css';
-  import type { Look } from './Blocks.svelte';
+  import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 
-  let { address, look, onact }: { address: string; look: Look; onact: (action: Action) => void } =
-    $props();
+  let {
+    address,
+    look,
+    onact,
+  }: { address: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
-  const url = $derived(lesson.filled(address));
+  const url = $derived(lesson.fillNames(address));
   const isOff = $derived(look === 'waiting' || lesson.isInPast || lesson.isMissing(address));
 </script>
 

@@ -4,7 +4,7 @@ import { labelLines } from '../editor/label-lines.ts';
 export interface Token {
   readonly text: string;
   readonly kind?: 'key' | 'comment' | 'label';
-  /** Of a label: its colour in the cluster view. */
+  /** For a label: its colour in the cluster view. */
   readonly hue?: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The lesson that is open: its words, where one stands in it, and what the column alone remembers:
- * questions that were skipped, hints that were asked for. All else is history's.
+ * The open lesson: its text, the learner's position, and the panel's own state (skipped questions,
+ * requested hints). Everything else is derived from the session.
  */
 import type {
   Course,
@@ -12,49 +12,51 @@ import type {
 } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
-import { finish, isFinished } from '../progress/finished.svelte.ts';
-import { showCatalogue } from './place.svelte.ts';
+import { markFinished, isFinished } from '../progress/finished.svelte.ts';
+import { showCatalogue } from './route.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
 
-/** Simulated ms: as near to the end as this is the end; while it plays, the page is a little behind. */
+/**
+ * A time this near the end counts as the present, in simulated ms. While playing, the page lags.
+ */
 const PRESENT_MS = 50;
 const PLAYING_MS = 2_000;
-/** Real ms: how long an update may take to follow its move. */
+/** The timeout for the update that follows a move, in real ms. */
 const UPDATE_MS = 2_000;
 const POLL_MS = 10;
 
 class OpenLesson {
   course = $state.raw<Course | undefined>();
-  following = $state.raw<Course['lessons'][number] | undefined>();
+  nextLesson = $state.raw<Course['lessons'][number] | undefined>();
   /** Lessons that it builds on. */
-  required = $state.raw<Course['lessons']>([]);
+  prerequisites = $state.raw<Course['lessons']>([]);
   module = $state.raw<LessonModule | undefined>();
   hasFailed = $state(false);
-  /** The last step is behind the learner. */
+  /** Whether the learner has finished the last step. */
   isAtEnd = $state(false);
-  /** The next step is being set up. */
+  /** Whether the next step is being set up. */
   isPreparing = $state(false);
   /** How often the learner asked to see the open prediction. */
   guessRequests = $state(0);
   /** The prediction whose answer is being changed. */
   #reopened = $state<string | undefined>();
-  /** Questions that one would rather not answer, by step. */
+  /** The ids of the skipped predictions. */
   #skipped = $state.raw<ReadonlySet<string>>(new Set());
-  /** How many hints were asked for, by step. */
-  #asked = $state.raw<Readonly<Record<string, number>>>({});
+  /** The number of requested hints, by step. */
+  #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
   #names: Record<string, string> = {};
 
-  /** Fetches the words of the lesson that the session is of. */
+  /** Loads the session's lesson. */
   async fetch(id: string): Promise<void> {
     this.hasFailed = false;
-    this.forget();
+    this.reset();
     try {
       const { courses, courseOf, lessonAfter, loadLesson } = await import('../state/lessons.ts');
       const module = await loadLesson(id);
       if (world.lessonId !== id) return;
       this.course = courseOf(id);
-      this.following = lessonAfter(id);
-      this.required = courses
+      this.nextLesson = lessonAfter(id);
+      this.prerequisites = courses
         .flatMap(({ lessons }) => lessons)
         .filter((each) => module.lesson.requires?.includes(each.id));
       this.module = module;
@@ -63,13 +65,13 @@ class OpenLesson {
     }
   }
 
-  /** Forgets what only the panel remembers, for a lesson that starts anew. */
-  forget(): void {
+  /** Resets the panel's own state, for a lesson that starts again. */
+  reset(): void {
     this.isAtEnd = false;
     this.guessRequests = 0;
     this.#reopened = undefined;
     this.#skipped = new Set();
-    this.#asked = {};
+    this.#hintCounts = {};
     this.#names = {};
   }
 
@@ -89,7 +91,7 @@ class OpenLesson {
   }
 
   get isNextStepNew(): boolean {
-    const next = this.steps[this.at + 1];
+    const next = this.steps[this.stepIndex + 1];
     return next !== undefined && next.id === this.newSteps[0];
   }
 
@@ -97,28 +99,28 @@ class OpenLesson {
     return this.module?.words[words.language];
   }
 
-  /** Where the lesson stands in its course, from 1. */
+  /** The lesson's number in its course, from 1. */
   get number(): number {
     return 1 + (this.course?.lessons.findIndex(({ id }) => id === this.module?.lesson.id) ?? 0);
   }
 
-  /** A broken cluster: it is in no course. */
-  get isBroken(): boolean {
+  /** Whether it is a challenge. Challenges are in no course. */
+  get isChallenge(): boolean {
     return this.module?.lesson.kind === 'challenge';
   }
 
-  /** A cluster to play with: there is nothing to solve. */
+  /** Whether it is a sandbox, with nothing to solve. */
   get isSandbox(): boolean {
     return this.module?.lesson.kind === 'sandbox';
   }
 
-  /** Shown to a class, by somebody who has notes. */
+  /** Whether it is a demo, which a presenter shows with speaker notes. */
   get isDemo(): boolean {
     const open = this.module?.lesson;
     return open?.kind === 'demo' && open.id === world.lessonId;
   }
 
-  /** Whether its course ends with it, or it is in none. */
+  /** Whether it is the last lesson of its course, or is in no course. */
   get isLast(): boolean {
     return this.course?.lessons[this.number] === undefined;
   }
@@ -127,49 +129,49 @@ class OpenLesson {
     return world.lesson?.steps ?? this.module?.lesson.steps ?? [];
   }
 
-  /** From 0; -1 while the lesson is being set up. */
-  get at(): number {
+  /** The current step's index from 0, or -1 while the lesson is being set up. */
+  get stepIndex(): number {
     return this.steps.findIndex(({ id }) => id === world.lesson?.step);
   }
 
-  /** When the step began that is shown; later than all while there is none. */
+  /** When the current step started, or Infinity if there is none. */
   get begunAt(): number {
-    return world.lesson?.steps[this.at]?.begunAt ?? Infinity;
+    return world.lesson?.steps[this.stepIndex]?.begunAt ?? Infinity;
   }
 
   get step(): StepWords | undefined {
     return this.words?.steps[world.lesson?.step ?? ''];
   }
 
-  /** How many actions of this step have changed something; known when it is solved. */
+  /** The number of changes that the learner made in this step. Known once it is solved. */
   get actions(): number | undefined {
-    return world.lesson?.steps[this.at]?.effort?.actions;
+    return world.lesson?.steps[this.stepIndex]?.effort?.actions;
   }
 
-  /** How few are enough. */
+  /** The minimum number of changes that solves the step. */
   get par(): number {
     return this.module?.par[world.lesson?.step ?? ''] ?? 0;
   }
 
-  /** By the learner: what was only shown earns nothing. */
+  /** Whether the learner solved the step. A demonstration does not count. */
   get isSolved(): boolean {
     return this.isOver && world.lesson?.isShown !== true;
   }
 
-  /** Whether all goals of the step were reached, whoever did it. */
+  /** Whether all goals of the step were reached, by the learner or by a demonstration. */
   get isOver(): boolean {
-    return this.steps[this.at]?.solvedAt !== undefined;
+    return this.steps[this.stepIndex]?.solvedAt !== undefined;
   }
 
   /**
-   * All is done, and what was guessed at is about to come true: one sees that before one reads it. Who
-   * solved the step in a way that answers nothing does not wait for ever.
+   * Whether the goals are met but the prediction's outcome is still to come, so that the learner
+   * sees it before reading it. It times out if the learner's solution never produces an outcome.
    */
-  get isForeseeing(): boolean {
+  get awaitsOutcome(): boolean {
     const { prediction } = this;
     if (prediction === undefined || prediction.isOpen || prediction.outcome !== undefined)
       return false;
-    const { id, solvedAt = Infinity } = this.steps[this.at] ?? {};
+    const { id, solvedAt = Infinity } = this.steps[this.stepIndex] ?? {};
     const { afterMs = 0 } = this.module?.lesson.steps.find((step) => step.id === id)?.predict ?? {};
     return world.now < solvedAt + afterMs + PLAYING_MS;
   }
@@ -201,10 +203,10 @@ class OpenLesson {
     this.guessRequests += 1;
   }
 
-  /** The hints that were asked for in this step. */
+  /** The hints that were requested in this step. */
   get hints(): readonly string[] {
     const { step = '', hints = [] } = world.lesson ?? {};
-    return hints.slice(0, this.#asked[step] ?? 0);
+    return hints.slice(0, this.#hintCounts[step] ?? 0);
   }
 
   get hasMoreHints(): boolean {
@@ -213,7 +215,7 @@ class OpenLesson {
 
   askForHint(): void {
     const { step = '' } = world.lesson ?? {};
-    this.#asked = { ...this.#asked, [step]: this.hints.length + 1 };
+    this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
   }
 
   skip(): void {
@@ -234,14 +236,14 @@ class OpenLesson {
     this.guessRequests = 0;
   }
 
-  /** To the next step, or to the end; only from a step that is solved, and in the present. */
-  async goOn(): Promise<void> {
+  /** Goes to the next step or to the end. Works only from a solved step, and in the present. */
+  async advance(): Promise<void> {
     if (!this.isSolved || this.isInPast || this.isAtEnd || this.isPreparing) return;
-    const next = this.steps[this.at + 1];
+    const next = this.steps[this.stepIndex + 1];
     if (next !== undefined) return this.#begin(next.id);
-    if (this.isBroken) showCatalogue('challenges');
+    if (this.isChallenge) showCatalogue('challenges');
     else this.isAtEnd = true;
-    finish(world.lessonId ?? '');
+    markFinished(world.lessonId ?? '');
   }
 
   async #begin(step: string): Promise<void> {
@@ -256,10 +258,10 @@ class OpenLesson {
   }
 
   /**
-   * The names that such a text uses, as they are now, or were: a deleted Pod has its name still. What is
-   * not there yet is left out: `worker-1:…`
+   * Fills in a text's name placeholders with the current names, or the last known ones for deleted
+   * objects. Names that do not exist yet become an ellipsis: `worker-1:…`
    */
-  filled(text: string): string {
+  fillNames(text: string): string {
     Object.assign(this.#names, world.lesson?.names);
     const known = this.module?.lesson.names ?? {};
     return text.replaceAll(
@@ -268,7 +270,7 @@ class OpenLesson {
     );
   }
 
-  /** Whether something that the text names is not there now. */
+  /** Whether an object that the text names does not exist now. */
   isMissing(text: string): boolean {
     const known = this.module?.lesson.names ?? {};
     const names = world.lesson?.names ?? {};

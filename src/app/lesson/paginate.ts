@@ -4,20 +4,20 @@ export interface Item {
   readonly height: number;
   /** A heading, or a sentence that ends in a colon. */
   readonly keepsWithNext?: boolean;
-  /** It and everything after it go to a new page, unless they fit on this one. */
+  /** Whether it starts a new page, unless it and everything after it fit on this one. */
   readonly startsSection?: boolean;
 }
 
-export interface Room {
+export interface PageSize {
   readonly height: number;
-  /** Between two items. */
+  /** The gap between two items. */
   readonly gap: number;
-  /** What the page buttons take, if there is more than one page. */
+  /** The height of the page buttons, if there is more than one page. */
   readonly buttons: number;
 }
 
 /** Returns the page of each item, from 0. An item that is too tall gets a page of its own. */
-export function paginate(items: readonly Item[], { height, gap, buttons }: Room): number[] {
+export function paginate(items: readonly Item[], { height, gap, buttons }: PageSize): number[] {
   const heightOf = (from: number, to: number): number =>
     items.slice(from, to).reduce((sum, item) => sum + item.height + gap, -gap);
   if (heightOf(0, items.length) <= height) return items.map(() => 0);

@@ -8,7 +8,7 @@
   import { world } from '../state/world.svelte.ts';
   import Story from './Story.svelte';
   import StoryLine from './StoryLine.svelte';
-  import { toldStory } from './story-told.ts';
+  import { visibleNarration } from './visible-narration.ts';
   import StoryWait from './StoryWait.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/words/index.ts';
@@ -16,7 +16,7 @@
   let { isPresenting }: { isPresenting: boolean } = $props();
 
   let isOpen = $state(false);
-  const newest = $derived((void world.version, toldStory().at(-1)));
+  const newest = $derived((void world.version, visibleNarration().at(-1)));
   const label = $derived(isOpen ? messages.current.narrationLess : messages.current.narrationMore);
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Who did what, and why: the story of the cluster, sentence by sentence. It fills the room that it
-   * is given; what is older is quieter, and scrolls.
+   * The narration as a list: who did what, and why. It fills its container; older sentences are
+   * dimmed and scroll away.
    */
   import type { Activity } from '../../worker/protocol.ts';
   import Icon from '../ui/Icon.svelte';
@@ -12,30 +12,32 @@
   import StorySentence from './StorySentence.svelte';
   import StorySteps from './StorySteps.svelte';
   import StoryWait from './StoryWait.svelte';
-  import { toldStory } from './story-told.ts';
+  import { visibleNarration } from './visible-narration.ts';
 
-  /** Real ms: in a storm sentences are not written anew with each frame. */
+  /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
   const REFRESH_MS = 80;
-  /** Real ms: by then nothing else scrolls, which would have stopped this on its way. */
+  /**
+   * Scrolls again after this many real ms, in case other scrolling interrupted the first attempt.
+   */
   const SETTLED_MS = 700;
 
-  let story = $state.raw<readonly Activity[]>(toldStory());
+  let activities = $state.raw<readonly Activity[]>(visibleNarration());
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
     void world.version;
     void world.lesson;
     timer ??= drawLater(REFRESH_MS, () => {
       timer = undefined;
-      story = toldStory();
+      activities = visibleNarration();
     });
   });
 
   let list = $state<HTMLElement>();
-  /** Whoever scrolls back reads there: new sentences do not pull them away. */
+  /** Whether the list follows new sentences. False once the user scrolls back. */
   let isAtEnd = $state(true);
-  const newest = $derived(story.at(-1));
+  const newest = $derived(activities.at(-1));
 
-  /** How much room there is for it: a large button below takes some. */
+  /** The list's height, which changes when a button appears below it. */
   let height = $state(0);
 
   $effect(() => {
@@ -54,17 +56,17 @@
 
   let scrolledTo = 0;
   function scroll(): void {
-    // It may be told of the last scrolling when the list has gone.
+    // A scroll event can arrive after the list was removed.
     if (!list) return;
     const { scrollTop, scrollHeight, clientHeight } = list;
     const isNearEnd = scrollHeight - scrollTop - clientHeight < 40;
-    // On the way down, or stopped there when something else scrolled, it still follows.
+    // Only scrolling up stops following; an unfinished scroll down does not.
     if (isNearEnd || scrollTop < scrolledTo) isAtEnd = isNearEnd;
     scrolledTo = scrollTop;
   }
 
-  /** Up and down from sentence to sentence: Tab passes them all at once. */
-  function walk(event: KeyboardEvent): void {
+  /** Up and Down move between sentences. Tab skips the whole list. */
+  function onKey(event: KeyboardEvent): void {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     const sentences = [...(list?.querySelectorAll<HTMLElement>('.sentence') ?? [])];
     const here = sentences.indexOf(document.activeElement as HTMLElement);
@@ -84,10 +86,10 @@
     bind:this={list}
     bind:clientHeight={height}
     onscroll={scroll}
-    onkeydown={walk}
+    onkeydown={onKey}
     aria-labelledby="story"
   >
-    {#each story as activity (activity.id)}
+    {#each activities as activity (activity.id)}
       <li class:newest={activity === newest}>
         <StorySentence {activity} tabindex={activity === newest ? 0 : -1} />
         {#if activity === newest}<StoryWait {activity} />{:else}

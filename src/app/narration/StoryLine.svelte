@@ -1,15 +1,17 @@
 <script lang="ts">
-  /** Where there is no column for the whole story: the sentence of now, under the stage. */
+  /**
+   * The current sentence, shown under the cluster view when there is no room for the whole list.
+   */
   import { isNarrow } from '../layout/breakpoints.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import StorySentence from './StorySentence.svelte';
   import StorySteps from './StorySteps.svelte';
-  import { toldStory } from './story-told.ts';
+  import { visibleNarration } from './visible-narration.ts';
 
   const newest = $derived.by(() => {
     void world.version;
-    return toldStory().at(-1);
+    return visibleNarration().at(-1);
   });
 </script>
 
@@ -18,7 +20,7 @@
     {#if newest === undefined}<span>{words.now.noEvents}</span>
     {:else}{#key newest.id}<StorySentence activity={newest} />{/key}{/if}
   </div>
-  <!-- Elsewhere the timeline has them. -->
+  <!-- On wider screens the timeline has these buttons. -->
   {#if isNarrow()}<StorySteps />{/if}
 </section>
 
@@ -27,7 +29,7 @@
     display: flex;
     align-items: center;
     gap: 2px;
-    /* Two lines: the stage does not move with each sentence. */
+    /* A fixed height of two lines, so that the cluster view does not move with each sentence. */
     height: calc(2 * 1.45em + 12px);
     padding: 0 12px 0 18px;
     border-top: 1px solid var(--hairline);

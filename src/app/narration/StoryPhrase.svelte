@@ -1,13 +1,13 @@
 <script lang="ts">
-  /** One sentence: what was done and why, its actor and its things marked as on the stage. */
+  /** The text of one sentence, with its actor, objects and labels styled as in the cluster view. */
   import type { Activity } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
-  import type { Phrase } from '../words/story.ts';
-  import { sentences } from './story-words.svelte.ts';
+  import type { Phrase } from '../words/narration.ts';
+  import { sentences } from './sentences.svelte.ts';
 
   let { activity }: { activity: Activity } = $props();
 
-  const sentence = $derived(sentences.now[activity.did](activity));
+  const sentence = $derived(sentences.current[activity.did](activity));
 </script>
 
 {#snippet phrase(pieces: Phrase)}

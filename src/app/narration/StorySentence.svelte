@@ -1,12 +1,14 @@
 <script lang="ts">
-  /** A sentence as a button: what it speaks of is shown on the stage, and selected by a click. */
+  /**
+   * A sentence as a button. Hovering highlights its object in the cluster view; a click selects it.
+   */
   import type { Activity } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
   import StoryPhrase from './StoryPhrase.svelte';
 
   let { activity, tabindex = 0 }: { activity: Activity; tabindex?: 0 | -1 } = $props();
 
-  /** What lies under the pointer; else what the sentence is about. */
+  /** Returns the key of the object under the pointer, or else of the sentence's first object. */
   function keyAt(event: Event): string | undefined {
     const mark = (event.target as Element).closest('[data-thing]');
     return mark?.getAttribute('data-thing') ?? activity.things[0]?.key;

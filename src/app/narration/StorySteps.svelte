@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** From sentence to sentence. */
+  /** Buttons that step to the previous and the next sentence. */
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';

@@ -1,46 +1,46 @@
 <script lang="ts">
-  /** Says aloud what is new in the story: in its turn, and in a storm only the end of it. */
+  /** Announces new sentences to screen readers. After a burst, only the last ones are read. */
   import type { Activity } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
-  import { plain } from '../words/story.ts';
+  import { plain } from '../words/narration.ts';
   import { world } from '../state/world.svelte.ts';
-  import { toldStory } from './story-told.ts';
-  import { sentences } from './story-words.svelte.ts';
+  import { visibleNarration } from './visible-narration.ts';
+  import { sentences } from './sentences.svelte.ts';
 
-  /** Real ms: so long a screen reader is left to finish. */
+  /** Real ms between announcements, so that a screen reader can finish. */
   const PAUSE_MS = 2_200;
   const AT_ONCE = 2;
 
-  let said = $state('');
-  let heard: number | undefined;
+  let announcement = $state('');
+  let lastAnnouncedId: number | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   $effect(() => {
     void world.version;
-    timer ??= setTimeout(tell, PAUSE_MS);
+    timer ??= setTimeout(announce, PAUSE_MS);
   });
 
   const spoken = (activity: Activity): string => {
-    const { what, why } = sentences.now[activity.did](activity);
+    const { what, why } = sentences.current[activity.did](activity);
     const reason = why === undefined ? '' : words.now.colon + plain(why);
     return plain(what) + reason + words.now.fullStop;
   };
 
-  function tell(): void {
+  function announce(): void {
     timer = undefined;
-    const story = toldStory();
-    const last = story.at(-1)?.id ?? 0;
-    // After going back, what is known already is not news.
-    const known = heard ?? last;
-    const news = story.filter(({ id }) => id > known);
-    heard = last;
-    if (news.length === 0) return;
-    const more = news.length - AT_ONCE;
-    said = [
+    const activities = visibleNarration();
+    const last = activities.at(-1)?.id ?? 0;
+    // After seeking back, old sentences are not announced again.
+    const known = lastAnnouncedId ?? last;
+    const fresh = activities.filter(({ id }) => id > known);
+    lastAnnouncedId = last;
+    if (fresh.length === 0) return;
+    const more = fresh.length - AT_ONCE;
+    announcement = [
       ...(more > 0 ? [words.now.more(more) + words.now.fullStop] : []),
-      ...news.slice(-AT_ONCE).map(spoken),
+      ...fresh.slice(-AT_ONCE).map(spoken),
     ].join(' ');
   }
 </script>
 
-<p class="unseen" aria-live="polite">{said}</p>
+<p class="unseen" aria-live="polite">{announcement}</p>

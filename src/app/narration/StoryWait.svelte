@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How much of a wait is left: an image on its way, a container that is tried again, an eviction. */
+  /** The time left in a wait, such as an image pull, a back-off or an eviction. */
   import type { Activity } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';

@@ -1,7 +1,8 @@
 <script lang="ts">
   /**
-   * What a class sees on the projector, in letters for the last row: a sentence, the stage, the last lines
-   * of the console. Nothing to click: the keys of a remote go to the presenter's window.
+   * The audience window for a projector, in large text: the caption, the cluster view and the last
+   * lines of the console. It has no controls; a remote's keys are forwarded to the presenter's
+   * window.
    */
   import { onMount } from 'svelte';
   import type { Action } from '../state/actions.ts';
@@ -13,16 +14,16 @@
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';
-  import { followPresenter, onSeen, pass } from './follow.ts';
-  import type { Seen } from './line.ts';
-  import { pressOf } from './remote.ts';
+  import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
+  import type { PresenterState } from './channel.ts';
+  import { remoteCommandOf } from './remote.ts';
   import { told } from './words.ts';
 
   let stage: Stage;
   let isFull = $state(false);
-  /** What the presenter's page looks like. */
-  let seen = $state.raw<Seen | undefined>();
-  onSeen((now) => (seen = now));
+  /** The state of the presenter's page. */
+  let presenter = $state.raw<PresenterState | undefined>();
+  onPresenterState((now) => (presenter = now));
 
   $effect.pre(() => applySettings());
   $effect(() => {
@@ -36,18 +37,18 @@
     if (id !== undefined) void lesson.fetch(id);
   });
   $effect(() => {
-    if (seen === undefined) return;
-    settings.language = seen.language;
-    settings.theme = seen.theme;
-    world.hovered = seen.hovered;
+    if (presenter === undefined) return;
+    settings.language = presenter.language;
+    settings.theme = presenter.theme;
+    world.hovered = presenter.hovered;
   });
   $effect(() => {
-    // Whoever fetches a lesson begins it.
+    // Loading a lesson resets `isAtEnd`, so set it again afterwards.
     void lesson.module;
-    lesson.isAtEnd = seen?.isAtEnd === true;
+    lesson.isAtEnd = presenter?.isAtEnd === true;
   });
   $effect(() => {
-    const { text = '', cursor = 0 } = seen?.line ?? {};
+    const { text = '', cursor = 0 } = presenter?.line ?? {};
     shell.editor.set(text, cursor);
     shell.view?.redraw();
   });
@@ -56,26 +57,26 @@
     if (look !== undefined) stage.lookAt(look);
   }
 
-  function fill(): void {
+  function toggleFullScreen(): void {
     if (document.fullscreenElement !== null) void document.exitFullscreen();
     else void document.documentElement.requestFullscreen?.().catch(() => undefined);
   }
 
-  function hear(event: KeyboardEvent): void {
-    const press = pressOf(event, { hasText: false, isLent: true });
+  function onKey(event: KeyboardEvent): void {
+    const press = remoteCommandOf(event, { hasText: false, isLent: true });
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-    // Here nobody types; what the browser does with other keys stays.
+    // Block typing here, but keep the browser's own shortcuts.
     if (isPlain && [...event.key].length === 1) event.preventDefault();
     if (isPlain) event.stopPropagation();
     if (event.repeat) return;
-    if (press === 'start' || (isPlain && event.key.toLowerCase() === 'f')) fill();
-    else if (press !== undefined) pass(press);
+    if (press === 'start' || (isPlain && event.key.toLowerCase() === 'f')) toggleFullScreen();
+    else if (press !== undefined) forwardPress(press);
     else return;
     event.preventDefault();
   }
 </script>
 
-<svelte:window onkeydowncapture={hear} />
+<svelte:window onkeydowncapture={onKey} />
 <svelte:document onfullscreenchange={() => (isFull = document.fullscreenElement !== null)} />
 
 <div class="class">
@@ -87,9 +88,9 @@
 </div>
 {#if !world.isOpen}<p class="waiting" role="status">{told.now.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
-  <button class="button full" onclick={fill}>{told.now.fullScreen} <kbd>F</kbd></button>
+  <button class="button full" onclick={toggleFullScreen}>{told.now.fullScreen} <kbd>F</kbd></button>
 {/if}
-{#if seen?.isBlack}<div class="black"></div>{/if}
+{#if presenter?.isBlack}<div class="black"></div>{/if}
 
 <style>
   .class {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * What the class reads, in one place: what is going to happen and the question about it, then what to
-   * look at, then what came of it. It follows from history, so each window finds it by itself.
+   * The caption for the audience: first the task and its question, then the cue, then the outcome.
+   * It is derived from the lesson's state, so each window computes it by itself.
    */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
@@ -17,7 +17,7 @@
 
   const step = $derived(lesson.step);
   const cue = $derived(world.lesson?.cue);
-  /** Of a question-only step: the question that was answered last, or the first. */
+  /** For a step with only questions: the last answered question, or else the first. */
   const asked = $derived(
     world.lesson?.questions?.findLast(({ answer }) => answer) ?? world.lesson?.questions?.[0],
   );
@@ -31,7 +31,7 @@
   const LETTERS = 'ABCDEFGH';
 </script>
 
-<!-- Buttons are left out: the class sees what they do. -->
+<!-- Buttons are left out, because the audience sees their effect. -->
 {#snippet text(blocks: readonly Block[], isMain: boolean)}
   {#each blocks as block, index (index)}
     {#if 'text' in block}<p class:main={isMain}><Said spans={block.text} isInControl /></p>
@@ -75,7 +75,9 @@
     align-content: center;
     gap: 0.35em;
     box-sizing: border-box;
-    /* A question with what comes before and after it: the stage keeps its place from step to step. */
+    /*
+     * Room for a question with its context, so that the cluster view does not move between steps.
+     */
     min-height: 7.9em;
     padding: 0.7em 1.2em 0.8em;
     background: var(--paper);

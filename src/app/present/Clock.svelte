@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The time of day, and how long it has been going on: whoever presents has a lesson's end to keep. */
+  /** The time of day and the elapsed time, so that the presenter can finish on time. */
   import { told } from './words.ts';
 
   let { startedAt }: { startedAt: number | undefined } = $props();

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The column of whoever presents: what to say, what comes next, and the buttons. Nobody else sees it. */
+  /**
+   * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
+   * it.
+   */
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import Blocks from '../lesson/Blocks.svelte';
@@ -7,7 +10,7 @@
   import Cue from '../lesson/Cue.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import Onward from '../lesson/Onward.svelte';
-  import { showCatalogue } from '../lesson/place.svelte.ts';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
   import Said from '../lesson/Said.svelte';
   import Steps from '../lesson/Steps.svelte';
   import { addressOfHandout } from '../session/address.ts';
@@ -17,7 +20,7 @@
   import Clock from './Clock.svelte';
   import { demo } from './demo.svelte.ts';
   import Remote from './Remote.svelte';
-  import type { Press } from './remote.ts';
+  import type { RemoteCommand } from './remote.ts';
   import { told } from './words.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
@@ -27,12 +30,12 @@
   const step = $derived(lesson.step);
   const { phase } = $derived(demo);
   const cue = $derived(world.lesson?.cue);
-  const following = $derived(lesson.words?.steps[lesson.steps[lesson.at + 1]?.id ?? '']);
-  /** Of the step; then of what has come in it. */
+  const following = $derived(lesson.words?.steps[lesson.steps[lesson.stepIndex + 1]?.id ?? '']);
+  /** The speaker notes of the step, followed by those of its current cue. */
   const notes = $derived(
     [world.lesson?.step, cue?.id].flatMap((key) => step?.notes[key ?? ''] ?? []),
   );
-  const onward = $derived(
+  const forwardLabel = $derived(
     {
       'set-up': told.now.preparing,
       past: told.now.toNow,
@@ -45,7 +48,7 @@
 
   const present = (): void => onact({ id: 'present', text: '', isForAll: true });
 
-  function press(what: Press): void {
+  function press(what: RemoteCommand): void {
     if (what === 'forward') void demo.forward(onact);
     else if (what === 'back') void demo.back();
     else if (what === 'black') demo.isBlack = !demo.isBlack;
@@ -95,8 +98,8 @@
     {#if phase === 'question'}
       {#each demo.actions as action, index (index)}
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
-        {:else if 'fault' in action}<code>{lesson.filled(action.fault)}</code>
-        {:else if 'visit' in action}<code>{lesson.filled(action.visit)}</code>
+        {:else if 'fault' in action}<code>{lesson.fillNames(action.fault)}</code>
+        {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
         {:else if 'write' in action}<code>{action.write}</code>{/if}
       {/each}
     {:else if phase === 'playing'}<p>{told.now.thenWait}</p>
@@ -135,7 +138,10 @@
     title={told.now.back}
     onclick={() => press('back')}><Icon name="left" /></button
   >
-  <Onward text={onward} onclick={() => (phase === 'end' ? void demo.again() : press('forward'))} />
+  <Onward
+    text={forwardLabel}
+    onclick={() => (phase === 'end' ? void demo.restart() : press('forward'))}
+  />
   <button
     class="button"
     aria-pressed={demo.isBlack}
@@ -206,7 +212,7 @@
     padding: 6px 12px;
     border-top: 1px solid var(--hairline);
   }
-  /* Few lines: they are for what is to be said. */
+  /* On a small screen the speaker notes get all the room. */
   @media (max-width: 899px), (max-height: 500px) {
     .then,
     .windows p[role='status'] {

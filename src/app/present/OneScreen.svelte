@@ -1,20 +1,20 @@
 <script lang="ts">
   /**
-   * A demo where the class sees the very window that the presenter uses: what the class reads stands
-   * above the stage, in place of the cluster's own sentences, and the remote's keys do the rest.
+   * A demo on a single screen that the audience also sees. The caption is shown above the cluster
+   * view instead of the narration, and the remote's keys control the demo.
    */
   import type { Action } from '../state/actions.ts';
   import { audience } from './audience.svelte.ts';
   import Caption from './Caption.svelte';
   import { demo } from './demo.svelte.ts';
   import Remote from './Remote.svelte';
-  import type { Press } from './remote.ts';
+  import type { RemoteCommand } from './remote.ts';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();
 
   let height = $state(0);
 
-  function press(what: Press): void {
+  function press(what: RemoteCommand): void {
     if (what === 'forward') void demo.forward(onact);
     else if (what === 'back') void demo.back();
     else if (what === 'black') demo.isBlack = !demo.isBlack;

@@ -1,7 +1,8 @@
 <script lang="ts">
   /**
-   * The page before a class: the stage, the sentence of now, and three lines of console, for whoever
-   * sits in the last row. The timeline comes when the edge under the stage is touched.
+   * Presentation mode, enlarged for a projector: the cluster view, the current sentence and three
+   * lines of console. The timeline appears when the pointer is at the bottom edge of the cluster
+   * view.
    */
   import type { Action } from '../state/actions.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -18,7 +19,7 @@
 <button class="button leave" onclick={onleave}>{words.now.presentLeave}</button>
 
 <style>
-  /* The smallest letters: 24 px on a screen of 1920 x 1080, as large a part of any other. */
+  /* The smallest font size: 24 px at 1920 x 1080, and proportional on other screens. */
   :global(.page.presenting) {
     --letter: max(12px, min(1.25vw, 2.2223vh));
     --story-size: calc(1.17 * var(--letter));
@@ -37,7 +38,7 @@
   :global(.page.presenting .plain) {
     font-size: var(--letter);
   }
-  /* What is not the console is worked in, and needs its room and its tabs. */
+  /* Panes other than the console need their full height and their tabs. */
   :global(.page.presenting > main:has(#pane-console[hidden])) {
     grid-template-rows: minmax(0, 1fr) var(--dock);
   }
@@ -62,7 +63,7 @@
     clip-path: none;
     opacity: 1;
   }
-  /* Here is something to be touched. */
+  /* A handle that shows where the timeline appears. */
   :global(.page.presenting .sea::after) {
     content: '';
     position: absolute;

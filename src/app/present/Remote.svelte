@@ -1,24 +1,24 @@
 <script lang="ts">
-  /** Hears a presenter's remote, wherever the focus is. */
+  /** Handles a presentation remote's keys, wherever the focus is. */
   import { shell } from '../console/console.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
-  import { type Press, pressOf } from './remote.ts';
+  import { type RemoteCommand, remoteCommandOf } from './remote.ts';
 
-  let { onpress }: { onpress: (press: Press) => void } = $props();
+  let { onpress }: { onpress: (press: RemoteCommand) => void } = $props();
 
-  function hear(event: KeyboardEvent): void {
+  function onKey(event: KeyboardEvent): void {
     if (isInputMethodKey(event)) return;
     const { line, searchPrompt } = shell.editor;
     const { isLent } = shell;
-    // A command that is typed for the class is nobody's typing.
+    // A command that the demo types does not count as the user's typing.
     const hasText = !isLent && (line.text !== '' || searchPrompt !== undefined);
-    const press = pressOf(event, { hasText, isLent });
+    const press = remoteCommandOf(event, { hasText, isLent });
     if (press === undefined) return;
-    // Before a terminal or a list hears it; and F5 would load the page anew before the class.
+    // Stop the key before the terminal or a list gets it, and before F5 reloads the page.
     event.preventDefault();
     event.stopPropagation();
     if (!event.repeat) onpress(press);
   }
 </script>
 
-<svelte:window onkeydowncapture={hear} />
+<svelte:window onkeydowncapture={onKey} />

@@ -1,4 +1,4 @@
-/** The presenter's end of the line to the class's windows. */
+/** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../worker/protocol.ts';
 import { shell } from '../console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
@@ -7,26 +7,32 @@ import { settings } from '../state/settings.svelte.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { demo } from './demo.svelte.ts';
-import { channelOf, newName, type Seen, type ToClass, type ToPresenter } from './line.ts';
-import type { Press } from './remote.ts';
+import {
+  channelOf,
+  newName,
+  type PresenterState,
+  type ToAudience,
+  type ToPresenter,
+} from './channel.ts';
+import type { RemoteCommand } from './remote.ts';
 
-/** The name of this tab's line: after a reload its windows find it again. */
+/** The storage key for this tab's channel name, so that its windows reconnect after a reload. */
 const KEY = 'kubarium.class';
-/** Real ms between two looks at what is being typed: the console tells nobody of each letter. */
-const LOOKS_EVERY_MS = 50;
+/** Real ms between two polls of the typed line, since the console has no change event. */
+const POLL_MS = 50;
 
 class Audience {
-  /** Windows that show this world. */
+  /** The ids of the connected audience windows. */
   windows = $state.raw<ReadonlySet<string>>(new Set());
-  /** The browser did not let a window open. */
+  /** Whether the browser blocked the pop-up. */
   isBlocked = $state(false);
-  /** What a remote's key does that was heard by another window. */
-  onpress: (press: Press) => void = () => undefined;
+  /** Handles a remote's key that was pressed in an audience window. */
+  onpress: (press: RemoteCommand) => void = () => undefined;
   #channel: BroadcastChannel | undefined;
   #name = '';
-  #line = $state.raw<Seen['line']>({ text: '', cursor: 0 });
+  #line = $state.raw<PresenterState['line']>({ text: '', cursor: 0 });
 
-  /** The page that shows this world to a class. */
+  /** The address of an audience window for this page. */
   get address(): string {
     const asked = new URLSearchParams({
       audience: this.#name,
@@ -36,14 +42,14 @@ class Audience {
     return `${location.pathname}?${asked.toString()}`;
   }
 
-  /** Looks for windows that were open before this page was loaded anew. */
+  /** Reconnects to windows that were open before this page was reloaded. */
   resume(): void {
-    if (read() !== undefined) this.#start();
+    if (readChannelName() !== undefined) this.#start();
   }
 
   open(): void {
     this.#start();
-    // As large as a projector's picture: dragged there, it need only be filled.
+    // The size of a typical projector.
     const made = window.open(this.address, '_blank', 'popup,width=1280,height=720');
     this.isBlocked = made === null;
     made?.focus();
@@ -51,23 +57,23 @@ class Audience {
 
   #start(): void {
     if (this.#channel !== undefined) return;
-    this.#name = read() ?? newName();
-    keep(this.#name);
+    this.#name = readChannelName() ?? newName();
+    saveChannelName(this.#name);
     const channel = channelOf(this.#name);
     this.#channel = channel;
-    channel.addEventListener('message', ({ data }) => this.#hear(data as ToPresenter));
+    channel.addEventListener('message', ({ data }) => this.#onMessage(data as ToPresenter));
     setInterval(() => {
       const { text, cursor } = shell.editor.line;
       if (text !== this.#line.text || cursor !== this.#line.cursor) this.#line = { text, cursor };
-    }, LOOKS_EVERY_MS);
-    // It lasts as long as the page: the class goes on looking when the notes are folded away.
+    }, POLL_MS);
+    // A root effect, so that the audience is still updated when the presenter's panel is hidden.
     $effect.root(() => {
-      $effect(() => this.#tell({ seen: this.#seen }));
+      $effect(() => this.#post({ seen: this.#state }));
     });
-    this.#tell({ who: true });
+    this.#post({ who: true });
   }
 
-  get #seen(): Seen {
+  get #state(): PresenterState {
     const { isBlack } = demo;
     const { isAtEnd } = lesson;
     const { hovered } = world;
@@ -77,11 +83,11 @@ class Audience {
     };
   }
 
-  #tell(message: ToClass): void {
+  #post(message: ToAudience): void {
     if (this.windows.size > 0 || 'who' in message) this.#channel?.postMessage(message);
   }
 
-  #hear(message: ToPresenter): void {
+  #onMessage(message: ToPresenter): void {
     if ('press' in message) return this.onpress(message.press);
     const { windows } = this;
     if ('bye' in message) {
@@ -90,15 +96,15 @@ class Audience {
       return;
     }
     this.windows = new Set([...windows, message.hello]);
-    world.mirror = (report) => this.#tell({ report });
+    world.mirror = (report) => this.#post({ report });
     this.isBlocked = false;
-    this.#tell({ report: wholeWorld(), to: message.hello });
-    this.#tell({ seen: this.#seen });
+    this.#post({ report: fullUpdate(), to: message.hello });
+    this.#post({ seen: this.#state });
   }
 }
 
-/** All that this page knows of the world, for one that knows nothing yet. */
-function wholeWorld(): UpdateMessage {
+/** Returns the whole state as one update, for a window that has just connected. */
+function fullUpdate(): UpdateMessage {
   const { model, playback, terminal, transcript, isAtPrompt } = world;
   const text = { terminal, text: transcript, isAtPrompt };
   const { update } = viewSnapshotOf(model, playback, text, world.lesson);
@@ -106,7 +112,7 @@ function wholeWorld(): UpdateMessage {
   return { update: { ...update, flights, cards: [...cards.values()] }, playback };
 }
 
-function read(): string | undefined {
+function readChannelName(): string | undefined {
   try {
     return sessionStorage.getItem(KEY) ?? undefined;
   } catch {
@@ -114,11 +120,11 @@ function read(): string | undefined {
   }
 }
 
-function keep(name: string): void {
+function saveChannelName(name: string): void {
   try {
     sessionStorage.setItem(KEY, name);
   } catch {
-    // Then a reload of this page needs a new window.
+    // Without storage, reloading this page needs a new audience window.
   }
 }
 

@@ -1,48 +1,47 @@
 /**
- * A demo as whoever presents it goes through it. One press does one thing: it plays the step before
- * everybody's eyes, or brings the next one. Back is a step's beginning: history is played up to there, so
- * it can be seen again exactly as it was.
+ * Controls a demo. Each press of Forward either plays the current step or moves to the next one.
+ * Back replays to the start of a step, so that it can be shown again exactly as it was.
  */
 import type { LearnerAction, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { perform, until } from '../lesson/perform.ts';
+import { performAction, waitUntil } from '../lesson/perform.ts';
 import { world } from '../state/world.svelte.ts';
 
 type Act = (action: Action) => void;
 
-/** Simulated seconds a second, for whoever has said enough and wants to see the end of it. */
-const HURRIED_PACE = 20;
-/** Real ms: a remote's button that bounces, or a nervous thumb, is one press. */
-const BOUNCE_MS = 350;
+/** The speed, in simulated seconds per second, when the presenter skips ahead. */
+const FAST_PACE = 20;
+/** Presses within this many real ms count as one. */
+const DEBOUNCE_MS = 350;
 
 class Demo {
-  /** The present step is being done. */
-  isUnderWay = $state(false);
+  /** Whether the current step's actions are running. */
+  isRunning = $state(false);
   isBlack = $state(false);
-  /** Real ms since 1970: when the first press came. */
+  /** The time of the first press, in real ms since 1970. */
   startedAt = $state<number | undefined>();
-  /** The way in which all is done, by step. */
-  way = $state.raw<Solutions[number]>({});
-  /** The step that has been done; what comes of it may still be under way. */
+  /** The solution that the demo plays, by step. */
+  solution = $state.raw<Solutions[number]>({});
+  /** The step whose actions have run. Its effects may still be in progress. */
   #played = $state<string | undefined>();
   #loaded: string | undefined;
   #number = 0;
   #pressedAt = -Infinity;
 
-  /** What the next press does. */
+  /** The demo's phase, which decides what the next press does. */
   get phase(): 'set-up' | 'past' | 'question' | 'playing' | 'over' | 'end' {
     const step = world.lesson?.step;
     if (lesson.isAtEnd) return 'end';
     if (step === undefined) return 'set-up';
-    if (this.isUnderWay) return 'playing';
+    if (this.isRunning) return 'playing';
     if (lesson.isInPast) return 'past';
     if (lesson.isOver) return 'over';
     return this.#played === step ? 'playing' : 'question';
   }
 
   get actions(): readonly LearnerAction[] {
-    return this.way[world.lesson?.step ?? ''] ?? [];
+    return this.solution[world.lesson?.step ?? ''] ?? [];
   }
 
   async load(id: string): Promise<void> {
@@ -51,13 +50,16 @@ class Demo {
     this.startedAt = undefined;
     this.isBlack = false;
     const { loadSolutions } = await import('../state/lessons.ts');
-    const [way = {}] = await loadSolutions(id);
-    if (this.#loaded === id) this.way = way;
+    const [solution = {}] = await loadSolutions(id);
+    if (this.#loaded === id) this.solution = solution;
   }
 
-  /** @param act does what a click on a command or a fault does. */
+  /**
+   * Handles Forward.
+   * @param act runs an action as if its button were clicked.
+   */
   async forward(act: Act): Promise<void> {
-    if (!this.#isPressed()) return;
+    if (!this.#acceptPress()) return;
     if (this.isBlack) {
       this.isBlack = false;
       return;
@@ -67,13 +69,13 @@ class Demo {
     if (phase === 'past') return world.replay(world.playback.until);
     if (!world.playback.isPlaying) world.play();
     if (phase === 'question') return this.#play(act);
-    if (phase === 'playing') return this.#hurry();
-    if (phase === 'over') await lesson.goOn();
+    if (phase === 'playing') return this.#speedUp();
+    if (phase === 'over') await lesson.advance();
   }
 
-  /** To where the present step began; from there, to where the one before began. */
+  /** Returns to the start of the current step, or from there to the start of the previous one. */
   async back(): Promise<void> {
-    if (!this.#isPressed()) return;
+    if (!this.#acceptPress()) return;
     const { phase } = this;
     if (phase === 'set-up') return;
     if (phase === 'end') {
@@ -82,13 +84,13 @@ class Demo {
     }
     const isAtStart = phase === 'question' && !this.#hasActed;
     this.#stop();
-    const before = isAtStart ? world.lesson?.steps[lesson.at - 1]?.begunAt : undefined;
+    const before = isAtStart ? world.lesson?.steps[lesson.stepIndex - 1]?.begunAt : undefined;
     if (before !== undefined) await world.director?.seek(before);
     await world.beginStepAgain();
   }
 
-  /** The whole demo once more, as for the next class. */
-  async again(): Promise<void> {
+  /** Restarts the whole demo. */
+  async restart(): Promise<void> {
     this.#stop();
     this.startedAt = undefined;
     lesson.isAtEnd = false;
@@ -97,7 +99,7 @@ class Demo {
     await world.beginStepAgain();
   }
 
-  /** By hand, perhaps: whoever presents may try something else in between. */
+  /** Whether there was any input in this step, including the presenter's own experiments. */
   get #hasActed(): boolean {
     const { begunAt } = lesson;
     return world.model.ticks.some(
@@ -105,9 +107,9 @@ class Demo {
     );
   }
 
-  #isPressed(): boolean {
+  #acceptPress(): boolean {
     const now = performance.now();
-    const isNew = now - this.#pressedAt > BOUNCE_MS;
+    const isNew = now - this.#pressedAt > DEBOUNCE_MS;
     if (isNew) this.#pressedAt = now;
     return isNew;
   }
@@ -115,28 +117,28 @@ class Demo {
   #stop(): void {
     this.#number += 1;
     this.#played = undefined;
-    this.isUnderWay = false;
+    this.isRunning = false;
     if (world.playback.pace !== 'explain') world.setPace('explain');
   }
 
   async #play(act: Act): Promise<void> {
     this.#stop();
     const { id, number } = { id: world.lesson?.step, number: this.#number };
-    const isOn = (): boolean => number === this.#number && world.lesson?.step === id;
-    this.isUnderWay = true;
+    const isCurrent = (): boolean => number === this.#number && world.lesson?.step === id;
+    this.isRunning = true;
     for (const action of this.actions) {
-      await perform(action, act, isOn);
-      if (!isOn()) break;
+      await performAction(action, act, isCurrent);
+      if (!isCurrent()) break;
     }
     if (number !== this.#number) return;
-    this.isUnderWay = false;
+    this.isRunning = false;
     this.#played = id;
   }
 
-  async #hurry(): Promise<void> {
+  async #speedUp(): Promise<void> {
     const number = this.#number;
-    world.setPace(HURRIED_PACE);
-    await until(() => number !== this.#number || this.phase !== 'playing');
+    world.setPace(FAST_PACE);
+    await waitUntil(() => number !== this.#number || this.phase !== 'playing');
     if (number === this.#number) world.setPace('explain');
   }
 }

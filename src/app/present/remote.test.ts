@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { pressOf, type Typing } from './remote.ts';
+import { remoteCommandOf, type ConsoleState } from './remote.ts';
 
-const nobody: Typing = { hasText: false, isLent: true };
+const notTyping: ConsoleState = { hasText: false, isLent: true };
 
-/** A key that is pressed where the selectors of `inside` have something. */
-const press = (key: string, inside: readonly string[] = [], typing = nobody, held = {}) =>
-  pressOf(
+/** Simulates a key press inside elements that match the selectors in `inside`. */
+const press = (key: string, inside: readonly string[] = [], typing = notTyping, held = {}) =>
+  remoteCommandOf(
     {
       ...{ key, altKey: false, ctrlKey: false, metaKey: false, shiftKey: false, ...held },
       target: {
@@ -16,7 +16,7 @@ const press = (key: string, inside: readonly string[] = [], typing = nobody, hel
     typing,
   );
 
-it('hears what presenters’ remotes send', () => {
+it('recognizes the keys that presentation remotes send', () => {
   const sent = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', ' ', 'b', '.', 'F5'];
   expect(sent.map((key) => press(key))).toEqual([
     'forward',
@@ -31,22 +31,22 @@ it('hears what presenters’ remotes send', () => {
   expect(['a', 'Enter', 'Escape', 'constructor'].map((key) => press(key))).toEqual(
     Array(4).fill(undefined),
   );
-  expect(press('ArrowLeft', [], nobody, { altKey: true })).toBeUndefined();
+  expect(press('ArrowLeft', [], notTyping, { altKey: true })).toBeUndefined();
 });
 
-it('leaves the keys to whoever types', () => {
+it('ignores keys while the user is typing', () => {
   const isTyping = { hasText: true, isLent: false };
   for (const key of ['PageDown', 'ArrowLeft', ' ', 'b', '.']) {
     expect(press(key, ['#pane-console', 'textarea'], isTyping)).toBeUndefined();
     expect(press(key, ['.monaco-editor'])).toBeUndefined();
   }
-  // Somebody has clicked into the console, and begins: `bash`.
+  // The user has clicked into the console and starts typing `bash`.
   const begins = { hasText: false, isLent: false };
   expect(press('b', ['#pane-console', 'textarea'], begins)).toBeUndefined();
   expect(press('PageDown', ['#pane-console', 'textarea'], begins)).toBe('forward');
 });
 
-it('leaves arrows and the space bar to lists and buttons', () => {
+it('leaves arrows and Space to lists and buttons', () => {
   expect(press('ArrowRight', ['[role=tree]'])).toBeUndefined();
   expect(press(' ', ['button'])).toBeUndefined();
   expect(press('PageDown', ['button', '[role=tree]'])).toBe('forward');

@@ -1,13 +1,13 @@
 /**
- * What a key means to a demo. Presenters' remotes are small keyboards: most send Page Down and Page Up,
- * some the arrows; Logitech's have a button that sends F5 and Escape in turn, and one that sends a full
- * stop for a black screen.
+ * Maps keys to demo commands. Presentation remotes are small keyboards: most send Page Down and
+ * Page Up, some send arrows. Logitech's also have a button that alternates F5 and Escape, and one
+ * that sends a full stop for a black screen.
  */
 import { isInClusterTree, keepsFocus, takesText } from '../layout/shortcuts.ts';
 
-export type Press = 'forward' | 'back' | 'black' | 'start';
+export type RemoteCommand = 'forward' | 'back' | 'black' | 'start';
 
-const KEYS: Readonly<Record<string, Press>> = {
+const KEYS: Readonly<Record<string, RemoteCommand>> = {
   PageDown: 'forward',
   PageUp: 'back',
   ArrowRight: 'forward',
@@ -19,16 +19,19 @@ const KEYS: Readonly<Record<string, Press>> = {
   F5: 'start',
 };
 
-/** What the console is at, when the key is pressed in it. */
-export interface Typing {
-  /** There is something in its line. */
+/** The console's state when a key is pressed in it. */
+export interface ConsoleState {
+  /** Whether its line has text. */
   readonly hasText: boolean;
-  /** Nobody went there: it has the focus because nothing else had a use for it. */
+  /** Whether it has the focus only because nothing else needed it. */
   readonly isLent: boolean;
 }
 
-/** Undefined when the key is for whatever has the focus. */
-export function pressOf(event: KeyboardEvent, console: Typing): Press | undefined {
+/** Returns a key's command, or undefined if the key belongs to the focused element. */
+export function remoteCommandOf(
+  event: KeyboardEvent,
+  console: ConsoleState,
+): RemoteCommand | undefined {
   const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
   const press = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined;
   if (press === undefined || altKey || ctrlKey || metaKey || (shiftKey && key !== 'B'))

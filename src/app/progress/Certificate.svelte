@@ -5,7 +5,7 @@
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
-  import { handIn } from './hand-in.ts';
+  import { downloadResult } from './download-result.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { progress } from './progress.svelte.ts';
   import { messages } from '../lesson/words/index.ts';
@@ -30,7 +30,7 @@
     const spans = text.steps[id]?.goals[goal?.id ?? ''];
     return spans === undefined
       ? messages.current.questionsAnswered
-      : lesson.filled(plainText(spans));
+      : lesson.fillNames(plainText(spans));
   }
 
   onMount(() => {
@@ -50,7 +50,7 @@
         maxlength="80"
         bind:value={progress.name}
       />
-      <button class="button" onclick={() => void handIn(progress.name)}
+      <button class="button" onclick={() => void downloadResult(progress.name)}
         >{messages.current.saveFile}</button
       >
     {/if}

@@ -1,4 +1,4 @@
-/** What a certificate shows. */
+/** The data that a certificate shows. */
 import type { LessonModule } from '../../worker/protocol.ts';
 
 export interface Certificate {

@@ -11,7 +11,7 @@ import { world } from '../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { until } from '../lesson/perform.ts';
+import { waitUntil } from '../lesson/perform.ts';
 import { messages } from '../lesson/words/index.ts';
 
 async function showCertificate(certificate: Certificate): Promise<void> {
@@ -31,9 +31,9 @@ export function showOwnCertificate(): void {
   void showCertificate({ module, steps, reached, date: new Date() });
 }
 
-/** Says whether the result file that was just opened holds. */
-export async function verify(session: SessionFile): Promise<void> {
-  await until(() => !world.isOpening);
+/** Verifies the result file that was just opened, and shows the verdict. */
+export async function verifyCertificate(session: SessionFile): Promise<void> {
+  await waitUntil(() => !world.isOpening);
   const view = world.lesson;
   const result = resultOf(session);
   const module = view && (await fetchLesson(view.id));

@@ -1,4 +1,4 @@
-/** Lessons that were finished: kept in this browser. */
+/** The ids of finished lessons, stored in this browser. */
 
 const KEY = 'kubarium.finished';
 
@@ -18,7 +18,7 @@ function write(ids: readonly string[]): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(ids));
   } catch {
-    // Without storage it is known as long as the page is open.
+    // Without storage, they are remembered only while the page is open.
   }
 }
 
@@ -26,7 +26,7 @@ export const isFinished = (id: string): boolean => all.ids.includes(id);
 
 export const finishedIds = (): readonly string[] => all.ids;
 
-export function finish(id: string): void {
+export function markFinished(id: string): void {
   if (!isFinished(id)) write([...all.ids, id]);
 }
 

@@ -1,12 +1,12 @@
 /**
- * What a learner has reached, kept in this browser without an account. Lessons and steps are known by
- * their ids: what a later release has no more is kept all the same, and what it has new is simply open.
+ * The learner's progress, stored in this browser without an account. Lessons and steps are stored
+ * by id: those that a later release removes are kept, and those that it adds are simply unsolved.
  */
 import { isObject } from '../../lib/json.ts';
-import { finish, finishedIds, forgetFinished } from './finished.svelte.ts';
+import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
 
 const KEY = 'kubarium.progress';
-/** How a progress file begins. */
+/** The `format` field of a progress file. */
 const FORMAT = 'kubarium-progress';
 const NAME_MAX = 80;
 
@@ -14,41 +14,41 @@ export interface ReachedSteps {
   readonly [lesson: string]: readonly string[];
 }
 
-export interface Kept {
-  /** As the learner wrote it; empty without one. */
+export interface StoredProgress {
+  /** The learner's name. Empty if they gave none. */
   readonly name: string;
   readonly steps: ReachedSteps;
 }
 
-interface ProgressFile extends Kept {
+interface ProgressFile extends StoredProgress {
   readonly format: typeof FORMAT;
   readonly version: 1;
   readonly finished: readonly string[];
 }
 
-const nothing: Kept = { name: '', steps: {} };
+const noProgress: StoredProgress = { name: '', steps: {} };
 
 // `read` runs while this module loads, so these two must come before it.
 
 const textsIn = (value: unknown): readonly string[] =>
   Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
 
-function read(): Kept {
+function read(): StoredProgress {
   try {
-    return keptOf(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
+    return parseProgress(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
   } catch {
-    return nothing;
+    return noProgress;
   }
 }
 
-const all = $state<{ kept: Kept }>({ kept: read() });
+const all = $state<{ kept: StoredProgress }>({ kept: read() });
 
-function write(kept: Kept): void {
+function write(kept: StoredProgress): void {
   all.kept = kept;
   try {
     localStorage.setItem(KEY, JSON.stringify(kept));
   } catch {
-    // Without storage it is known as long as the page is open.
+    // Without storage, progress is remembered only while the page is open.
   }
 }
 
@@ -62,14 +62,14 @@ export const progress = {
 
   stepsOf: (lesson: string): readonly string[] => all.kept.steps[lesson] ?? [],
 
-  reach(lesson: string, step: string): void {
+  markSolved(lesson: string, step: string): void {
     const { steps } = all.kept;
     const known = steps[lesson] ?? [];
     if (known.includes(step)) return;
     write({ ...all.kept, steps: { ...steps, [lesson]: [...known, step] } });
   },
 
-  /** As a file, for another browser. */
+  /** Returns the progress as a file, for another browser. */
   export(): string {
     const { name, steps } = all.kept;
     const file: ProgressFile = {
@@ -79,34 +79,36 @@ export const progress = {
     return JSON.stringify(file, undefined, 2);
   },
 
-  /** What a file has is added: nothing is lost. Gives whether it was one. */
+  /**
+   * Merges a file into the progress; nothing is lost. Returns false if it is not a progress file.
+   */
   import(file: unknown): boolean {
     if (!isObject(file) || file['format'] !== FORMAT || String(file['version']) !== '1') {
       return false;
     }
-    const { name, steps } = keptOf(file);
+    const { name, steps } = parseProgress(file);
     const merged = { ...all.kept.steps };
     for (const [lesson, ids] of Object.entries(steps)) {
       merged[lesson] = [...new Set([...(merged[lesson] ?? []), ...ids])];
     }
     write({ name: all.kept.name || name, steps: merged });
-    textsIn(file['finished']).forEach(finish);
+    textsIn(file['finished']).forEach(markFinished);
     return true;
   },
 
-  /** Forgets all; gives how to have it back. */
+  /** Clears all progress. Returns a function that restores it. */
   reset(): () => void {
     const { kept } = all;
     const finished = finishedIds();
-    write({ ...nothing, name: kept.name });
+    write({ ...noProgress, name: kept.name });
     forgetFinished(finished);
     return () => {
       write(kept);
-      finished.forEach(finish);
+      finished.forEach(markFinished);
     };
   },
 
-  /** Forgets one lesson; gives how to have it back. */
+  /** Clears one lesson's progress. Returns a function that restores it. */
   resetLesson(lesson: string): () => void {
     const { kept } = all;
     const wasFinished = finishedIds().includes(lesson);
@@ -115,14 +117,14 @@ export const progress = {
     forgetFinished([lesson]);
     return () => {
       write(kept);
-      if (wasFinished) finish(lesson);
+      if (wasFinished) markFinished(lesson);
     };
   },
 };
 
-/** Takes what it knows, and passes over the rest. */
-function keptOf(value: unknown): Kept {
-  if (!isObject(value)) return nothing;
+/** Reads the known fields of a stored value, and ignores the rest. */
+function parseProgress(value: unknown): StoredProgress {
+  if (!isObject(value)) return noProgress;
   const { name, steps } = value;
   return {
     name: typeof name === 'string' ? name.slice(0, NAME_MAX) : '',

@@ -1,7 +1,4 @@
-/**
- * Three ways to begin again: the step, the lesson, everything. Each says what it takes away, and gives
- * it back when one has thought better of it.
- */
+/** Resets the step, the lesson or all progress. Each shows a notice with an Undo button. */
 import { removeLessons, saveSession, LESSON_KEY_PREFIX } from '../session/store.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -9,8 +6,8 @@ import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
 import { messages } from '../lesson/words/index.ts';
 
-function sayWithUndo(text: string, back: () => Promise<void>): void {
-  const way = { text: words.now.undo, go: () => void back() };
+function notifyWithUndo(text: string, restore: () => Promise<void>): void {
+  const way = { text: words.now.undo, go: () => void restore() };
   world.notice = { text, kind: 'good', way, isOfLast: true };
 }
 
@@ -18,7 +15,7 @@ export async function resetStep(): Promise<void> {
   const { branch, until, isPlaying } = world.playback;
   const at = until - world.now > 50 ? world.now : undefined;
   await world.beginStepAgain();
-  sayWithUndo(messages.current.stepReset, async () => {
+  notifyWithUndo(messages.current.stepReset, async () => {
     await world.switchBranch(branch, at);
     if (isPlaying) world.play();
   });
@@ -27,25 +24,25 @@ export async function resetStep(): Promise<void> {
 export async function resetLesson(): Promise<void> {
   const id = world.lessonId ?? '';
   const session = await world.director?.export();
-  lesson.forget();
+  lesson.reset();
   await world.openLesson(id, true);
-  const back = progress.resetLesson(id);
-  sayWithUndo(messages.current.lessonReset, async () => {
-    back();
+  const restore = progress.resetLesson(id);
+  notifyWithUndo(messages.current.lessonReset, async () => {
+    restore();
     await world.openLesson(id, false, session);
   });
 }
 
-/** The own cluster and all settings stay. */
+/** Resets all lessons. The user's own cluster and the settings are kept. */
 export async function resetAll(): Promise<void> {
   const { lessonId } = world;
   const session = lessonId === undefined ? undefined : await world.director?.export();
   const removed = await removeLessons().catch(() => new Map<string, never>());
-  const back = progress.reset();
-  lesson.forget();
+  const restore = progress.reset();
+  lesson.reset();
   if (lessonId !== undefined) await world.openLesson(lessonId, true);
-  sayWithUndo(messages.current.allReset, async () => {
-    back();
+  notifyWithUndo(messages.current.allReset, async () => {
+    restore();
     for (const [tab, kept] of removed) {
       if (tab !== LESSON_KEY_PREFIX + lessonId)
         await saveSession(tab, kept.session).catch(() => undefined);

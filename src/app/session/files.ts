@@ -33,7 +33,8 @@ async function openSession(session: SessionFile): Promise<void> {
   if (!(await world.openSession(session))) return;
   // A notice about differences from the saved session takes priority.
   world.notice ??= { text: words.now.sessionImported, kind: 'good' };
-  if ('result' in session) await (await import('../progress/certificate.ts')).verify(session);
+  if ('result' in session)
+    await (await import('../progress/certificate.ts')).verifyCertificate(session);
 }
 
 /** Reads a manifest or a script that was dropped on the page. */

@@ -11,7 +11,7 @@ import { componentKey, machineKey } from '../../scene/frame.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import { sortMachines } from '../../scene/machine-boxes.ts';
 import { severityOf, isSystem } from '../../scene/text.ts';
-import type { Words } from '../words/en.ts';
+import type { PageMessages } from '../words/en.ts';
 
 export interface OutlineNode {
   readonly id: string;
@@ -37,7 +37,7 @@ const PODS_MAX = 24;
  */
 export function outline(
   model: SceneModel,
-  words: Words,
+  words: PageMessages,
   more?: (machine: MachineView) => OutlineNode[],
 ): OutlineNode[] {
   const pods = [...model.pods.values()];
@@ -80,7 +80,7 @@ const section = (id: string, text: string, children: readonly OutlineNode[]): Ou
 function machineNode(
   machine: MachineView,
   pods: readonly PodView[],
-  words: Words,
+  words: PageMessages,
   more: readonly OutlineNode[],
 ): OutlineNode {
   const facts = [
@@ -105,7 +105,7 @@ function machineNode(
   };
 }
 
-function podNodes(pods: readonly PodView[], words: Words): OutlineNode[] {
+function podNodes(pods: readonly PodView[], words: PageMessages): OutlineNode[] {
   const sorted = pods.toSorted(
     (a, b) =>
       Number(isSystem(a.namespace)) - Number(isSystem(b.namespace)) ||
@@ -119,7 +119,7 @@ function podNodes(pods: readonly PodView[], words: Words): OutlineNode[] {
   return [...shown, { id: `more/${first.uid}`, text: words.more(left), children: [] }];
 }
 
-function podNode(pod: PodView, words: Words): OutlineNode {
+function podNode(pod: PodView, words: PageMessages): OutlineNode {
   const restarts = pod.containers.reduce((sum, each) => sum + each.restarts, 0);
   const facts = [
     `Pod ${pod.name}`,
@@ -131,7 +131,7 @@ function podNode(pod: PodView, words: Words): OutlineNode {
   return { id: pod.uid, key: pod.uid, text: facts.filter(Boolean).join(', '), children: [] };
 }
 
-const ownerNode = (owner: OwnerView, words: Words): OutlineNode => ({
+const ownerNode = (owner: OwnerView, words: PageMessages): OutlineNode => ({
   id: owner.uid,
   key: owner.uid,
   text: `${owner.kind} ${owner.name}, ${words.readyOf(owner.ready, owner.wanted)}`,
@@ -145,7 +145,7 @@ const cardNode = ({ uid, kind, name, note }: CardView): OutlineNode => ({
   children: [],
 });
 
-const serviceNode = (service: ServiceView, words: Words): OutlineNode => ({
+const serviceNode = (service: ServiceView, words: PageMessages): OutlineNode => ({
   id: service.uid,
   key: service.uid,
   text: [

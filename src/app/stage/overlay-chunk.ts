@@ -2,14 +2,14 @@
 import { createOverlay } from '../../scene/overlay/overlay.ts';
 import type { MachineView } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
-import { setupWords } from '../words/setup.en.ts';
+import { setupMessages } from '../words/setup.en.ts';
 import { world } from '../state/world.svelte.ts';
 import type { OutlineNode } from './outline.ts';
 import { type SetupSection, sectionsOf } from './setup-outline.ts';
 
 export { figures as layer } from '../../scene/overlay/layer.ts';
 
-const currentMessages = () => words.chinese?.setupWords ?? setupWords;
+const currentMessages = () => words.chinese?.setupMessages ?? setupMessages;
 
 /** Returns the overlay in the current language. */
 export const overlay = () => createOverlay(currentMessages());

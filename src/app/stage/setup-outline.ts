@@ -3,7 +3,7 @@ import { memberKey } from '../../scene/frame.ts';
 import { quorumOf, quorumStatus } from '../../scene/overlay/quorum.ts';
 import { stepKey, describeStep, stepTitle } from '../../scene/overlay/kubeadm-steps.ts';
 import type { InventoryView, KubeadmRun, MachineView } from '../../worker/protocol.ts';
-import type { SetupWords } from '../words/setup.en.ts';
+import type { SetupMessages } from '../words/setup.en.ts';
 
 /** One fact. */
 export interface SetupItem {
@@ -27,7 +27,7 @@ export interface SetupSection {
 export function sectionsOf(
   machine: MachineView,
   all: readonly MachineView[],
-  words: SetupWords,
+  words: SetupMessages,
 ): SetupSection[] {
   const { name, notReady, kubeadm, inventory, raft } = machine;
   const sections: (SetupSection | undefined)[] = [
@@ -48,7 +48,7 @@ export function sectionsOf(
 function raftSection(
   name: string,
   all: readonly MachineView[],
-  words: SetupWords,
+  words: SetupMessages,
 ): SetupSection | undefined {
   const quorum = quorumOf(all);
   const { role, raft } = quorum?.members.find((each) => each.name === name) ?? {};
@@ -67,7 +67,7 @@ function raftSection(
   };
 }
 
-const runSection = (machine: string, run: KubeadmRun, words: SetupWords): SetupSection => ({
+const runSection = (machine: string, run: KubeadmRun, words: SetupMessages): SetupSection => ({
   id: 'kubeadm',
   title: `kubeadm ${run.command}`,
   items: run.steps.map((step) => ({
@@ -81,7 +81,7 @@ const runSection = (machine: string, run: KubeadmRun, words: SetupWords): SetupS
 
 const inventorySection = (
   { system, settings, packages }: InventoryView,
-  words: SetupWords,
+  words: SetupMessages,
 ): SetupSection => ({
   id: 'inventory',
   title: system,

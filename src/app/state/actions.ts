@@ -5,7 +5,7 @@
 import type { Fault, MachineView, OwnerView, PodView } from '../../worker/protocol.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import type { EditorRequest } from '../editor/request.ts';
-import type { Words } from '../words/en.ts';
+import type { PageMessages } from '../words/en.ts';
 
 export interface Action {
   readonly id: string;
@@ -25,7 +25,7 @@ export interface Action {
   readonly isForAll?: boolean;
 }
 
-export function actionsFor(key: string, model: SceneModel, words: Words): Action[] {
+export function actionsFor(key: string, model: SceneModel, words: PageMessages): Action[] {
   const pod = model.pods.get(key);
   if (pod !== undefined) return podActions(pod, words);
   const owner = model.owners.get(key);
@@ -44,7 +44,7 @@ export function actionsFor(key: string, model: SceneModel, words: Words): Action
 const namespaceFlag = (namespace: string): string =>
   /^(default)?$/.test(namespace) ? '' : ` -n ${namespace}`;
 
-function podActions(pod: PodView, words: Words): Action[] {
+function podActions(pod: PodView, words: PageMessages): Action[] {
   const { namespace, name } = pod;
   const n = namespaceFlag(namespace);
   const running = pod.containers.filter((each) => !each.isInit);
@@ -83,7 +83,7 @@ function podActions(pod: PodView, words: Words): Action[] {
   ];
 }
 
-function ownerActions(owner: OwnerView, words: Words): Action[] {
+function ownerActions(owner: OwnerView, words: PageMessages): Action[] {
   const n = namespaceFlag(owner.namespace);
   const what = `${owner.kind.toLowerCase()}/${owner.name}`;
   const isScalable = owner.kind === 'Deployment' || owner.kind === 'ReplicaSet';
@@ -117,7 +117,7 @@ function ownerActions(owner: OwnerView, words: Words): Action[] {
 function genericActions(
   kind: string,
   { namespace, name }: { readonly namespace: string; readonly name: string },
-  words: Words,
+  words: PageMessages,
 ): Action[] {
   const what = `${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}`;
   return [
@@ -131,7 +131,7 @@ function genericActions(
   ];
 }
 
-function machineActions(machine: MachineView, words: Words): Action[] {
+function machineActions(machine: MachineView, words: PageMessages): Action[] {
   const { name, nodeName = name } = machine;
   const faults: Action[] = [
     machine.isOn
@@ -168,7 +168,7 @@ function machineActions(machine: MachineView, words: Words): Action[] {
 /** The components that systemd runs. The others are Pods. */
 const UNITS = new Set(['kubelet', 'containerd', 'haproxy']);
 
-function componentActions(machine: MachineView, name: string, words: Words): Action[] {
+function componentActions(machine: MachineView, name: string, words: PageMessages): Action[] {
   const component = machine.components.find((each) => each.name === name);
   if (component === undefined) return [];
   if (UNITS.has(name)) return [unitAction(machine.name, name, component.isRunning, words)];
@@ -183,7 +183,12 @@ function componentActions(machine: MachineView, name: string, words: Words): Act
   ];
 }
 
-function unitAction(machine: string, unit: string, isRunning: boolean, words: Words): Action {
+function unitAction(
+  machine: string,
+  unit: string,
+  isRunning: boolean,
+  words: PageMessages,
+): Action {
   const isKubelet = unit === 'kubelet';
   return isRunning
     ? {

@@ -3,7 +3,7 @@ import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../layout/breakpoints.ts';
 import type { Language } from '../words/index.svelte.ts';
 import { migrateStorage } from '../session/storage-format.ts';
-import { languageOfBrowser, speak } from '../words/index.svelte.ts';
+import { languageOfBrowser, setLanguage } from '../words/index.svelte.ts';
 
 export type Theme = 'abyss' | 'chart';
 
@@ -66,7 +66,7 @@ export function applySettings(): void {
   const root = document.documentElement;
   root.dataset['theme'] = settings.theme;
   root.dataset['motion'] = settings.isMotionReduced ? 'reduced' : 'full';
-  void speak(settings.language);
+  void setLanguage(settings.language);
   const paper = getComputedStyle(root).getPropertyValue('--backdrop').trim();
   document.querySelector('meta[name=theme-color]')?.setAttribute('content', paper);
   // In these modes the settings were not chosen by the user, so they are not saved.

@@ -4,14 +4,14 @@
   import { formatClock, formatSpeed } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';
   import Popover from '../ui/Popover.svelte';
-  import type { Words } from '../words/en.ts';
+  import type { PageMessages } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Line from './Line.svelte';
   import { nameOfBranch } from './branch-lines.ts';
 
   const PACES: readonly Pace[] = ['explain', 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
-  const BREAKS: readonly (readonly [Breakpoint, keyof Words])[] = [
+  const BREAKS: readonly (readonly [Breakpoint, keyof PageMessages])[] = [
     ['pod-failed', 'breakPodFailed'],
     ['pod-ready', 'breakPodReady'],
     ['node-not-ready', 'breakNodeNotReady'],

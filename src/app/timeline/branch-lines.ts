@@ -1,6 +1,6 @@
 /** Lays out the other branches below the timeline's track, each starting at its fork. */
 import type { Branch } from '../../worker/protocol.ts';
-import type { Words } from '../words/en.ts';
+import type { PageMessages } from '../words/en.ts';
 import type { TimeScale } from './scale.ts';
 
 export interface BranchLine {
@@ -26,7 +26,7 @@ const NAME_MIN = 60;
 const NAME_MAX = 250;
 
 /** Names a branch by its first different input, or by the first input that it lacks. */
-export function nameOfBranch({ done, without }: Branch, words: Words): string {
+export function nameOfBranch({ done, without }: Branch, words: PageMessages): string {
   const first = done[0]?.what;
   if (first !== undefined) return first;
   return without === undefined ? words.branchIdle : words.branchWithout(without);

@@ -1,6 +1,6 @@
-/** All that the page needs to speak Chinese, in one piece: fetched when it is first wanted. */
+/** All Chinese texts of the page in one chunk, loaded on first use. */
 export { meaningsInChinese } from './meanings-zh.ts';
 export { reasonInChinese } from './reasons.zh.ts';
 export { zh } from './zh.ts';
-export { storyIn } from './story.zh.ts';
-export { setupWords } from './setup.zh.ts';
+export { createSentences } from './narration.zh.ts';
+export { setupMessages } from './setup.zh.ts';

@@ -6,7 +6,7 @@ export const en = {
   loading: 'Loading…',
   starting: 'Starting the cluster…',
   startingType: 'You can start typing. Your command runs when the cluster is ready.',
-  // Reader
+  // Lesson panel
   reader: 'Lesson',
   readerFold: 'Hide the lesson panel',
   readerShow: 'Show the lesson panel',
@@ -20,7 +20,7 @@ export const en = {
   browseLessons: 'See all lessons',
   noLesson: 'The lesson could not be downloaded. Check your connection and reload the page.',
   unknownLesson: (id: string) => `There is no lesson “${id}”. Check the address.`,
-  // Bar
+  // Top bar
   worldThreeNodes: 'Three nodes',
   worldThreeNodesFor: 'A control plane and two worker nodes',
   worldOneNode: 'One node',
@@ -235,4 +235,4 @@ type Widen<T> = T extends string
     ? (...args: A) => R extends string ? string : R
     : never;
 
-export type Words = { readonly [K in keyof typeof en]: Widen<(typeof en)[K]> };
+export type PageMessages = { readonly [K in keyof typeof en]: Widen<(typeof en)[K]> };

@@ -1,12 +1,12 @@
-/** The words of the page in the language chosen; a switch keeps everything else as it is. */
-import type { Words } from './en.ts';
+/** The page's messages in the chosen language. Switching the language keeps all other state. */
+import type { PageMessages } from './en.ts';
 import { en } from './en.ts';
 
 export type Language = 'en' | 'zh';
 
 const chosen = $state<{ language: Language }>({ language: 'en' });
 
-/** Fetched when it is first spoken: who reads English does without. */
+/** The Chinese texts, loaded on first use so that English readers do not download them. */
 let chinese = $state.raw<typeof import('./chinese.ts') | undefined>();
 let wanted: Language = 'en';
 
@@ -19,15 +19,15 @@ async function loadMeanings(): Promise<void> {
   ({ meanings } = await import('./meanings.ts'));
 }
 
-/** The dictionary of now: read in markup, it follows the switch. */
+/** The current language and its messages. They are reactive, so markup follows a switch. */
 export const words = {
-  get now(): Words {
+  get now(): PageMessages {
     return chosen.language === 'zh' && chinese !== undefined ? chinese.zh : en;
   },
   get language(): Language {
     return chosen.language;
   },
-  /** All of it, while the page speaks it: for what has words of its own. */
+  /** The whole Chinese chunk while Chinese is chosen, for components with their own messages. */
   get chinese(): typeof chinese {
     return chosen.language === 'zh' ? chinese : undefined;
   },
@@ -39,8 +39,8 @@ export const words = {
   },
 };
 
-/** Kept when the page speaks it. */
-export async function speak(language: Language): Promise<void> {
+/** Switches the language. Resolves once its texts have loaded. */
+export async function setLanguage(language: Language): Promise<void> {
   wanted = language;
   if (language === 'zh') chinese ??= await import('./chinese.ts');
   if (wanted !== language) return;

@@ -1,17 +1,21 @@
-/** Why a session could not be opened, in the reader's language. */
+/** Returns why a session could not be opened, in the user's language. */
 import type { SessionProblem } from '../../worker/protocol.ts';
-import type { Words } from './en.ts';
+import type { PageMessages } from './en.ts';
 import { words } from './index.svelte.ts';
 
 export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
-  const now: Words = words.now;
+  const messages: PageMessages = words.now;
   if (refusal.error === 'unknown-world') {
     const { available = [] } = refusal;
-    return now.unknownWorld(world) + (available.length > 0 ? now.availableWorlds(available) : '');
+    return (
+      messages.unknownWorld(world) +
+      (available.length > 0 ? messages.availableWorlds(available) : '')
+    );
   }
-  if (refusal.error === 'too-large') return now.tooLarge(refusal.detail);
-  if (refusal.error === 'other-version') return from === 'link' ? now.linkVersion : now.fileVersion;
+  if (refusal.error === 'too-large') return messages.tooLarge(refusal.detail);
+  if (refusal.error === 'other-version')
+    return from === 'link' ? messages.linkVersion : messages.fileVersion;
   const { place } = refusal;
-  if (from === 'link') return now.linkDamaged;
-  return place === undefined ? now.fileDamaged : now.fileBroken(place.line, place.column);
+  if (from === 'link') return messages.linkDamaged;
+  return place === undefined ? messages.fileDamaged : messages.fileBroken(place.line, place.column);
 }

@@ -9,9 +9,9 @@ import type {
 } from '../../worker/protocol.ts';
 
 /** An action and its reason. */
-export type Deed = readonly [what: string, why: string];
+export type StepDescription = readonly [what: string, why: string];
 
-export interface SetupWords extends OverlayMessages {
+export interface SetupMessages extends OverlayMessages {
   readonly settingReasons: Readonly<Record<SettingView['name'], string>>;
   readonly packageMeanings: Readonly<Record<PackageView['name'], string>>;
   readonly notReadyReasons: Readonly<Record<NotReadyReason['cause'], string>>;
@@ -21,8 +21,8 @@ export interface SetupWords extends OverlayMessages {
   readonly holdsLease: (component: string) => string;
 }
 
-/** By the names of kubeadm's phases, and of the steps of `join`. */
-const deeds: Readonly<Record<string, Deed>> = {
+/** Keyed by the names of kubeadm's phases and of the steps of `join`. */
+const stepDescriptions: Readonly<Record<string, StepDescription>> = {
   preflight: ['checks the machine', 'it changes nothing if a preflight check fails'],
   certs: ['creates keys and certificates', 'the components authenticate with them'],
   kubeconfig: [
@@ -105,11 +105,11 @@ const deeds: Readonly<Record<string, Deed>> = {
 };
 
 /** Returns what a step of a kubeadm command does, and why. */
-export const deedOf = (command: string, step: string): Deed | undefined =>
-  deeds[`${command}/${step}`] ?? deeds[step];
+export const describeKubeadmStep = (command: string, step: string): StepDescription | undefined =>
+  stepDescriptions[`${command}/${step}`] ?? stepDescriptions[step];
 
-/** What kubeadm waits for, and why. */
-export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
+/** The things that kubeadm waits for, each with the reason. */
+export const waits: Readonly<Record<KubeadmWaitTarget, StepDescription>> = {
   images: ['the images of the control plane', 'containerd pulls them one by one'],
   kubelet: ['a healthy kubelet', 'without it no Pod starts'],
   'control-plane': ['the control plane to answer', 'the kubelet starts it from the manifests'],
@@ -123,7 +123,7 @@ export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
 
 const count = (n: number, word: string): string => `${n} ${word}${n === 1 ? '' : 's'}`;
 
-export const setupWords: SetupWords = {
+export const setupMessages: SetupMessages = {
   setting: ({ name, isOn }) => {
     if (name === 'br_netfilter') return `${name} ${isOn ? 'loaded' : 'not loaded'}`;
     if (name === 'SELinux') return `${name} ${isOn ? 'enforcing' : 'permissive'}`;
@@ -172,8 +172,8 @@ export const setupWords: SetupWords = {
     register: 'register the Node',
   },
   step: (command, name) => {
-    const deed = deedOf(command, name);
-    return deed === undefined ? '' : `kubeadm ${deed.join(': ')}.`;
+    const description = describeKubeadmStep(command, name);
+    return description === undefined ? '' : `kubeadm ${description.join(': ')}.`;
   },
   stepStates: { ahead: 'not started', running: 'running', done: 'done', failed: 'failed' },
   waitingFor: (awaited) => `Waiting for ${waits[awaited].join(': ')}.`,

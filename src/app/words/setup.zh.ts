@@ -1,9 +1,9 @@
 /** 搭建集群和 Raft 的用词，中文：集群视图和详情面板共用。 */
 import type { KubeadmWaitTarget } from '../../worker/protocol.ts';
-import type { Deed, SetupWords } from './setup.en.ts';
+import type { StepDescription, SetupMessages } from './setup.en.ts';
 
 /** 以 kubeadm 的阶段名和 `join` 的步骤名为键。 */
-const deeds: Readonly<Record<string, Deed>> = {
+const stepDescriptions: Readonly<Record<string, StepDescription>> = {
   preflight: ['检查这台机器', '预检不通过就不做任何改动'],
   certs: ['生成密钥和证书', '各组件靠它们证明身份'],
   kubeconfig: ['写入 kubeconfig 文件', '每份都写明 API 服务器在哪里、以什么身份访问'],
@@ -38,11 +38,11 @@ const deeds: Readonly<Record<string, Deed>> = {
 };
 
 /** 某个命令里的某一步做什么。 */
-export const deedOf = (command: string, step: string): Deed | undefined =>
-  deeds[`${command}/${step}`] ?? deeds[step];
+export const describeKubeadmStep = (command: string, step: string): StepDescription | undefined =>
+  stepDescriptions[`${command}/${step}`] ?? stepDescriptions[step];
 
 /** kubeadm 在等什么，为什么。 */
-export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
+export const waits: Readonly<Record<KubeadmWaitTarget, StepDescription>> = {
   images: ['控制平面的镜像', 'containerd 正在逐个拉取'],
   kubelet: ['本机的 kubelet 正常运行', '没有它，任何 Pod 都起不来'],
   'control-plane': ['控制平面应答', 'kubelet 会照着清单启动它'],
@@ -51,7 +51,7 @@ export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
   etcd: ['各个 etcd 成员', '它们都要应答，新成员还要追上日志'],
 };
 
-export const setupWords: SetupWords = {
+export const setupMessages: SetupMessages = {
   setting: ({ name, isOn }) => {
     if (name === 'br_netfilter') return `${name} ${isOn ? '已加载' : '未加载'}`;
     if (name === 'SELinux') return `${name} ${isOn ? '为强制模式' : '为宽容模式'}`;
@@ -100,8 +100,8 @@ export const setupWords: SetupWords = {
     register: '注册节点',
   },
   step: (command, name) => {
-    const deed = deedOf(command, name);
-    return deed === undefined ? '' : `kubeadm ${deed.join('：')}。`;
+    const description = describeKubeadmStep(command, name);
+    return description === undefined ? '' : `kubeadm ${description.join('：')}。`;
   },
   stepStates: { ahead: '未开始', running: '进行中', done: '已完成', failed: '失败' },
   waitingFor: (awaited) => `正在等待${waits[awaited].join('：')}。`,

@@ -1,7 +1,7 @@
 /** Explains in plain words why the scheduler found no node. Its own message stays in the Pod's events. */
 
-/** What the scheduler says, and what that means in English and in Chinese. */
-const obstacles: readonly (readonly [RegExp, string, string])[] = [
+/** Patterns in the scheduler's message, each with its meaning in English and in Chinese. */
+const causes: readonly (readonly [RegExp, string, string])[] = [
   [/Insufficient cpu/, 'too little unreserved CPU', '未预留的 CPU 不够'],
   [/Insufficient memory/, 'too little unreserved memory', '未预留的内存不够'],
   [/Too many pods/, 'too many Pods already', '的 Pod 已经满了'],
@@ -27,15 +27,15 @@ const obstacles: readonly (readonly [RegExp, string, string])[] = [
  */
 export function whyUnschedulable(message: string, language: 'en' | 'zh'): string | undefined {
   const isChinese = language === 'zh';
-  const said = /available: (.*?)\.?(?: preemption: |$)/s.exec(message)?.[1] ?? '';
-  if (/^(pod has unbound|persistentvolumeclaim)/.test(said)) {
+  const reasons = /available: (.*?)\.?(?: preemption: |$)/s.exec(message)?.[1] ?? '';
+  if (/^(pod has unbound|persistentvolumeclaim)/.test(reasons)) {
     return isChinese
       ? '它的 PersistentVolumeClaim 不存在或尚未绑定'
       : 'its PersistentVolumeClaim is missing or not bound';
   }
-  const parts = said.split(/, (?=\d)/).map((part) => {
+  const parts = reasons.split(/, (?=\d)/).map((part) => {
     const count = parseInt(part);
-    const [, english, chinese] = obstacles.find(([words]) => words.test(part)) ?? [];
+    const [, english, chinese] = causes.find(([words]) => words.test(part)) ?? [];
     if (english === undefined || Number.isNaN(count)) return undefined;
     return isChinese
       ? `${count} 个节点${chinese}`

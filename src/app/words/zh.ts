@@ -1,6 +1,6 @@
 /** 页面上的中文。Kubernetes 的对象名、命令和输出一律不译。 */
 import type { Tick } from '../../worker/protocol.ts';
-import type { Words } from './en.ts';
+import type { PageMessages } from './en.ts';
 
 const TICKS: Readonly<Record<Tick['kind'], string>> = {
   input: '输入',
@@ -26,7 +26,7 @@ const TABLES: Readonly<Record<string, string>> = {
   Contents: '包含的对象',
 };
 
-export const zh: Words = {
+export const zh: PageMessages = {
   appName: 'Kubarium',
   loading: '正在加载……',
   starting: '正在启动集群……',

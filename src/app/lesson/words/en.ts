@@ -229,4 +229,4 @@ type Widen<T> = T extends string
     ? (...args: A) => string
     : never;
 
-export type ReaderWords = { readonly [K in keyof typeof en]: Widen<(typeof en)[K]> };
+export type LessonMessages = { readonly [K in keyof typeof en]: Widen<(typeof en)[K]> };

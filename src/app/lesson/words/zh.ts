@@ -1,8 +1,8 @@
 /** The Chinese text of the lesson panel. */
 import { whyUnschedulable } from '../../words/unschedulable.ts';
-import type { ReaderWords } from './en.ts';
+import type { LessonMessages } from './en.ts';
 
-export const zh: ReaderWords = {
+export const zh: LessonMessages = {
   lessons: '课程目录',
   lessonOf: (number, all) => `第 ${number} 课，共 ${all} 课`,
   stepOf: (number, all) => `第 ${number} 步，共 ${all} 步`,

@@ -1,17 +1,17 @@
-/** A finished lesson as one small file: whoever has it can play it again, and see what was reached. */
+/** Downloads a finished lesson as a small result file, which anyone can replay to verify it. */
 import { editionOf, solvedStepsOf, type ResultFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
 import { world } from '../state/world.svelte.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 
-export async function handIn(name: string): Promise<void> {
+export async function downloadResult(name: string): Promise<void> {
   const session = await world.director?.export();
   const { lesson } = world;
   const module = lesson && (await fetchLesson(lesson.id));
   if (session === undefined || lesson === undefined || module === undefined) return;
   const reached = solvedStepsOf(lesson);
   if (reached.length === 0) return;
-  // What was tried and taken back is nobody's business.
+  // Other branches are private, so they are left out.
   const { branches: _branches, at: _at, record, ...history } = session;
   const { end: _end, ...kept } = record ?? {};
   const file = {
@@ -24,8 +24,8 @@ export async function handIn(name: string): Promise<void> {
       edition: editionOf(module.lesson),
     },
   } satisfies ResultFile;
-  download(`${[lesson.id, ...wordsIn(name)].join('-')}.json`, JSON.stringify(file));
+  download(`${[lesson.id, ...fileNameParts(name)].join('-')}.json`, JSON.stringify(file));
 }
 
-/** What every system takes as part of a file's name. */
-const wordsIn = (name: string): readonly string[] => name.match(/[\p{L}\p{N}]+/gu) ?? [];
+/** Returns the parts of a name that are safe in a file name on any system. */
+const fileNameParts = (name: string): readonly string[] => name.match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -1,12 +1,12 @@
 /** 中文讲解：每种活动对应一句话。 */
 import type { Activity } from '../../worker/protocol.ts';
 import type { ReasonTranslator } from './reasons.ts';
-import { setupStory } from './setup-story.zh.ts';
+import { setupSentences } from './setup-narration.zh.ts';
 import {
-  CHANCE,
+  SCRIPTED_FAULT_USER,
   type Phrase,
   type Piece,
-  type StoryWords,
+  type NarrationSentences,
   code,
   effectOf,
   label,
@@ -16,15 +16,15 @@ import {
   programOf,
   say,
   shortName,
-  spreadOf,
-} from './story.ts';
+  countByMachine,
+} from './narration.ts';
 import { whyUnschedulable } from './unschedulable.ts';
 
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
   if (isYou(activity)) return [{ text: '你', tone: 'who' }];
-  if (activity.by === CHANCE) return [{ text: '模拟故障', tone: 'who' }];
+  if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
   const program = programOf(activity.by);
   const [first = '', ...others] = program === 'kubelet' ? machinesOf(activity) : [];
   if (first === '') return [{ text: program, tone: 'who' }, ' '];
@@ -72,7 +72,7 @@ function evictionOutlook({ facts }: Activity): string {
 }
 
 /** @param reason 把原因译成中文。 */
-export const storyIn = (reason: ReasonTranslator): StoryWords => {
+export const createSentences = (reason: ReasonTranslator): NarrationSentences => {
   const because = (activity: Activity) =>
     activity.because === undefined || isYou(activity) ? {} : { why: [reason(activity.because)] };
   const counted = ({ facts }: Activity) => {
@@ -81,7 +81,7 @@ export const storyIn = (reason: ReasonTranslator): StoryWords => {
     return { why: say`${code(shortName(facts['owner']))} 需要 ${wanted} 个，${has}` };
   };
   return {
-    ...setupStory,
+    ...setupSentences,
     created: (activity) => {
       const { facts, things } = activity;
       const sentence = say`${who(activity)}创建了 ${what(activity)}`;
@@ -171,7 +171,7 @@ export const storyIn = (reason: ReasonTranslator): StoryWords => {
       why: say`${it(activity)}的标签符合选择算符，而且没有属主`,
     }),
     placed: (activity) => {
-      const spread = spreadOf(activity);
+      const spread = countByMachine(activity);
       const [[node] = ['']] = spread;
       if (activity.count === 1) {
         return {

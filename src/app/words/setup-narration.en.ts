@@ -8,24 +8,24 @@ import type {
 import {
   actor,
   fact,
-  here,
-  isHopeless,
+  activityMachine,
+  lacksQuorum,
   isUnconfigured,
-  other,
+  otherMachine,
   packagesOf,
   problemOf,
-  type SetupStory,
+  type SetupSentences,
   settingsOf,
-} from './setup-story.ts';
-import { deedOf, waits, setupWords as words } from './setup.en.ts';
-import { code, type Phrase, programOf, say } from './story.ts';
+} from './setup-narration.ts';
+import { describeKubeadmStep, waits, setupMessages as words } from './setup.en.ts';
+import { code, type Phrase, programOf, say } from './narration.ts';
 
 const who = (activity: Activity): Phrase =>
-  say`${actor(programOf(activity.by).replace('kubelet', 'The kubelet'))} on ${here(activity)}`;
+  say`${actor(programOf(activity.by).replace('kubelet', 'The kubelet'))} on ${activityMachine(activity)}`;
 
-export const setupStory: SetupStory = {
+export const setupSentences: SetupSentences = {
   configured: (activity) => ({
-    what: say`${here(activity)} now has ${settingsOf(activity).map(words.setting).join(', ')}`,
+    what: say`${activityMachine(activity)} now has ${settingsOf(activity).map(words.setting).join(', ')}`,
     why: [
       settingsOf(activity)
         .map(({ name }) => words.settingReasons[name])
@@ -33,25 +33,25 @@ export const setupStory: SetupStory = {
     ],
   }),
   renamed: (activity) => ({
-    what: say`${here(activity)} now has the host name ${code(activity.facts['name'])}`,
+    what: say`${activityMachine(activity)} now has the host name ${code(activity.facts['name'])}`,
     why: ['a node is named after its host name'],
   }),
   downloading: (activity) => ({
-    what: say`${here(activity)} is downloading the package ${code(activity.facts['name'])}`,
+    what: say`${activityMachine(activity)} is downloading the package ${code(activity.facts['name'])}`,
     why: [words.packageMeanings[fact<PackageView['name']>(activity, 'name')]],
   }),
   installed: (activity) => ({
-    what: say`${here(activity)} has installed ${packagesOf(activity, ', ')}`,
+    what: say`${activityMachine(activity)} has installed ${packagesOf(activity, ', ')}`,
   }),
   uninstalled: (activity) => ({
-    what: say`${here(activity)} has removed ${packagesOf(activity, ', ')}`,
+    what: say`${activityMachine(activity)} has removed ${packagesOf(activity, ', ')}`,
   }),
   held: (activity) => ({
-    what: say`${here(activity)} holds the version of ${packagesOf(activity, ', ')}`,
+    what: say`${activityMachine(activity)} holds the version of ${packagesOf(activity, ', ')}`,
     why: ['a system update must not upgrade the cluster'],
   }),
   'crash-looping': (activity) => ({
-    what: say`${actor(fact(activity, 'unit'))} on ${here(activity)} exits, and systemd keeps restarting it`,
+    what: say`${actor(fact(activity, 'unit'))} on ${activityMachine(activity)} exits, and systemd keeps restarting it`,
     why: [
       isUnconfigured(activity)
         ? 'it has no configuration until kubeadm writes one'
@@ -61,9 +61,10 @@ export const setupStory: SetupStory = {
 
   phase: (activity) => {
     const step = fact(activity, 'step');
-    const deed = deedOf(fact(activity, 'command'), step);
-    if (deed === undefined) return { what: say`${who(activity)} runs the phase ${code(step)}` };
-    return { what: say`${who(activity)} ${deed[0]}`, why: [deed[1]] };
+    const description = describeKubeadmStep(fact(activity, 'command'), step);
+    if (description === undefined)
+      return { what: say`${who(activity)} runs the phase ${code(step)}` };
+    return { what: say`${who(activity)} ${description[0]}`, why: [description[1]] };
   },
   awaiting: (activity) => {
     const [what, why] = waits[fact<KubeadmWaitTarget>(activity, 'awaited')];
@@ -90,7 +91,7 @@ export const setupStory: SetupStory = {
     why: ['a machine with a valid bootstrap token may join'],
   }),
   'csr-signed': (activity) => ({
-    what: say`${actor(programOf(activity.by))} signed the certificate of ${here(activity)}`,
+    what: say`${actor(programOf(activity.by))} signed the certificate of ${activityMachine(activity)}`,
     why: ['its kubelet now has its own identity'],
   }),
   registered: (activity) => {
@@ -114,7 +115,7 @@ export const setupStory: SetupStory = {
 
   'pre-voting': (activity) => ({
     what: say`${who(activity)} asks whether the others would elect it`,
-    why: isHopeless(activity)
+    why: lacksQuorum(activity)
       ? say`it needs ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} votes and can get only ${fact(activity, 'reachable')}, so it can store nothing`
       : ['it receives no heartbeats from a leader'],
   }),
@@ -123,7 +124,7 @@ export const setupStory: SetupStory = {
     why: say`it votes for itself, and needs ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} votes`,
   }),
   voted: (activity) => ({
-    what: say`${who(activity)} votes for ${other(activity)}`,
+    what: say`${who(activity)} votes for ${otherMachine(activity)}`,
     why: ['that member asked first in this term, and its log is up to date'],
   }),
   elected: (activity) => ({
@@ -131,7 +132,7 @@ export const setupStory: SetupStory = {
     why: ['a quorum has voted for it; every write now goes through it'],
   }),
   following: (activity) => ({
-    what: say`${who(activity)} follows ${other(activity)}`,
+    what: say`${who(activity)} follows ${otherMachine(activity)}`,
     why: say`it has heard from the leader of term ${fact(activity, 'term')}`,
   }),
   'stepped-down': (activity) => ({
@@ -139,15 +140,15 @@ export const setupStory: SetupStory = {
     why: say`to lead it must hear from ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} members, itself included`,
   }),
   'learner-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} added ${other(activity)} as a learner`,
+    what: say`${actor(programOf(activity.by))} added ${otherMachine(activity)} as a learner`,
     why: ['it copies the log, and has no vote yet'],
   }),
   'voter-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} promoted ${other(activity)} to a voting member`,
+    what: say`${actor(programOf(activity.by))} promoted ${otherMachine(activity)} to a voting member`,
     why: say`the quorum is now ${fact(activity, 'quorum')} of ${fact(activity, 'voters')}`,
   }),
   'member-removed': (activity) => ({
-    what: say`${actor(programOf(activity.by))} removed the member ${other(activity)}`,
+    what: say`${actor(programOf(activity.by))} removed the member ${otherMachine(activity)}`,
     why: say`the quorum is now ${fact(activity, 'quorum')} of ${fact(activity, 'voters')}`,
   }),
   stranded: (activity) => ({

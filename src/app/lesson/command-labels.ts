@@ -1,4 +1,4 @@
-/** Label pairs in a command, each with the hue that it has on the stage. */
+/** Finds the labels in a command, each with the hue that it has in the cluster view. */
 import { hueOf } from '../../scene/text.ts';
 
 export interface Piece {
@@ -8,11 +8,11 @@ export interface Piece {
 
 const PAIR = /(?<= |^|,)([A-Za-z0-9][\w./-]*)=([\w.-]+)(?= |$|,)/g;
 
-/** Only where a command speaks of labels: `--image=nginx` and `nginx=nginx:1.27` are none. */
-const speaksOfLabels = /^kubectl (label|get|delete|describe|logs) |--selector|-l /;
+/** Matches commands that take labels. `--image=nginx` and `nginx=nginx:1.27` are not labels. */
+const takesLabels = /^kubectl (label|get|delete|describe|logs) |--selector|-l /;
 
-export function pairsIn(command: string): readonly Piece[] {
-  if (!speaksOfLabels.test(command)) return [{ text: command }];
+export function splitAtLabels(command: string): readonly Piece[] {
+  if (!takesLabels.test(command)) return [{ text: command }];
   const pieces: Piece[] = [];
   let done = 0;
   for (const { 0: text, 1: key = '', 2: value = '', index } of command.matchAll(PAIR)) {
@@ -22,13 +22,10 @@ export function pairsIn(command: string): readonly Piece[] {
   return [...pieces, { text: command.slice(done) }].filter(({ text }) => text !== '');
 }
 
-/**
- * The same by words, with the spaces between them: a line must not end behind a hyphen, or `--port`
- * looks like two words.
- */
-export function wordsIn(text: string): readonly (readonly Piece[])[] {
+/** Groups the pieces by word, so that a line never breaks after a hyphen, as in `--port`. */
+export function splitIntoWords(text: string): readonly (readonly Piece[])[] {
   const words: Piece[][] = [[]];
-  for (const piece of pairsIn(text)) {
+  for (const piece of splitAtLabels(text)) {
     for (const part of piece.text.split(/(\s+)/)) {
       if (part === '') continue;
       if (/^\s/.test(part)) words.push([{ ...piece, text: part }], []);

@@ -4,28 +4,28 @@ import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { hueOf } from '../../scene/text.ts';
 import type { GoalView, Shortfall, ViewUpdate, Tick } from '../../worker/protocol.ts';
 import { en as page } from '../words/en.ts';
-import { pairsIn, wordsIn } from '../lesson/pairs.ts';
+import { splitAtLabels, splitIntoWords } from '../lesson/command-labels.ts';
 import { suggestionFor } from './suggestions.ts';
-import { whyNot } from '../lesson/why.ts';
+import { explainGoal } from '../lesson/explain-goal.ts';
 import { en } from '../lesson/words/en.ts';
 import { zh } from '../lesson/words/zh.ts';
 
 const all = { ...page, ...en };
 const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);
 
-describe('what to try', () => {
-  it('begins with the manifest, then goes on with what has not been tried', () => {
+describe('suggestions', () => {
+  it('start with the manifest, then move on to what has not been tried', () => {
     expect(suggestionFor(modelOf(justOpened()), all)?.command).toBe(
       'kubectl apply -f nginx-deployment.yaml',
     );
     const model = modelOf(midRollout());
-    // Pods are starting: that is to be watched first.
+    // Pods are starting, so the user should watch first.
     expect(suggestionFor(model, all)).toBeUndefined();
     model.now += 60_000;
     expect(suggestionFor(model, all)?.command).toMatch(/^kubectl delete pod nginx-/);
     const typed = (what: string): Tick => ({ at: 1, kind: 'input', what });
     model.ticks = [typed('kubectl delete pod x')];
-    // A Service finds them already.
+    // A Service already selects them.
     expect(suggestionFor(model, all)?.command).toMatch(/^kubectl label /);
     model.services.clear();
     expect(suggestionFor(model, all)?.command).toMatch(/^kubectl expose /);
@@ -41,7 +41,7 @@ describe('what to try', () => {
     expect(suggestionFor(model, all, true)?.command).toMatch(/^kubectl scale /);
   });
 
-  it('leads from machines to a cluster', () => {
+  it('lead from bare machines to a cluster', () => {
     const model = modelOf(justOpened());
     const all3 = [...model.machines.values()];
     const join = (...names: string[]) => {
@@ -82,7 +82,7 @@ describe('what to try', () => {
     expect(next()).toBe('kubectl apply -f nginx-deployment.yaml');
   });
 
-  it('lets Pods in where the only node is the control plane', () => {
+  it('remove the taint if the only node is the control plane', () => {
     const model = modelOf(midRollout());
     model.now += 60_000;
     const taints = ['node-role.kubernetes.io/control-plane:NoSchedule'];
@@ -92,14 +92,14 @@ describe('what to try', () => {
     );
   });
 
-  it('explains what is waited for while a machine is off', () => {
+  it('explain the wait while a machine is off', () => {
     const model = modelOf(nodeLost());
     const before = ['delete pod', 'expose ', 'label pod', 'the pause container of', 'power off'];
     model.ticks = before.map((what): Tick => ({ at: 1, kind: 'input', what }));
     expect([all.tryNotice(50), all.tryEvict, all.tryPowerOn]).toContain(
       suggestionFor(model, all)?.text,
     );
-    // Just noticed: nobody has counted yet, and no Pod is elsewhere.
+    // The node was just marked NotReady: the counts are not updated and no Pod has moved.
     for (const [name, each] of model.machines) {
       if (!each.isOn) model.machines.set(name, { ...each, nodeStatus: 'NotReady' });
     }
@@ -108,8 +108,8 @@ describe('what to try', () => {
   });
 });
 
-describe('words', () => {
-  it('are there in both languages', () => {
+describe('messages', () => {
+  it('have the same keys in both languages', () => {
     expect(Object.keys(zh)).toEqual(Object.keys(en));
   });
 });
@@ -121,52 +121,52 @@ describe('why a goal is not met', () => {
     ...{ actual: '–', want: '3' },
   } as const;
 
-  it('is said in the words of the lesson, or in a sentence that fits any', () => {
-    expect(whyNot(view(different), { fails: {} }, en)).toEqual([
+  it("uses the lesson's own text, or else a generic sentence", () => {
+    expect(explainGoal(view(different), { fails: {} }, en)).toEqual([
       'Deployment web: readyReplicas is 0, not 3.',
     ]);
     const fails = { three: ['There are ', { strong: '{actual}' }, ' of {want}.'] };
-    expect(whyNot(view({ ...different, actual: '2' }), { fails }, en)).toEqual([
+    expect(explainGoal(view({ ...different, actual: '2' }), { fails }, en)).toEqual([
       ...['There are ', { strong: '2' }, ' of 3.'],
     ]);
   });
 
-  it('is not said before an answer was given', () => {
+  it('is not shown before an answer was given', () => {
     const unanswered = view({ is: 'unanswered', actual: '–', want: '–' });
-    expect(whyNot(unanswered, { fails: { three: ['Not {actual}.'] } }, en)).toBeUndefined();
+    expect(explainGoal(unanswered, { fails: { three: ['Not {actual}.'] } }, en)).toBeUndefined();
   });
 
-  it('is not said in the language of expressions', () => {
+  it('never shows expression syntax or true and false', () => {
     const untrue = { is: 'untrue', expression: 'size(pods) > 2', values: {} } as const;
-    expect(whyNot(view({ ...untrue, actual: '1', want: '> 2' }), { fails: {} }, en)).toEqual([
+    expect(explainGoal(view({ ...untrue, actual: '1', want: '> 2' }), { fails: {} }, en)).toEqual([
       'Now: 1. Expected: > 2.',
     ]);
     const vague = view({ ...untrue, actual: 'false', want: 'true' });
-    expect(whyNot(vague, { fails: {} }, en)).toBeUndefined();
+    expect(explainGoal(vague, { fails: {} }, en)).toBeUndefined();
     const negated = view({ ...untrue, actual: 'false', want: '!= false' });
-    expect(whyNot(negated, { fails: {} }, en)).toBeUndefined();
+    expect(explainGoal(negated, { fails: {} }, en)).toBeUndefined();
   });
 });
 
 describe('labels in a command', () => {
-  it('a word of a command stays whole, with the spaces as they are', () => {
+  it('splitting keeps words whole and preserves the spaces', () => {
     const command = 'kubectl label pod web app=adrift  --overwrite';
-    const words = wordsIn(command).map((word) => word.map(({ text }) => text).join(''));
+    const words = splitIntoWords(command).map((word) => word.map(({ text }) => text).join(''));
     expect(words.join('')).toBe(command);
     expect(words).toContain('--overwrite');
     expect(words).toContain('app=adrift');
   });
 
-  it('have the hue that they have on the stage', () => {
-    expect(pairsIn('kubectl label pod web app=adrift --overwrite')).toEqual([
+  it('have the same hue as in the cluster view', () => {
+    expect(splitAtLabels('kubectl label pod web app=adrift --overwrite')).toEqual([
       { text: 'kubectl label pod web ' },
       { text: 'app=adrift', hue: hueOf('app', 'adrift') },
       { text: ' --overwrite' },
     ]);
   });
 
-  it('are none where a command speaks of images', () => {
+  it('are not found in a command that sets images', () => {
     const command = 'kubectl set image deployment/web nginx=nginx:1.28';
-    expect(pairsIn(command)).toEqual([{ text: command }]);
+    expect(splitAtLabels(command)).toEqual([{ text: command }]);
   });
 });

@@ -1,10 +1,10 @@
-/** What was clicked on the stage, by name: in a later release it has another uid. */
+/** Names a clicked object for a lesson's answer. Its uid could differ in a later release. */
 import type { SceneModel } from '../../scene/model.ts';
 import type { ObjectName } from '../../worker/protocol.ts';
 import { nameOf, termOf } from '../state/subject.ts';
 
-/** Undefined for what a lesson cannot ask for: a program on a machine, a group of things. */
-export function toldObject(key: string, model: SceneModel): ObjectName | undefined {
+/** Returns undefined for keys that a lesson cannot ask for, such as components and Pod groups. */
+export function objectNameOf(key: string, model: SceneModel): ObjectName | undefined {
   const [type, name] = key.split('/');
   if (type === 'machine' && name !== undefined) return { kind: 'machine', name };
   const { pods, owners, services, cards } = model;
@@ -15,7 +15,7 @@ export function toldObject(key: string, model: SceneModel): ObjectName | undefin
   return { kind, name: nameOf(key, model), ...(namespace === '' ? {} : { namespace }) };
 }
 
-/** Where a thing is on the stage. */
+/** Returns an object's key in the cluster view. */
 export function keyOf({ kind, name, uid }: ObjectName): string | undefined {
   return kind === 'machine' || kind === 'Node' ? `machine/${name}` : uid;
 }

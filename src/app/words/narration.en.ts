@@ -1,13 +1,13 @@
 /** The narration in English: one sentence for each type of activity. */
 import type { Activity } from '../../worker/protocol.ts';
 import type { ReasonTranslator } from './reasons.ts';
-import { setupStory } from './setup-story.en.ts';
+import { setupSentences } from './setup-narration.en.ts';
 import {
-  CHANCE,
+  SCRIPTED_FAULT_USER,
   type Mark,
   type Phrase,
   type Piece,
-  type StoryWords,
+  type NarrationSentences,
   code,
   effectOf,
   label,
@@ -17,15 +17,15 @@ import {
   programOf,
   say,
   shortName,
-  spreadOf,
-} from './story.ts';
+  countByMachine,
+} from './narration.ts';
 import { whyUnschedulable } from './unschedulable.ts';
 
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
   if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
-  if (activity.by === CHANCE) return [{ text: 'A simulated fault', tone: 'who' }];
+  if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
   const program: Mark = { text: programOf(activity.by), tone: 'who' };
   if (program.text !== 'kubelet') return [program];
   const machines = machinesOf(activity);
@@ -86,7 +86,7 @@ function evictionOutlook({ facts }: Activity): string {
 }
 
 /** @param reason translates the reason for a write. */
-export const storyIn = (reason: ReasonTranslator): StoryWords => {
+export const createSentences = (reason: ReasonTranslator): NarrationSentences => {
   const because = (activity: Activity) =>
     activity.because === undefined || isYou(activity) ? {} : { why: [reason(activity.because)] };
   /** Compares a ReplicaSet's desired and actual number of Pods. */
@@ -94,7 +94,7 @@ export const storyIn = (reason: ReasonTranslator): StoryWords => {
     why: say`${code(shortName(facts['owner']))} needs ${facts['wanted'] ?? 0} and had ${none(facts['had'])}`,
   });
   return {
-    ...setupStory,
+    ...setupSentences,
     created: (activity) => {
       const { facts, things } = activity;
       const sentence = say`${who(activity)} created ${what(activity)}`;
@@ -199,7 +199,7 @@ export const storyIn = (reason: ReasonTranslator): StoryWords => {
       why: say`${its(activity)} labels match the selector, and ${it(activity)} had no owner`,
     }),
     placed: (activity) => {
-      const places = spreadOf(activity);
+      const places = countByMachine(activity);
       const [[node] = ['']] = places;
       if (activity.count === 1) {
         return {

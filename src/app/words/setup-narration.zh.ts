@@ -8,24 +8,24 @@ import type {
 import {
   actor,
   fact,
-  here,
-  isHopeless,
+  activityMachine,
+  lacksQuorum,
   isUnconfigured,
-  other,
+  otherMachine,
   packagesOf,
   problemOf,
-  type SetupStory,
+  type SetupSentences,
   settingsOf,
-} from './setup-story.ts';
-import { deedOf, waits, setupWords as words } from './setup.zh.ts';
-import { code, type Phrase, programOf, say } from './story.ts';
+} from './setup-narration.ts';
+import { describeKubeadmStep, waits, setupMessages as words } from './setup.zh.ts';
+import { code, type Phrase, programOf, say } from './narration.ts';
 
 const who = (activity: Activity): Phrase =>
-  say`${here(activity)} 上的 ${actor(programOf(activity.by))}`;
+  say`${activityMachine(activity)} 上的 ${actor(programOf(activity.by))}`;
 
-export const setupStory: SetupStory = {
+export const setupSentences: SetupSentences = {
   configured: (activity) => ({
-    what: say`${here(activity)} 的 ${settingsOf(activity).map(words.setting).join('，')}`,
+    what: say`${activityMachine(activity)} 的 ${settingsOf(activity).map(words.setting).join('，')}`,
     why: [
       settingsOf(activity)
         .map(({ name }) => words.settingReasons[name])
@@ -33,33 +33,33 @@ export const setupStory: SetupStory = {
     ],
   }),
   renamed: (activity) => ({
-    what: say`${here(activity)} 的主机名改成了 ${code(activity.facts['name'])}`,
+    what: say`${activityMachine(activity)} 的主机名改成了 ${code(activity.facts['name'])}`,
     why: ['节点以主机名命名'],
   }),
   downloading: (activity) => ({
-    what: say`${here(activity)} 正在下载软件包 ${code(activity.facts['name'])}`,
+    what: say`${activityMachine(activity)} 正在下载软件包 ${code(activity.facts['name'])}`,
     why: [words.packageMeanings[fact<PackageView['name']>(activity, 'name')]],
   }),
   installed: (activity) => ({
-    what: say`${here(activity)} 装好了 ${packagesOf(activity, '、')}`,
+    what: say`${activityMachine(activity)} 装好了 ${packagesOf(activity, '、')}`,
   }),
   uninstalled: (activity) => ({
-    what: say`${here(activity)} 卸载了 ${packagesOf(activity, '、')}`,
+    what: say`${activityMachine(activity)} 卸载了 ${packagesOf(activity, '、')}`,
   }),
   held: (activity) => ({
-    what: say`${here(activity)} 锁定了 ${packagesOf(activity, '、')} 的版本`,
+    what: say`${activityMachine(activity)} 锁定了 ${packagesOf(activity, '、')} 的版本`,
     why: ['更新系统时不能顺带升级集群'],
   }),
   'crash-looping': (activity) => ({
-    what: say`${here(activity)} 上的 ${actor(fact(activity, 'unit'))} 退出了，systemd 会一再重启它`,
+    what: say`${activityMachine(activity)} 上的 ${actor(fact(activity, 'unit'))} 退出了，systemd 会一再重启它`,
     why: [isUnconfigured(activity) ? '它还没有配置文件，要等 kubeadm 来写' : problemOf(activity)],
   }),
 
   phase: (activity) => {
     const step = fact(activity, 'step');
-    const deed = deedOf(fact(activity, 'command'), step);
-    if (deed === undefined) return { what: say`${who(activity)} 执行 ${code(step)} 阶段` };
-    return { what: say`${who(activity)} ${deed[0]}`, why: [deed[1]] };
+    const description = describeKubeadmStep(fact(activity, 'command'), step);
+    if (description === undefined) return { what: say`${who(activity)} 执行 ${code(step)} 阶段` };
+    return { what: say`${who(activity)} ${description[0]}`, why: [description[1]] };
   },
   awaiting: (activity) => {
     const [what, why] = waits[fact<KubeadmWaitTarget>(activity, 'awaited')];
@@ -86,7 +86,7 @@ export const setupStory: SetupStory = {
     why: ['持有有效引导令牌的机器可以加入集群'],
   }),
   'csr-signed': (activity) => ({
-    what: say`${actor(programOf(activity.by))} 签发了 ${here(activity)} 的证书`,
+    what: say`${actor(programOf(activity.by))} 签发了 ${activityMachine(activity)} 的证书`,
     why: ['它的 kubelet 从此有了自己的身份'],
   }),
   registered: (activity) => {
@@ -110,7 +110,7 @@ export const setupStory: SetupStory = {
 
   'pre-voting': (activity) => ({
     what: say`${who(activity)} 询问其他成员愿不愿意选它`,
-    why: isHopeless(activity)
+    why: lacksQuorum(activity)
       ? say`${fact(activity, 'voters')} 票中需要 ${fact(activity, 'quorum')} 票，它最多只能得到 ${fact(activity, 'reachable')} 票，所以什么也写不了`
       : ['它收不到领导者的心跳'],
   }),
@@ -119,7 +119,7 @@ export const setupStory: SetupStory = {
     why: say`它先投自己一票，${fact(activity, 'voters')} 票中需要 ${fact(activity, 'quorum')} 票`,
   }),
   voted: (activity) => ({
-    what: say`${who(activity)} 把票投给了 ${other(activity)}`,
+    what: say`${who(activity)} 把票投给了 ${otherMachine(activity)}`,
     why: ['对方在这个任期最先请求投票，日志也不落后'],
   }),
   elected: (activity) => ({
@@ -127,7 +127,7 @@ export const setupStory: SetupStory = {
     why: ['它得到了多数票，此后所有写入都经过它'],
   }),
   following: (activity) => ({
-    what: say`${who(activity)} 开始跟随 ${other(activity)}`,
+    what: say`${who(activity)} 开始跟随 ${otherMachine(activity)}`,
     why: say`它收到了任期 ${fact(activity, 'term')} 的领导者的消息`,
   }),
   'stepped-down': (activity) => ({
@@ -135,15 +135,15 @@ export const setupStory: SetupStory = {
     why: say`连同自己，领导者必须联系得上 ${fact(activity, 'voters')} 个成员中的 ${fact(activity, 'quorum')} 个`,
   }),
   'learner-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} 接纳 ${other(activity)} 为学习者`,
+    what: say`${actor(programOf(activity.by))} 接纳 ${otherMachine(activity)} 为学习者`,
     why: ['它先复制日志，还不能投票'],
   }),
   'voter-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} 给了 ${other(activity)} 投票权`,
+    what: say`${actor(programOf(activity.by))} 给了 ${otherMachine(activity)} 投票权`,
     why: say`现在有 ${fact(activity, 'voters')} 个成员，法定人数是 ${fact(activity, 'quorum')}`,
   }),
   'member-removed': (activity) => ({
-    what: say`${actor(programOf(activity.by))} 移除了成员 ${other(activity)}`,
+    what: say`${actor(programOf(activity.by))} 移除了成员 ${otherMachine(activity)}`,
     why: say`现在有 ${fact(activity, 'voters')} 个成员，法定人数是 ${fact(activity, 'quorum')}`,
   }),
   stranded: (activity) => ({

@@ -13,10 +13,10 @@ import { world } from '../state/world.svelte.ts';
 import { fetchLesson } from './fetch-lesson.ts';
 
 let page = $state(cataloguePageInAddress());
-/** The sessions that the address asks for are opened one after the other. */
+/** Sessions that the address requests are opened one after the other. */
 let queue = Promise.resolve();
 
-export const place = {
+export const route = {
   /** The page of the catalogue that covers the session, if any. */
   get page(): CataloguePage | undefined {
     return page;

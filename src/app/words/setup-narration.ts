@@ -1,4 +1,4 @@
-/** What sentences on building a cluster and on Raft read from an activity, in any language. */
+/** Language-independent helpers for the sentences about cluster setup and Raft. */
 import { truncateEnd } from '../../scene/text.ts';
 import type {
   Activity,
@@ -6,21 +6,21 @@ import type {
   SettingView,
   SetupActivityType,
 } from '../../worker/protocol.ts';
-import { code, machine, type Mark, type Phrase, type StoryWords } from './story.ts';
+import { code, machine, type Mark, type Phrase, type NarrationSentences } from './narration.ts';
 
-export type SetupStory = Pick<StoryWords, SetupActivityType | RaftActivityType>;
+export type SetupSentences = Pick<NarrationSentences, SetupActivityType | RaftActivityType>;
 
 export const actor = (text: string): Mark => ({ text, tone: 'who' });
 
-/** The machine that it happens on; and the other one that it names. */
-export const here = ({ things }: Activity): Mark => machine(things[0]?.name ?? '');
-export const other = ({ facts }: Activity): Mark => machine(String(facts['other']));
+/** The machine where an activity happens, and the other machine that it names. */
+export const activityMachine = ({ things }: Activity): Mark => machine(things[0]?.name ?? '');
+export const otherMachine = ({ facts }: Activity): Mark => machine(String(facts['other']));
 
-/** A fact as a word, or as the key of a dictionary. */
+/** Returns one of an activity's facts, as text or as a dictionary key. */
 export const fact = <T extends string = string>({ facts }: Activity, name: string): T =>
   String(facts[name] ?? '') as T;
 
-/** The beginning of what a program has said: the console and the inspector have all of it. */
+/** Returns the start of a program's error. The console and the inspector have all of it. */
 export const problemOf = (activity: Activity): Mark =>
   code(truncateEnd(fact(activity, 'problem'), 140, 1));
 
@@ -29,17 +29,17 @@ export const packagesOf = (activity: Activity, comma: string): Phrase =>
     .split(' ')
     .flatMap((name, i) => (i === 0 ? [code(name)] : [comma, code(name)]));
 
-/** Those that have changed. */
+/** Returns the settings that changed. */
 export const settingsOf = ({ facts }: Activity) =>
   Object.entries(facts).map(([name, isOn]) => ({
     name: name as SettingView['name'],
     isOn: isOn === 1,
   }));
 
-/** The kubelet has no configuration yet: before kubeadm has run, that is as it should be. */
+/** Whether the kubelet failed for lack of configuration, which is normal before kubeadm has run. */
 export const isUnconfigured = (activity: Activity): boolean =>
   /config\.yaml: no such file/.test(fact(activity, 'problem'));
 
-/** Too few members can be reached for anybody to win. */
-export const isHopeless = ({ facts }: Activity): boolean =>
+/** Whether too few members are reachable for any to win an election. */
+export const lacksQuorum = ({ facts }: Activity): boolean =>
   Number(facts['reachable']) < Number(facts['quorum']);

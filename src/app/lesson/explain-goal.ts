@@ -1,22 +1,22 @@
-/** Why a goal is not met, in a sentence: the author's own, or one that fits any lesson. */
+/** Explains why a goal is not met, with the author's sentence or a generic one. */
 import type { GoalView, Shortfall, Span, StepWords } from '../../worker/protocol.ts';
-import type { ReaderWords } from './words/en.ts';
+import type { LessonMessages } from './words/en.ts';
 
-/** Undefined where there is nothing to say that would help. */
-export function whyNot(
+/** Returns the explanation, or undefined if there is nothing helpful to say. */
+export function explainGoal(
   { id, why, brokenAt }: GoalView,
   { fails = {} }: Pick<StepWords, 'fails'>,
-  words: ReaderWords,
+  words: LessonMessages,
 ): readonly Span[] | undefined {
-  // It is asked for on the spot; or another goal comes first.
+  // An unanswered goal shows its input instead, and a waiting one comes after another goal.
   if (why === undefined || why.is === 'unanswered' || why.is === 'waiting') return undefined;
   const own = fails[id];
-  if (own !== undefined) return own.map((span) => filled(span, why));
+  if (own !== undefined) return own.map((span) => fillValues(span, why));
   const text = sentence(why, words, brokenAt !== undefined);
   return text === undefined ? undefined : [text];
 }
 
-function sentence(why: Shortfall, words: ReaderWords, isPast: boolean): string | undefined {
+function sentence(why: Shortfall, words: LessonMessages, isPast: boolean): string | undefined {
   const { actual, want } = why;
   switch (why.is) {
     case 'missing':
@@ -25,17 +25,17 @@ function sentence(why: Shortfall, words: ReaderWords, isPast: boolean): string |
       return words.whyDifferent(
         `${why.kind} ${why.name}`,
         lastOf(why.field),
-        // A number that is not written is zero.
+        // An omitted number is zero.
         actual === '–' && /^\d/.test(want) ? '0' : actual,
         want,
       );
     case 'present':
       return words.whyPresent(`${why.kind} ${why.name}`);
     case 'untrue':
-      // True and false are words of the expression, not of the cluster.
+      // True and false describe the expression, not the cluster, so they would not help.
       return /^(!= )?(true|false|–)$/.test(want) || actual === '–'
         ? undefined
-        : (isPast ? words.whyBroken : words.whyUntrue)(actual, inSigns(want));
+        : (isPast ? words.whyBroken : words.whyUntrue)(actual, withSymbols(want));
     case 'traffic':
       return why.requests === 0 ? words.whyNoTraffic : words.whyTraffic(why.requests, why.failed);
     case 'unused':
@@ -51,14 +51,14 @@ function sentence(why: Shortfall, words: ReaderWords, isPast: boolean): string |
   }
 }
 
-/** `>= 2` as people write it. */
-const inSigns = (want: string): string =>
+/** Replaces comparison operators with mathematical symbols. */
+const withSymbols = (want: string): string =>
   want.replace('>=', '≥').replace('<=', '≤').replace('!=', '≠');
 
 /** `status.readyReplicas` → `readyReplicas`. */
 const lastOf = (field: string): string => field.split('.').at(-1) ?? field;
 
-function filled(span: Span, { actual, want }: Shortfall): Span {
+function fillValues(span: Span, { actual, want }: Shortfall): Span {
   const put = (text: string): string =>
     text.replaceAll('{actual}', actual).replaceAll('{want}', want);
   if (typeof span === 'string') return put(span);

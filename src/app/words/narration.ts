@@ -2,31 +2,31 @@
 import { truncateMiddle, hueOf } from '../../scene/text.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../worker/protocol.ts';
 
-/** A marked piece of a sentence: who acts, what it is about, or a word that a machine reads. */
+/** A styled piece of a sentence: the actor, an object, code or a label. */
 export interface Mark {
   readonly text: string;
   readonly tone: 'who' | 'thing' | 'code' | 'label';
-  /** What it is on the stage. */
+  /** Its key in the cluster view. */
   readonly key?: string;
-  /** Of a label: its colour on the stage. */
+  /** For a label: its colour in the cluster view. */
   readonly hue?: number;
 }
 
 export type Piece = string | number | Mark;
 export type Phrase = readonly Piece[];
 
-/** Whose doing it is when a lesson lets something break. */
-export const CHANCE = 'chance';
+/** The user name for faults that a lesson injects. */
+export const SCRIPTED_FAULT_USER = 'chance';
 
-/** What was done, and where it says more: why. */
+/** A sentence: the action and, optionally, the reason. */
 export interface Sentence {
   readonly what: Phrase;
   readonly why?: Phrase;
 }
 
-export type StoryWords = Readonly<Record<ActivityType, (activity: Activity) => Sentence>>;
+export type NarrationSentences = Readonly<Record<ActivityType, (activity: Activity) => Sentence>>;
 
-/** Puts marks into a text: `say`${who} started ${what}``. */
+/** A template tag that builds a phrase from text and marks. */
 export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]): Phrase =>
   texts.flatMap((text, i): Phrase => {
     const piece = pieces[i];
@@ -46,17 +46,17 @@ export function label(pair: string | number | undefined): Mark {
   return { text, tone: 'label', hue: hueOf(key, value) };
 }
 
-/** Characters of a name that a line has room for. */
-const NAME_MOST = 22;
+/** The maximum length of a name in a sentence. */
+const MAX_NAME_LENGTH = 22;
 
-/** A name as the stage has it: of a generated one the end, which tells it from its siblings. */
+/** Returns a name as the cluster view shows it: only the suffix for a generated Pod name. */
 export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
   if (kind !== 'Pod' || isGenerated !== true) return shortName(name);
   return `…${name.slice(name.lastIndexOf('-') + 1)}`;
 }
 
 export const shortName = (name: string | number | undefined): string =>
-  truncateMiddle(String(name ?? ''), NAME_MOST, 1);
+  truncateMiddle(String(name ?? ''), MAX_NAME_LENGTH, 1);
 
 export const mark = (thing: NarratedObject): Mark => ({
   text: nameOf(thing),
@@ -64,14 +64,14 @@ export const mark = (thing: NarratedObject): Mark => ({
   key: thing.key,
 });
 
-/** The program behind a user's name: `kubelet`, `replicaset-controller`. */
+/** Returns the program behind a user name: `kubelet`, `replicaset-controller`. */
 export const programOf = (user: string): string =>
   user
     .replace(/^system:serviceaccount:[^:]+:/, '')
     .replace(/^system:node:.*/, 'kubelet')
     .replace(/^system:/, '');
 
-/** The machines on which a sentence happens, each once. */
+/** Returns the distinct machines on which an activity happens. */
 export function machinesOf({ by, things }: Activity): readonly string[] {
   const own = /^system:node:(.+)/.exec(by)?.[1];
   const others = things.flatMap(({ kind, name, node }) => (kind === 'Node' ? name : (node ?? [])));
@@ -87,13 +87,13 @@ export const machine = (name: string): Mark => ({
 /** Returns the effect of the taint that an activity added, such as `NoSchedule`. */
 export const effectOf = ({ facts }: Activity): string => String(facts['taint']).replace(/.*:/, '');
 
-/** How many of the things are on each machine, the fullest first. */
-export function spreadOf({ things }: Activity): readonly (readonly [string, number])[] {
+/** Counts an activity's objects by machine, highest count first. */
+export function countByMachine({ things }: Activity): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>();
   for (const { node = '' } of things) counts.set(node, (counts.get(node) ?? 0) + 1);
   return [...counts].toSorted((a, b) => b[1] - a[1]);
 }
 
-/** A sentence as plain text. */
+/** Returns a phrase as plain text. */
 export const plain = (phrase: Phrase): string =>
   phrase.map((piece) => (typeof piece === 'object' ? piece.text : piece)).join('');

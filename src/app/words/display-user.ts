@@ -1,7 +1,7 @@
-/** Who it was, without the prefixes of the user's name. */
+/** Returns a user's name for display, without its `system:` prefixes. */
 import { words } from './index.svelte.ts';
 
-export const speaker = (user: string): string =>
+export const displayUser = (user: string): string =>
   user === 'kubernetes-admin'
     ? words.now.you
     : user
