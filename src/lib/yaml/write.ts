@@ -37,9 +37,12 @@ function lines(value: Json, indentation: string): readonly string[] {
   });
 }
 
+/** Matches what would start a list item, a document or the value of a key. */
+const hasIndicator = /^-$|^(?:-|---|\.\.\.)\s|:\s/;
+
 /** Formats a scalar. A string is quoted unless it is unambiguous without quotes. */
 function formatScalar(value: Json): string {
   if (typeof value !== 'string') return String(value);
-  const isPlain = /^[\w./-](?:[^#\n"]*[^\s:#"])?$/.test(value) && !value.includes(': ');
+  const isPlain = /^[\w./-](?:[^#\n"]*[^\s:#"])?$/.test(value) && !hasIndicator.test(value);
   return isPlain && scalarOf(value).type === 'str' ? value : JSON.stringify(value);
 }
