@@ -1,20 +1,20 @@
 /**
- * Conflicts of server-side apply, in the API server's words.
- * Follows apimachinery pkg/util/managedfields/internal/conflict.go.
+ * Conflicts of server-side apply, with the API server's messages. Follows apimachinery
+ * pkg/util/managedfields/internal/conflict.go.
  */
 import { pathsOf, type FieldSet } from './field-sets.ts';
 import { goQuote } from '../lib/go/text.ts';
 import type { ManagedFieldsEntry } from './object.ts';
 import { applyConflict, type Status, type StatusCause } from './status.ts';
 
-/** What another manager would lose. */
-export interface Conflict {
+/** The fields of another manager that an apply would change. */
+export interface ApplyConflict {
   readonly entry: ManagedFieldsEntry;
   readonly set: FieldSet;
 }
 
-/** The Status that refuses an apply: who owns what it would change. */
-export function conflictStatus(conflicts: readonly Conflict[]): Status {
+/** Returns the Status that rejects an apply and lists the conflicting managers and fields. */
+export function conflictStatus(conflicts: readonly ApplyConflict[]): Status {
   const named = conflicts
     .map(({ entry, set }) => ({ manager: managerText(entry), paths: pathsOf(set) }))
     .sort((a, b) => compareText(a.manager, b.manager));
@@ -39,7 +39,7 @@ export function conflictStatus(conflicts: readonly Conflict[]): Status {
   return applyConflict(`Apply failed with ${causes.length} conflicts: ${lines.join('\n')}`, causes);
 }
 
-/** `"kubectl-client-side-apply" using apps/v1`; an applier is named without its version. */
+/** Formats a manager as `"kubectl-client-side-apply" using apps/v1`. An applier has no version. */
 function managerText(entry: ManagedFieldsEntry): string {
   const { manager = '', operation, apiVersion = '', subresource = '' } = entry;
   const head =

@@ -1,10 +1,10 @@
-/** Schemas of kinds that a CustomResourceDefinition brings. */
+/** Builds schemas for the kinds that a CustomResourceDefinition adds. */
 import type { JsonObject } from '../lib/json.ts';
 import { scalar, schemaOf, type Definition, type Schema } from './schema.ts';
 
 /**
- * A schema out of the OpenAPI of a CustomResourceDefinition (`openAPIV3Schema`). Holds its own
- * definitions, so nothing has to be registered. `kind` adds apiVersion, kind and metadata.
+ * Converts a CustomResourceDefinition's `openAPIV3Schema`. The result is self-contained, so nothing
+ * has to be registered. With `kind`, it also gets apiVersion, kind and metadata.
  */
 export function schemaFromOpenApi(
   node: JsonObject,

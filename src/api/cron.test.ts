@@ -11,11 +11,11 @@ it.each([
   ['a * * * *', 'failed to parse int from a: strconv.Atoi: parsing "a": invalid syntax'],
   ['@fortnightly', 'unrecognized descriptor: @fortnightly'],
   ['@every day', 'failed to parse duration @every day: time: invalid duration "day"'],
-])('%s is refused', (schedule, problem) => {
+])('rejects %s', (schedule, problem) => {
   expect(parseCron(schedule)).toBe(problem);
 });
 
-it('tells a day of the week from a day of the month', () => {
+it('parses the day of the month and the day of the week separately', () => {
   expect(parseCron('0 0 13 * fri')).toMatchObject({
     day: { values: new Set([13]), isStar: false },
     month: { isStar: true },

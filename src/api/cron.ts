@@ -1,13 +1,13 @@
 /**
- * A cron schedule: its fields, or what is wrong with it, in the words of robfig/cron v3 (parser.go,
- * ParseStandard), which upstream uses.
+ * Parses cron schedules, with the error messages of robfig/cron v3 (parser.go, ParseStandard),
+ * which upstream uses.
  */
 import { goDurationProblem, parseGoDuration } from '../lib/go/duration.ts';
 
 /** The values that a field allows. */
 export interface CronField {
   readonly values: ReadonlySet<number>;
-  /** `*`: says nothing, so that the other of the two kinds of days decides. */
+  /** Whether the field is `*`. For one of the two day fields, the other then decides. */
   readonly isStar: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface CronFields {
   readonly weekday: CronField;
 }
 
-/** `@every 90s` comes again after so long, from whenever one begins. */
+/** A schedule such as `@every 90s`, which repeats at a fixed interval from any start. */
 export interface CronInterval {
   readonly everyMs: number;
 }
@@ -52,7 +52,7 @@ const descriptors: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
 };
 
-/** The schedule, or what is wrong with it. */
+/** Parses a schedule. Returns an error message if it is invalid. */
 export function parseCron(schedule: string): CronFields | CronInterval | string {
   const text = schedule.replace(/^(CRON_)?TZ=\S+\s*/, '');
   if (text.startsWith('@every ')) {

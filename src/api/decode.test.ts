@@ -12,7 +12,7 @@ const deployment = (spec: JsonObject): JsonObject => ({
   spec,
 });
 
-describe('type errors, worded as the API server words them', () => {
+describe("reports type errors with the API server's messages", () => {
   it.each<[string, string, Json, string]>([
     [
       'a text for a number',
@@ -78,7 +78,7 @@ describe('type errors, worded as the API server words them', () => {
   });
 });
 
-it('finds unknown fields, drops them, and leaves the rest', () => {
+it('reports and drops unknown fields, and keeps the rest', () => {
   const { object, problems } = decode('core.v1.Pod', {
     spec: { containers: [{ name: 'c', imagee: 'x' }], nodeNam: 'n' },
     metadata: { labels: { anything: 'goes' } },
@@ -95,13 +95,13 @@ it('finds unknown fields, drops them, and leaves the rest', () => {
   );
 });
 
-it('says nothing of unknown fields when they are to be ignored', () => {
+it('does not report unknown fields in Ignore mode', () => {
   const { object, problems } = decode('core.v1.Pod', { wat: 1 }, 'Ignore');
   expect(problems).toEqual([]);
   expect(object['wat']).toBeUndefined();
 });
 
-it('leaves out what Go leaves out, and shows what Go shows', () => {
+it('omits and adds zero values as Go does', () => {
   const { object } = decode('core.v1.Pod', {
     metadata: { name: 'p', labels: {}, finalizers: [], annotations: null },
     spec: {
@@ -123,7 +123,7 @@ it('leaves out what Go leaves out, and shows what Go shows', () => {
   });
 });
 
-it('gives back the very object when there is nothing to change', () => {
+it('returns the same object if nothing changes', () => {
   const first = decode('core.v1.Pod', {
     metadata: { name: 'p' },
     spec: { containers: [{ name: 'c', image: 'nginx' }] },
@@ -167,7 +167,7 @@ interface Recorded {
   readonly out?: JsonObject;
 }
 
-// A real API server's stored objects are what decoding must leave alone.
+// Decoding must not change the objects that a real API server stored.
 describe('objects of a real API server', () => {
   const short = ([apiVersion, kind]: readonly [string, string]): string => {
     const [group = '', version = ''] = apiVersion.includes('/')
@@ -180,9 +180,9 @@ describe('objects of a real API server', () => {
     .split('\n')
     .map((line) => JSON.parse(line) as Recorded)
     .filter(({ code, gvk, out }) => code < 300 && out !== undefined && hasDefinition(short(gvk)))
-    // Its status was in 1.25 and is no more.
+    // NetworkPolicy had a status in 1.25, and no longer has one.
     .filter(({ gvk }) => gvk[1] !== 'NetworkPolicy');
-  it('are many', () => expect(accepted.length).toBeGreaterThan(600));
+  it('the recording has more than 600 objects', () => expect(accepted.length).toBeGreaterThan(600));
   it.each(accepted.map((one, index) => [index, one.src, one] as const))('%i %s', (_, __, one) => {
     const { object, problems, fatal } = decode(short(one.gvk), one.out as JsonObject);
     expect(fatal).toBeUndefined();
@@ -191,7 +191,7 @@ describe('objects of a real API server', () => {
   });
 });
 
-/** We leave out lists that Go shows as null. */
+/** Removes the null lists that Go writes and this decoder omits. */
 function withoutNullLists(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(withoutNullLists);

@@ -1,7 +1,7 @@
 /**
- * From what a client sent to what the API server keeps: types checked, unknown fields found and
- * dropped, quantities and times in canonical form, zero values shown or left out as Go's structs
- * show them. Follows apimachinery pkg/runtime/serializer/json and sigs.k8s.io/json (v0.33).
+ * Decodes a client's object as the API server does: checks types, reports and drops unknown fields,
+ * canonicalizes quantities and times, and adds or omits zero values as Go's structs do. Follows
+ * apimachinery pkg/runtime/serializer/json and sigs.k8s.io/json (v0.33).
  */
 import { formatMicroTime, formatTime, parseTime } from '../kernel/calendar.ts';
 import { goQuote } from '../lib/go/text.ts';
@@ -12,28 +12,30 @@ import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';
 import { goTimeProblem, goTypeOf, restoreProblem } from './go/types.ts';
 import { zeroFields, zeroOf } from './go/zero-values.ts';
 
-/** What a client asks to be done about unknown fields (`fieldValidation`). */
+/** How unknown fields are handled (`fieldValidation`). */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
-export interface Decoded {
-  /** The very value that was given, if nothing had to change. */
+export interface DecodeResult {
+  /** The decoded object. It is the input itself if nothing had to change. */
   readonly object: JsonObject;
-  /** `unknown field "spec.x"`, at most 100; empty when unknown fields are to be ignored. */
+  /** Up to 100 messages such as `unknown field "spec.x"`. Empty in Ignore mode. */
   readonly problems: readonly string[];
-  /** What makes the object unreadable, e.g. `json: cannot unmarshal string into Go …`. */
+  /**
+   * The error that makes the object undecodable, such as `json: cannot unmarshal string into Go …`.
+   */
   readonly fatal?: string;
 }
 
 /**
- * Reads a value by a schema, or by the name of a definition. Never throws on bad input.
- * @param source what is read: a text, or a map that a patch made (Go has other words for that).
+ * Decodes a value by a schema or the name of a definition. Never throws on bad input.
+ * @param source `json` for a text, or `map` for a patch's result, for which Go has other messages.
  */
 export function decode(
   schema: Schema | string,
   value: Json,
   mode: FieldValidation = 'Strict',
   source: 'json' | 'map' = 'json',
-): Decoded {
+): DecodeResult {
   const walk: Walk = {
     source,
     path: [],
@@ -47,19 +49,21 @@ export function decode(
   return walk.fatal === undefined ? { object, problems } : { object, problems, fatal: walk.fatal };
 }
 
-/** `strict decoding error: unknown field "a", unknown field "b"`. */
+/** Formats errors as `strict decoding error: unknown field "a", unknown field "b"`. */
 export const strictDecodingError = (problems: readonly string[]): string =>
   `strict decoding error: ${problems.join(', ')}`;
 
-/** The BadRequest text for an object that could not be read. */
+/** Returns the BadRequest message for an object that could not be decoded. */
 export const cannotHandle = (kind: string, version: string, reason: string): string =>
   `${kind} in version ${goQuote(version)} cannot be handled as a ${kind}: ${reason}`;
 
 interface Walk {
   readonly source: 'json' | 'map';
-  /** For unknown fields: `spec`, `containers`, 0. Made into a text only when there is one. */
+  /**
+   * The current path, such as `spec`, `containers`, 0. It is formatted only for an unknown field.
+   */
   readonly path: (string | number)[];
-  /** For type errors: field names only. */
+  /** The current path with field names only, for type errors. */
   readonly goPath: string[];
   /** The innermost struct's definition, such as `core.v1.PodSpec`. */
   struct: string;
@@ -71,21 +75,23 @@ interface Walk {
 function read(walk: Walk, schema: Schema, value: Json): Json {
   switch (schema.type) {
     case 'object':
-      return isObject(value) ? readObject(walk, schema, value) : wrong(walk, schema, value);
+      return isObject(value) ? readObject(walk, schema, value) : typeError(walk, schema, value);
     case 'list':
-      return Array.isArray(value) ? readList(walk, schema, value) : wrong(walk, schema, value);
+      return Array.isArray(value) ? readList(walk, schema, value) : typeError(walk, schema, value);
     case 'map':
-      return isObject(value) ? readMap(walk, schema, value) : wrong(walk, schema, value);
+      return isObject(value) ? readMap(walk, schema, value) : typeError(walk, schema, value);
     case 'string':
-      return typeof value === 'string' ? value : wrong(walk, schema, value);
+      return typeof value === 'string' ? value : typeError(walk, schema, value);
     case 'boolean':
-      return typeof value === 'boolean' ? value : wrong(walk, schema, value);
+      return typeof value === 'boolean' ? value : typeError(walk, schema, value);
     case 'number':
-      return typeof value === 'number' ? value : wrong(walk, schema, value);
+      return typeof value === 'number' ? value : typeError(walk, schema, value);
     case 'integer':
-      return isInteger(value, schema.bits) ? value : wrong(walk, schema, value);
+      return isInteger(value, schema.bits) ? value : typeError(walk, schema, value);
     case 'int-or-string':
-      return typeof value === 'string' || isInteger(value, 32) ? value : wrong(walk, schema, value);
+      return typeof value === 'string' || isInteger(value, 32)
+        ? value
+        : typeError(walk, schema, value);
     case 'bytes':
       return readBytes(walk, schema, value);
     case 'quantity':
@@ -94,7 +100,7 @@ function read(walk: Walk, schema: Schema, value: Json): Json {
     case 'micro-time':
       return readTime(walk, schema, value);
     case 'free':
-      return isObject(value) ? value : wrong(walk, schema, value);
+      return isObject(value) ? value : typeError(walk, schema, value);
     case 'any':
       return value;
   }
@@ -114,7 +120,8 @@ function readObject(walk: Walk, schema: Schema, value: JsonObject): JsonObject {
     const before = value[key];
     const field = definition.fields.get(key);
     walk.struct = definition.name;
-    const after = field === undefined ? unknown(walk, key) : readField(walk, field, key, before);
+    const after =
+      field === undefined ? reportUnknownField(walk, key) : readField(walk, field, key, before);
     if (after === before) continue;
     copy ??= { ...value } as Record<string, Json>;
     if (after === undefined) delete copy[key];
@@ -125,10 +132,10 @@ function readObject(walk: Walk, schema: Schema, value: JsonObject): JsonObject {
   return isRootMetadata ? (copy ?? value) : fill(definition, value, copy);
 }
 
-// What Go would add to it is the creation time, and that is the server's to say.
+// Root metadata gets no zero values: Go would add the creation time, which the server sets.
 const metadataName = 'meta.v1.ObjectMeta';
 
-function unknown(walk: Walk, key: string): undefined {
+function reportUnknownField(walk: Walk, key: string): undefined {
   if (walk.problems === undefined || walk.problems.length >= 100) return;
   let path = '';
   for (const part of walk.path) path += typeof part === 'number' ? `[${part}]` : `.${part}`;
@@ -150,7 +157,7 @@ function readField(
   return isLeftOut(field, after) ? undefined : after;
 }
 
-/** Go's omitempty: lists and maps that are empty, scalars that are zero (if not pointers). */
+/** Go's omitempty: whether a list or map is empty, or a non-pointer scalar is zero. */
 function isLeftOut(field: Schema, value: Json): boolean {
   if (field.presence === 'omit-zero') return value === '' || value === 0 || value === false;
   if (field.presence !== 'optional') return false;
@@ -160,7 +167,7 @@ function isLeftOut(field: Schema, value: Json): boolean {
   return true;
 }
 
-/** Adds what Go would show of fields that were not set. */
+/** Adds the zero values that Go writes for unset fields. */
 function fill(
   definition: Definition,
   value: JsonObject,
@@ -223,7 +230,7 @@ function readQuantity(walk: Walk, value: Json): Json {
 }
 
 function readTime(walk: Walk, schema: Schema, value: Json): Json {
-  if (typeof value !== 'string') return wrong(walk, schema, value);
+  if (typeof value !== 'string') return typeError(walk, schema, value);
   if (schema.type === 'time' && canonicalTimes.has(value)) return value;
   const ms = parseTime(value);
   if (ms === undefined) {
@@ -231,11 +238,11 @@ function readTime(walk: Walk, schema: Schema, value: Json): Json {
     return value;
   }
   if (schema.type === 'time') return canonicalTime(value, ms);
-  // Six decimals are kept as they are: a float of milliseconds may not hold them.
+  // Keep six decimals as they are, because a float of milliseconds may lose precision.
   return /\.\d{6}Z$/.test(value) ? value : formatMicroTime(ms);
 }
 
-/** The canonical text; those of late are known, for they come again with every change. */
+/** Returns a time's canonical text. Recent ones are cached, because they recur in every update. */
 function canonicalTime(value: string, ms: number): string {
   const text = formatTime(ms);
   if (canonicalTimes.size >= canonicalTimesMax) canonicalTimes.clear();
@@ -248,7 +255,7 @@ const canonicalTimesMax = 500;
 const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
 function readBytes(walk: Walk, schema: Schema, value: Json): Json {
-  if (typeof value !== 'string') return wrong(walk, schema, value);
+  if (typeof value !== 'string') return typeError(walk, schema, value);
   const text = value.replace(/[\r\n]/g, '');
   if (base64.test(text)) return text;
   const bad = text.search(/[^A-Za-z0-9+/]/);
@@ -257,8 +264,8 @@ function readBytes(walk: Walk, schema: Schema, value: Json): Json {
   return value;
 }
 
-/** A value of the wrong type: the first one is what the client hears of. */
-function wrong(walk: Walk, schema: Schema, value: Json): Json {
+/** Records a type error. Only the first one is reported. */
+function typeError(walk: Walk, schema: Schema, value: Json): Json {
   if (walk.source === 'map') {
     walk.fatal ??= restoreProblem(schema, value);
     return value;
@@ -281,7 +288,7 @@ function valueName(schema: Schema, value: Json): string {
   return isNumeric ? `number ${value}` : 'number';
 }
 
-/** Names of required fields that are absent at the top of an object: a quick look for editors. */
+/** Returns the required top-level fields that an object lacks, as a quick check for editors. */
 export const missingRequired = (schema: Schema | string, value: JsonObject): readonly string[] =>
   [...fieldsOf(toSchema(schema))]
     .filter(([key, field]) => field.required === true && value[key] === undefined)

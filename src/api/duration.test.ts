@@ -32,7 +32,7 @@ it.each([
   [8 * y - 1, '7y364d', '7y'],
   [8 * y, '8y', '8y'],
   [999, '0s', '0s'],
-])('%i ms is %s, shortly %s', (ms, human, short) => {
+])('formats %i ms as %s, or %s in short form', (ms, human, short) => {
   expect(humanDuration(ms)).toBe(human);
   expect(shortHumanDuration(ms)).toBe(short);
 });
@@ -49,7 +49,7 @@ it.each([
   [-1_000, '-1s'],
   [1_234.567, '1.234567s'],
   [90 * m, '1h30m0s'],
-])('%d ms is %s to Go, and back', (ms, text) => {
+])('formats and parses %d ms as the Go duration %s', (ms, text) => {
   expect(formatGoDuration(ms)).toBe(text);
   expect(parseGoDuration(text)).toBeCloseTo(ms, 6);
 });
@@ -65,6 +65,6 @@ it.each([
   ['1d', undefined],
   ['s', undefined],
   ['1h 2m', undefined],
-])('%j is %s ms', (text, ms) => {
+])('parses %j as %s ms', (text, ms) => {
   expect(parseGoDuration(text)).toBe(ms);
 });

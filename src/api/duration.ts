@@ -1,9 +1,11 @@
 /**
- * Durations as people and as Go write them.
- * Follows apimachinery pkg/util/duration/duration.go and Go's time.Duration. All in milliseconds.
+ * Formats durations for people. Follows apimachinery pkg/util/duration/duration.go. All values are
+ * in milliseconds.
  */
 
-/** Ages in tables: `45s`, `5m30s`, `3h`, `2d4h`, `400d`; `<invalid>` for the far future. */
+/**
+ * Formats an age for tables: `45s`, `5m30s`, `3h`, `2d4h`, `400d`. A future time is `<invalid>`.
+ */
 export function humanDuration(ms: number): string {
   const seconds = Math.trunc(ms / 1000);
   if (seconds < -1) return '<invalid>';
@@ -22,7 +24,7 @@ export function humanDuration(ms: number): string {
   return days < 2920 ? withRest(years, 'y', days % 365, 'd') : `${years}y`;
 }
 
-/** One unit only: `45s`, `5m`, `3h`, `2d`, `1y`. */
+/** Formats an age with one unit only: `45s`, `5m`, `3h`, `2d`, `1y`. */
 export function shortHumanDuration(ms: number): string {
   const seconds = Math.trunc(ms / 1000);
   if (seconds < -1) return '<invalid>';

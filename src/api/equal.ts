@@ -1,9 +1,8 @@
 import type { Json, JsonObject } from '../lib/json.ts';
 
 /**
- * Deep equality of plain data. What is shared by reference is equal at once, so comparing an
- * object with its path-copied successor costs only what changed. An absent field and a field
- * that is `undefined` are the same.
+ * Deep equality of plain data. Shared references are equal at once, so comparing an object with its
+ * path-copied successor visits only the changes. An absent field equals an `undefined` one.
  */
 export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -30,7 +29,10 @@ function sameFields(a: JsonObject, b: JsonObject): boolean {
   return count === 0;
 }
 
-/** Nothing there: absent, null, `''`, 0, false, or an empty list or map (Go's zero values). */
+/**
+ * Whether a value is one of Go's zero values: absent, null, `''`, 0, false, or an empty list or
+ * map.
+ */
 export const isZero = (value: Json | undefined): boolean => {
   if (value === undefined || value === null) return true;
   if (typeof value !== 'object') return value === '' || value === 0 || value === false;

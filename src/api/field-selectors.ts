@@ -1,6 +1,6 @@
 /**
- * Field selectors: `status.phase=Running,spec.nodeName!=a`. Each kind says which fields it knows.
- * Follows apimachinery pkg/fields/selector.go.
+ * Field selectors: `status.phase=Running,spec.nodeName!=a`. Each kind defines its selectable
+ * fields. Follows apimachinery pkg/fields/selector.go.
  */
 import { goQuote } from '../lib/go/text.ts';
 import { ParseError } from '../lib/parse-error.ts';
@@ -14,7 +14,7 @@ export interface FieldTerm {
 /** All terms must hold. */
 export type FieldSelector = readonly FieldTerm[];
 
-/** Reads a field selector's text. Throws a ParseError with upstream's words. */
+/** Parses a field selector. Throws a ParseError with upstream's message. */
 export function parseFieldSelector(text: string): FieldSelector {
   return splitTerms(text)
     .filter((term) => term !== '')
@@ -66,42 +66,41 @@ function unescape(value: string): string {
   return plain;
 }
 
-/** `\`, `,` and `=` in a value are written with a backslash. */
+/** Escapes `\`, `,` and `=` in a value with a backslash. */
 export const escapeFieldValue = (value: string): string => value.replace(/[\\,=]/g, '\\$&');
 
-/** Back to text. */
 export const formatFieldSelector = (selector: FieldSelector): string =>
   selector
     .map(({ field, isEqual, value }) => `${field}${isEqual ? '=' : '!='}${escapeFieldValue(value)}`)
     .join(',');
 
-/** Do these fields satisfy the selector? A field that is not among them counts as empty. */
+/** Whether fields satisfy the selector. A missing field counts as empty. */
 export const matchesFields = (
   selector: FieldSelector,
   fields: Readonly<Record<string, string>>,
 ): boolean =>
   selector.every(({ field, isEqual, value }) => ((fields[field] ?? '') === value) === isEqual);
 
-/** The value that `field` must have, if the selector says so: `metadata.name=x` → `x`. */
+/** Returns the value that the selector requires for `field`: `x` for `metadata.name=x`. */
 export const exactValue = (selector: FieldSelector, field: string): string | undefined =>
   selector.find((term) => term.isEqual && term.field === field)?.value;
 
 const metadataFields = ['metadata.name', 'metadata.namespace'];
 
 /**
- * What the API server says (as BadRequest) of a selector on a field that the kind does not know;
- * undefined if all are known. `known` are the kind's own fields, `undefined` if it has none.
+ * Returns the BadRequest message if the selector uses an unsupported field. `known` lists the
+ * kind's own selectable fields, and is undefined if it has none.
  */
 export function fieldSelectorProblem(
   selector: FieldSelector,
   known: readonly string[] | undefined,
 ): string | undefined {
-  const stranger = selector.find(
+  const unsupported = selector.find(
     ({ field }) => !metadataFields.includes(field) && known?.includes(field) !== true,
   );
-  if (stranger === undefined) return undefined;
+  if (unsupported === undefined) return undefined;
   return known === undefined
-    ? `${goQuote(stranger.field)} is not a known field selector: ` +
+    ? `${goQuote(unsupported.field)} is not a known field selector: ` +
         'only "metadata.name", "metadata.namespace"'
-    : `field label not supported: ${stranger.field}`;
+    : `field label not supported: ${unsupported.field}`;
 }

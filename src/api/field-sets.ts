@@ -1,13 +1,13 @@
 /**
- * Sets of fields, in the very form in which managedFields carry them (FieldsV1): a tree whose keys
- * are `f:name` (field), `k:{"name":"a"}` (list item by key), `v:"x"` (item of a set). A node is in
- * the set itself if it is empty or has the key `.`. Nodes are shared and never changed.
- * Follows sigs.k8s.io/structured-merge-diff fieldpath.
+ * Sets of fields, stored in the format of managedFields (FieldsV1): a tree whose keys are `f:name`
+ * (field), `k:{"name":"a"}` (list item by key) and `v:"x"` (item of a set). A node is itself a
+ * member if it is empty or has the key `.`. Nodes are shared and immutable. Follows
+ * sigs.k8s.io/structured-merge-diff fieldpath.
  */
 import { goQuote } from '../lib/go/text.ts';
 import type { Json, JsonObject } from '../lib/json.ts';
 
-/** A node of the tree; at the root the whole set. */
+/** A node of the tree. The root node is the whole set. */
 export type FieldSet = JsonObject;
 
 export const leaf: FieldSet = Object.freeze({});
@@ -21,7 +21,7 @@ const isMember = (node: FieldSet): boolean => {
 const below = (node: FieldSet | undefined, key: string): FieldSet | undefined =>
   node?.[key] as FieldSet | undefined;
 
-/** A node with these children; undefined if that would be nothing at all. */
+/** Returns a node with these children, or undefined if it has none and is not a member. */
 export function makeNode(
   member: boolean,
   children: Readonly<Record<string, FieldSet | undefined>>,
@@ -41,7 +41,7 @@ export function makeNode(
 
 type Rule = (a: FieldSet | undefined, b: FieldSet | undefined) => FieldSet | undefined;
 
-/** Joins the children of two nodes by a rule; at the root nothing is a member. */
+/** Combines the children of two nodes with a rule. */
 function combine(
   a: FieldSet | undefined,
   b: FieldSet | undefined,
@@ -76,26 +76,27 @@ const atRoot =
   (a: FieldSet, b: FieldSet): FieldSet =>
     combine(a, b, false, rule) ?? noFields;
 
-/** All that is in one or the other. */
 export const union = atRoot(unionNodes);
-/** What is in `a` and not in `b`, path by path: what lies below a path of `b` stays. */
+/** Returns the paths in `a` that are not in `b`. Descendants of a path in `b` are kept. */
 export const difference = atRoot(differenceNodes);
-/** What is in both. */
 export const intersection = atRoot(intersectionNodes);
 
-/** Nothing in it? (Of a whole set, not of a node.) */
+/** Whether a whole set is empty. For an inner node, empty would mean "member". */
 export const isEmptySet = (set: FieldSet): boolean => {
   for (const _ in set) return false;
   return true;
 };
 
-/** Is the node there, and itself in the set? */
+/** Whether the node exists and is itself a member. */
 export const hasMember = (node: FieldSet | undefined): boolean =>
   node !== undefined && isMember(node);
 
 export const childNode = below;
 
-/** `k:{"containerPort":80,"protocol":"TCP"}`: an item of a list by its keys, in order. */
+/**
+ * Returns the path element of a list item with these keys:
+ * `k:{"containerPort":80,"protocol":"TCP"}`.
+ */
 export function keyElement(keys: Readonly<Record<string, Json>>): string {
   const parts = Object.keys(keys)
     .sort()
@@ -103,17 +104,17 @@ export function keyElement(keys: Readonly<Record<string, Json>>): string {
   return `k:{${parts.join(',')}}`;
 }
 
-/** `v:"x"`: an item of a set. */
+/** Returns the path element of a set's item: `v:"x"`. */
 export const valueElement = (value: Json): string => `v:${JSON.stringify(value)}`;
 
-/** The paths of a set as conflicts name them: `.spec.containers[name="a"].image`. */
+/** Lists a set's paths as conflict messages show them: `.spec.containers[name="a"].image`. */
 export function pathsOf(set: FieldSet): readonly string[] {
   const paths: string[] = [];
   collectPaths(set, '', paths);
   return paths;
 }
 
-/** First what is in the set at this level, then what lies below. */
+/** Collects the members at this level first, and then their descendants. */
 function collectPaths(node: FieldSet, prefix: string, paths: string[]): void {
   const keys = Object.keys(node)
     .filter((key) => key !== '.')
@@ -124,7 +125,7 @@ function collectPaths(node: FieldSet, prefix: string, paths: string[]): void {
   for (const key of keys) collectPaths(below(node, key) ?? leaf, prefix + elementText(key), paths);
 }
 
-/** One step of a path: `.name`, `[name="a"]`. */
+/** Formats one path element: `.name` or `[name="a"]`. */
 export function elementText(element: string): string {
   const rest = element.slice(2);
   if (element.startsWith('f:')) return `.${rest}`;

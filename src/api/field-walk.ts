@@ -1,7 +1,7 @@
 /**
- * Objects and sets of fields: which fields an object has, which differ between two, how an applied
- * configuration merges into an object, how fields are taken out again.
- * Follows sigs.k8s.io/structured-merge-diff typed (tofieldset, compare, merge, remove).
+ * Operations on objects and field sets: list an object's fields, compare two objects, merge an
+ * applied configuration, and remove fields. Follows sigs.k8s.io/structured-merge-diff typed
+ * (tofieldset, compare, merge, remove).
  */
 import { isDeepEqual } from './equal.ts';
 import {
@@ -20,7 +20,10 @@ import { childOf, fieldsOf, type Schema } from './schema.ts';
 type Children = Record<string, FieldSet | undefined>;
 type List = readonly Json[];
 
-/** Owned and replaced as a whole: scalars, atomic structures, whatever has no schema. */
+/**
+ * Whether a value is owned and replaced as a whole: scalars, atomic structures, and values without
+ * a schema.
+ */
 function isAtomic(schema: Schema | undefined): boolean {
   switch (schema?.type) {
     case 'object':
@@ -33,7 +36,7 @@ function isAtomic(schema: Schema | undefined): boolean {
   }
 }
 
-/** The path element of a list's item: by its keys, or by its value in a set. */
+/** Returns a list item's path element: by its keys, or by its value in a set. */
 export function itemElement(list: Schema, item: Json): string {
   if (list.listType !== 'map' || !isObject(item)) return valueElement(item);
   const keys: Record<string, Json> = {};
@@ -44,7 +47,7 @@ export function itemElement(list: Schema, item: Json): string {
   return keyElement(keys);
 }
 
-/** The fields that an object has, as an applied configuration claims them. */
+/** Returns the fields that an applied configuration claims. */
 export const fieldSetOf = (schema: Schema, value: JsonObject): FieldSet =>
   collect(schema, value) ?? noFields;
 
@@ -75,19 +78,23 @@ function collect(schema: Schema | undefined, value: Json | undefined): FieldSet 
   return makeNode(false, children);
 }
 
-export interface Comparison {
+export interface FieldComparison {
   readonly added: FieldSet;
   readonly modified: FieldSet;
   readonly removed: FieldSet;
 }
 
-type Outcome = keyof Comparison;
+type Outcome = keyof FieldComparison;
 type Nodes = Readonly<Partial<Record<Outcome, FieldSet>>>;
 
 const nothing: Nodes = Object.freeze({});
 
-/** What differs between two objects. What is shared by reference costs nothing. */
-export function compareObjects(schema: Schema, before: JsonObject, after: JsonObject): Comparison {
+/** Returns the fields that differ between two objects. Shared references are skipped. */
+export function compareObjects(
+  schema: Schema,
+  before: JsonObject,
+  after: JsonObject,
+): FieldComparison {
   const {
     added = noFields,
     modified = noFields,
@@ -177,7 +184,7 @@ function indexItems(list: Schema, value: Json | undefined): Map<string, Json> {
   return items;
 }
 
-/** The object with an applied configuration merged into it. Shares what does not change. */
+/** Merges an applied configuration into an object. Unchanged parts are shared. */
 export function mergeApplied(
   schema: Schema | undefined,
   live: Json | undefined,
@@ -202,7 +209,10 @@ export function mergeApplied(
   return merged ?? live;
 }
 
-/** Applied items come in the applied order; the others keep their places between them. */
+/**
+ * Merges lists. Applied items take the applied order, and the others keep their positions between
+ * them.
+ */
 function mergeItems(list: Schema, live: List, applied: List): Json {
   const old = indexItems(list, live);
   const next = indexItems(list, applied);
@@ -215,7 +225,7 @@ function mergeItems(list: Schema, live: List, applied: List): Json {
   for (const item of live) {
     const element = itemElement(list, item);
     if (!next.has(element)) {
-      // What is only applied goes before the next item that is only live.
+      // Newly applied items go before the next item that exists only in the live list.
       while (at < order.length && !old.has(order[at] ?? '')) take(order[at++] ?? '');
       merged.push(item);
     } else if (at < order.length) take(order[at++] ?? '');
@@ -227,8 +237,8 @@ function mergeItems(list: Schema, live: List, applied: List): Json {
 }
 
 /**
- * Takes out what `last` claimed and `owned` (all managers together, the new claim included) does
- * not: fields, map entries and list items that an applier has dropped.
+ * Removes the fields, map entries and list items that an applier has dropped: those in `last` but
+ * not in `owned`, which is the union of all managers including the new configuration.
  */
 export function removeDropped(
   schema: Schema | undefined,
@@ -264,7 +274,7 @@ export function removeDropped(
   return copy ?? value;
 }
 
-/** A struct's fields count as claimed as soon as anything below them is. */
+/** A struct's field counts as claimed if anything below it is. */
 function keep(
   schema: Schema | undefined,
   value: Json,

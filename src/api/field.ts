@@ -1,6 +1,6 @@
 /**
- * Field errors as the API server words them.
- * Follows apimachinery pkg/util/validation/field/errors.go.
+ * Field errors, with the API server's messages. Follows apimachinery
+ * pkg/util/validation/field/errors.go.
  */
 import { goQuote, showValue, type Shown } from '../lib/go/text.ts';
 import type { Json } from '../lib/json.ts';
@@ -17,7 +17,7 @@ export type FieldErrorType =
   | 'FieldValueTypeInvalid'
   | 'InternalError';
 
-/** One problem at one place. `field` is a path such as `spec.containers[0].image`. */
+/** A validation error. `field` is a path such as `spec.containers[0].image`. */
 export interface FieldError {
   readonly type: FieldErrorType;
   readonly field: string;
@@ -25,45 +25,50 @@ export interface FieldError {
   readonly message: string;
 }
 
-/** A rule of a kind: what is wrong with `next`; `previous` is there on updates only. */
+/** A validation function. `previous` is set only for updates. */
 export type Validate<T> = (next: T, previous: T | undefined) => readonly FieldError[];
 
-/** Something must be there and is not (or is empty). */
+/** Returns the error for a missing or empty value. */
 export const required = (field: string, detail = ''): FieldError => ({
   type: 'FieldValueRequired',
   field,
   message: withDetail('Required value', detail),
 });
 
-/** A malformed value. Structures print as JSON unless given as `goText(…)`. */
+/**
+ * Returns the error for a malformed value. Structures print as JSON unless given as `goText(…)`.
+ */
 export const invalid = (field: string, value: Shown, detail: string): FieldError => ({
   type: 'FieldValueInvalid',
   field,
   message: withDetail(`Invalid value: ${showValue(value)}`, detail),
 });
 
-/** A value of the wrong type. */
+/** Returns the error for a value of the wrong type. */
 export const typeInvalid = (field: string, value: Shown, detail: string): FieldError => ({
   type: 'FieldValueTypeInvalid',
   field,
   message: withDetail(`Invalid value: ${showValue(value)}`, detail),
 });
 
-/** A value that must be unique, twice. */
+/** Returns the error for a repeated value that must be unique. */
 export const duplicate = (field: string, value: Shown): FieldError => ({
   type: 'FieldValueDuplicate',
   field,
   message: `Duplicate value: ${showValue(value)}`,
 });
 
-/** A reference to what is not there. */
+/** Returns the error for a reference to something that does not exist. */
 export const notFoundValue = (field: string, value: Shown): FieldError => ({
   type: 'FieldValueNotFound',
   field,
   message: `Not found: ${showValue(value)}`,
 });
 
-/** A value outside an enumeration. Pass the valid values sorted, as upstream's sets are. */
+/**
+ * Returns the error for a value outside an enumeration. Pass the values sorted, as upstream's sets
+ * are.
+ */
 export function notSupported(
   field: string,
   value: Shown,
@@ -75,14 +80,14 @@ export function notSupported(
   return { type: 'FieldValueNotSupported', field, message };
 }
 
-/** A valid value that is not allowed here and now. */
+/** Returns the error for a well-formed value that is not allowed in this situation. */
 export const forbidden = (field: string, detail: string): FieldError => ({
   type: 'FieldValueForbidden',
   field,
   message: withDetail('Forbidden', detail),
 });
 
-/** Too many bytes; `maxBytes` below 0 leaves the limit unsaid. */
+/** Returns the error for a value with too many bytes. A negative `maxBytes` omits the limit. */
 export const tooLong = (field: string, maxBytes: number): FieldError => ({
   type: 'FieldValueTooLong',
   field,
@@ -92,7 +97,7 @@ export const tooLong = (field: string, maxBytes: number): FieldError => ({
       : 'Too long: value is too long',
 });
 
-/** Too many items. `actual` below 0 is left unsaid, and so is `max`. */
+/** Returns the error for too many items. A negative `actual` or `max` is omitted. */
 export function tooMany(field: string, actual: number, max: number): FieldError {
   const head = actual >= 0 ? `Too many: ${actual}` : 'Too many';
   const detail = max >= 0 ? `must have at most ${max} items` : 'has too many items';
@@ -105,20 +110,23 @@ export const internalFieldError = (field: string, detail: string): FieldError =>
   message: withDetail('Internal error', detail),
 });
 
-/** `metadata.name: Required value: …`. */
+/** Formats an error as `metadata.name: Required value: …`. */
 export const fieldErrorText = ({ field, message }: FieldError): string => `${field}: ${message}`;
 
-/** Several errors as one text: one alone bare, more in brackets, repeats dropped. */
+/**
+ * Joins messages as Go's aggregate errors do: without duplicates, and in brackets if there are
+ * several.
+ */
 export function aggregateText(messages: readonly string[]): string {
   const distinct = [...new Set(messages)];
   return distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`;
 }
 
-/** `spec` and `replicas` → `spec.replicas`; an empty parent gives the child alone. */
+/** Appends a field to a path: `spec` and `replicas` give `spec.replicas`. */
 export const child = (path: string, name: string): string =>
   path === '' ? name : `${path}.${name}`;
 
-/** `spec.ports` and 0 → `spec.ports[0]`; also for map keys. */
+/** Appends an index or a map key to a path: `spec.ports` and 0 give `spec.ports[0]`. */
 export const at = (path: string, index: number | string): string => `${path}[${index}]`;
 
 const withDetail = (head: string, detail: string): string =>

@@ -1,6 +1,6 @@
 /**
- * Freezes plain data to its leaves and returns it. Stops where something is frozen already:
- * frozen data is frozen all the way down here, so a path-copied object costs only its new parts.
+ * Deep-freezes plain data and returns it. Skips anything that is already frozen, which here is
+ * always deeply frozen, so a path-copied object costs only its new parts.
  */
 export function freeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;

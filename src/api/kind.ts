@@ -3,7 +3,7 @@
  * kubectl, the editor and the stage know of a kind derives from it (and from its schema, which is
  * Kubernetes' own OpenAPI, in `schema/`).
  */
-import type { Decoded, FieldValidation } from './decode.ts';
+import type { DecodeResult, FieldValidation } from './decode.ts';
 import type { FieldError } from './field.ts';
 import type { ApiObject } from './object.ts';
 import type { JsonObject } from '../lib/json.ts';
@@ -65,7 +65,7 @@ export interface CustomParts {
   /** What discovery says can be done: less, once the definition is going. */
   readonly listedVerbs: readonly string[];
   /** From what a client sent: pruned, defaults filled in. */
-  readonly decode: (data: JsonObject, mode: FieldValidation) => Decoded;
+  readonly decode: (data: JsonObject, mode: FieldValidation) => DecodeResult;
   /** From what etcd holds to what this version shows. */
   readonly read: (object: ApiObject) => ApiObject;
 }

@@ -16,7 +16,7 @@ import {
 } from './field-sets.ts';
 import { compareObjects, fieldSetOf, mergeApplied, removeDropped } from './field-walk.ts';
 import { compactJson } from '../lib/go/json.ts';
-import { conflictStatus, type Conflict } from './apply-conflict.ts';
+import { conflictStatus, type ApplyConflict } from './apply-conflict.ts';
 import type { ApiObject, ManagedFieldsEntry } from './object.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { toSchema, type Schema } from './schema.ts';
@@ -278,7 +278,10 @@ function settleConflicts(
     .filter((entry) => !isEmptySet(setOf(entry)));
 }
 
-const conflictsOf = (entries: readonly ManagedFieldsEntry[], set: FieldSet): readonly Conflict[] =>
+const conflictsOf = (
+  entries: readonly ManagedFieldsEntry[],
+  set: FieldSet,
+): readonly ApplyConflict[] =>
   entries
     .map((entry) => ({ entry, set: intersection(setOf(entry), set) }))
     .filter((conflict) => !isEmptySet(conflict.set));

@@ -1,5 +1,5 @@
 /** JSON that somebody may have edited, or copied out of a chat. */
-import { otherSpaces, unfenced, unseen } from './as-meant.ts';
+import { lookalikeSpaces, stripCodeFence, invisibleCharacters } from './pasted-text.ts';
 import { jsonMistake } from '../lib/go/json-syntax.ts';
 
 /** Why a text is no JSON, and where: lines and columns count from 1. */
@@ -11,7 +11,7 @@ export interface JsonMistake {
 
 /** In JSON: a text (which stays as it is), a comma too many, or something that nobody sees. */
 const slips = new RegExp(
-  `"(?:[^"\\\\]|\\\\.)*"|,(?=\\s*[}\\]])|[${unseen}${otherSpaces}\u3000]`,
+  `"(?:[^"\\\\]|\\\\.)*"|,(?=\\s*[}\\]])|[${invisibleCharacters}${lookalikeSpaces}\u3000]`,
   'g',
 );
 
@@ -20,7 +20,7 @@ export function savedJson(text: string): { readonly value: unknown } | JsonMista
   try {
     return { value: JSON.parse(text) };
   } catch {
-    const repaired = unfenced(text).replaceAll(slips, (found) =>
+    const repaired = stripCodeFence(text).replaceAll(slips, (found) =>
       found.startsWith('"') ? found : ' ',
     );
     try {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../kernel/bytes.ts';
 import { parseSession, type SessionFile } from '../session/session-file.ts';
-import { asMeant } from './as-meant.ts';
+import { cleanPastedText } from './pasted-text.ts';
 import { savedText } from './saved-text.ts';
 
 const wide = (text: string, isBig = false): Uint8Array =>
@@ -30,7 +30,7 @@ describe('a script', () => {
     ['with letters that nobody sees', bytesOf(script.replaceAll(' ', '\u200b \u2060'))],
     ['between the fences of a chat', bytesOf(`\n\`\`\`sh\n${script}\`\`\`\n`)],
   ])('%s', (_, bytes) => {
-    expect(asMeant(read(bytes))).toBe(script);
+    expect(cleanPastedText(read(bytes))).toBe(script);
   });
 
   it('in GBK is told where', () => {
@@ -38,7 +38,7 @@ describe('a script', () => {
   });
 
   it('a wide space between Chinese words is no slip', () => {
-    expect(asMeant('echo "你好\u3000世界"')).toBe('echo "你好\u3000世界"');
+    expect(cleanPastedText('echo "你好\u3000世界"')).toBe('echo "你好\u3000世界"');
   });
 });
 

@@ -1,7 +1,7 @@
 /**
  * Text as people save it and bring it along: with a byte order mark or in UTF-16 (Notepad, PowerShell),
  * with line ends of Windows, with invisible characters out of a web page, between the fences of a chat.
- * Whatever comes from outside is read here, by as-meant.ts and by saved-json.ts: sessions, scripts,
+ * Whatever comes from outside is read here, by pasted-text.ts and by saved-json.ts: sessions, scripts,
  * manifests, lessons, kubeconfigs.
  */
 import { textOf } from '../kernel/bytes.ts';

@@ -1,6 +1,6 @@
 /**
- * Base64 (RFC 4648) of texts and of bytes, without the platform's help (the simulation has none):
- * the common one with padding, and the one for URLs without.
+ * Base64 (RFC 4648) for text and bytes, because the simulation cannot use the platform's: the
+ * standard form with padding, and the URL form without.
  */
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 
@@ -17,7 +17,7 @@ export const encodeBase64 = (text: string): string => {
 export const encodeBase64Url = (text: string): string => base64UrlOfBytes(bytesOf(text));
 export const base64UrlOfBytes = (bytes: Bytes): string => encode(bytes, pairsOf.url);
 
-/** Two letters at once: every Pod has a token, and every token is some 900 letters. */
+/** Tables of letter pairs, for speed: every Pod has a token of about 900 letters. */
 const pairs = (letters: string) => [...letters].flatMap((a) => [...letters].map((b) => a + b));
 const pairsOf = { common: pairs(base64Letters), url: pairs(base64UrlLetters) };
 
@@ -38,24 +38,24 @@ function encode(bytes: Bytes, pair: readonly string[]): string {
 const wordAt = (bytes: Bytes, i: number): number =>
   ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
 
-/** How many bytes a base64 text stands for. */
+/** Returns the decoded length of a base64 text, in bytes. */
 export function base64Length(text: string): number {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   return Math.floor((text.length * 3) / 4) - padding;
 }
 
-/** The text, or undefined when this is no base64. */
+/** Decodes base64 to text. Returns undefined if it is invalid. */
 export const decodeBase64 = (encoded: string): string | undefined =>
-  decoded(encoded, base64Letters);
+  decodeToText(encoded, base64Letters);
 export const decodeBase64Url = (encoded: string): string | undefined =>
-  decoded(encoded, base64UrlLetters);
+  decodeToText(encoded, base64UrlLetters);
 
-function decoded(encoded: string, letters: string): string | undefined {
+function decodeToText(encoded: string, letters: string): string | undefined {
   const bytes = decode(encoded, letters);
   return bytes === undefined ? undefined : textOf(bytes);
 }
 
-/** The bytes, or undefined when this is no base64. */
+/** Decodes base64 to bytes. Returns undefined if it is invalid. */
 export const bytesOfBase64 = (encoded: string): Uint8Array | undefined =>
   decode(encoded, base64Letters);
 

@@ -1,10 +1,13 @@
 import type { Json } from './json.ts';
 
-/** So deep may data from outside be: no object is near it, and every walk can follow. */
-export const depthMost = 1_000;
+/**
+ * The maximum nesting of external data. Real objects stay far below it, and recursion can handle
+ * it.
+ */
+export const maxDepth = 1_000;
 
-/** Whether data is nested deeper than that; so is what contains itself. */
-export function isTooDeep(value: Json, levels = depthMost): boolean {
+/** Whether data is nested deeper than `levels`. That is also true for cyclic data. */
+export function isTooDeep(value: Json, levels = maxDepth): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (levels === 0) return true;
   const inner = Array.isArray(value) ? value : Object.values(value);

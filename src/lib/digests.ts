@@ -1,8 +1,8 @@
-/** The older digests, in hex: for md5sum and sha1sum, and for the ids of etcd's members. */
+/** MD5 and SHA-1 in hex, for md5sum, sha1sum and the ids of etcd members. */
 
 const rotated = (word: number, by: number): number => (word << by) | (word >>> (32 - by));
 
-/** The message with its length behind it, in words. */
+/** Pads a message, appends its length, and returns it as 32-bit words. */
 function wordsOf(bytes: ArrayLike<number>, isBigEndian: boolean): Int32Array {
   const words = new Int32Array((((bytes.length + 8) >> 6) + 1) * 16);
   const put = (byte: number, at: number) => {

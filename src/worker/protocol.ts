@@ -50,7 +50,7 @@ export { remoteDirector } from './director-calls.ts';
 /** Parses a lesson's fault text (`power-off worker-1`) into a fault. */
 export { parseFault } from '../world/inputs/parse-fault.ts';
 export { parseInterruption } from '../session/interruption.ts';
-export { asMeant } from '../api/as-meant.ts';
+export { cleanPastedText } from '../api/pasted-text.ts';
 
 // ── The cluster view ──────────────────────────────────────────────────────────────────────────
 

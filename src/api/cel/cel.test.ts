@@ -35,7 +35,7 @@ function evaluate(expression: string): unknown {
   return outcome.problem ?? outcome.value;
 }
 
-describe('expressions and what they come to', () => {
+describe('evaluates expressions', () => {
   it.each([
     ['self.a + 1 == 2', true],
     ['self.list.all(x, x > 0) && self.list.exists(x, x == 3)', true],
@@ -77,7 +77,7 @@ describe('expressions and what they come to', () => {
   });
 });
 
-describe('what does not compile, in the words of cel-go', () => {
+describe('reports compile errors as cel-go does', () => {
   it.each([
     ['self.b > 1', `1:5: undefined field 'b'\n | self.b > 1\n | ....^`],
     [
@@ -95,14 +95,14 @@ describe('what does not compile, in the words of cel-go', () => {
     expect(scope.compile(expression).problem).toBe(`ERROR: <input>:${expected}`);
   });
 
-  it('says what it waited for at the end', () => {
+  it('lists the expected tokens at an unexpected end', () => {
     expect(scope.compile('self.a <').problem).toContain(
       `1:9: Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', '.', '-', '!'`,
     );
   });
 });
 
-it('knows which variables an expression names', () => {
+it('reports which variables an expression uses', () => {
   const { program } = scope.compile('self.list.exists(x, x == self.a)');
   expect([program?.uses('self'), program?.uses('oldSelf'), program?.type]).toEqual([
     true,
@@ -111,7 +111,7 @@ it('knows which variables an expression names', () => {
   ]);
 });
 
-it('escapes names that are no identifiers', () => {
+it('escapes names that are not identifiers', () => {
   expect(['a-b', 'a.b', 'a/b', 'a__b', 'for', 'plain'].map(escapeName)).toEqual([
     'a__dash__b',
     'a__dot__b',

@@ -1,11 +1,11 @@
 /**
- * The Common Expression Language as Kubernetes speaks it: expressions are checked against declared
- * variables, with the words of cel-go where something is wrong, and then run. Follows apiserver
- * pkg/cel/environment/base.go. Left out: cost limits, macros over two variables, optMap and
- * optFlatMap, the authorizer library.
+ * The Common Expression Language (CEL) as Kubernetes uses it. Expressions are type-checked against
+ * declared variables, with cel-go's error messages, and then evaluated. Follows apiserver
+ * pkg/cel/environment/base.go. Left out: cost limits, two-variable macros, optMap and optFlatMap,
+ * the authorizer library.
  */
 import { type ASTNode, Environment, type ParseResult } from '@marcbachmann/cel-js';
-import { compileProblem, runProblem } from './problems.ts';
+import { compileErrorText, evaluationErrorText } from './errors.ts';
 import { registerFormats } from './library-format.ts';
 import { registerLists } from './library-lists.ts';
 import { registerNetwork } from './library-network.ts';
@@ -13,30 +13,32 @@ import { registerQuantities } from './library-quantity.ts';
 import { matchAsGo, registerTexts } from './library-text.ts';
 import { type CelOperation, operationOf } from './operation.ts';
 
-/** A type's name (`int`, `list<string>`, `dyn`, …), or the fields of an object. */
+/** The name of a CEL type, such as `int`, `list<string>`, `dyn` or a registered object type. */
 export type CelType = string;
 
-/** Declares the types of variables on an environment; returns each variable's type. */
-export type Declare = (environment: Environment) => Readonly<Record<string, CelType>>;
+/** Registers types on an environment, and returns each variable's type. */
+export type DeclareVariables = (environment: Environment) => Readonly<Record<string, CelType>>;
 
 export interface CelProgram {
-  /** What it comes to, such as `bool` or `string`. */
+  /** The result type, such as `bool` or `string`. */
   readonly type: string;
-  /** Whether the expression names this variable. */
+  /** Whether the expression uses this variable. */
   readonly uses: (variable: string) => boolean;
-  /** What stands at its top; undefined for a call, a field, a value. */
+  /** Returns the top-level operator. Undefined for a call, a field or a value. */
   readonly operation: () => CelOperation | undefined;
-  readonly run: (variables: Readonly<Record<string, unknown>>) => CelOutcome;
+  readonly run: (variables: Readonly<Record<string, unknown>>) => CelResult;
 }
 
-export type CelOutcome =
+export type CelResult =
   | { readonly value: unknown; readonly problem?: undefined }
-  /** `no such key: x`, in cel-go's words. */
+  /** An evaluation error with cel-go's message, such as `no such key: x`. */
   | { readonly value?: undefined; readonly problem: string };
 
-export type CelCompiled =
+export type CelCompileResult =
   | { readonly program: CelProgram; readonly problem?: undefined }
-  /** `ERROR: <input>:1:5: undefined field 'x'` and what follows, in cel-go's words. */
+  /**
+   * A compile error with cel-go's message, starting like `ERROR: <input>:1:5: undefined field 'x'`.
+   */
   | { readonly program?: undefined; readonly problem: string };
 
 const options = {
@@ -58,18 +60,18 @@ function libraries(): Environment {
   return base;
 }
 
-/** Variables with their types, in which expressions are compiled. */
+/** A set of typed variables in which expressions are compiled. */
 export class CelScope {
   private readonly checked: Environment;
   private readonly dynamic: Environment;
   private readonly types: Readonly<Record<string, CelType>>;
 
-  /** @param addFunctions registers functions of this scope's own. */
-  constructor(declare: Declare, addFunctions?: (environment: Environment) => void) {
+  /** @param addFunctions registers functions that only this scope has. */
+  constructor(declare: DeclareVariables, addFunctions?: (environment: Environment) => void) {
     this.checked = libraries().clone();
     addFunctions?.(this.checked);
     this.types = declare(this.checked);
-    // Values are plain data, so what runs knows no types: they were checked before.
+    // Values are plain data, so evaluation is untyped. The types are checked at compile time.
     this.dynamic = libraries().clone();
     addFunctions?.(this.dynamic);
     for (const name of Object.keys(this.types)) {
@@ -78,18 +80,18 @@ export class CelScope {
     }
   }
 
-  /** Checks and compiles; says in cel-go's words what is wrong. */
-  compile(expression: string): CelCompiled {
+  /** Type-checks and compiles an expression. */
+  compile(expression: string): CelCompileResult {
     try {
       const check = this.checked.check(expression);
-      if (!check.valid) return { problem: compileProblem(expression, check.error) };
+      if (!check.valid) return { problem: compileErrorText(expression, check.error) };
       const parsed = this.dynamic.parse(expression);
-      // What is told of an expression has the words as they were written.
+      // Rewrite a copy, so that explanations quote the expression as it was written.
       const running = expression.includes('matches') ? this.dynamic.parse(expression) : parsed;
       if (running !== parsed) matchAsGo(running.ast);
       return { program: programOf(parsed, running, check.type ?? 'dyn') };
     } catch (problem) {
-      return { problem: compileProblem(expression, problem) };
+      return { problem: compileErrorText(expression, problem) };
     }
   }
 }
@@ -102,7 +104,7 @@ const programOf = (parsed: ParseResult, running: ParseResult, type: string): Cel
     try {
       return { value: running({ ...variables }) as unknown };
     } catch (problem) {
-      return { problem: runProblem(problem) };
+      return { problem: evaluationErrorText(problem) };
     }
   },
 });

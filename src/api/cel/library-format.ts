@@ -15,9 +15,9 @@ import {
 type Rule = (text: string) => readonly string[];
 
 const named =
-  (format: string, words: string): Rule =>
+  (format: string, message: string): Rule =>
   (text) =>
-    isOfFormat(format, text) ? [] : [words];
+    isOfFormat(format, text) ? [] : [message];
 
 const rules: Readonly<Record<string, Rule>> = {
   dns1123Label: isDnsLabel,
@@ -42,7 +42,7 @@ class Format {
   }
 }
 
-/** Only a name before the point. */
+/** The namespace object for `format.…` calls. */
 class Formats {
   readonly name = 'formats';
 }

@@ -5,12 +5,12 @@ import type { Environment } from '@marcbachmann/cel-js';
 
 type Value = number | bigint | string;
 
-/** Whether two CEL values are the same. */
-export function isSame(one: unknown, other: unknown): boolean {
+/** Whether two CEL values are equal. */
+export function isCelEqual(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (isNumber(one) && isNumber(other)) return Number(one) === Number(other);
   if (Array.isArray(one) && Array.isArray(other)) {
-    return one.length === other.length && one.every((item, i) => isSame(item, other[i]));
+    return one.length === other.length && one.every((item, i) => isCelEqual(item, other[i]));
   }
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) {
     return false;
@@ -20,7 +20,7 @@ export function isSame(one: unknown, other: unknown): boolean {
   const keys = Object.keys(left);
   return (
     keys.length === Object.keys(right).length &&
-    keys.every((key) => Object.hasOwn(right, key) && isSame(left[key], right[key]))
+    keys.every((key) => Object.hasOwn(right, key) && isCelEqual(left[key], right[key]))
   );
 }
 
@@ -37,7 +37,7 @@ function sum(list: readonly Value[]): Value {
   return (list as readonly bigint[]).reduce((a, b) => a + b, 0n);
 }
 
-/** Only a name before the point. */
+/** The namespace object for `sets.…` calls. */
 class Sets {
   readonly name = 'sets';
 }
@@ -57,19 +57,20 @@ export function registerLists(environment: Environment): void {
   }
   environment.registerFunction(
     'list.indexOf(dyn): int',
-    (list: readonly unknown[], item: unknown) => BigInt(list.findIndex((one) => isSame(one, item))),
+    (list: readonly unknown[], item: unknown) =>
+      BigInt(list.findIndex((one) => isCelEqual(one, item))),
   );
   environment.registerFunction(
     'list.lastIndexOf(dyn): int',
     (list: readonly unknown[], item: unknown) =>
-      BigInt(list.findLastIndex((one) => isSame(one, item))),
+      BigInt(list.findLastIndex((one) => isCelEqual(one, item))),
   );
   registerSets(environment);
 }
 
 type List = readonly unknown[];
 
-const has = (list: List, item: unknown): boolean => list.some((one) => isSame(one, item));
+const has = (list: List, item: unknown): boolean => list.some((one) => isCelEqual(one, item));
 const contains = (list: List, items: List): boolean => items.every((item) => has(list, item));
 
 function registerSets(environment: Environment): void {

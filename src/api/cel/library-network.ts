@@ -54,16 +54,16 @@ function ipText({ bits, family }: Ip): string {
   );
   const runs = groups.join(':').match(/(?:^|:)0(?::0)+(?=:|$)/g) ?? [];
   const longest = runs.reduce((best, run) => (run.length > best.length ? run : best), '');
-  return longest === '' ? groups.join(':') : squeezed(groups.join(':'), longest);
+  return longest === '' ? groups.join(':') : compressZeros(groups.join(':'), longest);
 }
 
-function squeezed(text: string, run: string): string {
+function compressZeros(text: string, run: string): string {
   const at = text.indexOf(run);
   return `${text.slice(0, at)}::${text.slice(at + run.length).replace(/^:/, '')}`;
 }
 
-const must = <T>(value: T | undefined, words: string): T => {
-  if (value === undefined) throw new Error(words);
+const must = <T>(value: T | undefined, message: string): T => {
+  if (value === undefined) throw new Error(message);
   return value;
 };
 

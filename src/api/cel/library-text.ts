@@ -1,5 +1,5 @@
 /**
- * Texts and regular expressions. Follows apiserver pkg/cel/library/regex.go and cel-go
+ * Strings and regular expressions. Follows apiserver pkg/cel/library/regex.go and cel-go
  * ext/strings.go.
  */
 import type { ASTNode, Environment } from '@marcbachmann/cel-js';
@@ -27,29 +27,29 @@ function replace(text: string, from: string, to: string, limit: bigint): string 
   return [kept.join(to), ...rest].join(from);
 }
 
-/** A value as `%s` shows it. */
-export function shown(value: unknown): string {
+/** Formats a value as `%s` does. */
+export function formatValue(value: unknown): string {
   if (typeof value === 'string') return value;
   if (value === null || typeof value !== 'object') return String(value);
-  if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
   const record = value as Record<string, unknown>;
   const keys = Object.keys(record).sort();
-  return `{${keys.map((key) => `${key}: ${shown(record[key])}`).join(', ')}}`;
+  return `{${keys.map((key) => `${key}: ${formatValue(record[key])}`).join(', ')}}`;
 }
 
-function formatted(text: string, values: readonly unknown[]): string {
+function formatString(text: string, values: readonly unknown[]): string {
   let next = 0;
   return text.replace(
     /%(%|(?:\.(\d+))?([sdfeboxX]))/g,
     (_, all: string, digits = '6', verb = '') => {
       if (all === '%') return '%';
       if (next >= values.length) throw new Error(`index ${next} out of range`);
-      return oneFormatted(values[next++], verb as string, Number(digits));
+      return formatVerb(values[next++], verb as string, Number(digits));
     },
   );
 }
 
-function oneFormatted(value: unknown, verb: string, digits: number): string {
+function formatVerb(value: unknown, verb: string, digits: number): string {
   switch (verb) {
     case 'f':
       return Number(value).toFixed(digits);
@@ -64,16 +64,19 @@ function oneFormatted(value: unknown, verb: string, digits: number): string {
     case 'X':
       return (value as bigint).toString(16).toUpperCase();
     default:
-      return shown(value);
+      return formatValue(value);
   }
 }
 
-/** Only a name before the point. */
+/** The namespace object for `strings.…` calls. */
 class Strings {
   readonly name = 'strings';
 }
 
-/** The library's own `matches` reads JavaScript's expressions and cannot be replaced: calls get another name. */
+/**
+ * Renames `matches` calls to a version with Go's syntax. The library's own uses JavaScript's and
+ * cannot be replaced.
+ */
 export function matchAsGo(node: unknown): void {
   if (Array.isArray(node)) return node.forEach(matchAsGo);
   if (typeof node !== 'object' || node === null) return;
@@ -107,7 +110,7 @@ export function registerTexts(environment: Environment): void {
   environment.registerFunction('string.reverse(): string', (text: string) =>
     [...text].reverse().join(''),
   );
-  environment.registerFunction('string.format(list): string', formatted);
+  environment.registerFunction('string.format(list): string', formatString);
   environment.registerType('Strings', Strings);
   environment.registerConstant('strings', 'Strings', new Strings());
   environment.registerFunction('Strings.quote(string): string', (_: Strings, text: string) =>

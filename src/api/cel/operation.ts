@@ -1,10 +1,10 @@
-/** An expression taken apart at its top: for whoever says why it is not true. */
+/** An expression split at its top-level operator, used to explain why it is false. */
 import { type ASTNode, serialize } from '@marcbachmann/cel-js';
 
 export interface CelOperation {
-  /** `&&`, `==`, `in`, …; `!_` has one side, and so have `all` and `exists`. */
+  /** `&&`, `==`, `in` and so on. `!_`, `all` and `exists` have one operand. */
   readonly operator: string;
-  /** As expressions of their own; of `all` those that are not so, of `exists` those that are. */
+  /** The operands as expressions. For `all`, the failing items; for `exists`, the matching ones. */
   readonly sides: readonly string[];
 }
 
@@ -21,7 +21,7 @@ export function operationOf(node: ASTNode): CelOperation | undefined {
   return { operator: op, sides: sides.map((side) => serialize(side)) };
 }
 
-/** `pods.all(p, …)` is not so because of `pods.filter(p, !(…))`. */
+/** Explains `pods.all(p, …)` with `pods.filter(p, !(…))`. */
 function quantified([operator, list, args]: [string, ASTNode, ASTNode[]]):
   CelOperation | undefined {
   const [each, condition] = args;

@@ -1,10 +1,10 @@
 /**
- * A schema's types as CEL sees them, and data as CEL values: whole numbers apart from others,
- * moments and durations as such, names that are no identifiers escaped.
+ * Converts schemas to CEL types and data to CEL values. Integers are distinct from doubles,
+ * timestamps and durations get their own types, and names that are not identifiers are escaped.
  * Follows apiserver pkg/cel/common/{schemas,values}.go and pkg/cel/escaping.go.
  */
 import { Environment } from '@marcbachmann/cel-js';
-import { type JsonSchema, valuesOf } from '../crd/json-schema.ts';
+import { type JsonSchema, mapValueSchema } from '../crd/json-schema.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 
 const reserved = new Set(
@@ -14,7 +14,10 @@ const reserved = new Set(
   ).split(' '),
 );
 
-/** A field's name as an identifier: `a-b` is `a__dash__b`, `namespace` is `__namespace__`. */
+/**
+ * Escapes a field name as an identifier: `a-b` becomes `a__dash__b`, `namespace` becomes
+ * `__namespace__`.
+ */
 export function escapeName(name: string): string {
   if (reserved.has(name)) return `__${name}__`;
   if (!/__|[./-]/.test(name)) return name;
@@ -30,7 +33,7 @@ const metadataSchema: JsonSchema = {
   properties: { name: { type: 'string' }, generateName: { type: 'string' } },
 };
 
-/** What every resource has, beside what its schema says. */
+/** Adds the fields that every resource has to a schema. */
 export const asResource = (schema: JsonSchema): JsonSchema => ({
   ...schema,
   properties: {
@@ -44,7 +47,7 @@ export const asResource = (schema: JsonSchema): JsonSchema => ({
 const isResource = (schema: JsonSchema): boolean =>
   schema['x-kubernetes-embedded-resource'] === true;
 
-/** Registers a schema's objects as types of that name and below; returns the type. */
+/** Registers a schema's object types under `name`, and returns the schema's type. */
 export function declareSchema(environment: Environment, name: string, given: JsonSchema): string {
   const schema = isResource(given) ? asResource(given) : given;
   if (schema['x-kubernetes-int-or-string'] === true) return 'dyn';
@@ -73,7 +76,7 @@ function textType(format: string | undefined): string {
 }
 
 function declareObject(environment: Environment, name: string, schema: JsonSchema): string {
-  const values = valuesOf(schema);
+  const values = mapValueSchema(schema);
   if (values !== undefined) {
     return `map<string, ${declareSchema(environment, `${name}.values`, values)}>`;
   }
@@ -90,7 +93,7 @@ function declareObject(environment: Environment, name: string, schema: JsonSchem
 
 const typeName = (key: string): string => escapeName(key).replace(/\W/g, '_');
 
-/** Data as CEL values. */
+/** Converts data to a CEL value. */
 export function toCel(given: JsonSchema | undefined, value: Json | undefined): unknown {
   if (value === null || value === undefined) return null;
   const schema = given !== undefined && isResource(given) ? asResource(given) : given;
@@ -119,7 +122,7 @@ function textOf(schema: JsonSchema | undefined, text: string): unknown {
     if (schema?.format === 'duration') return durationOf({ x: text });
     if (schema?.format === 'byte') return bytesOf({ x: text });
   } catch {
-    // The schema has already said what is wrong with it.
+    // Schema validation has already reported this value.
   }
   return text;
 }
@@ -128,7 +131,7 @@ function objectOf(schema: JsonSchema | undefined, object: JsonObject): Record<st
   const found: Record<string, unknown> = {};
   const { properties } = schema ?? {};
   if (properties === undefined) {
-    const values = schema === undefined ? undefined : valuesOf(schema);
+    const values = schema === undefined ? undefined : mapValueSchema(schema);
     for (const key of Object.keys(object)) found[key] = toCel(values, object[key]);
     return found;
   }

@@ -1,6 +1,6 @@
 /**
- * Who approved an API of the community's own groups.
- * Follows apiextensions-apiserver pkg/apihelpers/helpers.go.
+ * The approval annotation that APIs in Kubernetes' own groups need. Follows apiextensions-apiserver
+ * pkg/apihelpers/helpers.go.
  */
 import type { CustomResourceDefinition } from '../types.gen.ts';
 
@@ -15,7 +15,7 @@ const isProtected = (group: string): boolean => /(?:^|\.)(?:k8s|kubernetes)\.io$
 
 const see = 'see https://github.com/kubernetes/enhancements/pull/1111';
 
-/** Undefined for groups that need no approval. */
+/** Returns a definition's approval state, or undefined if its group needs no approval. */
 export function approvalOf({ metadata, spec }: CustomResourceDefinition): Approval | undefined {
   if (!isProtected(spec.group)) return undefined;
   const text = metadata.annotations?.[approvalAnnotation] ?? '';

@@ -1,4 +1,4 @@
-/** How versions are converted. Follows validateCustomResourceConversion. */
+/** Validates a definition's `spec.conversion`. Follows validateCustomResourceConversion. */
 import { type FieldError, child, forbidden, notSupported, required } from '../field.ts';
 import type { CustomResourceConversion } from '../types.gen.ts';
 
@@ -28,8 +28,8 @@ export function conversionErrors(
   else if (!strategies.includes(strategy)) {
     errors.push(notSupported(child(path, 'strategy'), strategy, strategies));
   }
-  const words = 'should not be set when strategy is not set to Webhook';
-  if (webhook?.clientConfig !== undefined) errors.push(forbidden(client, words));
-  if ((webhook?.conversionReviewVersions ?? []).length > 0) errors.push(forbidden(reviews, words));
+  const detail = 'should not be set when strategy is not set to Webhook';
+  if (webhook?.clientConfig !== undefined) errors.push(forbidden(client, detail));
+  if ((webhook?.conversionReviewVersions ?? []).length > 0) errors.push(forbidden(reviews, detail));
   return errors;
 }

@@ -1,5 +1,5 @@
 /**
- * Printer columns out of `additionalPrinterColumns`. Follows apiextensions-apiserver
+ * Builds table columns from `additionalPrinterColumns`. Follows apiextensions-apiserver
  * pkg/registry/customresource/tableconvertor/tableconvertor.go.
  */
 import type { ApiObject } from '../object.ts';
@@ -27,7 +27,7 @@ const name: Column<ApiObject> = {
   cell: ({ metadata }) => metadata.name,
 };
 
-/** What there is where a definition names no columns. */
+/** The default column for a definition that has none. */
 const age: ColumnDefinition = {
   name: 'Age',
   type: 'date',
@@ -58,7 +58,7 @@ function columnOf(definition: ColumnDefinition): Column<ApiObject> {
   };
 }
 
-/** A value as a column of that type shows it; null if it is of another type. */
+/** Converts a value to a cell of the column's type. Returns null if it has another type. */
 function cellOf(type: string, value: Json, nowMs: number): Cell {
   switch (type) {
     case 'string':

@@ -1,10 +1,10 @@
 /**
- * A version of a CustomResourceDefinition as a kind that the API server can serve.
- * Follows apiextensions-apiserver pkg/apiserver/customresource_handler.go
- * (getOrCreateServingInfoFor) and pkg/registry/customresource/strategy.go.
+ * Turns a version of a CustomResourceDefinition into a kind that the API server can serve. Follows
+ * apiextensions-apiserver pkg/apiserver/customresource_handler.go (getOrCreateServingInfoFor) and
+ * pkg/registry/customresource/strategy.go.
  */
 import { schemaFromOpenApi } from '../crd-schema.ts';
-import { type Decoded, type FieldValidation, decode } from '../decode.ts';
+import { type DecodeResult, type FieldValidation, decode } from '../decode.ts';
 import { isDeepEqual } from '../equal.ts';
 import type { CustomParts, Kind, Subresource } from '../kind.ts';
 import { withGeneration } from '../kinds/strategy.ts';
@@ -27,7 +27,7 @@ import { compareVersions } from './versions.ts';
 export const isConditionTrue = ({ status }: CustomResourceDefinition, type: string): boolean =>
   status?.conditions?.some((one) => one.type === type && one.status === 'True') ?? false;
 
-/** The kinds that a definition brings: its served versions, once it is established. */
+/** Returns a kind for each served version, once the definition is established. */
 export function customKinds(definition: CustomResourceDefinition): readonly Kind[] {
   if (!isConditionTrue(definition, 'Established')) return [];
   return definition.spec.versions
@@ -103,7 +103,7 @@ function partsOf(
   };
 }
 
-/** A resource as far as every resource is the same. */
+/** The schema of the fields that every resource has. */
 const resource: Schema = (() => {
   const fields = new Map<string, Schema>([
     ['apiVersion', scalar('string')],
@@ -114,8 +114,8 @@ const resource: Schema = (() => {
   return Object.freeze({ type: 'object', definition: () => definition, presence: 'optional' });
 })();
 
-/** Unknown fields dropped and told of, metadata checked, defaults filled in. */
-function decodeCustom(schema: JsonSchema, data: JsonObject, mode: FieldValidation): Decoded {
+/** Drops and reports unknown fields, checks the metadata, and applies defaults. */
+function decodeCustom(schema: JsonSchema, data: JsonObject, mode: FieldValidation): DecodeResult {
   const { apiVersion, kind, metadata } = data;
   const head = decode(
     resource,
@@ -129,20 +129,23 @@ function decodeCustom(schema: JsonSchema, data: JsonObject, mode: FieldValidatio
   const { object, unknown } = prune(schema, data);
   const filled = fillDefaults(schema, object) as JsonObject;
   const whole = { ...head.object, ...filled, ...head.object };
-  const told = mode === 'Ignore' ? [] : unknown.map((path) => `unknown field "${path}"`);
-  const problems = [...head.problems, ...told];
+  const unknownFields = mode === 'Ignore' ? [] : unknown.map((path) => `unknown field "${path}"`);
+  const problems = [...head.problems, ...unknownFields];
   return head.fatal === undefined
     ? { object: whole, problems }
     : { object: whole, problems, fatal: head.fatal };
 }
 
-type Whole = ApiObject & { readonly status?: unknown };
+type CustomObject = ApiObject & { readonly status?: unknown };
 
-/** The status is written through its own door, if it has one; all but metadata is the wish. */
+/**
+ * With a status subresource, only that can write the status. Any change outside the metadata
+ * increments the generation.
+ */
 function prepare(
   hasStatus: boolean,
-  next: Whole,
-  previous: Whole | undefined,
+  next: CustomObject,
+  previous: CustomObject | undefined,
   part: '' | 'status',
 ): ApiObject {
   if (previous === undefined)
@@ -154,18 +157,18 @@ function prepare(
   return withGeneration(kept, isSame ? generation : generation + 1);
 }
 
-function withStatus(object: Whole, status: unknown): Whole {
+function withStatus(object: CustomObject, status: unknown): CustomObject {
   if (object.status === status) return object;
   const { status: _, ...rest } = object;
-  return (status === undefined ? rest : { ...rest, status }) as Whole;
+  return (status === undefined ? rest : { ...rest, status }) as CustomObject;
 }
 
-/** Only the status is taken; of the metadata, what the server keeps for itself. */
-function prepareStatus(next: Whole, previous: Whole): Whole {
+/** Takes only the status and managedFields from `next`. */
+function prepareStatus(next: CustomObject, previous: CustomObject): CustomObject {
   const { managedFields } = next.metadata;
   const metadata =
     managedFields === undefined ? previous.metadata : { ...previous.metadata, managedFields };
-  return withStatus({ ...previous, metadata } as Whole, next.status);
+  return withStatus({ ...previous, metadata } as CustomObject, next.status);
 }
 
 function selector(fields: readonly { readonly jsonPath: string }[]) {

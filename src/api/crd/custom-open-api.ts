@@ -1,5 +1,5 @@
 /**
- * What OpenAPI says of a custom resource: its author's schema with what every resource has.
+ * The OpenAPI schema of a custom resource: the definition's schema plus the standard fields.
  * Follows apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
@@ -25,7 +25,7 @@ interface Gvk {
   readonly kind: string;
 }
 
-/** The component of a kind; a schema that keeps everything says nothing of its fields. */
+/** Returns a kind's OpenAPI component. */
 export function openApiOf(schema: JsonSchema, { group, version, kind }: Gvk): JsonObject {
   const base = schema as unknown as JsonObject;
   const own = (base['properties'] ?? {}) as JsonObject;

@@ -1,6 +1,6 @@
 /**
- * The scale of a custom resource, by the paths that its definition names.
- * Follows apiextensions-apiserver pkg/registry/customresource/etcd.go (ScaleREST).
+ * The scale subresource of a custom resource, using the paths in its definition. Follows
+ * apiextensions-apiserver pkg/registry/customresource/etcd.go (ScaleREST).
  */
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';

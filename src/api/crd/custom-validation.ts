@@ -1,6 +1,6 @@
 /**
- * All that a custom resource is held to, in the order of
- * apiextensions-apiserver pkg/registry/customresource/{strategy,validator,status_strategy}.go.
+ * Validates a custom resource, in the order of apiextensions-apiserver
+ * pkg/registry/customresource/{strategy,validator,status_strategy}.go.
  */
 import { type FieldError, invalid } from '../field.ts';
 import type { Kind } from '../kind.ts';
@@ -49,7 +49,7 @@ export function customValidation(
   };
 }
 
-/** After these, rules would be run on what they do not expect. */
+/** After these errors the CEL rules are skipped, because they would see unexpected data. */
 const blocking: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -74,7 +74,7 @@ function typeErrors({ kind, apiVersion }: ApiObject, gvk: Gvk): readonly FieldEr
   ];
 }
 
-/** The status is checked by its own part of the schema. */
+/** Validates the status against its own part of the schema. */
 function statusErrors(
   schema: JsonSchema,
   next: ApiObject & { readonly status?: Json },
@@ -85,7 +85,7 @@ function statusErrors(
   return validateValue(own, next.status, previous?.status, 'status');
 }
 
-/** A list that held something twice before may go on doing so. */
+/** Duplicates are allowed if the old object already had some. */
 function listErrors(schema: JsonSchema, value: Json, old: Json | undefined): readonly FieldError[] {
   if (old !== undefined && validateLists(schema, old).length > 0) return [];
   return validateLists(schema, value);
@@ -99,8 +99,8 @@ function scaleErrors(object: ApiObject, path: string | undefined): readonly Fiel
   if (value === undefined) return [];
   if (typeof value !== 'number' || !Number.isInteger(value)) {
     const type = typeof value === 'number' ? 'float64' : goTypeOf(value);
-    const words = `${path} accessor error: ${JSON.stringify(value)} is of the type ${type}, expected int64`;
-    return [invalid(path, 0, words.replace(JSON.stringify(value), String(value)))];
+    const detail = `${path} accessor error: ${JSON.stringify(value)} is of the type ${type}, expected int64`;
+    return [invalid(path, 0, detail.replace(JSON.stringify(value), String(value)))];
   }
   if (value < 0) return [invalid(path, value, 'should be a non-negative integer')];
   if (value <= int32Max) return [];

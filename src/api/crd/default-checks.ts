@@ -1,6 +1,6 @@
 /**
- * Defaults have to be as their schema wants values.
- * Follows apiextensions-apiserver pkg/apiserver/schema/defaulting/validation.go.
+ * Checks that a schema's defaults are valid values. Follows apiextensions-apiserver
+ * pkg/apiserver/schema/defaulting/validation.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid } from '../field.ts';

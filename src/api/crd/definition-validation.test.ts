@@ -32,7 +32,7 @@ const definition = (spec: Change = {}, version: Change = {}, metadata: Change = 
 const withSpec = (schema: Change) =>
   definition({}, { schema: { openAPIV3Schema: { type: 'object', properties: { spec: schema } } } });
 
-const told = (next: CustomResourceDefinition, previous?: CustomResourceDefinition): string[] =>
+const errorsOf = (next: CustomResourceDefinition, previous?: CustomResourceDefinition): string[] =>
   validateDefinition(next, previous, '').map(fieldErrorText);
 
 const at = 'spec.validation.openAPIV3Schema';
@@ -41,7 +41,7 @@ const label =
   "alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', " +
   "regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
 
-describe('what a definition says of itself', () => {
+describe("validates a definition's spec", () => {
   const cases: readonly (readonly [string, CustomResourceDefinition, string[]])[] = [
     ['nothing wrong', definition(), []],
     [
@@ -126,11 +126,11 @@ describe('what a definition says of itself', () => {
     ],
   ];
   it.each(cases)('%s', (_, next, expected) => {
-    expect(told(next)).toEqual(expected);
+    expect(errorsOf(next)).toEqual(expected);
   });
 });
 
-describe('schemas', () => {
+describe('validates schemas', () => {
   const cases: readonly (readonly [string, Change, string[]])[] = [
     [
       'a field without a type',
@@ -194,18 +194,18 @@ describe('schemas', () => {
     ],
   ];
   it.each(cases)('%s', (_, schema, expected) => {
-    expect(told(withSpec(schema))).toEqual(expected);
+    expect(errorsOf(withSpec(schema))).toEqual(expected);
   });
 });
 
-it('what anyOf says is about fields that stand outside', () => {
+it('requires a field used in anyOf to be declared outside it too', () => {
   const schema = { type: 'object', anyOf: [{ properties: { k: { minimum: 1 } } }] };
-  expect(told(definition({}, { schema: { openAPIV3Schema: schema } }))).toEqual([
+  expect(errorsOf(definition({}, { schema: { openAPIV3Schema: schema } }))).toEqual([
     `${at}.properties[k]: Required value: because it is defined in ${at}.anyOf[0].properties[k]`,
   ]);
 });
 
-describe('rules', () => {
+describe('validates CEL rules', () => {
   const shown = (rule: string, more = 'Message:"", MessageExpression:""'): string =>
     `apiextensions.ValidationRule{Rule:${JSON.stringify(rule)}, ${more}, ` +
     'Reason:(*apiextensions.FieldValueErrorReason)(nil), FieldPath:"", OptionalOldSelf:(*bool)(nil)}';
@@ -257,11 +257,11 @@ describe('rules', () => {
       properties: { a: { type: 'integer' } },
       'x-kubernetes-validations': [rule],
     };
-    expect(told(withSpec(schema))).toEqual(expected);
+    expect(errorsOf(withSpec(schema))).toEqual(expected);
   });
 });
 
-describe('changes', () => {
+describe('validates updates', () => {
   const established = (one: CustomResourceDefinition): CustomResourceDefinition => ({
     ...one,
     status: {
@@ -269,20 +269,22 @@ describe('changes', () => {
       conditions: [{ type: 'Established', status: 'True', reason: '', message: '' }],
     },
   });
-  it('keeps scope and kind of what is established', () => {
+  it('forbids changing the scope of an established definition', () => {
     const old = established(definition());
     const next = { ...old, spec: definition({ scope: 'Cluster' }).spec };
-    expect(told(next, old)).toEqual(['spec.scope: Invalid value: "Cluster": field is immutable']);
+    expect(errorsOf(next, old)).toEqual([
+      'spec.scope: Invalid value: "Cluster": field is immutable',
+    ]);
   });
 
-  it('keeps versions that something may be stored in', () => {
+  it('forbids removing a stored version', () => {
     const old = established(definition());
     const next: CustomResourceDefinition = {
       ...old,
       spec: definition({}, { name: 'v2' }).spec,
       status: { ...old.status, storedVersions: ['v1', 'v2'] },
     };
-    expect(told(next, old)).toEqual([
+    expect(errorsOf(next, old)).toEqual([
       'status.storedVersions[0]: Invalid value: "v1": missing from spec.versions; v1 was previously a storage ' +
         'version, and must remain in spec.versions until a storage migration ensures no data remains persisted ' +
         'in v1 and removes v1 from status.storedVersions',

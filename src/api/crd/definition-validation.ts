@@ -1,7 +1,7 @@
 /**
- * All that a CustomResourceDefinition is held to, in upstream's order and words.
- * Follows apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go. As there, what
- * all versions say alike is said once, at the top (v1/conversion.go).
+ * Validates a CustomResourceDefinition, with upstream's order and messages. Follows
+ * apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go. As upstream, fields that
+ * are equal in all versions are moved to the top level first (v1/conversion.go).
  */
 import { type FieldError, at, child, invalid, notSupported, required } from '../field.ts';
 import { isDns1035Label, isDnsSubdomain, nameIsDnsSubdomain } from '../names.ts';
@@ -16,7 +16,7 @@ import { conversionErrors } from './conversion-validation.ts';
 import { isConditionTrue } from './custom-kind.ts';
 import { shownStrings, shownVersions } from './go-structs.ts';
 import { nameErrors } from './name-validation.ts';
-import { type Hoisted, hoisted, versionErrors } from './version-validation.ts';
+import { type HoistedSpec, hoistCommonFields, versionErrors } from './version-validation.ts';
 
 type Errors = FieldError[];
 
@@ -69,11 +69,11 @@ function storedErrors({ spec, status }: CustomResourceDefinition): Errors {
     );
   const gone = stored.flatMap((name, i) => {
     if (names.includes(name)) return [];
-    const words =
+    const detail =
       `missing from spec.versions; ${name} was previously a storage version, and must remain in ` +
       'spec.versions until a storage migration ensures no data remains persisted in ' +
       `${name} and removes ${name} from status.storedVersions`;
-    return [invalid(at(path, i), name, words)];
+    return [invalid(at(path, i), name, detail)];
   });
   return [...missing, ...gone];
 }
@@ -98,9 +98,9 @@ function preserveErrors(
 ): Errors {
   if (previous?.spec.preserveUnknownFields === true || spec.preserveUnknownFields !== true)
     return [];
-  const words =
+  const detail =
     'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
-  return [invalid('spec.preserveUnknownFields', true, words)];
+  return [invalid('spec.preserveUnknownFields', true, detail)];
 }
 
 function changeErrors(next: CustomResourceDefinition, previous: CustomResourceDefinition): Errors {
@@ -118,7 +118,7 @@ function changeErrors(next: CustomResourceDefinition, previous: CustomResourceDe
 }
 
 function specErrors(given: CustomResourceDefinitionSpec, path: string): Errors {
-  const spec = hoisted(given);
+  const spec = hoistCommonFields(given);
   const errors = [...groupErrors(spec.group, path), ...scopeErrors(spec.scope, path)];
   if (spec.validation?.openAPIV3Schema === undefined) {
     spec.versions.forEach(({ schema }, i) => {
@@ -128,8 +128,8 @@ function specErrors(given: CustomResourceDefinitionSpec, path: string): Errors {
     });
   }
   if (spec.preserveUnknownFields === true && hasDefaults(spec)) {
-    const words = 'must be false in order to use defaults in the schema';
-    errors.push(invalid(child(path, 'preserveUnknownFields'), true, words));
+    const detail = 'must be false in order to use defaults in the schema';
+    errors.push(invalid(child(path, 'preserveUnknownFields'), true, detail));
   }
   errors.push(...allVersionErrors(spec, path), ...requiredNames(spec, path));
   errors.push(...nameErrors(spec.names, child(path, 'names')));
@@ -140,8 +140,8 @@ function specErrors(given: CustomResourceDefinitionSpec, path: string): Errors {
     conversion.strategy !== 'None' &&
     spec.preserveUnknownFields === true
   ) {
-    const words = 'must be None if spec.preserveUnknownFields is true';
-    errors.push(invalid(child(path, 'conversion.strategy'), conversion.strategy, words));
+    const detail = 'must be None if spec.preserveUnknownFields is true';
+    errors.push(invalid(child(path, 'conversion.strategy'), conversion.strategy, detail));
   }
   errors.push(...conversionErrors(conversion, child(path, 'conversion')));
   return errors;
@@ -150,7 +150,7 @@ function specErrors(given: CustomResourceDefinitionSpec, path: string): Errors {
 const hasStatus = ({ versions }: CustomResourceDefinitionSpec): boolean =>
   versions.some(({ subresources }) => subresources?.status !== undefined);
 
-const hasDefaults = ({ versions, validation }: Hoisted): boolean =>
+const hasDefaults = ({ versions, validation }: HoistedSpec): boolean =>
   [validation, ...versions.map(({ schema }) => schema)].some((schema) =>
     JSON.stringify(schema?.openAPIV3Schema ?? {}).includes('"default":'),
   );
@@ -171,7 +171,7 @@ function scopeErrors(scope: string, parent: string): Errors {
   return scopes.includes(scope) ? [] : [notSupported(path, scope, scopes)];
 }
 
-function allVersionErrors(spec: Hoisted, parent: string): Errors {
+function allVersionErrors(spec: HoistedSpec, parent: string): Errors {
   const path = child(parent, 'versions');
   const { versions } = spec;
   const errors = versions.flatMap((version, i) => {
@@ -189,8 +189,8 @@ function allVersionErrors(spec: Hoisted, parent: string): Errors {
     errors.push(invalid(path, shownVersions(versions), 'must contain unique version names'));
   }
   if (versions.filter(({ storage }) => storage).length !== 1) {
-    const words = 'must have exactly one version marked as storage version';
-    errors.push(invalid(path, shownVersions(versions), words));
+    const detail = 'must have exactly one version marked as storage version';
+    errors.push(invalid(path, shownVersions(versions), detail));
   }
   const first = versions[0]?.name ?? '';
   const problems = first === '' ? [] : isDns1035Label(first);
@@ -201,7 +201,7 @@ function allVersionErrors(spec: Hoisted, parent: string): Errors {
 
 const hasOwnStatus = (
   { subresources }: CustomResourceDefinitionVersion,
-  { top }: Hoisted,
+  { top }: HoistedSpec,
 ): boolean => (subresources ?? top.subresources)?.status !== undefined;
 
 function deprecationErrors(version: CustomResourceDefinitionVersion, parent: string): Errors {
@@ -214,10 +214,10 @@ function deprecationErrors(version: CustomResourceDefinitionVersion, parent: str
   if (text === '') problems.push('must not be an empty string');
   const odd = text.search(/[\x00-\x1f\x7f]/);
   if (odd >= 0) {
-    const words = `non-printable character found at index ${odd}`;
-    problems.push(`must only contain printable UTF-8 characters; ${words}`);
+    const detail = `non-printable character found at index ${odd}`;
+    problems.push(`must only contain printable UTF-8 characters; ${detail}`);
   }
-  return problems.map((words) => invalid(path, text, words));
+  return problems.map((detail) => invalid(path, text, detail));
 }
 
 function requiredNames({ names }: CustomResourceDefinitionSpec, path: string): Errors {

@@ -1,6 +1,6 @@
 /**
- * Whole resources inside a resource (`x-kubernetes-embedded-resource`): they have an apiVersion, a
- * kind, and metadata in order. Follows apiextensions-apiserver
+ * Validates embedded resources (`x-kubernetes-embedded-resource`), which need an apiVersion, a kind
+ * and valid metadata. Follows apiextensions-apiserver
  * pkg/apiserver/schema/objectmeta/validation.go.
  */
 import { type FieldError, at, child, invalid, required } from '../field.ts';
@@ -8,7 +8,7 @@ import { isDns1035Label, nameIsPathSegment } from '../names.ts';
 import type { ObjectMeta } from '../object.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { validateObjectMeta } from '../validation/object-meta.ts';
-import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
+import { type JsonSchema, propertySchema, mapValueSchema } from './json-schema.ts';
 
 export function validateEmbedded(
   schema: JsonSchema | undefined,
@@ -24,8 +24,8 @@ export function validateEmbedded(
   if (!isObject(value)) return [];
   const own = schema['x-kubernetes-embedded-resource'] === true ? resourceErrors(value, path) : [];
   const below = Object.keys(value).flatMap((key) => {
-    const field = fieldOf(schema, key);
-    const where = field === valuesOf(schema) ? at(path, key) : child(path, key);
+    const field = propertySchema(schema, key);
+    const where = field === mapValueSchema(schema) ? at(path, key) : child(path, key);
     return validateEmbedded(field, value[key] as Json, where);
   });
   return [...own, ...below];
@@ -51,6 +51,6 @@ function resourceErrors(object: JsonObject, path: string): FieldError[] {
 function kindErrors(kind: string, path: string): FieldError[] {
   const problems = isDns1035Label(kind.toLowerCase());
   if (problems.length === 0) return [];
-  const words = `may have mixed case, but should otherwise match: ${problems.join(',')}`;
-  return [invalid(path, kind, words)];
+  const detail = `may have mixed case, but should otherwise match: ${problems.join(',')}`;
+  return [invalid(path, kind, detail)];
 }

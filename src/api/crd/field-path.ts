@@ -1,14 +1,14 @@
 /**
- * Paths to fields as rules and selectable fields name them: `.spec.x`, `.m['key']`.
- * Follows apiextensions-apiserver pkg/apiserver/schema/cel/validation.go (ValidFieldPath).
+ * Field paths in rules and selectable fields: `.spec.x`, `.m['key']`. Follows
+ * apiextensions-apiserver pkg/apiserver/schema/cel/validation.go (ValidFieldPath).
  */
-import { type JsonSchema, valuesOf } from './json-schema.ts';
+import { type JsonSchema, mapValueSchema } from './json-schema.ts';
 
 export type FieldPath =
   | { readonly path: string; readonly schema: JsonSchema; readonly problem?: undefined }
   | { readonly problem: string };
 
-/** Follows a path through a schema. */
+/** Resolves a path in a schema. */
 export function readFieldPath(text: string, root: JsonSchema, allowsBrackets = true): FieldPath {
   let schema = root;
   let path = '';
@@ -20,7 +20,7 @@ export function readFieldPath(text: string, root: JsonSchema, allowsBrackets = t
     if (whole === '') return { problem: unexpected(rest, allowsBrackets) };
     const { properties } = schema;
     const isNamed = properties !== undefined && Object.hasOwn(properties, name);
-    const next = isNamed ? properties[name] : key === null ? undefined : valuesOf(schema);
+    const next = isNamed ? properties[name] : key === null ? undefined : mapValueSchema(schema);
     if (next === undefined) return { problem: 'does not refer to a valid field' };
     path = isNamed ? (path === '' ? name : `${path}.${name}`) : `${path}[${name}]`;
     schema = next;

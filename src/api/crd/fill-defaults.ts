@@ -1,12 +1,12 @@
 /**
- * Fills in a structural schema's defaults. A null where none is allowed counts as absent: it takes
- * the default, or goes. Follows apiextensions-apiserver pkg/apiserver/schema/defaulting
+ * Applies a structural schema's defaults. A null in a non-nullable field counts as absent: it is
+ * defaulted or removed. Follows apiextensions-apiserver pkg/apiserver/schema/defaulting
  * (algorithm.go, prunenulls.go).
  */
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
-import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
+import { type JsonSchema, propertySchema, mapValueSchema } from './json-schema.ts';
 
-/** The value itself if nothing had to change. */
+/** Returns the value with its defaults, or the same value if nothing changes. */
 export function fillDefaults(schema: JsonSchema | undefined, value: Json): Json {
   if (schema === undefined) return value;
   if (Array.isArray(value)) return fillList(schema, value as readonly Json[]);
@@ -43,7 +43,7 @@ function fillObject(schema: JsonSchema, object: JsonObject): JsonObject {
   }
   for (const key in copy ?? object) {
     const before = (copy ?? object)[key] as Json;
-    const field = fieldOf(schema, key);
+    const field = propertySchema(schema, key);
     if (field === undefined) continue;
     const after = filledField(schema, field, before);
     if (after === before) continue;
@@ -56,5 +56,5 @@ function fillObject(schema: JsonSchema, object: JsonObject): JsonObject {
 
 function filledField(schema: JsonSchema, field: JsonSchema, value: Json): Json | undefined {
   if (!isBadNull(value, field)) return fillDefaults(field, value);
-  return field === valuesOf(schema) ? field.default : undefined;
+  return field === mapValueSchema(schema) ? field.default : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Finalizers of custom resources should say whose they are.
- * Follows apiextensions-apiserver pkg/registry/customresource/validator.go.
+ * Warns about finalizers of custom resources that are not domain-qualified. Follows
+ * apiextensions-apiserver pkg/registry/customresource/validator.go.
  */
 import { isQualifiedName } from '../names.ts';
 import type { ApiObject } from '../object.ts';
@@ -12,7 +12,7 @@ export const finalizerWarnings = ({ metadata }: ApiObject): readonly string[] =>
 
 function warningsOf(name: string): readonly string[] {
   const head = `metadata.finalizers: ${JSON.stringify(name)}: `;
-  const found = isQualifiedName(name).map((words) => head + words);
+  const found = isQualifiedName(name).map((message) => head + message);
   if (name.includes('/') || standard.has(name)) return found;
   const including = name.includes('.') ? ' including a path (/)' : '';
   return [

@@ -1,6 +1,6 @@
 /**
- * The formats that a schema may ask of a text; others are ignored.
- * Follows apiextensions-apiserver pkg/apiserver/validation/formats.go and kube-openapi
+ * The string formats that a schema can require. Other formats are ignored. Follows
+ * apiextensions-apiserver pkg/apiserver/validation/formats.go and kube-openapi
  * pkg/validation/strfmt.
  */
 import { parseTime } from '../../kernel/calendar.ts';
@@ -12,7 +12,10 @@ const uuid = (version: string): RegExp =>
 const octet = '(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)';
 const ipv4 = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 
-/** Eight groups, or fewer around one `::`; the last two may be an IPv4 address. */
+/**
+ * Whether a text is an IPv6 address: eight groups, or fewer with one `::`. The last two may be
+ * IPv4.
+ */
 export function isIpv6(text: string): boolean {
   const halves = text.split('::');
   if (halves.length > 2 || !text.includes(':')) return false;
@@ -80,6 +83,6 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
     text.length <= 253 && new RegExp(`^${label}(\\.${label})*$`).test(text),
 };
 
-/** Whether a text is of a format; true for formats that nobody checks. */
+/** Whether a string has a format. Always true for unknown formats. */
 export const isOfFormat = (format: string, text: string): boolean =>
   Object.hasOwn(formats, format) ? (formats[format]?.(text) ?? true) : true;

@@ -1,6 +1,7 @@
 /**
- * Go's regular expressions (RE2 syntax) as JavaScript's. Simplified: what the two share, flags at
- * the beginning, `\A`, `\z`, `\Q…\E` and POSIX classes.
+ * Translates Go's regular expressions (RE2 syntax) to JavaScript's. Simplified: regular expressions
+ * support the syntax that Go and JavaScript share, plus leading flags, `\A`, `\z`, `\Q…\E` and
+ * POSIX classes.
  */
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 
@@ -21,15 +22,15 @@ const posix: Readonly<Record<string, string>> = {
   xdigit: '0-9A-Fa-f',
 };
 
-const known = new Map<string, RegExp | undefined>();
-const knownMax = 500;
+const cache = new Map<string, RegExp | undefined>();
+const cacheMax = 500;
 
-/** Undefined if it is no regular expression. */
+/** Compiles a Go pattern, with a cache. Returns undefined if it is invalid. */
 export function goPattern(text: string): RegExp | undefined {
-  if (known.has(text)) return known.get(text);
-  if (known.size >= knownMax) known.clear();
+  if (cache.has(text)) return cache.get(text);
+  if (cache.size >= cacheMax) cache.clear();
   const pattern = read(text);
-  known.set(text, pattern);
+  cache.set(text, pattern);
   return pattern;
 }
 
@@ -43,7 +44,7 @@ function read(text: string): RegExp | undefined {
     .replace(/\(\?P</g, '(?<')
     .replace(/\\A/g, '(?<![\\s\\S])')
     .replace(/\\z/g, '(?![\\s\\S])');
-  // Go has no look-around and no references back.
+  // Go has no lookaround and no backreferences.
   if (/\(\?<?[=!]/.test(text) || /(?:^|[^\\])(?:\\\\)*\\[1-9]/.test(text)) return undefined;
   try {
     return linearRegExp(body, /\\[pP]/.test(body) ? `${flags}u` : flags);

@@ -1,15 +1,18 @@
-/** Go's `%#v` of what the definition's errors show of it (pkg/apis/apiextensions/types.go). */
+/**
+ * Formats parts of a definition like Go's `%#v`, for error messages
+ * (pkg/apis/apiextensions/types.go).
+ */
 import { type Shown, goQuote, goText } from '../../lib/go/text.ts';
 import type { CustomResourceDefinitionVersion } from '../types.gen.ts';
 import type { ValidationRule } from './json-schema.ts';
 
 const pkg = 'apiextensions.';
 
-/** Addresses differ from run to run; one stands for all. */
+/** Formats a pointer. Real addresses vary between runs, so one fixed address is used. */
 const pointer = (type: string, value: unknown): string =>
   `(*${type})(${value === undefined ? 'nil' : '0xc000000000'})`;
 
-/** `[]string{"v1"}`. */
+/** Formats strings as `[]string{"v1"}`. */
 export const shownStrings = (values: readonly string[]): Shown =>
   goText(values.length === 0 ? '[]string{}' : `[]string{${values.map(goQuote).join(', ')}}`);
 

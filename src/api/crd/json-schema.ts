@@ -52,15 +52,16 @@ export interface JsonSchema {
   readonly 'x-kubernetes-validations'?: readonly ValidationRule[];
 }
 
-/** The schema of the values of a map; undefined where any or none is allowed. */
-export const valuesOf = ({ additionalProperties: values }: JsonSchema): JsonSchema | undefined =>
-  typeof values === 'object' ? values : undefined;
+/** Returns the schema of a map's values, or undefined if `additionalProperties` is not a schema. */
+export const mapValueSchema = ({
+  additionalProperties: values,
+}: JsonSchema): JsonSchema | undefined => (typeof values === 'object' ? values : undefined);
 
-/** What is below `key`: a field of its own, or one of a map's values. */
-export const fieldOf = (schema: JsonSchema, key: string): JsonSchema | undefined => {
+/** Returns the schema for `key`: a named property, or else the map's values. */
+export const propertySchema = (schema: JsonSchema, key: string): JsonSchema | undefined => {
   const { properties } = schema;
   if (properties !== undefined && Object.hasOwn(properties, key)) return properties[key];
-  return valuesOf(schema);
+  return mapValueSchema(schema);
 };
 
 /** Fields that every resource has, whatever its schema says. */

@@ -1,4 +1,4 @@
-/** Names of a definition. Follows ValidateCustomResourceDefinitionNames. */
+/** Validates a definition's names. Follows ValidateCustomResourceDefinitionNames. */
 import { type FieldError, at, child, invalid } from '../field.ts';
 import { isDns1035Label } from '../names.ts';
 import type { CustomResourceDefinitionNames } from '../types.gen.ts';
@@ -14,14 +14,14 @@ export function nameErrors(names: CustomResourceDefinitionNames, path: string): 
     ...shortNames.flatMap((name, i) => labelErrors(name, at(child(path, 'shortNames'), i))),
   ];
   if (kind && kind === listKind) {
-    const words = 'kind and listKind may not be the same';
-    errors.push(invalid(child(path, 'listKind'), listKind, words));
+    const detail = 'kind and listKind may not be the same';
+    errors.push(invalid(child(path, 'listKind'), listKind, detail));
   }
   const more = categories.flatMap((name, i) => labelErrors(name, at(child(path, 'categories'), i)));
   return [...errors, ...more];
 }
 
-/** @param mixed words of names that may have capitals */
+/** @param mixed the message prefix for a name that may have capitals. */
 function labelErrors(name: string | undefined, path: string, mixed?: string): FieldError[] {
   if (!name) return [];
   const problems = isDns1035Label(mixed === undefined ? name : name.toLowerCase());

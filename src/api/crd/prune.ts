@@ -1,23 +1,23 @@
 /**
- * Drops what a structural schema does not know, and says what that was.
- * Follows apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
+ * Drops the fields that a structural schema does not declare, and reports them. Follows
+ * apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
  */
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
-import { type JsonSchema, resourceFields, valuesOf } from './json-schema.ts';
+import { type JsonSchema, resourceFields, mapValueSchema } from './json-schema.ts';
 
-/** Paths of unknown fields, such as `spec.list[0].x`. */
-export interface Pruned {
+/** The pruned object, and the paths of the unknown fields, such as `spec.list[0].x`. */
+export interface PruneResult {
   readonly object: JsonObject;
   readonly unknown: readonly string[];
 }
 
-/** A whole resource: its apiVersion, kind and metadata stay. */
-export function prune(schema: JsonSchema, object: JsonObject): Pruned {
+/** Prunes a whole resource. Its apiVersion, kind and metadata are kept. */
+export function prune(schema: JsonSchema, object: JsonObject): PruneResult {
   const unknown: string[] = [];
   return { object: pruneObject(schema, object, '', unknown, true), unknown };
 }
 
-/** Any value, such as a default. */
+/** Prunes any value, such as a default. */
 export function pruneValue(schema: JsonSchema | undefined, value: Json): Json {
   return pruneAny(schema, value, '', []);
 }
@@ -72,7 +72,7 @@ function pruneObject(
     let after: Json | undefined;
     if (field !== undefined) after = pruneAny(field, before, where, unknown);
     else if (additionalProperties !== undefined && additionalProperties !== false) {
-      after = pruneAny(valuesOf(schema ?? {}), before, where, unknown);
+      after = pruneAny(mapValueSchema(schema ?? {}), before, where, unknown);
     } else if (preserves) continue;
     else unknown.push(where);
     if (after === before) continue;

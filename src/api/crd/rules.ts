@@ -1,7 +1,7 @@
 /**
- * The rules of a schema (`x-kubernetes-validations`), compiled once and run over objects.
- * Follows apiextensions-apiserver pkg/apiserver/schema/cel/{compilation,validation}.go. Cost limits
- * are left out.
+ * Compiles a schema's CEL rules (`x-kubernetes-validations`) and runs them on objects. Follows
+ * apiextensions-apiserver pkg/apiserver/schema/cel/{compilation,validation}.go. Cost limits are
+ * left out.
  */
 import { type CelProgram, CelScope, asResource, declareSchema, toCel } from '../cel/index.ts';
 import { Optional } from '@marcbachmann/cel-js';
@@ -9,9 +9,9 @@ import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid } from '../field.ts';
 import { type Json, isObject } from '../../lib/json.ts';
 import { readFieldPath } from './field-path.ts';
-import { type JsonSchema, type ValidationRule, valuesOf } from './json-schema.ts';
+import { type JsonSchema, type ValidationRule, mapValueSchema } from './json-schema.ts';
 
-/** A rule that can be run, or what is wrong with it. */
+/** A compiled rule, or its compile errors. */
 export interface CompiledRule {
   readonly rule: ValidationRule;
   readonly program?: CelProgram;
@@ -19,11 +19,11 @@ export interface CompiledRule {
   readonly usesOldSelf: boolean;
   readonly problem?: string;
   readonly messageProblem?: string;
-  /** Where its failures are said to be, below the value. */
+  /** The path, relative to the value, at which failures are reported. */
   readonly path: string;
 }
 
-/** The rules of one value, and of what is below it. */
+/** The rules of one value and of its descendants. */
 export interface RuleTree {
   readonly schema: JsonSchema;
   readonly rules: readonly CompiledRule[];
@@ -58,15 +58,15 @@ function compileRule(schema: JsonSchema, rule: ValidationRule, scope: CelScope):
     return { ...base, usesOldSelf: false, problem: `compilation failed: ${problem}` };
   }
   if (program.type !== 'bool' && program.type !== 'dyn') {
-    const words = 'cel expression must evaluate to a bool';
-    return { ...base, usesOldSelf: false, problem: words };
+    const detail = 'cel expression must evaluate to a bool';
+    return { ...base, usesOldSelf: false, problem: detail };
   }
   const compiled = { ...base, program, usesOldSelf: program.uses('oldSelf') };
   if (rule.messageExpression === undefined) return compiled;
   const message = scope.compile(rule.messageExpression);
   if (message.program === undefined) {
-    const words = `messageExpression compilation failed: ${message.problem}`;
-    return { ...compiled, messageProblem: words };
+    const detail = `messageExpression compilation failed: ${message.problem}`;
+    return { ...compiled, messageProblem: detail };
   }
   if (message.program.type !== 'string' && message.program.type !== 'dyn') {
     return { ...compiled, messageProblem: 'messageExpression must evaluate to a string' };
@@ -74,11 +74,11 @@ function compileRule(schema: JsonSchema, rule: ValidationRule, scope: CelScope):
   return { ...compiled, message: message.program };
 }
 
-/** All rules below a schema; undefined if there are none. */
+/** Compiles all rules in a schema. Returns undefined if there are none. */
 export function ruleTree(schema: JsonSchema, isRoot = false): RuleTree | undefined {
   const rules = compileRules(schema, isRoot);
   const items = schema.items === undefined ? undefined : ruleTree(schema.items);
-  const mapped = valuesOf(schema);
+  const mapped = mapValueSchema(schema);
   const values = mapped === undefined ? undefined : ruleTree(mapped);
   const fields: Record<string, RuleTree> = {};
   for (const key of Object.keys(schema.properties ?? {})) {
@@ -98,7 +98,7 @@ export function ruleTree(schema: JsonSchema, isRoot = false): RuleTree | undefin
   };
 }
 
-/** Runs all rules over a value; those about changes only where there is an old value beside it. */
+/** Runs all rules on a value. Transition rules run only where there is a matching old value. */
 export function runRules(
   tree: RuleTree | undefined,
   value: Json,
@@ -157,7 +157,7 @@ function runOwn(
     if (rule.usesOldSelf && oldSelf === null && !isOptional) continue;
     const old = isOptional ? (oldSelf === null ? Optional.none() : Optional.of(oldSelf)) : oldSelf;
     const error = runRule(tree, rule, { self, oldSelf: old }, path);
-    // What has not changed may keep its faults.
+    // Ratcheting: an unchanged value may stay invalid.
     if (error !== undefined && (rule.usesOldSelf || !isSame)) errors.push(error);
   }
   return errors;
@@ -177,12 +177,12 @@ function runRule(
   if (program === undefined) return invalid(where, type, `rule compile error: ${problem}`);
   const outcome = program.run(variables);
   if (outcome.problem !== undefined) {
-    const words =
+    const detail =
       outcome.problem === 'no such overload'
         ? `'no such overload': call arguments did not match a supported operator, function or ` +
           `macro signature for rule: ${rule.message ?? rule.rule}`
         : `${outcome.problem} evaluating rule: ${rule.message ?? rule.rule}`;
-    return invalid(where, type, words);
+    return invalid(where, type, detail);
   }
   if (outcome.value === true) return undefined;
   const place = below === '' ? where : path === '' ? below : `${path}.${below}`;
@@ -199,16 +199,16 @@ function messageOf(
   return isUsable ? text : ruleText(rule);
 }
 
-/** The reason that a rule asks for decides the kind of error. */
-function failure(field: string, type: string, words: string, reason?: string): FieldError {
+/** Returns the error of the type that the rule's `reason` selects. */
+function failure(field: string, type: string, detail: string, reason?: string): FieldError {
   switch (reason) {
     case 'FieldValueForbidden':
-      return { type: 'FieldValueForbidden', field, message: `Forbidden: ${words}` };
+      return { type: 'FieldValueForbidden', field, message: `Forbidden: ${detail}` };
     case 'FieldValueRequired':
-      return { type: 'FieldValueRequired', field, message: `Required value: ${words}` };
+      return { type: 'FieldValueRequired', field, message: `Required value: ${detail}` };
     case 'FieldValueDuplicate':
       return { type: 'FieldValueDuplicate', field, message: `Duplicate value: "${type}"` };
     default:
-      return invalid(field, type, words);
+      return invalid(field, type, detail);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What a definition's schema may say at each place, and its rules as far as they can be compiled.
- * Follows apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go
+ * Validates a definition's schema, and checks that its rules compile. Follows
+ * apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go
  * (ValidateCustomResourceDefinitionOpenAPISchema, specStandardValidatorV3). Cost limits are left
  * out.
  */
@@ -16,20 +16,25 @@ import {
 import type { JsonObject } from '../../lib/json.ts';
 import { readFieldPath } from './field-path.ts';
 import { shownRule, shownStrings } from './go-structs.ts';
-import { type JsonSchema, type ValidationRule, resourceFields, valuesOf } from './json-schema.ts';
+import {
+  type JsonSchema,
+  type ValidationRule,
+  resourceFields,
+  mapValueSchema,
+} from './json-schema.ts';
 import { compileRules } from './rules.ts';
 
-/** Where in the schema one is. */
-interface Place {
+/** The current position in the schema. */
+interface SchemaPosition {
   readonly path: string;
   readonly isRoot: boolean;
-  /** Why no default may be set here. */
+  /** The reason why no default may be set here, if any. */
   readonly noDefault?: string;
-  /** Within a resource's apiVersion, kind or metadata. */
+  /** Whether this is inside a resource's apiVersion, kind or metadata. */
   readonly isMeta?: boolean;
-  /** From here on an old value cannot be found for a new one. */
+  /** The path below which old values cannot be matched with new ones. */
   readonly uncorrelated?: string;
-  /** Whether rules are compiled: not within allOf and the like. */
+  /** Whether rules are compiled here. They are not inside allOf and the like. */
   readonly hasRules: boolean;
 }
 
@@ -38,24 +43,26 @@ export interface SchemaErrors {
   readonly rules: FieldError[];
 }
 
-/** @param compiles false where the schema is not structural: its rules are not looked at */
+/**
+ * @param compiles false if the schema is not structural, in which case its rules are not compiled.
+ */
 export function checkSchema(schema: JsonSchema, path: string, compiles: boolean): SchemaErrors {
   return check(schema, { path, isRoot: true, hasRules: compiles });
 }
 
-function check(schema: JsonSchema | undefined, place: Place): SchemaErrors {
+function check(schema: JsonSchema | undefined, position: SchemaPosition): SchemaErrors {
   const errors: SchemaErrors = { schema: [], rules: [] };
   if (schema === undefined) return errors;
-  const { path } = place;
-  errors.schema.push(...unsupported(schema, place));
+  const { path } = position;
+  errors.schema.push(...unsupported(schema, position));
   if (schema.uniqueItems === true) {
-    const words =
+    const detail =
       'uniqueItems cannot be set to true since the runtime complexity becomes quadratic';
-    errors.schema.push(forbidden(child(path, 'uniqueItems'), words));
+    errors.schema.push(forbidden(child(path, 'uniqueItems'), detail));
   }
-  checkBelow(schema, place, errors);
+  checkBelow(schema, position, errors);
   errors.schema.push(...extensionErrors(schema, path));
-  checkRules(schema, place, errors);
+  checkRules(schema, position, errors);
   return errors;
 }
 
@@ -64,9 +71,9 @@ function add(errors: SchemaErrors, more: SchemaErrors): void {
   errors.rules.push(...more.rules);
 }
 
-function checkBelow(schema: JsonSchema, place: Place, errors: SchemaErrors): void {
-  const { path } = place;
-  const inner: Place = { ...place, isRoot: false };
+function checkBelow(schema: JsonSchema, position: SchemaPosition, errors: SchemaErrors): void {
+  const { path } = position;
+  const inner: SchemaPosition = { ...position, isRoot: false };
   const { additionalProperties, properties = {} } = schema;
   if (additionalProperties !== undefined) {
     const where = child(path, 'additionalProperties');
@@ -76,13 +83,13 @@ function checkBelow(schema: JsonSchema, place: Place, errors: SchemaErrors): voi
       );
     }
     const noDefault = 'inside additionalProperties applying to object metadata';
-    const meta = place.isMeta === true ? { noDefault } : {};
-    add(errors, check(valuesOf(schema), { ...inner, ...meta, path: where }));
+    const meta = position.isMeta === true ? { noDefault } : {};
+    add(errors, check(mapValueSchema(schema), { ...inner, ...meta, path: where }));
   }
   for (const name of Object.keys(properties)) {
-    add(errors, check(properties[name], propertyPlace(schema, place, name)));
+    add(errors, check(properties[name], propertyPosition(schema, position, name)));
   }
-  const logical: Place = { ...inner, hasRules: false };
+  const logical: SchemaPosition = { ...inner, hasRules: false };
   add(errors, check(schema.not, { ...logical, path: child(path, 'not') }));
   for (const name of ['allOf', 'oneOf', 'anyOf'] as const) {
     schema[name]?.forEach((one, i) => {
@@ -91,27 +98,35 @@ function checkBelow(schema: JsonSchema, place: Place, errors: SchemaErrors): voi
   }
   if (schema.items === undefined || Array.isArray(schema.items)) return;
   const isFound = schema['x-kubernetes-list-type'] === 'map';
-  const lost = isFound ? {} : { uncorrelated: place.uncorrelated ?? path };
+  const lost = isFound ? {} : { uncorrelated: position.uncorrelated ?? path };
   add(errors, check(schema.items, { ...inner, ...lost, path: child(path, 'items') }));
 }
 
-function propertyPlace(schema: JsonSchema, place: Place, name: string): Place {
+function propertyPosition(
+  schema: JsonSchema,
+  position: SchemaPosition,
+  name: string,
+): SchemaPosition {
   const isMeta =
-    (place.isRoot || schema['x-kubernetes-embedded-resource'] === true) && resourceFields.has(name);
+    (position.isRoot || schema['x-kubernetes-embedded-resource'] === true) &&
+    resourceFields.has(name);
   const isAtomic = schema['x-kubernetes-map-type'] === 'atomic';
   return {
-    ...place,
+    ...position,
     isRoot: false,
-    path: at(child(place.path, 'properties'), name),
-    ...(isAtomic ? { uncorrelated: place.uncorrelated ?? place.path } : {}),
+    path: at(child(position.path, 'properties'), name),
+    ...(isAtomic ? { uncorrelated: position.uncorrelated ?? position.path } : {}),
     ...(isMeta ? { isMeta } : {}),
-    ...(isMeta && place.isRoot ? { noDefault: `in top-level ${name}` } : {}),
+    ...(isMeta && position.isRoot ? { noDefault: `in top-level ${name}` } : {}),
   };
 }
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 
-function unsupported(schema: JsonSchema, { path, noDefault, isMeta }: Place): FieldError[] {
+function unsupported(
+  schema: JsonSchema,
+  { path, noDefault, isMeta }: SchemaPosition,
+): FieldError[] {
   const errors: FieldError[] = [];
   const { type } = schema;
   const raw = schema as unknown as JsonObject;
@@ -134,16 +149,16 @@ function unsupported(schema: JsonSchema, { path, noDefault, isMeta }: Place): Fi
     }
   }
   if (type === 'null') {
-    const words = 'type cannot be set to null, use nullable as an alternative';
-    errors.push(forbidden(child(path, 'type'), words));
+    const detail = 'type cannot be set to null, use nullable as an alternative';
+    errors.push(forbidden(child(path, 'type'), detail));
   }
   if (Array.isArray(schema.items)) {
-    const words = 'items must be a schema object and not an array';
-    errors.push(forbidden(child(path, 'items'), words));
+    const detail = 'items must be a schema object and not an array';
+    errors.push(forbidden(child(path, 'items'), detail));
   }
   if (isMeta === true && schema['x-kubernetes-embedded-resource'] === true) {
-    const words = 'must not be used inside of resource meta';
-    errors.push(forbidden(child(path, 'x-kubernetes-embedded-resource'), words));
+    const detail = 'must not be used inside of resource meta';
+    errors.push(forbidden(child(path, 'x-kubernetes-embedded-resource'), detail));
   }
   return errors;
 }
@@ -166,9 +181,9 @@ function extensionErrors(schema: JsonSchema, path: string): FieldError[] {
   return [...errors, ...listErrors(schema, path)];
 }
 
-function wrongType({ type = '' }: JsonSchema, path: string, words: string): FieldError {
+function wrongType({ type = '' }: JsonSchema, path: string, detail: string): FieldError {
   const where = child(path, 'type');
-  return type === '' ? required(where, words) : invalid(where, type, words);
+  return type === '' ? required(where, detail) : invalid(where, type, detail);
 }
 
 function listErrors(schema: JsonSchema, path: string): FieldError[] {
@@ -184,8 +199,10 @@ function listErrors(schema: JsonSchema, path: string): FieldError[] {
     errors.push(notSupported(where, listType, ['atomic', 'set', 'map']));
   }
   if (keys.length > 0 && listType !== 'map') {
-    const words = 'must be map if x-kubernetes-list-map-keys is non-empty';
-    errors.push(listType === undefined ? required(where, words) : invalid(where, listType, words));
+    const detail = 'must be map if x-kubernetes-list-map-keys is non-empty';
+    errors.push(
+      listType === undefined ? required(where, detail) : invalid(where, listType, detail),
+    );
   }
   if (listType === 'map') errors.push(...mapErrors(schema, keys, path));
   if (listType === 'map' || listType === 'set') errors.push(...nullErrors(schema, keys, path));
@@ -193,13 +210,13 @@ function listErrors(schema: JsonSchema, path: string): FieldError[] {
 }
 
 function setErrors(items: JsonSchema, path: string): FieldError[] {
-  const words = 'must be atomic as item of a list with x-kubernetes-list-type=set';
+  const detail = 'must be atomic as item of a list with x-kubernetes-list-type=set';
   const listType = items['x-kubernetes-list-type'];
   if (items.type === 'array' && listType !== undefined && listType !== 'atomic') {
-    return [invalid(child(path, 'items.x-kubernetes-list-type'), listType, words)];
+    return [invalid(child(path, 'items.x-kubernetes-list-type'), listType, detail)];
   }
   if (items.type !== 'object' || items['x-kubernetes-map-type'] === 'atomic') return [];
-  return [invalid(child(path, 'items.x-kubernetes-map-type'), listType ?? null, words)];
+  return [invalid(child(path, 'items.x-kubernetes-map-type'), listType ?? null, detail)];
 }
 
 function mapErrors(schema: JsonSchema, keys: readonly string[], path: string): FieldError[] {
@@ -210,12 +227,12 @@ function mapErrors(schema: JsonSchema, keys: readonly string[], path: string): F
     errors.push(required(where, 'must not be empty if x-kubernetes-list-type is map'));
   }
   if (items === undefined) {
-    const words = 'must have a schema if x-kubernetes-list-type is map';
-    return [...errors, required(child(path, 'items'), words)];
+    const detail = 'must have a schema if x-kubernetes-list-type is map';
+    return [...errors, required(child(path, 'items'), detail)];
   }
   if (items.type !== 'object') {
-    const words = "must be object if parent array's x-kubernetes-list-type is map";
-    return [...errors, invalid(child(path, 'items.type'), items.type ?? '', words)];
+    const detail = "must be object if parent array's x-kubernetes-list-type is map";
+    return [...errors, invalid(child(path, 'items.type'), items.type ?? '', detail)];
   }
   const seen = new Set<string>();
   for (const key of keys) {
@@ -225,8 +242,8 @@ function mapErrors(schema: JsonSchema, keys: readonly string[], path: string): F
         invalid(where, shownStrings(keys), 'entries must all be names of item properties'),
       );
     } else if (field.type === 'array' || field.type === 'object') {
-      const words = "must be a scalar type if parent array's x-kubernetes-list-type is map";
-      errors.push(invalid(`${at(child(path, 'items.properties'), key)}.type`, items.type, words));
+      const detail = "must be a scalar type if parent array's x-kubernetes-list-type is map";
+      errors.push(invalid(`${at(child(path, 'items.properties'), key)}.type`, items.type, detail));
     }
     if (seen.has(key)) {
       errors.push(invalid(where, shownStrings(keys), 'must not contain duplicate entries'));
@@ -242,8 +259,8 @@ function nullErrors(schema: JsonSchema, keys: readonly string[], path: string): 
   if (items === undefined) return [];
   const errors: FieldError[] = [];
   if (items.nullable === true) {
-    const words = `cannot be nullable when x-kubernetes-list-type is ${listType}`;
-    errors.push(forbidden(child(path, 'items.nullable'), words));
+    const detail = `cannot be nullable when x-kubernetes-list-type is ${listType}`;
+    errors.push(forbidden(child(path, 'items.nullable'), detail));
   }
   for (const key of listType === 'map' ? keys : []) {
     const field = items.properties?.[key];
@@ -251,8 +268,8 @@ function nullErrors(schema: JsonSchema, keys: readonly string[], path: string): 
     const where = at(child(path, 'items.properties'), key);
     const reason = 'this property is in x-kubernetes-list-map-keys, so it';
     if (items.required?.includes(key) !== true && field.default === undefined) {
-      const words = `${reason} must have a default or be a required property`;
-      errors.push(required(`${where}.default`, words));
+      const detail = `${reason} must have a default or be a required property`;
+      errors.push(required(`${where}.default`, detail));
     }
     if (field.nullable === true) {
       errors.push(forbidden(`${where}.nullable`, `${reason} cannot be nullable`));
@@ -268,15 +285,15 @@ const reasons = [
   'FieldValueRequired',
 ];
 
-function checkRules(schema: JsonSchema, place: Place, errors: SchemaErrors): void {
+function checkRules(schema: JsonSchema, position: SchemaPosition, errors: SchemaErrors): void {
   const rules = schema['x-kubernetes-validations'] ?? [];
   if (rules.length === 0) return;
-  const path = child(place.path, 'x-kubernetes-validations');
+  const path = child(position.path, 'x-kubernetes-validations');
   rules.forEach((rule, i) => errors.schema.push(...ruleErrors(schema, rule, at(path, i))));
-  // What is wrong with the schema would only come back in other words.
-  if (errors.schema.length > 0 || !place.hasRules) return;
-  const { uncorrelated } = place;
-  compileRules(schema, place.isRoot).forEach((compiled, i) => {
+  // Compiling rules against an invalid schema would only repeat its errors.
+  if (errors.schema.length > 0 || !position.hasRules) return;
+  const { uncorrelated } = position;
+  compileRules(schema, position.isRoot).forEach((compiled, i) => {
     const { rule, problem, messageProblem, usesOldSelf } = compiled;
     const where = at(path, i);
     if (problem !== undefined) {
@@ -286,11 +303,11 @@ function checkRules(schema: JsonSchema, place: Place, errors: SchemaErrors): voi
       errors.rules.push(invalid(`${where}.messageExpression`, shownRule(rule), messageProblem));
     }
     if (usesOldSelf && uncorrelated !== undefined) {
-      const words = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelated}`;
-      errors.rules.push(invalid(`${where}.rule`, rule.rule, words));
+      const detail = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelated}`;
+      errors.rules.push(invalid(`${where}.rule`, rule.rule, detail));
     } else if (!usesOldSelf && rule.optionalOldSelf !== undefined) {
-      const words = 'may not be set if oldSelf is not used in rule';
-      errors.rules.push(invalid(`${where}.optionalOldSelf`, rule.optionalOldSelf, words));
+      const detail = 'may not be set if oldSelf is not used in rule';
+      errors.rules.push(invalid(`${where}.optionalOldSelf`, rule.optionalOldSelf, detail));
     }
   });
 }
@@ -308,12 +325,12 @@ function ruleErrors(schema: JsonSchema, rule: ValidationRule, path: string): Fie
   } else if (hasLineBreak(trimmed)) {
     errors.push(invalid(`${path}.message`, message, 'message must not contain line breaks'));
   } else if (hasLineBreak(rule.rule.trim()) && trimmed === '') {
-    const words = 'message must be specified if rule contains line breaks';
-    errors.push(required(`${path}.message`, words));
+    const detail = 'message must be specified if rule contains line breaks';
+    errors.push(required(`${path}.message`, detail));
   }
   if (messageExpression !== '' && messageExpression.trim() === '') {
-    const words = 'messageExpression must be non-empty if specified';
-    errors.push(required(`${path}.messageExpression`, words));
+    const detail = 'messageExpression must be non-empty if specified';
+    errors.push(required(`${path}.messageExpression`, detail));
   }
   if (reason !== undefined && !reasons.includes(reason)) {
     errors.push(notSupported(`${path}.reason`, reason, reasons));

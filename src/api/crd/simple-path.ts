@@ -1,7 +1,7 @@
 /**
- * JSONPaths as CustomResourceDefinitions have them, in columns, scale and selectable fields:
- * `.spec.replicas`, `.metadata.labels.app\.kubernetes\.io/name`, `.spec.list[0].x`, `['a']`,
- * `[*]`, `[?(@.type=="Ready")].status`. Follows client-go util/jsonpath as far as that goes.
+ * The JSONPath subset that CustomResourceDefinitions use in columns, scale and selectable fields:
+ * `.spec.replicas`, `.metadata.labels.app\.kubernetes\.io/name`, `.spec.list[0].x`, `['a']`, `[*]`,
+ * `[?(@.type=="Ready")].status`. Follows client-go util/jsonpath.
  */
 import { type Json, isObject } from '../../lib/json.ts';
 
@@ -19,15 +19,15 @@ type Step =
 const token =
   /^(?:\.((?:\\.|[^.[\]\\])+)|\[\s*(-?\d+)\s*\]|\[\s*(?:'([^']*)'|"([^"]*)")\s*\]|(\.?\[\*\]|\.\*)|\[\?\(\s*@(.*?)\s*\)\])/;
 
-const known = new Map<string, readonly Step[] | undefined>();
-const knownMax = 1_000;
+const cache = new Map<string, readonly Step[] | undefined>();
+const cacheMax = 1_000;
 
-/** The steps of a path; undefined if it is none. */
+/** Parses a path, with a cache. Returns undefined if it is invalid. */
 function stepsOf(path: string): readonly Step[] | undefined {
-  if (known.has(path)) return known.get(path);
-  if (known.size >= knownMax) known.clear();
+  if (cache.has(path)) return cache.get(path);
+  if (cache.size >= cacheMax) cache.clear();
   const steps = read(path);
-  known.set(path, steps);
+  cache.set(path, steps);
   return steps;
 }
 
@@ -66,24 +66,24 @@ function literal(text: string): Json {
   return text !== '' && Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
-/** All that a path finds; empty if something on the way is not there. */
+/** Returns all values at a path. The list is empty if a field on the way is missing. */
 export function findAll(path: string, object: Json): readonly Json[] {
   return walk(stepsOf(path) ?? [{ type: 'index', index: -1 }], object);
 }
 
 export const isSimplePath = (path: string): boolean => stepsOf(path) !== undefined;
 
-/** The names of a path of fields only, such as `.spec.replicas`. */
+/** Returns the field names of a simple path such as `.spec.replicas`. */
 export const fieldNames = (path: string): readonly string[] =>
   (stepsOf(path) ?? []).map((step) => (step.type === 'field' ? step.name : ''));
 
 function walk(steps: readonly Step[], object: Json): readonly Json[] {
   let values: readonly Json[] = [object];
-  for (const step of steps) values = values.flatMap((value) => taken(step, value));
+  for (const step of steps) values = values.flatMap((value) => applyStep(step, value));
   return values;
 }
 
-function taken(step: Step, value: Json): readonly Json[] {
+function applyStep(step: Step, value: Json): readonly Json[] {
   const list = Array.isArray(value) ? (value as readonly Json[]) : undefined;
   switch (step.type) {
     case 'field': {

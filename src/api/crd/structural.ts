@@ -1,7 +1,7 @@
 /**
- * Whether a schema is structural: its types stand outside of allOf, anyOf, oneOf and not, and all
- * that is said within those is about fields that stand outside, too.
- * Follows apiextensions-apiserver pkg/apiserver/schema/{validation,complete}.go.
+ * Checks that a schema is structural: types are declared outside allOf, anyOf, oneOf and not, and
+ * every field mentioned inside those is also declared outside. Follows apiextensions-apiserver
+ * pkg/apiserver/schema/{validation,complete}.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import {
@@ -15,11 +15,11 @@ import {
 } from '../field.ts';
 import type { Json } from '../../lib/json.ts';
 import { goPattern } from './go-pattern.ts';
-import { type JsonSchema, valuesOf } from './json-schema.ts';
+import { type JsonSchema, mapValueSchema } from './json-schema.ts';
 
 type Level = 'root' | 'item' | 'field';
 
-/** All that is wrong, in the order of the alphabet, as upstream sorts it. */
+/** Returns all errors, sorted alphabetically as upstream does. */
 export function validateStructural(schema: JsonSchema, path: string): readonly FieldError[] {
   const errors = [...invariants(schema, 'root', path), ...completeness(schema, schema, path, path)];
   const text = new Map(errors.map((error) => [error, fieldErrorText(error)]));
@@ -45,7 +45,7 @@ function invariants(schema: JsonSchema | undefined, level: Level, path: string):
   if (schema.additionalProperties !== undefined && level === 'root') {
     errors.push(forbidden(below, 'must not be used at the root'));
   }
-  errors.push(...invariants(valuesOf(schema), 'field', below));
+  errors.push(...invariants(mapValueSchema(schema), 'field', below));
   errors.push(...extensionErrors(schema, path));
   const isAnyOf = isDeepEqual(schema.anyOf ?? null, intOrString);
   const isAllOf = isDeepEqual(schema.allOf?.[0]?.anyOf ?? null, intOrString);
@@ -58,10 +58,10 @@ const intOrString: Json = [{ type: 'integer' }, { type: 'string' }];
 
 function extensionErrors(schema: JsonSchema, path: string): FieldError[] {
   if (schema['x-kubernetes-int-or-string'] !== true) return [];
-  const words = 'must be false if x-kubernetes-int-or-string is true';
+  const detail = 'must be false if x-kubernetes-int-or-string is true';
   return (['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const)
     .filter((name) => schema[name] === true)
-    .map((name) => invalid(child(path, name), true, words));
+    .map((name) => invalid(child(path, name), true, detail));
 }
 
 const isEmbedded = (schema: JsonSchema): boolean =>
@@ -69,7 +69,7 @@ const isEmbedded = (schema: JsonSchema): boolean =>
 const preserves = (schema: JsonSchema): boolean =>
   schema['x-kubernetes-preserve-unknown-fields'] === true;
 
-const emptyWords: Readonly<Record<Level, string>> = {
+const emptyTypeErrors: Readonly<Record<Level, string>> = {
   root: 'must not be empty at the root',
   item: 'must not be empty for specified array items',
   field: 'must not be empty for specified object fields',
@@ -80,14 +80,14 @@ function typeErrors(schema: JsonSchema, level: Level, path: string): FieldError[
   const { type = '' } = schema;
   const errors: FieldError[] = [];
   if (isEmbedded(schema) && type !== 'object') {
-    const words = 'must be object if x-kubernetes-embedded-resource is true';
-    errors.push(type === '' ? required(where, words) : invalid(where, type, words));
+    const detail = 'must be object if x-kubernetes-embedded-resource is true';
+    errors.push(type === '' ? required(where, detail) : invalid(where, type, detail));
   } else if (type === '' && schema['x-kubernetes-int-or-string'] !== true && !preserves(schema)) {
-    errors.push(required(where, emptyWords[level]));
+    errors.push(required(where, emptyTypeErrors[level]));
   }
   if (isEmbedded(schema) && schema.additionalProperties !== undefined) {
-    const words = 'must not be used if x-kubernetes-embedded-resource is set';
-    errors.push(forbidden(child(path, 'additionalProperties'), words));
+    const detail = 'must not be used if x-kubernetes-embedded-resource is set';
+    errors.push(forbidden(child(path, 'additionalProperties'), detail));
   }
   if (level === 'root' && type !== '' && type !== 'object') {
     errors.push(invalid(where, type, 'must be object at the root'));
@@ -95,7 +95,10 @@ function typeErrors(schema: JsonSchema, level: Level, path: string): FieldError[
   return errors;
 }
 
-/** Of its metadata, a schema says no more than how names look. */
+/**
+ * Checks apiVersion, kind and metadata. A schema may constrain only the name and generateName in
+ * metadata.
+ */
 function metaErrors(schema: JsonSchema, level: Level, path: string): FieldError[] {
   const errors: FieldError[] = [];
   const fields = schema.properties ?? {};
@@ -110,20 +113,20 @@ function metaErrors(schema: JsonSchema, level: Level, path: string): FieldError[
   if (metadata !== undefined && isResource && metadata.type !== 'object') {
     errors.push(invalid(child(where, 'type'), metadata.type ?? '', 'must be object'));
   }
-  if (metadata !== undefined && level === 'root' && saysMore(metadata)) {
-    const words =
+  if (metadata !== undefined && level === 'root' && constrainsMoreThanNames(metadata)) {
+    const detail =
       'must not specify anything other than name and generateName, but metadata is implicitly specified';
-    errors.push(forbidden(where, words));
+    errors.push(forbidden(where, detail));
   }
   if (isEmbedded(schema) && !preserves(schema) && Object.keys(fields).length === 0) {
-    const words =
+    const detail =
       'must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields';
-    errors.push(required(child(path, 'properties'), words));
+    errors.push(required(child(path, 'properties'), detail));
   }
   return errors;
 }
 
-function saysMore({ type: _, default: __, ...rest }: JsonSchema): boolean {
+function constrainsMoreThanNames({ type: _, default: __, ...rest }: JsonSchema): boolean {
   const names = Object.keys(rest.properties ?? {});
   const isNames = names.every((name) => name === 'name' || name === 'generateName');
   return Object.keys(rest).some((key) => key !== 'properties') || !isNames;
@@ -148,13 +151,13 @@ function valueErrors(
   errors.push(...oneOf.flatMap((one, i) => nestedErrors(one, false, at(child(path, 'oneOf'), i))));
   errors.push(...nestedErrors(not, false, child(path, 'not')));
   if (pattern !== undefined && pattern !== '' && goPattern(pattern) === undefined) {
-    const words = `must be a valid regular expression, but isn't: error parsing regexp: \`${pattern}\``;
-    errors.push(invalid(child(path, 'pattern'), pattern, words));
+    const detail = `must be a valid regular expression, but isn't: error parsing regexp: \`${pattern}\``;
+    errors.push(invalid(child(path, 'pattern'), pattern, detail));
   }
   return errors;
 }
 
-/** What may not be said within allOf, anyOf, oneOf and not: name → how it has to be. */
+/** The keywords that are forbidden inside allOf, anyOf, oneOf and not, each with its error. */
 const forbiddenNested: readonly (readonly [keyof JsonSchema, string])[] = [
   ['type', 'must be empty to be structural'],
   ['additionalProperties', 'must be undefined to be structural'],
@@ -184,19 +187,19 @@ function nestedErrors(
   for (const name of Object.keys(schema.properties ?? {})) {
     errors.push(...nestedErrors(schema.properties?.[name], false, properties(path, name)));
   }
-  for (const [name, words] of forbiddenNested) {
+  for (const [name, detail] of forbiddenNested) {
     const value = schema[name];
     if (value === undefined || value === '' || value === false) continue;
-    errors.push(forbidden(child(path, name), words));
+    errors.push(forbidden(child(path, name), detail));
   }
   if (schema.properties?.['metadata'] !== undefined) {
-    const words = 'must not be specified in a nested context';
-    errors.push(forbidden(properties(path, 'metadata'), words));
+    const detail = 'must not be specified in a nested context';
+    errors.push(forbidden(properties(path, 'metadata'), detail));
   }
   return errors;
 }
 
-/** What is said of a field within must be about one that stands outside. */
+/** Checks that every field mentioned inside allOf, anyOf, oneOf and not is declared outside. */
 function completeness(
   nested: JsonSchema,
   schema: JsonSchema | undefined,

@@ -1,10 +1,10 @@
 /**
- * Lists that are sets or maps hold nothing twice.
- * Follows apiextensions-apiserver pkg/apiserver/schema/listtype/validation.go.
+ * Checks that lists of type set or map have no duplicates. Follows apiextensions-apiserver
+ * pkg/apiserver/schema/listtype/validation.go.
  */
 import { type FieldError, at, child, duplicate, invalid } from '../field.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
-import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
+import { type JsonSchema, propertySchema, mapValueSchema } from './json-schema.ts';
 
 export function validateLists(
   schema: JsonSchema | undefined,
@@ -15,8 +15,8 @@ export function validateLists(
   if (Array.isArray(value)) return validateList(schema, value as readonly Json[], path);
   if (!isObject(value)) return [];
   return Object.keys(value).flatMap((key) => {
-    const field = fieldOf(schema, key);
-    const where = field === valuesOf(schema) ? at(path, key) : child(path, key);
+    const field = propertySchema(schema, key);
+    const where = field === mapValueSchema(schema) ? at(path, key) : child(path, key);
     return validateLists(field, value[key] as Json, where);
   });
 }
@@ -25,7 +25,7 @@ function validateList(schema: JsonSchema, list: readonly Json[], path: string): 
   const type = schema['x-kubernetes-list-type'];
   const own =
     type === 'set'
-      ? repeated(list).map((i) => duplicate(at(path, i), list[i] as Json))
+      ? duplicateIndexes(list).map((i) => duplicate(at(path, i), list[i] as Json))
       : type === 'map'
         ? validateMap(schema, list, path)
         : [];
@@ -35,12 +35,12 @@ function validateList(schema: JsonSchema, list: readonly Json[], path: string): 
 function validateMap(schema: JsonSchema, list: readonly Json[], path: string): FieldError[] {
   const wrong = list.findIndex((item) => item !== null && !isObject(item));
   if (wrong >= 0) {
-    const words = 'must be an object for an array of list-type map';
-    return [invalid(at(path, wrong), list[wrong] as Json, words)];
+    const detail = 'must be an object for an array of list-type map';
+    return [invalid(at(path, wrong), list[wrong] as Json, detail)];
   }
   const names = schema['x-kubernetes-list-map-keys'] ?? [];
   const keys = list.map((item) => keyOf(names, item as JsonObject | null));
-  return repeated(keys).map((i) => duplicate(at(path, i), keys[i] as Json));
+  return duplicateIndexes(keys).map((i) => duplicate(at(path, i), keys[i] as Json));
 }
 
 function keyOf(names: readonly string[], item: JsonObject | null): JsonObject {
@@ -52,8 +52,8 @@ function keyOf(names: readonly string[], item: JsonObject | null): JsonObject {
   return key;
 }
 
-/** Where something comes for the second time. */
-function repeated(list: readonly Json[]): number[] {
+/** Returns the index of the second occurrence of each duplicated item. */
+function duplicateIndexes(list: readonly Json[]): number[] {
   const counts = new Map<string, number>();
   const found: number[] = [];
   list.forEach((item, i) => {

@@ -1,7 +1,7 @@
 /**
- * Whether a value is as its schema wants it: type, format, bounds, enumerations, required fields,
- * allOf, anyOf, oneOf, not. Follows kube-openapi pkg/validation/validate and
- * apiextensions-apiserver pkg/apiserver/validation (validation.go, ratcheting.go).
+ * Validates a value against its schema: type, format, bounds, enumerations, required fields, allOf,
+ * anyOf, oneOf and not. Follows kube-openapi pkg/validation/validate and apiextensions-apiserver
+ * pkg/apiserver/validation (validation.go, ratcheting.go).
  */
 import { isDeepEqual } from '../equal.ts';
 import {
@@ -16,23 +16,23 @@ import {
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { isOfFormat } from './formats.ts';
 import { goPattern } from './go-pattern.ts';
-import { type JsonSchema, fieldOf } from './json-schema.ts';
+import { type JsonSchema, propertySchema } from './json-schema.ts';
 
-/** Findings, and how much was as it should be: alternatives are compared by that. */
-interface Findings {
+/** The errors, and the number of passed checks, by which alternatives are ranked. */
+interface ValidationResult {
   readonly errors: FieldError[];
   matches: number;
 }
 
 interface Walk {
-  /** Goes before the paths in errors, not in their words. */
+  /** A prefix for the errors' field paths, but not for their messages. */
   readonly prefix: string;
-  readonly found: Findings;
+  readonly found: ValidationResult;
 }
 
 /**
- * All that is wrong with a value. What is the same in `previous` is let be (an object may keep its
- * faults), as far as the two can be laid side by side.
+ * Returns all errors in a value. Parts that are unchanged from `previous` are not validated
+ * (ratcheting), where the two can be matched up.
  */
 export function validateValue(
   schema: JsonSchema,
@@ -69,17 +69,17 @@ const fieldAt = ({ prefix }: Walk, path: string): string => {
   return name === '' ? prefix : `${prefix}.${name}`;
 };
 
-function say({ found }: Walk, error: FieldError): void {
+function addError({ found }: Walk, error: FieldError): void {
   found.errors.push(error);
 }
 
-function wrong(walk: Walk, path: string, value: Json, words: string): void {
-  say(walk, invalid(fieldAt(walk, path), value, `${path} in body ${words}`));
+function addInvalid(walk: Walk, path: string, value: Json, detail: string): void {
+  addError(walk, invalid(fieldAt(walk, path), value, `${path} in body ${detail}`));
 }
 
-/** A fault that belongs to no field in particular: Go's nil path. */
-function wrongAsWhole(walk: Walk, words: string): void {
-  say(walk, invalid(walk.prefix === '' ? '<nil>' : walk.prefix, '', words));
+/** Adds an error that belongs to no particular field (Go's nil path). */
+function addRootError(walk: Walk, detail: string): void {
+  addError(walk, invalid(walk.prefix === '' ? '<nil>' : walk.prefix, '', detail));
 }
 
 const typeNameOf = (value: Json): string => {
@@ -104,26 +104,26 @@ function checkType(walk: Walk, schema: JsonSchema, value: Json, path: string): v
   }
   if (value === null && schema.nullable === true) return;
   if (actual === 'integer' && types.includes('number')) return;
-  const words = `must be of type ${types.join(',')}: "${actual}"`;
-  say(walk, typeInvalid(fieldAt(walk, path), actual, `${path} in body ${words}`));
+  const detail = `must be of type ${types.join(',')}: "${actual}"`;
+  addError(walk, typeInvalid(fieldAt(walk, path), actual, `${path} in body ${detail}`));
 }
 
 function checkFormat(walk: Walk, { format }: JsonSchema, text: string, path: string): void {
   if (format === undefined || isOfFormat(format, text)) return;
-  const words = `${path} in body must be of type ${format}: ${JSON.stringify(text)}`;
-  say(walk, typeInvalid(fieldAt(walk, path), text, words));
+  const detail = `${path} in body must be of type ${format}: ${JSON.stringify(text)}`;
+  addError(walk, typeInvalid(fieldAt(walk, path), text, detail));
 }
 
 function checkText(walk: Walk, schema: JsonSchema, text: string, path: string): void {
   const { maxLength, minLength, pattern } = schema;
-  // Go counts code points here, whatever the word says.
+  // Go counts code points here, although the message says bytes.
   const length = maxLength === undefined && minLength === undefined ? 0 : [...text].length;
   if (maxLength !== undefined && length > maxLength) {
-    say(walk, tooLong(fieldAt(walk, path), maxLength));
+    addError(walk, tooLong(fieldAt(walk, path), maxLength));
   } else if (minLength !== undefined && length < minLength) {
-    wrong(walk, path, text, `should be at least ${minLength} chars long`);
+    addInvalid(walk, path, text, `should be at least ${minLength} chars long`);
   } else if (pattern !== undefined && goPattern(pattern)?.test(text) === false) {
-    wrong(walk, path, text, `should match '${pattern}'`);
+    addInvalid(walk, path, text, `should match '${pattern}'`);
   } else walk.found.matches += 1;
 }
 
@@ -131,18 +131,18 @@ function checkNumber(walk: Walk, schema: JsonSchema, value: number, path: string
   const { multipleOf, maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema;
   const before = walk.found.errors.length;
   if (multipleOf !== undefined && !Number.isInteger(value / multipleOf)) {
-    wrong(walk, path, value, `should be a multiple of ${multipleOf}`);
+    addInvalid(walk, path, value, `should be a multiple of ${multipleOf}`);
   }
   if (maximum !== undefined) {
     if (exclusiveMaximum === true ? value >= maximum : value > maximum) {
       const bound = exclusiveMaximum === true ? 'less than' : 'less than or equal to';
-      wrong(walk, path, value, `should be ${bound} ${maximum}`);
+      addInvalid(walk, path, value, `should be ${bound} ${maximum}`);
     }
   }
   if (minimum !== undefined) {
     if (exclusiveMinimum === true ? value <= minimum : value < minimum) {
       const bound = exclusiveMinimum === true ? 'greater than' : 'greater than or equal to';
-      wrong(walk, path, value, `should be ${bound} ${minimum}`);
+      addInvalid(walk, path, value, `should be ${bound} ${minimum}`);
     }
   }
   if (walk.found.errors.length === before) walk.found.matches += 1;
@@ -156,7 +156,7 @@ function checkEnum(walk: Walk, schema: JsonSchema, value: Json, path: string): v
     return;
   }
   const texts = values.map((one) => (typeof one === 'string' ? one : JSON.stringify(one)));
-  say(walk, notSupported(fieldAt(walk, path), value, texts));
+  addError(walk, notSupported(fieldAt(walk, path), value, texts));
 }
 
 function checkList(
@@ -172,17 +172,17 @@ function checkList(
     list.forEach((item, i) => check(walk, items, item, `${path}[${i}]`, olds?.(item)));
   }
   if (minItems !== undefined && list.length < minItems) {
-    wrong(walk, path, list.length, `should have at least ${minItems} items`);
+    addInvalid(walk, path, list.length, `should have at least ${minItems} items`);
   }
   if (maxItems !== undefined && list.length > maxItems) {
-    say(walk, tooMany(fieldAt(walk, path), list.length, maxItems));
+    addError(walk, tooMany(fieldAt(walk, path), list.length, maxItems));
   }
   if (uniqueItems === true && new Set(list.map((item) => JSON.stringify(item))).size < list.length)
-    wrong(walk, path, list as Json, "shouldn't contain duplicates");
+    addInvalid(walk, path, list as Json, "shouldn't contain duplicates");
   walk.found.matches += 1;
 }
 
-/** Only items that have keys can be found again in the list as it was. */
+/** Returns a lookup for an item's old value. Only items of a map list can be matched up. */
 function oldItems(
   schema: JsonSchema,
   previous: Json | undefined,
@@ -205,36 +205,36 @@ function checkObject(
   const { minProperties, maxProperties, additionalProperties, properties } = schema;
   const keys = Object.keys(object);
   if (minProperties !== undefined && keys.length < minProperties) {
-    wrong(walk, path, keys.length, `should have at least ${minProperties} properties`);
+    addInvalid(walk, path, keys.length, `should have at least ${minProperties} properties`);
   }
   if (maxProperties !== undefined && keys.length > maxProperties) {
-    say(walk, tooMany(fieldAt(walk, path), keys.length, maxProperties));
+    addError(walk, tooMany(fieldAt(walk, path), keys.length, maxProperties));
   }
   const old = isObject(previous) ? previous : undefined;
   for (const key of keys) {
     const where = path === '' ? key : `${path}.${key}`;
-    const field = fieldOf(schema, key);
+    const field = propertySchema(schema, key);
     if (field !== undefined) check(walk, field, object[key] as Json, where, old?.[key]);
     else if (additionalProperties === false && properties !== undefined) {
-      wrong(walk, path, '', `is a forbidden property`);
+      addInvalid(walk, path, '', `is a forbidden property`);
     }
   }
   for (const key of schema.required ?? []) {
     if (Object.hasOwn(object, key) && object[key] !== undefined) continue;
-    say(walk, required(fieldAt(walk, path === '' ? key : `${path}.${key}`)));
+    addError(walk, required(fieldAt(walk, path === '' ? key : `${path}.${key}`)));
   }
   walk.found.matches += 1;
 }
 
-function attempt(walk: Walk, schema: JsonSchema, value: Json, path: string): Findings {
+function attempt(walk: Walk, schema: JsonSchema, value: Json, path: string): ValidationResult {
   const trial: Walk = { ...walk, found: { errors: [], matches: 0 } };
   check(trial, schema, value, path, undefined);
   return trial.found;
 }
 
-/** The alternative that came nearest; undefined once one fits. */
-const nearest = (all: readonly Findings[]): Findings | undefined =>
-  all.reduce<Findings | undefined>(
+/** Returns the alternative that passed the most checks. */
+const bestAlternative = (all: readonly ValidationResult[]): ValidationResult | undefined =>
+  all.reduce<ValidationResult | undefined>(
     (best, one) => (best === undefined || one.matches > best.matches ? one : best),
     undefined,
   );
@@ -245,8 +245,8 @@ function checkAlternatives(walk: Walk, schema: JsonSchema, value: Json, path: st
   if (anyOf.length > 0) {
     const all = anyOf.map((one) => attempt(walk, one, value, path));
     if (all.every(({ errors }) => errors.length > 0)) {
-      wrongAsWhole(walk, `${name} must validate at least one schema (anyOf)`);
-      walk.found.errors.push(...(nearest(all)?.errors ?? []));
+      addRootError(walk, `${name} must validate at least one schema (anyOf)`);
+      walk.found.errors.push(...(bestAlternative(all)?.errors ?? []));
     }
   }
   if (oneOf.length > 0) checkOneOf(walk, oneOf, value, path, name);
@@ -256,11 +256,11 @@ function checkAlternatives(walk: Walk, schema: JsonSchema, value: Json, path: st
     const valid = all.filter(({ errors }) => errors.length === 0).length;
     if (valid < all.length) {
       const more = valid === 0 ? '. None validated' : '';
-      wrongAsWhole(walk, `${name} must validate all the schemas (allOf)${more}`);
+      addRootError(walk, `${name} must validate all the schemas (allOf)${more}`);
     }
   }
   if (not !== undefined && attempt(walk, not, value, path).errors.length === 0) {
-    wrongAsWhole(walk, `${name} must not validate the schema (not)`);
+    addRootError(walk, `${name} must not validate the schema (not)`);
   }
   walk.found.matches += 1;
 }
@@ -276,6 +276,6 @@ function checkOneOf(
   const valid = all.filter(({ errors }) => errors.length === 0).length;
   if (valid === 1) return;
   const more = valid === 0 ? 'Found none valid' : `Found ${valid} valid alternatives`;
-  wrongAsWhole(walk, `${name} must validate one and only one schema (oneOf). ${more}`);
-  if (valid === 0) walk.found.errors.push(...(nearest(all)?.errors ?? []));
+  addRootError(walk, `${name} must validate one and only one schema (oneOf). ${more}`);
+  if (valid === 0) walk.found.errors.push(...(bestAlternative(all)?.errors ?? []));
 }

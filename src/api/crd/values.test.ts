@@ -58,7 +58,7 @@ describe('pruning', () => {
     expect(prune(schema, given)).toEqual({ object: left, unknown });
   });
 
-  it('gives back the very object where nothing is unknown', () => {
+  it('returns the same object if it has no unknown fields', () => {
     const given = { a: { b: 1 } };
     expect(prune(object({ a: object({ b: {} }) }), given).object).toBe(given);
   });
@@ -103,7 +103,7 @@ describe('defaults', () => {
   });
 });
 
-describe('validation, in the words of kube-openapi', () => {
+describe("validates values with kube-openapi's messages", () => {
   const replicas = object({ spec: object({ n: { type: 'integer', minimum: 1, maximum: 10 } }) });
   const either = object({
     spec: {
@@ -210,14 +210,14 @@ describe('validation, in the words of kube-openapi', () => {
     expect(validateValue(schema, value).map(fieldErrorText)).toEqual(expected);
   });
 
-  it('lets faults be that were there before', () => {
+  it('allows an invalid value that has not changed', () => {
     const was = { spec: { n: 20 } };
     expect(validateValue(replicas, { spec: { n: 20 }, x: 1 }, was)).toEqual([]);
     expect(validateValue(replicas, { spec: { n: 21 } }, was)).toHaveLength(1);
   });
 });
 
-describe('lists that hold nothing twice', () => {
+describe('rejects duplicates in set and map lists', () => {
   const set = object({ l: { type: 'array', 'x-kubernetes-list-type': 'set', items: {} } });
   const map = object({
     l: {
@@ -252,7 +252,7 @@ describe('rules', () => {
     }),
     true,
   );
-  const told = (value: Json, previous?: Json): string[] =>
+  const errorsOf = (value: Json, previous?: Json): string[] =>
     runRules(tree, value, previous).map(fieldErrorText);
   it.each([
     [{ spec: { min: 1, n: 1 } }, undefined, []],
@@ -275,7 +275,7 @@ describe('rules', () => {
       ['spec: Invalid value: "object": no such key: min evaluating rule: min is more than n'],
     ],
   ] as [Json, Json | undefined, string[]][])('%j after %j', (value, previous, expected) => {
-    expect(told(value, previous)).toEqual(expected);
+    expect(errorsOf(value, previous)).toEqual(expected);
   });
 });
 

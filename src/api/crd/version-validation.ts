@@ -1,6 +1,6 @@
 /**
- * What one version of a definition says, or all of them alike: schema, subresources, columns,
- * selectable fields. Follows validateCustomResourceDefinitionVersion and what it calls.
+ * Validates the per-version fields of a definition: schema, subresources, columns and selectable
+ * fields. Follows validateCustomResourceDefinitionVersion and what it calls.
  */
 import { isDeepEqual } from '../equal.ts';
 import {
@@ -26,24 +26,29 @@ import type { JsonSchema } from './json-schema.ts';
 import { checkSchema } from './schema-checks.ts';
 import { validateStructural } from './structural.ts';
 
-type Said = Pick<
+type VersionFields = Pick<
   CustomResourceDefinitionVersion,
   'schema' | 'subresources' | 'additionalPrinterColumns' | 'selectableFields'
 >;
 
-/** What all versions say alike stands at the top, and no longer in the versions. */
-export interface Hoisted extends CustomResourceDefinitionSpec {
-  readonly top: Said;
+/** A spec in which the fields that are equal in all versions have been moved to `top`. */
+export interface HoistedSpec extends CustomResourceDefinitionSpec {
+  readonly top: VersionFields;
   readonly validation?: CustomResourceValidation;
 }
 
-const said = ['schema', 'subresources', 'additionalPrinterColumns', 'selectableFields'] as const;
+const versionFields = [
+  'schema',
+  'subresources',
+  'additionalPrinterColumns',
+  'selectableFields',
+] as const;
 
-export function hoisted(spec: CustomResourceDefinitionSpec): Hoisted {
+export function hoistCommonFields(spec: CustomResourceDefinitionSpec): HoistedSpec {
   const [first, ...others] = spec.versions;
   const top: Record<string, unknown> = {};
   if (first === undefined) return { ...spec, top };
-  const alike = said.filter((name) =>
+  const alike = versionFields.filter((name) =>
     others.every((version) => isDeepEqual(version[name] ?? null, first[name] ?? null)),
   );
   for (const name of alike) if (first[name] !== undefined) top[name] = first[name];
@@ -52,13 +57,13 @@ export function hoisted(spec: CustomResourceDefinitionSpec): Hoisted {
     for (const name of alike) delete rest[name];
     return rest as unknown as CustomResourceDefinitionVersion;
   });
-  const { schema } = top as Said;
+  const { schema } = top as VersionFields;
   return { ...spec, versions, top, ...(schema === undefined ? {} : { validation: schema }) };
 }
 
-/** @param name `validation` at the top, `schema` in a version */
+/** @param name the schema's field name: `validation` at the top, `schema` in a version. */
 export function versionErrors(
-  version: Said,
+  version: VersionFields,
   path: string,
   name: 'validation' | 'schema',
   hasStatus: boolean,
@@ -77,7 +82,7 @@ export function versionErrors(
   ];
 }
 
-/** What a schema whose status has a door of its own may say at the root. */
+/** The keywords that are allowed at a schema's root if the status subresource is enabled. */
 const allowedAtRoot =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength ' +
   'MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ' +
@@ -103,19 +108,19 @@ function schemaErrors(schema: JsonSchema, path: string, hasStatus: boolean): Fie
 
 function rootErrors(schema: JsonSchema, path: string): FieldError[] {
   if (schema.type !== undefined && schema.type !== 'object') {
-    const words =
+    const detail =
       'only "object" is allowed as the type at the root of the schema if the status subresource is enabled';
-    return [invalid(child(path, 'type'), schema.type, words)];
+    return [invalid(child(path, 'type'), schema.type, detail)];
   }
   const allowed = allowedAtRoot.split(' ');
   const odd = Object.keys(schema).find(
     (key) => !allowed.includes(goNames[key] ?? key.charAt(0).toUpperCase() + key.slice(1)),
   );
   if (odd === undefined) return [];
-  const words =
+  const detail =
     `only [${allowedAtRoot}] fields are allowed at the root of the schema ` +
     'if the status subresource is enabled';
-  return [invalid(path, goText('apiextensions.JSONSchemaProps{…}'), words)];
+  return [invalid(path, goText('apiextensions.JSONSchemaProps{…}'), detail)];
 }
 
 function subresourceErrors(
@@ -140,8 +145,8 @@ function scalePath(path: string, field: string, roots: readonly string[]): Field
   if (!path.startsWith('.'))
     return [invalid(field, path, 'must be a simple json path starting with .')];
   if (roots.some((root) => path.startsWith(root))) return [];
-  const words = roots.length === 1 ? (roots[0] as string).slice(0, -1) : 'either .spec or .status';
-  return [invalid(field, path, `should be a json path under ${words}`)];
+  const detail = roots.length === 1 ? (roots[0] as string).slice(0, -1) : 'either .spec or .status';
+  return [invalid(field, path, `should be a json path under ${detail}`)];
 }
 
 const columnTypes = ['boolean', 'date', 'integer', 'number', 'string'];
@@ -156,14 +161,14 @@ const columnFormats = [
   'password',
 ];
 
-type Column = NonNullable<Said['additionalPrinterColumns']>[number];
+type Column = NonNullable<VersionFields['additionalPrinterColumns']>[number];
 
 function columnErrors({ name, type, format, jsonPath }: Column, path: string): FieldError[] {
   const errors: FieldError[] = [];
   if (!name) errors.push(required(child(path, 'name')));
-  const words = `must be one of ${columnTypes.join(',')}`;
-  if (!type) errors.push(required(child(path, 'type'), words));
-  else if (!columnTypes.includes(type)) errors.push(invalid(child(path, 'type'), type, words));
+  const detail = `must be one of ${columnTypes.join(',')}`;
+  if (!type) errors.push(required(child(path, 'type'), detail));
+  else if (!columnTypes.includes(type)) errors.push(invalid(child(path, 'type'), type, detail));
   if (format && !columnFormats.includes(format)) {
     errors.push(
       invalid(child(path, 'format'), format, `must be one of ${columnFormats.join(',')}`),
@@ -186,8 +191,8 @@ function selectableErrors(
 ): FieldError[] {
   if (fields.length === 0) return [];
   if (schema === undefined) {
-    const words = 'selectableFields may only be set when validations.schema is included';
-    return [invalid(path, '', words)];
+    const detail = 'selectableFields may only be set when validations.schema is included';
+    return [invalid(path, '', detail)];
   }
   const seen = new Set<string>();
   const errors = fields.flatMap(({ jsonPath }, i) => {
@@ -202,10 +207,10 @@ function selectableErrors(
       own.push(invalid(where, jsonPath, 'must not point to fields in metadata'));
     }
     if (!['string', 'boolean', 'integer'].includes(found.schema.type ?? '')) {
-      const words =
+      const detail =
         'must point to a field of type string, boolean or integer. ' +
         'Enum string fields and strings with formats are allowed.';
-      own.push(invalid(where, jsonPath, words));
+      own.push(invalid(where, jsonPath, detail));
     }
     if (seen.has(found.path)) own.push(duplicate(where, jsonPath));
     seen.add(found.path);

@@ -1,6 +1,6 @@
 /**
- * Names of API versions in order of their maturity: v2, v1, v1beta2, v1beta1, v1alpha1, others.
- * Follows apimachinery pkg/version/helpers.go (CompareKubeAwareVersionStrings).
+ * Orders API versions by maturity: v2, v1, v1beta2, v1beta1, v1alpha1, then others. Follows
+ * apimachinery pkg/version/helpers.go (CompareKubeAwareVersionStrings).
  */
 
 function rankOf(version: string): readonly [number, number, number] {
@@ -10,13 +10,13 @@ function rankOf(version: string): readonly [number, number, number] {
   return [stage === undefined ? 2 : stage === 'beta' ? 1 : 0, Number(major), Number(minor)];
 }
 
-/** Negative if `one` comes first, that is, if it is the more mature. */
+/** Returns a negative number if `one` is more mature. */
 export function compareVersions(one: string, other: string): number {
   const [a, b] = [rankOf(one), rankOf(other)];
   for (let i = 0; i < 3; i++) {
     const difference = (b[i] as number) - (a[i] as number);
     if (difference !== 0) return difference;
   }
-  // Neither is a version's name: then as words, in the order of the alphabet.
+  // Names that are not versions are sorted alphabetically.
   return one < other ? -1 : one > other ? 1 : 0;
 }

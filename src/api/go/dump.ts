@@ -1,14 +1,14 @@
 /**
- * Go values as text with all their types, as Kubernetes dumps them to hash them.
- * Follows github.com/davecgh/go-spew spew/format.go (`%#v`, sorted keys).
+ * Dumps Go values with all their types, as Kubernetes does to hash them. Follows
+ * github.com/davecgh/go-spew spew/format.go (`%#v`, sorted keys).
  */
 import { insideOf } from './quantity.ts';
 import { type Named, type Value, typeName } from './value.ts';
 
-/** `(v1.PodTemplateSpec){ObjectMeta:(v1.ObjectMeta){Name:(string) …`. */
+/** Dumps a value as `(v1.PodTemplateSpec){ObjectMeta:(v1.ObjectMeta){Name:(string) …`. */
 export const dump = (value: Value): string => `(${typeName(value.type, 'v1')})${bare(value)}`;
 
-/** Without its own type: elements of lists and what pointers lead to. */
+/** Dumps a value without its own type, as for list elements and pointer targets. */
 function bare(value: Value): string {
   switch (value.is) {
     case 'plain':

@@ -2,7 +2,7 @@
  * The line editor: text, cursor, history and search. It is independent of the terminal and the
  * page: it takes keys and returns actions.
  */
-import { asMeant } from '../../worker/protocol.ts';
+import { cleanPastedText } from '../../worker/protocol.ts';
 
 export interface Line {
   readonly text: string;
@@ -196,7 +196,7 @@ export class LineEditor {
 const printable = (text: string): string =>
   // Tabs in pasted manifests become indentation, and other control characters are dropped.
   // Non-breaking spaces from web pages would otherwise be part of a word.
-  [...asMeant(text).replaceAll('\t', '  ')]
+  [...cleanPastedText(text).replaceAll('\t', '  ')]
     .filter((each) => each >= ' ' && each !== '\x7f')
     .join('');
 

@@ -1,5 +1,5 @@
 /** Reads files that the user imports or drops on the page. */
-import { asMeant, type SessionFile } from '../../worker/protocol.ts';
+import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { checkSession, isRefusal } from './check.ts';
 import { words } from '../words/index.svelte.ts';
 import { refusalText } from '../words/refusals.ts';
@@ -16,7 +16,7 @@ export async function readSession(file: File, asManifest?: (text: string) => voi
   const text = await readFileText(file);
   if (text === undefined) return;
   if (asManifest !== undefined && /"apiVersion"\s*:/.test(text.slice(0, 10_000))) {
-    return asManifest(asMeant(text));
+    return asManifest(cleanPastedText(text));
   }
   const { savedJson } = await import('../../worker/saved.ts');
   const found = savedJson(text);
@@ -40,7 +40,7 @@ async function openSession(session: SessionFile): Promise<void> {
 /** Reads a manifest or a script that was dropped on the page. */
 export async function readManifest(file: File, opened: (text: string) => void): Promise<void> {
   const text = await readFileText(file);
-  if (text !== undefined) opened(asMeant(text));
+  if (text !== undefined) opened(cleanPastedText(text));
 }
 
 /**

@@ -2,7 +2,7 @@
 import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { asMeant } from '../../api/as-meant.ts';
+import { cleanPastedText } from '../../api/pasted-text.ts';
 import { readYaml } from '../../lib/yaml/index.ts';
 import { UsageError } from '../command.ts';
 import { readText, describeSystemError } from '../files.ts';
@@ -122,7 +122,7 @@ export async function readAccess(file: string): Promise<ServerAccess> {
 async function readConfig(file: string): Promise<Fields> {
   const text = await readText(file);
   try {
-    return fieldsOf(readYaml(asMeant(text)));
+    return fieldsOf(readYaml(cleanPastedText(text)));
   } catch (problem) {
     throw new UsageError(`cannot read ${file}: ${describeSystemError(problem)}`, 1);
   }

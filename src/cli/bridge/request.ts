@@ -1,7 +1,7 @@
 /** Parses an HTTP request into the simulation's `ApiRequest`. */
 import type { IncomingMessage } from 'node:http';
 import { isTooDeep } from '../../lib/depth.ts';
-import { repeatedFields } from '../../lib/go/json-repeats.ts';
+import { duplicateFields } from '../../lib/go/json-duplicates.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, Credential, Method } from '../../k8s/client/wire.ts';
 import { decodeHeader } from './http-head.ts';
@@ -119,7 +119,7 @@ export function readBody(request: ApiRequest, bytes: Buffer): Json | undefined {
     }
     // The API server reports duplicate fields, which parsing would hide.
     const isObject = request.method === 'POST' || request.method === 'PUT';
-    return isObject && repeatedFields(text).length > 0 ? text : data;
+    return isObject && duplicateFields(text).length > 0 ? text : data;
   } catch (problem) {
     if (problem instanceof RequestError) throw problem;
     if (!isJson) return text;

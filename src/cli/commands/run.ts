@@ -1,6 +1,6 @@
 /** `kubarium run`: runs a script on the console of a fresh world, as fast as possible. */
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
-import { asMeant } from '../../api/as-meant.ts';
+import { cleanPastedText } from '../../api/pasted-text.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import type { TimedInput } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
@@ -17,7 +17,7 @@ const sliceMs = 100;
 
 export async function run(words: ParsedArguments): Promise<number> {
   if (words.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
-  const script = asMeant(await readText(words.positional[0] ?? '-'));
+  const script = cleanPastedText(await readText(words.positional[0] ?? '-'));
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { ...worldOf(words), epoch: usualEpoch, sink };

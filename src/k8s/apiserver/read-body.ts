@@ -3,7 +3,7 @@
  * pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
  */
 import { cannotHandle, decode, strictDecodingError } from '../../api/decode.ts';
-import { repeatedFields } from '../../lib/go/json-repeats.ts';
+import { duplicateFields } from '../../lib/go/json-duplicates.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { jsonKind } from '../../lib/go/json.ts';
 import { goQuote } from '../../lib/go/text.ts';
@@ -37,7 +37,7 @@ export function parseBody(context: RequestContext, repeated?: string[]): Json {
   const kind = context.route.resource?.kind.kind ?? 'Status';
   if (type !== 'application/yaml') {
     const data = parseJson(body, kind);
-    repeated?.push(...repeatedFields(body));
+    repeated?.push(...duplicateFields(body));
     return data;
   }
   const keys: string[] = [];

@@ -1,5 +1,5 @@
 /** Reads and decodes the text files of lessons. */
-import { asMeant } from '../../api/as-meant.ts';
+import { cleanPastedText } from '../../api/pasted-text.ts';
 import { noUnicode, savedText } from '../../api/saved-text.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 
@@ -25,7 +25,7 @@ export function openText(
     return undefined;
   }
   const text = savedText(bytes);
-  if (typeof text === 'string') return asMeant(text).replaceAll(controls, '');
+  if (typeof text === 'string') return cleanPastedText(text).replaceAll(controls, '');
   problems.add({ file: path, line: text.line }, noUnicode);
   return undefined;
 }

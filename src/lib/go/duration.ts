@@ -1,4 +1,4 @@
-/** Go's `time.Duration` text: `1h2m3.5s`, `1.234s`, `250ms`, `15.625µs`, `0s`. */
+/** Formats like Go's `time.Duration`: `1h2m3.5s`, `1.234s`, `250ms`, `15.625µs`, `0s`. */
 export function formatGoDuration(ms: number): string {
   const nanos = Math.round(Math.abs(ms) * 1e6);
   if (nanos === 0) return '0s';
@@ -13,7 +13,7 @@ export function formatGoDuration(ms: number): string {
   return `${sign}${Math.floor(minutes / 60)}h${minutes % 60}m${rest}`;
 }
 
-/** `nanos` over 10 to the power of `places`, exactly, without trailing zeros. */
+/** Formats `nanos` divided by 10^`places`, exactly and without trailing zeros. */
 function decimal(nanos: number, places: number): string {
   const digits = String(nanos).padStart(places + 1, '0');
   const fraction = digits.slice(-places).replace(/0+$/, '');
@@ -35,7 +35,7 @@ const goDuration = /^[+-]?(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/;
 
 const goPart = /(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)/g;
 
-/** Go's `time.ParseDuration` in milliseconds, e.g. of `1h30m`; undefined if it is none. */
+/** Parses like Go's `time.ParseDuration`, to milliseconds. Returns undefined if it is invalid. */
 export function parseGoDuration(text: string): number | undefined {
   if (/^[+-]?0$/.test(text)) return 0;
   if (!goDuration.test(text)) return undefined;
@@ -46,7 +46,7 @@ export function parseGoDuration(text: string): number | undefined {
   return text.startsWith('-') ? -ms : ms;
 }
 
-/** What `time.ParseDuration` says of a text that is no duration. */
+/** Returns the error of `time.ParseDuration` for an invalid text. */
 export const goDurationProblem = (text: string): string =>
   /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text)
     ? `time: missing unit in duration ${JSON.stringify(text)}`

@@ -3,7 +3,7 @@
  * encoding/json (src/encoding/json/scanner.go): the first character that cannot be there.
  */
 
-import { depthMost } from '../depth.ts';
+import { maxDepth } from '../depth.ts';
 
 /** The complaint about a text that `JSON.parse` refuses. */
 export const goJsonError = (text: string): string => jsonMistake(text).problem;
@@ -61,7 +61,7 @@ class Scanner {
   }
 
   private nested(open: string): void {
-    if (this.depth === depthMost) return this.fail('exceeded max depth');
+    if (this.depth === maxDepth) return this.fail('exceeded max depth');
     this.depth += 1;
     if (open === '{') this.object();
     else this.array();

@@ -2,7 +2,7 @@
  * Parses the first YAML document into nodes. Like go-yaml v2 (parserc.go), it scans each token only
  * when needed, so it reports the same first error and ignores text after the document.
  */
-import { depthMost } from '../depth.ts';
+import { maxDepth } from '../depth.ts';
 import { parserError, YamlError } from './errors.ts';
 import { Scanner, type Token, type TokenType } from './scanner.ts';
 
@@ -144,7 +144,7 @@ class Parser {
 
   private nested(read: () => Node): Node {
     this.depth += 1;
-    if (this.depth > depthMost) throw new YamlError('yaml: exceeded max depth of 10000');
+    if (this.depth > maxDepth) throw new YamlError('yaml: exceeded max depth of 10000');
     const node = read();
     this.depth -= 1;
     return node;

@@ -1,32 +1,32 @@
 /**
- * Two Go values side by side. Follows github.com/google/go-cmp cmp/compare.go and
- * report_value.go; the elements of two lists are matched by a shortest script of edits, which is
- * what go-cmp's own heuristic finds for lists as short as these.
+ * Compares two Go values. Follows github.com/google/go-cmp cmp/compare.go and report_value.go. List
+ * elements are matched by a shortest edit script, which is what go-cmp's heuristic finds for such
+ * short lists.
  */
 import { isDeepEqual } from '../../equal.ts';
 import type { Json } from '../../../lib/json.ts';
 import type { Named, Value } from '../value.ts';
 
-export interface Node {
+export interface DiffNode {
   readonly x: Value | undefined;
   readonly y: Value | undefined;
   readonly same: number;
   readonly different: number;
-  /** Descendants, and the longest way down. */
+  /** The number of descendants, and the maximum depth below this node. */
   readonly children: number;
   readonly depth: number;
-  readonly records: readonly Record[];
+  readonly records: readonly DiffRecord[];
 }
 
-export interface Record {
+export interface DiffRecord {
   readonly key: string | undefined;
-  readonly node: Node;
+  readonly node: DiffNode;
 }
 
 const equal = (x: Value, y: Value): boolean =>
   isDeepEqual(x as unknown as Json, y as unknown as Json);
 
-const leaf = (x: Value | undefined, y: Value | undefined): Node => {
+const leaf = (x: Value | undefined, y: Value | undefined): DiffNode => {
   const isSame = x !== undefined && y !== undefined && equal(x, y);
   return {
     x,
@@ -39,7 +39,7 @@ const leaf = (x: Value | undefined, y: Value | undefined): Node => {
   };
 };
 
-export function compare(x: Value, y: Value): Node {
+export function compare(x: Value, y: Value): DiffNode {
   if (x.is === 'struct' && y.is === 'struct') {
     return branch(
       x,
@@ -57,7 +57,7 @@ export function compare(x: Value, y: Value): Node {
     return branch(
       x,
       y,
-      matched(x.items, y.items).map((node) => ({ key: undefined, node })),
+      matchElements(x.items, y.items).map((node) => ({ key: undefined, node })),
     );
   }
   if (x.is === 'map' && y.is === 'map' && x.entries !== undefined && y.entries !== undefined) {
@@ -66,7 +66,7 @@ export function compare(x: Value, y: Value): Node {
   return leaf(x, y);
 }
 
-function branch(x: Value, y: Value, records: readonly Record[]): Node {
+function branch(x: Value, y: Value, records: readonly DiffRecord[]): DiffNode {
   let [same, different, children, depth] = [0, 0, 0, 0];
   for (const { node } of records) {
     same += node.same;
@@ -77,10 +77,10 @@ function branch(x: Value, y: Value, records: readonly Record[]): Node {
   return { x, y, same, different, children, depth, records };
 }
 
-/** Keys that are no plain strings are marked. */
+/** Returns the prefix that go-cmp puts on map keys that are not plain strings. */
 export const keyMark = (type: string): string => (type === 'ResourceList' ? 's' : '');
 
-function entries(x: readonly Named[], y: readonly Named[], mark: string): readonly Record[] {
+function entries(x: readonly Named[], y: readonly Named[], mark: string): readonly DiffRecord[] {
   const names = [...new Set([...x, ...y].map(({ name }) => name))].sort();
   return names.map((name) => {
     const before = x.find((one) => one.name === name)?.value;
@@ -93,8 +93,11 @@ function entries(x: readonly Named[], y: readonly Named[], mark: string): readon
   });
 }
 
-/** The fewest edits; a change in place costs as much as one coming or going. */
-function matched(x: readonly Value[], y: readonly Value[]): readonly Node[] {
+/**
+ * Matches two lists with the fewest edits. A modification costs as much as an insertion or a
+ * deletion.
+ */
+function matchElements(x: readonly Value[], y: readonly Value[]): readonly DiffNode[] {
   const nodes = x.map((one) => y.map((other) => compare(one, other)));
   const costs: number[][] = [];
   for (let i = x.length; i >= 0; i--) {
@@ -107,29 +110,30 @@ function matched(x: readonly Value[], y: readonly Value[]): readonly Node[] {
 const cost = (costs: number[][], i: number, j: number): number => costs[i]?.[j] ?? Infinity;
 
 function costAt(
-  nodes: readonly (readonly Node[])[],
+  nodes: readonly (readonly DiffNode[])[],
   costs: number[][],
   i: number,
   j: number,
 ): number {
   const node = nodes[i]?.[j];
-  const gone = cost(costs, i + 1, j) + 1;
-  const come = cost(costs, i, j + 1) + 1;
-  if (node === undefined) return gone === Infinity && come === Infinity ? 0 : Math.min(gone, come);
+  const deletion = cost(costs, i + 1, j) + 1;
+  const insertion = cost(costs, i, j + 1) + 1;
+  if (node === undefined)
+    return deletion === Infinity && insertion === Infinity ? 0 : Math.min(deletion, insertion);
   const step = node.different === 0 ? 0 : isSimilar(node) ? 1 : Infinity;
-  return Math.min(gone, come, cost(costs, i + 1, j + 1) + step);
+  return Math.min(deletion, insertion, cost(costs, i + 1, j + 1) + step);
 }
 
-const isSimilar = ({ same, different }: Node): boolean => same + 1 >= different;
+const isSimilar = ({ same, different }: DiffNode): boolean => same + 1 >= different;
 
-// oxlint-disable-next-line max-params -- two lists, and the table of what their steps cost
+// oxlint-disable-next-line max-params -- two lists and their comparison and cost tables
 function walk(
   x: readonly Value[],
   y: readonly Value[],
-  nodes: readonly (readonly Node[])[],
+  nodes: readonly (readonly DiffNode[])[],
   costs: number[][],
-): readonly Node[] {
-  const found: Node[] = [];
+): readonly DiffNode[] {
+  const found: DiffNode[] = [];
   for (let i = 0, j = 0; i < x.length || j < y.length;) {
     const node = nodes[i]?.[j];
     const here = cost(costs, i, j);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { podSpecDiff } from './pod-spec.ts';
 
-/** A Pod as the server keeps it; the texts below are those of real clusters' answers. */
+/** Part of a stored Pod. The expected texts below come from real clusters. */
 const volume = {
   name: 'kube-api-access-xg74c',
   projected: {
@@ -61,8 +61,8 @@ ${container}
   }
 `;
 
-describe('the difference of two PodSpecs', () => {
-  it('a long name, of which a part is another', () => {
+describe('podSpecDiff', () => {
+  it('shows the changed part of a long string', () => {
     const before = spec({}, { nodeName: 'ip-10-66-122-24.ap-southeast-1.compute.internal' });
     const after = spec({}, { nodeName: 'ip-10-66-148-166.ap-southeast-1.compute.internal' });
     expect(podSpecDiff(before, after)).toBe(`  core.PodSpec{
@@ -82,7 +82,7 @@ describe('the difference of two PodSpecs', () => {
 `);
   });
 
-  it('a list where there was none', () => {
+  it('shows an added list', () => {
     const after = spec({}, { imagePullSecrets: [{ name: 'ashuimgsec' }] });
     expect(podSpecDiff(spec(), after)).toBe(`  core.PodSpec{
   \t... // 11 identical fields
@@ -207,7 +207,7 @@ ${text}
     );
   });
 
-  it('what is shared with the node is in the security context', () => {
+  it('shows host namespace fields inside the security context', () => {
     const text = podSpecDiff(spec(), spec({}, { hostNetwork: true }));
     expect(text).toContain(
       '\tSecurityContext: &core.PodSecurityContext{\n- \t\tHostNetwork: false,\n+ \t\tHostNetwork: true,\n',

@@ -1,24 +1,23 @@
 /**
- * What go-cmp's Diff prints of two values. Follows github.com/google/go-cmp
- * cmp/report_compare.go, report_reflect.go and report_slices.go (of the latter: long texts on one
- * line).
+ * Formats a comparison as go-cmp's Diff does. Follows github.com/google/go-cmp
+ * cmp/report_compare.go, report_reflect.go and, for long single-line strings, report_slices.go.
  */
 import { goQuote } from '../../../lib/go/text.ts';
 import { insideOf } from '../quantity.ts';
 import { type Named, type Value, isZero, typeName } from '../value.ts';
-import { type Node, type Record, compare, keyMark } from './compare.ts';
-import { type Line, type Mode, type Text, ellipsis, printed, wrap } from './text.ts';
+import { type DiffNode, type DiffRecord, compare, keyMark } from './compare.ts';
+import { type Line, type Mode, type Text, ellipsis, renderText, wrap } from './text.ts';
 
 interface Options {
   readonly mode: Mode;
-  /** How much is shown; undefined: all. */
+  /** The verbosity level. Undefined shows everything. */
   readonly level: number | undefined;
   readonly types: 'auto' | 'emit' | 'elide';
 }
 
-/** The difference from one value to the other, over several lines. */
+/** Returns the multi-line diff of two values. */
 export const diff = (x: Value, y: Value): string =>
-  printed(diffText(compare(x, y), { mode: '', level: undefined, types: 'auto' }));
+  renderText(diffText(compare(x, y), { mode: '', level: undefined, types: 'auto' }));
 
 const clamp = (level: number): number => Math.min(16, Math.max(0, level));
 const limitOf = (level: number | undefined): number =>
@@ -26,17 +25,17 @@ const limitOf = (level: number | undefined): number =>
 const less = (options: Options): Options =>
   options.level === undefined ? options : { ...options, level: options.level - 1 };
 
-function diffText(node: Node, given: Options): Text {
+function diffText(node: DiffNode, given: Options): Text {
   const level = given.mode === '=' ? 1 : Math.max(3, given.level ?? 0);
   const options: Options = { ...given, level };
   if (isLongText(node, options)) return longText(node, options);
   if (node.depth === 0) return leafText(node, options);
   const { x } = node as { x: Value };
-  if (x.is === 'pointer') return wrap('&', diffText((node.records[0] as Record).node, options));
+  if (x.is === 'pointer') return wrap('&', diffText((node.records[0] as DiffRecord).node, options));
   return typed(x, listText(node, x, options), options);
 }
 
-function leafText(node: Node, options: Options): Text {
+function leafText(node: DiffNode, options: Options): Text {
   const { x, y } = node;
   if (options.mode === '-') return x === undefined ? '' : valueText(x, options);
   if (options.mode === '+') return y === undefined ? '' : valueText(y, options);
@@ -51,17 +50,17 @@ function leafText(node: Node, options: Options): Text {
 const nouns = { struct: 'fields', list: 'elements', map: 'entries' } as const;
 const context = 2;
 
-function listText({ records }: Node, x: Value, given: Options): Text {
+function listText({ records }: DiffNode, x: Value, given: Options): Text {
   const options: Options = less({ ...given, types: x.is === 'struct' ? 'auto' : 'elide' });
   const noun = nouns[x.is as keyof typeof nouns];
   return options.mode === ''
-    ? wrap('{', differing(records, noun, options), '}')
-    : wrap('{', unified(records, x, given, options), '}');
+    ? wrap('{', diffLines(records, noun, options), '}')
+    : wrap('{', oneSidedLines(records, x, given, options), '}');
 }
 
-/** Records of which only one side is told. */
-function unified(
-  records: readonly Record[],
+/** Formats records of which only one side is shown. */
+function oneSidedLines(
+  records: readonly DiffRecord[],
   x: Value,
   given: Options,
   options: Options,
@@ -83,7 +82,11 @@ function unified(
 
 const keyed = (key: string | undefined) => (key === undefined ? {} : { key });
 
-function differing(records: readonly Record[], noun: string, options: Options): readonly Line[] {
+function diffLines(
+  records: readonly DiffRecord[],
+  noun: string,
+  options: Options,
+): readonly Line[] {
   const lines: Line[] = [];
   let at = 0;
   while (at < records.length) {
@@ -93,20 +96,25 @@ function differing(records: readonly Record[], noun: string, options: Options): 
     const group = records.slice(at, end);
     if (isSame)
       lines.push(
-        ...around(group, { isFirst: at === 0, isLast: end === records.length }, noun, options),
+        ...equalRecordLines(
+          group,
+          { isFirst: at === 0, isLast: end === records.length },
+          noun,
+          options,
+        ),
       );
-    else for (const record of group) lines.push(...changed(record, options));
+    else for (const record of group) lines.push(...changedRecordLines(record, options));
     at = end;
   }
   return lines;
 }
 
-const isEqual = (record: Record | undefined): boolean => record?.node.different === 0;
+const isEqual = (record: DiffRecord | undefined): boolean => record?.node.different === 0;
 
-/** What is the same is shown only next to what is not. */
-// oxlint-disable-next-line max-params -- a run of records, and where it stands
-function around(
-  group: readonly Record[],
+/** Formats a run of equal records, showing only those next to a difference. */
+// oxlint-disable-next-line max-params -- a run of records, its position and the format
+function equalRecordLines(
+  group: readonly DiffRecord[],
   place: { isFirst: boolean; isLast: boolean },
   noun: string,
   options: Options,
@@ -115,7 +123,7 @@ function around(
   const low = place.isFirst ? 0 : Math.min(context, count);
   let high = place.isLast ? 0 : Math.min(context, count - low);
   if (count - (low + high) === 1) high += 1;
-  const line = ({ key, node }: Record): Line => ({
+  const line = ({ key, node }: DiffRecord): Line => ({
     ...keyed(key),
     value: diffText(node, { ...options, mode: '=' }),
   });
@@ -127,7 +135,7 @@ function around(
   ];
 }
 
-function changed({ key, node }: Record, options: Options): readonly Line[] {
+function changedRecordLines({ key, node }: DiffRecord, options: Options): readonly Line[] {
   if (isLongText(node, options)) return [{ ...keyed(key), value: longText(node, options) }];
   if (node.children !== node.depth) return [{ ...keyed(key), value: diffText(node, options) }];
   const lines: Line[] = [];
@@ -188,7 +196,7 @@ function membersText(members: readonly Named[], options: Options): Text {
   return wrap('{', members.length > most ? [...lines, ellipsis()] : lines, '}');
 }
 
-/** A resource.Quantity by its unexported fields. */
+/** Formats a resource.Quantity with its unexported fields. */
 function quantityText(text: string, options: Options): Text {
   const { value, scale, text: kept, format } = insideOf(text);
   const plain = (type: string, json: string | number): Value => ({ is: 'plain', type, json });
@@ -213,14 +221,14 @@ function stringText(text: string, { level }: Options): string {
 
 const longFrom = 32;
 
-function isLongText({ x, y, different }: Node, { mode }: Options): boolean {
+function isLongText({ x, y, different }: DiffNode, { mode }: Options): boolean {
   const long = (value: Value | undefined) =>
     value?.is === 'plain' && typeof value.json === 'string' && value.json.length >= longFrom;
   return mode === '' && different > 0 && long(x) && long(y);
 }
 
-/** What two long texts have in common before and after, and what is between. */
-function longText({ x, y }: Node, _options: Options): Text {
+/** Formats two long strings as their common prefix, their difference and their common suffix. */
+function longText({ x, y }: DiffNode, _options: Options): Text {
   const [before, after] = [textOf(x), textOf(y)];
   let start = 0;
   while (start < Math.min(before.length, after.length) && before[start] === after[start])

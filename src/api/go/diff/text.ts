@@ -1,13 +1,13 @@
 /**
- * Text that breaks over lines only where it must, as go-cmp writes it.
- * Follows github.com/google/go-cmp cmp/report_text.go.
+ * Lays out text as go-cmp does, breaking lines only where needed. Follows github.com/google/go-cmp
+ * cmp/report_text.go.
  */
 
 export type Mode = '' | '=' | '-' | '+';
 
 export type Text = string | Wrap | List;
 
-/** Something in braces, with what stands before and after. */
+/** A text with a prefix and a suffix, such as braces. */
 export interface Wrap {
   readonly prefix: string;
   readonly value: Text;
@@ -18,14 +18,14 @@ export interface Line {
   readonly mode?: Mode;
   readonly key?: string;
   readonly value: Text;
-  /** After `...`: what is left out. */
+  /** The comment after `...` that says what is omitted. */
   readonly comment?: string;
   readonly isEllipsis?: boolean;
 }
 
 export type List = readonly Line[];
 
-const widest = 80;
+const maxWidth = 80;
 
 export const wrap = (prefix: string, value: Text, suffix = ''): Wrap => ({ prefix, value, suffix });
 
@@ -37,7 +37,7 @@ export const ellipsis = (comment?: string): Line => ({
 
 const isList = (text: Text): text is List => Array.isArray(text);
 
-/** The text with all on one line that can be. */
+/** Joins everything that fits onto single lines. */
 function compact(text: Text, mode: Mode): Text {
   if (typeof text === 'string') return text;
   if (!isList(text)) {
@@ -56,7 +56,7 @@ function compact(text: Text, mode: Mode): Text {
   const one = lines
     .map(({ key, value }) => (key === undefined ? '' : `${key}: `) + (value as string))
     .join(', ');
-  return (mode === '-' || mode === '+') && one.length > widest ? lines : one;
+  return (mode === '-' || mode === '+') && one.length > maxWidth ? lines : one;
 }
 
 const indent = (depth: number, mode: Mode): string =>
@@ -79,7 +79,7 @@ function batched(list: List, mode: Mode, depth: number): string {
   const rows: string[] = [];
   let row = '';
   for (const { value } of list) {
-    if (row !== '' && row.length + (value as string).length + 2 > widest) {
+    if (row !== '' && row.length + (value as string).length + 2 > maxWidth) {
       rows.push(row);
       row = '';
     }
@@ -104,7 +104,7 @@ function listed(list: List, mode: Mode, depth: number): string {
     .join('');
 }
 
-/** Keys of one-line values that stand together are as wide as the widest. */
+/** Returns the key widths. Adjacent single-line values are aligned to the widest key. */
 function keyWidths(list: List): readonly number[] {
   const widths = list.map(() => 0);
   let from = 0;
@@ -121,6 +121,6 @@ function keyWidths(list: List): readonly number[] {
   return widths;
 }
 
-/** The whole, with its first indentation and its last line's end. */
-export const printed = (text: Text): string =>
+/** Returns the final text, with its first indentation and a trailing newline. */
+export const renderText = (text: Text): string =>
   `${indent(0, '')}${expanded(compact(text, ''), '', 0)}\n`;

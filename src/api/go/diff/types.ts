@@ -1,6 +1,6 @@
 /**
- * Structs that the API server has inside in another form than clients have them: what a difference
- * between two of them is told in. Follows pkg/apis/core/types.go of 1.33.
+ * The API server's internal structs, where they differ from the versioned ones. Diffs are printed
+ * in these types. Follows pkg/apis/core/types.go of 1.33.
  */
 import { type FieldsOf, fieldsOf as clientFieldsOf, readStructs } from '../structs.ts';
 

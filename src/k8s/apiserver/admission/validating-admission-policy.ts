@@ -3,7 +3,7 @@
  * policy. Follows apiserver pkg/admission/plugin/policy/{validating,generic,matching}. Left out:
  * the authorizer variable, audit annotations, equivalent versions of a kind, cost limits.
  */
-import { type CelOutcome, type CelProgram, CelScope, toCel } from '../../../api/cel/index.ts';
+import { type CelResult, type CelProgram, CelScope, toCel } from '../../../api/cel/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Json } from '../../../lib/json.ts';
 import { matches, toSelector } from '../../../api/selectors.ts';
@@ -317,7 +317,7 @@ class PolicyEvaluation {
     return this.policy.spec?.failurePolicy === 'Ignore' ? [] : [{ message }];
   }
 
-  evaluate(expression: string): CelOutcome {
+  evaluate(expression: string): CelResult {
     const program = compiled(expression);
     return typeof program === 'string' ? { problem: program } : program.run(this.values);
   }

@@ -1,10 +1,10 @@
 /**
- * What is wrong with an expression, in cel-go's words and with its little arrow
- * (cel-go common/error.go, checker/errors.go).
+ * Formats expression errors with cel-go's messages and position marker (cel-go common/error.go,
+ * checker/errors.go).
  */
 import type { ASTNode } from '@marcbachmann/cel-js';
 
-interface CelFault {
+interface CelLibraryError {
   readonly code?: string;
   readonly summary?: string;
   readonly message: string;
@@ -12,10 +12,10 @@ interface CelFault {
   readonly range?: { readonly start: number; readonly end: number };
 }
 
-/** `ERROR: <input>:1:5: …`, the line, and an arrow below it. */
-export function compileProblem(expression: string, problem: unknown): string {
-  const fault = problem as CelFault;
-  const { words, at } = worded(expression, fault);
+/** Formats a compile error: `ERROR: <input>:1:5: …`, the source line, and a caret below it. */
+export function compileErrorText(expression: string, problem: unknown): string {
+  const fault = problem as CelLibraryError;
+  const { message: words, at } = translateError(expression, fault);
   const before = expression.slice(0, at).split('\n');
   const line = before.length;
   const column = (before.at(-1) ?? '').length;
@@ -23,8 +23,8 @@ export function compileProblem(expression: string, problem: unknown): string {
   return `ERROR: <input>:${line}:${column + 1}: ${words}\n | ${text}\n | ${'.'.repeat(column)}^`;
 }
 
-interface Worded {
-  readonly words: string;
+interface PositionedMessage {
+  readonly message: string;
   readonly at: number;
 }
 
@@ -32,33 +32,37 @@ const expected =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, " +
   'STRING, BYTES, IDENTIFIER}';
 
-function worded(expression: string, { summary, message, node, range }: CelFault): Worded {
+function translateError(
+  expression: string,
+  { summary, message, node, range }: CelLibraryError,
+): PositionedMessage {
   const text = summary ?? message.split('\n')[0] ?? '';
   const at = range?.start ?? node?.start ?? 0;
   const field = /^No such key: (.*)$/.exec(text)?.[1];
-  // The point before the name is where cel-go sees the fault.
-  if (field !== undefined) return { words: `undefined field '${field}'`, at: Math.max(0, at - 1) };
+  // cel-go reports the position of the dot before the name.
+  if (field !== undefined)
+    return { message: `undefined field '${field}'`, at: Math.max(0, at - 1) };
   const variable = /^Unknown variable: (.*)$/.exec(text)?.[1];
-  if (variable !== undefined) return { words: undeclared(variable), at };
+  if (variable !== undefined) return { message: undeclared(variable), at };
   const operands = /^no such overload: (.*?) (==|!=|<=|>=|<|>|\+|-|\*|\/|%|in|&&|\|\|) (.*)$/.exec(
     text,
   );
-  if (operands !== null) return operatorWords(expression, operands, node, at);
+  if (operands !== null) return operatorError(expression, operands, node, at);
   const unary = /^no such overload: ([!-])(.*)$/.exec(text);
   if (unary !== null) {
-    return { words: noOverload(`${unary[1] as string}_`, plain(unary[2] as string)), at };
+    return { message: noOverload(`${unary[1] as string}_`, goTypeName(unary[2] as string)), at };
   }
   const call = /^found no matching overload for '(?:(.*)\.)?(\w+)\((.*)\)'$/.exec(text);
-  if (call !== null) return callWords(expression, call, at);
+  if (call !== null) return callError(expression, call, at);
   if (/^Unexpected token: EOF$/.test(text)) {
     const words = `Syntax error: mismatched input '<EOF>' expecting ${expected}`;
-    return { words, at: expression.length };
+    return { message: words, at: expression.length };
   }
   const token = /^Unexpected (?:token|character): (.*)$/.exec(text)?.[1];
   if (token !== undefined) {
-    return { words: `Syntax error: mismatched input '${token}' expecting ${expected}`, at };
+    return { message: `Syntax error: mismatched input '${token}' expecting ${expected}`, at };
   }
-  return { words: text, at };
+  return { message: text, at };
 }
 
 const undeclared = (name: string): string => `undeclared reference to '${name}' (in container '')`;
@@ -66,52 +70,52 @@ const undeclared = (name: string): string => `undeclared reference to '${name}' 
 const noOverload = (name: string, types: string): string =>
   `found no matching overload for '${name}' applied to '(${types})'`;
 
-/** cel-go's names of types. */
-const plain = (type: string): string =>
+/** Converts a type name to cel-go's form. */
+const goTypeName = (type: string): string =>
   type
     .replace(/<([^<>]*)>/g, '($1)')
     .replace(/google\.protobuf\.Timestamp/g, 'timestamp')
     .replace(/google\.protobuf\.Duration/g, 'duration');
 
-function operatorWords(
+function operatorError(
   expression: string,
   [, left = '', operator = '', right = '']: RegExpExecArray,
   node: ASTNode | undefined,
   at: number,
-): Worded {
+): PositionedMessage {
   const args = node?.args as readonly ASTNode[] | undefined;
   const from = Array.isArray(args) ? ((args[0] as ASTNode | undefined)?.end ?? at) : at;
   const found = expression.indexOf(operator, from);
   const name = operator === 'in' ? '@in' : `_${operator}_`;
   return {
-    words: noOverload(name, `${plain(left)}, ${plain(right)}`),
+    message: noOverload(name, `${goTypeName(left)}, ${goTypeName(right)}`),
     at: found < 0 ? at : found,
   };
 }
 
-/** Functions that there are, so that only their arguments can be wrong. */
+/** The functions that exist. A failed call of one of these has wrong arguments. */
 const functions =
   ' size contains startsWith endsWith matches lowerAscii upperAscii trim indexOf lastIndexOf ' +
   'substring split join replace charAt find findAll isSorted sum min max int uint double string ' +
   'bool bytes duration timestamp type dyn quantity url ip cidr all exists exists_one map filter ';
 
-function callWords(
+function callError(
   expression: string,
   [, receiver, name = '', parameters = '']: RegExpExecArray,
   at: number,
-): Worded {
+): PositionedMessage {
   const paren = expression.indexOf('(', expression.indexOf(name, at));
   const where = paren < 0 ? at : paren;
-  if (!functions.includes(` ${name} `)) return { words: undeclared(name), at: where };
-  const types = plain(parameters);
-  const head = receiver === undefined ? '' : `${plain(receiver)}.`;
+  if (!functions.includes(` ${name} `)) return { message: undeclared(name), at: where };
+  const types = goTypeName(parameters);
+  const head = receiver === undefined ? '' : `${goTypeName(receiver)}.`;
   const words = `found no matching overload for '${name}' applied to '${head}(${types})'`;
-  return { words, at: where };
+  return { message: words, at: where };
 }
 
-/** What went wrong while it ran: `no such key: x`. */
-export function runProblem(problem: unknown): string {
-  const { summary, message } = problem as CelFault;
+/** Formats an evaluation error, such as `no such key: x`. */
+export function evaluationErrorText(problem: unknown): string {
+  const { summary, message } = problem as CelLibraryError;
   const text = summary ?? message.split('\n')[0] ?? '';
   const index = /index out of bounds, index (-?\d+)/.exec(text)?.[1];
   if (index !== undefined) return `index out of bounds: ${index}`;
