@@ -23,7 +23,7 @@ export interface CourseEntry {
 /** An action of a learner. Object names appear in braces. */
 export type LearnerAction =
   | { readonly command: string }
-  /** A fault, in the syntax of `faultOf`. */
+  /** A fault, in the syntax of `parseFault`. */
   | { readonly fault: string }
   | { readonly waitMs: number }
   | { readonly write: string; readonly text: string }

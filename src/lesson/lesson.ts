@@ -75,7 +75,7 @@ export interface Setup {
   readonly until?: Expression;
 }
 
-/** A shell command, a fault in the syntax of `faultOf`, or a wait. */
+/** A shell command, a fault in the syntax of `parseFault`, or a wait. */
 export type SetupAction =
   { readonly command: string } | { readonly fault: string } | { readonly waitMs: number };
 
@@ -239,7 +239,7 @@ export interface Cue {
 export interface ScriptedFault {
   readonly when?: Expression;
   readonly afterMs?: number;
-  /** In the syntax of `faultOf`, with the lesson's names: `power-off {home}`. */
+  /** In the syntax of `parseFault`, with the lesson's names: `power-off {home}`. */
   readonly fault: string;
 }
 

@@ -159,7 +159,7 @@ export class Progress {
     this.steps = [...this.steps.slice(0, number), new StepProgress(step, at, context)];
   }
 
-  /** The scripted faults that are due now, in the syntax of `faultOf`. */
+  /** The scripted faults that are due now, in the syntax of `parseFault`. */
   get faults(): readonly { readonly move: LessonMove; readonly fault: string }[] {
     const current = this.steps.at(-1);
     const due = current?.solvedAt === undefined ? (current?.scene.faults ?? []) : [];

@@ -23,7 +23,7 @@ export type Block =
   | { readonly listing: string; readonly language: 'yaml' | 'sh' | 'text' }
   /** A button that types a command. */
   | { readonly command: string }
-  /** A button that injects a fault, in the syntax of `faultOf`: `power-off {home}`. */
+  /** A button that injects a fault, in the syntax of `parseFault`: `power-off {home}`. */
   | { readonly fault: string }
   /** A button that opens an address in the laptop's browser. */
   | { readonly visit: string };

@@ -4,7 +4,7 @@ import { worldByName } from '../world/definition.ts';
 import type { SessionFile } from './session-file.ts';
 import { World, type WorldOptions } from '../world/world.ts';
 
-/** Plays a session again, up to a moment. Undefined when there is no such world. */
+/** Replays a session up to a time. Returns undefined if its world does not exist. */
 export function replay(
   session: SessionFile,
   until: Ms,

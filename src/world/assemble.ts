@@ -45,7 +45,7 @@ import { replyFromInternet, reachFrom } from '../internet/internet.ts';
 import { traceInventory } from '../trace/inventory.ts';
 import { webPage } from '../internet/web.ts';
 import { addonsProgram } from '../programs/kubeadm/addons-program.ts';
-import { finishedOf } from './disks/finished-cluster.ts';
+import { finishedClusterOf } from './disks/finished-cluster.ts';
 import { rigUnits } from './rig/units.ts';
 import { busybox } from '../shell/commands/wrappers.ts';
 import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
@@ -193,7 +193,7 @@ function installNode(
       if (isPreloaded(image, definition.release)) runtime.loadImage(image);
     }
   }
-  const finished = finishedOf(definition);
+  const finished = finishedClusterOf(definition);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;
   setFilePermissions(machine);
   // On a bare machine, a systemd unit does this.

@@ -142,4 +142,4 @@ export function suggestWorldNames(name: string): readonly string[] {
 export const defaultWorld = 'three-nodes';
 
 /** The moment at which the clock of a world that nobody dates begins: its page opens at noon. */
-export const usualEpoch = 1_767_268_680_000;
+export const defaultEpoch = 1_767_268_680_000;

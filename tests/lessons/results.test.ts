@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
-import { usualEpoch } from '../../src/world/definition.ts';
+import { defaultEpoch } from '../../src/world/definition.ts';
 import type { ResultFile } from '../../src/lesson/result.ts';
 import { worldByName } from '../../src/world/index.ts';
 
@@ -14,7 +14,7 @@ it('tells who reached what, and what a replay does not reach', async () => {
   const command = { type: 'line', terminal: 'console', text: 'kubectl run web --image=nginx' };
   const handedIn = {
     ...{ format: 'kubarium-session', version: 1, world: 'three-nodes', seed: 1 },
-    ...{ epoch: usualEpoch, until: openAt + 20_000 },
+    ...{ epoch: defaultEpoch, until: openAt + 20_000 },
     inputs: [{ at: openAt + 2_000, input: command }],
     lesson: {
       id: 'your-first-pod',

@@ -34,7 +34,7 @@ describe.each<[string, keyof typeof kinds, number[]]>([
       const definition = worldByName(world)!;
       const forMs = Number(MINUTES) * minute;
       const report = runChaos({ definition, seed, epoch, forMs, calmMs, ...kinds[kind] });
-      expect(report.breaches.map(formatViolation).join('\n')).toBe('');
+      expect(report.violations.map(formatViolation).join('\n')).toBe('');
       expect(report.unsettled).toEqual([]);
     },
   );

@@ -85,7 +85,7 @@ test('two re-created Nodes that swap their Pod ranges break no invariant, and ar
 
   for (const { input } of cleanUpOutages({
     view,
-    chance: new Chance(1, 'test'),
+    random: new Chance(1, 'test'),
     script: () => 0,
   })) {
     if (input.type === 'script') run(input.script);
@@ -93,5 +93,5 @@ test('two re-created Nodes that swap their Pod ranges break no invariant, and ar
   const routes = run(`sleep 30; ssh ${low} ip route`);
   expect(routes).toContain('10.244.2.0/24 dev cni0');
   expect(routes).not.toContain(staleRoute);
-  expect(watchdog.breaches.map(({ what }) => what)).toEqual([]);
+  expect(watchdog.violations.map(({ what }) => what)).toEqual([]);
 });

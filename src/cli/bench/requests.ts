@@ -7,7 +7,7 @@ import { timeResolution } from '../../kernel/index.ts';
 import { World, worldByName } from '../../world/index.ts';
 import { createBridge } from '../bridge/bridge.ts';
 import { admin } from '../bridge/authenticator.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { type Measurement, median } from './measure.ts';
 
@@ -42,7 +42,7 @@ class InProcessClient {
     const definition = worldByName('three-nodes');
     if (definition === undefined) throw new Error('there is a default world');
     const answer = (client: number, message: ServerMessage) => this.onMessage(client, message);
-    this.world = new World({ definition, seed: 1, epoch: usualEpoch, answer });
+    this.world = new World({ definition, seed: 1, epoch: defaultEpoch, answer });
     this.world.runUntil(definition.openAt);
     for (let i = 0; i < listed; i += 1) {
       const { metadata, ...rest } = configMap({ name: `a-${i}` });

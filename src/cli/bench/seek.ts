@@ -5,7 +5,7 @@ import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
 import { definitionOf, deployment, deployments, request } from './worlds.ts';
 
@@ -20,7 +20,7 @@ function tenMinutes(): SessionFile {
     request(at(500), 3, 'DELETE', `${deployments}/web`, {}),
   ] as const satisfies readonly TimedInput[];
   const format = { format: 'kubarium-session', version: 1 } as const;
-  return { ...format, world: name, seed: 1, epoch: usualEpoch, inputs, until: at(600) };
+  return { ...format, world: name, seed: 1, epoch: defaultEpoch, inputs, until: at(600) };
 }
 
 /** Measures a replay from the start, and the page's seek from the nearest spare world. */

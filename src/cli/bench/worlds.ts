@@ -3,7 +3,7 @@ import type { Deployment } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs, timed } from './measure.ts';
 
 export function definitionOf(name: string): WorldDefinition {
@@ -16,7 +16,7 @@ function open(
   definition: WorldDefinition,
   sink: (entry: TraceEntry) => void = () => undefined,
 ): World {
-  const world = new World({ definition, seed: 1, epoch: usualEpoch, sink });
+  const world = new World({ definition, seed: 1, epoch: defaultEpoch, sink });
   world.runUntil(definition.openAt);
   return world;
 }

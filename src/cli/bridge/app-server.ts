@@ -24,7 +24,7 @@ import { sendFile } from './static-files.ts';
 export interface AppOptions {
   readonly host: string;
   readonly port: number;
-  readonly present: LivePlayback;
+  readonly live: LivePlayback;
   /** Required beyond loopback. It comes in the URL, and is then stored in a cookie. */
   readonly token?: string;
   /** Required beyond loopback. */
@@ -54,7 +54,7 @@ export async function serveApp(options: AppOptions): Promise<string> {
 }
 
 /** Creates the server for the built page in `root` and for the served world. */
-export function appServer(root: string, { present, token, host, tls }: AppOptions): Server {
+export function appServer(root: string, { live: present, token, host, tls }: AppOptions): Server {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes });
   const isAllowed = (message: IncomingMessage): boolean =>
     (token !== undefined || isOwnHost(message, host)) &&

@@ -7,7 +7,7 @@ import { formatViolation } from '../../verify/invariants/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { worldOf } from '../open-world.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 
 export async function run(words: ParsedArguments): Promise<number> {
   if (words.positional.length > 0) throw new UsageError(`usage: kubarium ${usages.chaos.usage}`);
@@ -16,10 +16,16 @@ export async function run(words: ParsedArguments): Promise<number> {
   if (forMs === undefined) throw new UsageError(`--for must be a duration, not "${asked}"`);
   const { definition, seed } = worldOf(words);
   const withFaults = words.flags['calm'] !== true;
-  const options = { definition, seed, epoch: usualEpoch, forMs, withFaults, isSwarm: true };
+  const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
   if (textFlag(words, 'seeds') !== undefined) return sweep(words, options);
   const calmAt = definition.openAt + forMs;
-  const { breaches, hash, session, unsettled, world } = runChaos({
+  const {
+    violations: breaches,
+    hash,
+    session,
+    unsettled,
+    world,
+  } = runChaos({
     ...options,
     sink: ({ at, record }) => {
       if (record.type === 'fault' && at < calmAt) logAt(at, String(record['what']));
@@ -63,7 +69,7 @@ function sweep(words: ParsedArguments, options: ChaosOptions): number {
 /** Returns the failures of one run. An exception counts as one, so that later seeds still run. */
 function findFailures(options: ChaosOptions): string[] {
   try {
-    const { breaches, unsettled } = runChaos(options);
+    const { violations: breaches, unsettled } = runChaos(options);
     return [...breaches.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
   } catch (problem) {
     return [`the simulation stopped: ${String(problem)}`];

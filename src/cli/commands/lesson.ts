@@ -93,7 +93,7 @@ async function check(
   const seeds = words.flags['all'] === true ? allSeeds : numberFlag(words, 'seeds', 0);
   const port = numberFlag(words, 'port', previewPort);
   let isSound = true;
-  await checkAll(folder, ids, { seeds, hasMutants: true, isKept: true }, (id, verdict) => {
+  await checkAll(folder, ids, { seeds, hasMutants: true, usesCache: true }, (id, verdict) => {
     isSound &&= verdict.problems.length === 0;
     printVerdict(folder, id, verdict, port);
   });

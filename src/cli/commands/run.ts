@@ -9,7 +9,7 @@ import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
 import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 import { ScriptRunner } from '../script-runner.ts';
 
 /** Simulated ms between checks of whether the script has ended. */
@@ -20,7 +20,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   const script = cleanPastedText(await readText(words.positional[0] ?? '-'));
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
-  const opening = { ...worldOf(words), epoch: usualEpoch, sink };
+  const opening = { ...worldOf(words), epoch: defaultEpoch, sink };
   const scripts: ScriptRunner = new ScriptRunner((input) => {
     const timed = { at: world.now + timeResolution, input };
     inputs.push(timed);

@@ -52,7 +52,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   const app = await serveApp({
     host,
     port: numberFlag(words, 'port', 8080),
-    present: live,
+    live: live,
     ...guard,
   });
   paced.start();

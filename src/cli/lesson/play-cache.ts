@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { KeptTape, PlayCache } from '../../lesson/check/play-cache.ts';
+import type { CachedRecording, PlayCache } from '../../lesson/check/play-cache.ts';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 
@@ -26,9 +26,9 @@ function folderOf(): string {
 /** The cached playthroughs of one lesson. */
 export class FilePlayCache implements PlayCache {
   private readonly file: string;
-  private readonly before: ReadonlyMap<string, readonly KeptTape[]>;
+  private readonly before: ReadonlyMap<string, readonly CachedRecording[]>;
   /** The entries that this run used. Only these are saved. */
-  private readonly used = new Map<string, readonly KeptTape[]>();
+  private readonly used = new Map<string, readonly CachedRecording[]>();
   private isChanged = false;
 
   /** @param name the lesson's id, and anything else that distinguishes its playthroughs. */
@@ -37,13 +37,13 @@ export class FilePlayCache implements PlayCache {
     this.before = simulation === undefined ? new Map() : this.read();
   }
 
-  find(key: string): readonly KeptTape[] {
+  find(key: string): readonly CachedRecording[] {
     const found = this.before.get(key) ?? [];
     if (found.length > 0) this.used.set(key, found);
     return found;
   }
 
-  keep(key: string, recordings: readonly KeptTape[]): void {
+  store(key: string, recordings: readonly CachedRecording[]): void {
     this.used.set(key, recordings);
     this.isChanged = true;
   }
@@ -62,13 +62,13 @@ export class FilePlayCache implements PlayCache {
     }
   }
 
-  private read(): Map<string, readonly KeptTape[]> {
+  private read(): Map<string, readonly CachedRecording[]> {
     try {
       const { simulation: own, plays } = JSON.parse(
         gunzipSync(readFileSync(this.file)).toString(),
       ) as {
         readonly simulation: string;
-        readonly plays: readonly [string, readonly KeptTape[]][];
+        readonly plays: readonly [string, readonly CachedRecording[]][];
       };
       return new Map(own === simulation ? plays : []);
     } catch {

@@ -9,24 +9,24 @@ import { noCache } from '../../lesson/check/play-cache.ts';
 /** The options of a check as plain data, which can be sent to another thread. */
 export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants'> {
   /** Whether plays are read from the cache on disk and written to it. */
-  readonly isKept: boolean;
+  readonly usesCache: boolean;
 }
 
-/** A verdict, and the real seconds that it took. */
+/** A verdict, with the real seconds that the check took. */
 export interface TimedVerdict extends Verdict {
   readonly seconds: number;
 }
 
-/** Checks a lesson of a folder, whose courses say whether it is built in. */
+/** Checks a lesson in a folder. The folder's courses decide whether it is built in. */
 export function timedCheck(
   folder: string,
   id: string,
-  { isKept, ...options }: FolderCheckOptions,
+  { usesCache: isKept, ...options }: FolderCheckOptions,
 ): TimedVerdict {
-  const begun = performance.now();
+  const startedAt = performance.now();
   const read = readerOf(folder);
   const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
   const cache = isKept ? new FilePlayCache(id) : noCache;
   const verdict = checkLesson(read, id, { ...options, isBuiltIn, cache });
-  return { ...verdict, seconds: (performance.now() - begun) / 1_000 };
+  return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
 }

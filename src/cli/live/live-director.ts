@@ -37,7 +37,7 @@ import { oneHistory, type LivePlayback } from './live-playback.ts';
 const nearNow = 100;
 
 export class LiveDirector implements Director {
-  private readonly present: LivePlayback;
+  private readonly live: LivePlayback;
   private readonly environment: DirectorEnvironment;
   private readonly isReady: () => boolean;
   private listener: UpdateListener | undefined;
@@ -50,7 +50,7 @@ export class LiveDirector implements Director {
 
   /** @param isReady returns whether the page has acknowledged its updates. */
   constructor(present: LivePlayback, environment: DirectorEnvironment, isReady: () => boolean) {
-    this.present = present;
+    this.live = present;
     this.environment = environment;
     this.isReady = isReady;
   }
@@ -77,22 +77,22 @@ export class LiveDirector implements Director {
     // API requests and scripts have their own endpoints.
     if (!isInput(input) || /api|script/.test(input.type)) throw new Error('no such input');
     if (this.past !== undefined) this.returnToPresent();
-    this.present.act(input);
+    this.live.act(input);
   }
 
   async play(): Promise<void> {
-    if (this.past === undefined) this.present.play();
+    if (this.past === undefined) this.live.play();
     else await this.past.director.play();
   }
 
   async pause(): Promise<void> {
-    if (this.past === undefined) this.present.pause();
+    if (this.past === undefined) this.live.pause();
     else await this.past.director.pause();
   }
 
   async setPace(pace: Pace): Promise<void> {
     if (this.past !== undefined) await this.past.director.setPace(pace);
-    else if (pace !== 'explain') this.present.setPace(pace);
+    else if (pace !== 'explain') this.live.setPace(pace);
   }
 
   async setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
@@ -100,14 +100,14 @@ export class LiveDirector implements Director {
   }
 
   async seek(at: number): Promise<void> {
-    const end = Math.min(this.sentUntil, this.present.world.now);
+    const end = Math.min(this.sentUntil, this.live.world.now);
     if (at > end - nearNow) return this.returnToPresent();
     await this.goBack(at);
   }
 
   async step(direction: 1 | -1): Promise<void> {
     if (this.past !== undefined) return await this.past.director.step(direction);
-    const { newest } = this.present.world.engine.observer.narrator;
+    const { newest } = this.live.world.engine.observer.narrator;
     if (direction === -1 && newest !== undefined) await this.goBack(newest.at - timeResolution);
   }
 
@@ -133,36 +133,36 @@ export class LiveDirector implements Director {
   }
 
   async stuck(): Promise<StuckObject | undefined> {
-    const { past, present } = this;
+    const { past, live: present } = this;
     if (past !== undefined) return past.director.stuck();
     const { observer, epoch, now } = present.world.engine;
     return findStuckObject(observer.cluster, epoch + now);
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
-    const { past, present } = this;
+    const { past, live: present } = this;
     return past === undefined
       ? await inspect(present.world.engine, subject)
       : await past.director.inspect(subject);
   }
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {
-    return await completeAt(this.present.world.engine, terminal, line, cursor);
+    return await completeAt(this.live.world.engine, terminal, line, cursor);
   }
 
   /** A served world has no lesson. */
   async refusedIn(): Promise<undefined> {}
 
   async files(): Promise<readonly string[]> {
-    return filesAt(this.present.world.engine);
+    return filesAt(this.live.world.engine);
   }
 
   async readFile(path: string): Promise<string | undefined> {
-    return readFileAt(this.present.world.engine, path);
+    return readFileAt(this.live.world.engine, path);
   }
 
   async diff(manifest: string): Promise<DiffView> {
-    const { now } = this.present.world;
+    const { now } = this.live.world;
     return diffOf(this.session(), now, manifest);
   }
 
@@ -184,11 +184,11 @@ export class LiveDirector implements Director {
   }
 
   async figures(): Promise<Readonly<Record<string, number>>> {
-    return { now: this.present.world.now, ...this.present.world.engine.stats };
+    return { now: this.live.world.now, ...this.live.world.engine.stats };
   }
 
   private session(): SessionFile {
-    const { session } = this.present.world;
+    const { session } = this.live.world;
     if (session === undefined) {
       throw new Error('so much has happened in this world that its history was not kept');
     }
@@ -198,7 +198,7 @@ export class LiveDirector implements Director {
   private returnToPresent(): void {
     this.close();
     this.sentUntil = Infinity;
-    this.unfollow = this.present.world.subscribe({
+    this.unfollow = this.live.world.subscribe({
       isReady: () => this.isReady(),
       onUpdate: (update, playback) => void this.listener?.(update, playback),
     });
@@ -244,7 +244,7 @@ export class LiveDirector implements Director {
     if (this.past !== past) return undefined;
     // At the end of the recorded history, return to the present.
     if (playback.isPlaying && update.now >= end) return this.returnToPresent();
-    const { until } = this.present.playback;
+    const { until } = this.live.playback;
     this.sentUntil = until;
     return this.listener?.(update, { ...playback, ...oneHistory, until });
   }

@@ -96,7 +96,7 @@ WantedBy=multi-user.target
 `,
 };
 
-/** Of firewalld. */
+/** The files of the firewalld package. */
 export const firewalldPackage = (): FileTable => ({
   '/usr/bin/firewall-cmd': executable('firewall-cmd'),
   '/usr/sbin/firewalld': executable('firewalld'),

@@ -67,7 +67,7 @@ function scopeOf(
         requests: `list<${types.like('WatchedRequest', emptyRequest)}>`,
         ...named,
       };
-      for (const variable of variables) all[variable] = types.ofVariable(variable);
+      for (const variable of variables) all[variable] = types.typeOfVariable(variable);
       all['machines'] =
         `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
       all['start'] = types.register('Start', all);
@@ -91,7 +91,7 @@ class CelTypeRegistry {
     this.fields = fields;
   }
 
-  ofVariable(variable: string): string {
+  typeOfVariable(variable: string): string {
     const kind = kinds.find((each) => each.kind === kindOfVariable(variable));
     const type = kind === undefined ? 'dyn' : this.of(schemaOf(kind.schema));
     return resourceTypes[variable]?.startsWith('map') === true

@@ -9,7 +9,7 @@ import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
 import { Player, stillRunning } from '../../session/player.ts';
 import { setupInputs, stepSetupInputs, stepSetupLimit } from '../setup-inputs.ts';
-import { usualEpoch } from '../../world/definition.ts';
+import { defaultEpoch } from '../../world/definition.ts';
 import { busyUntil, isHeartbeat, quietMs } from './settled.ts';
 import { isForLessons, startRecording, type StepResult, type Recording } from './recording.ts';
 import { LessonEvaluator } from './lesson-evaluator.ts';
@@ -65,7 +65,7 @@ export class Learner {
     this.player = new Player({
       world: lesson.world.name,
       seed: lesson.world.seed + seedOffset,
-      epoch: usualEpoch,
+      epoch: defaultEpoch,
       sink: (entry) => take(entry),
     });
     this.recording = startRecording(this.cluster);
@@ -110,7 +110,7 @@ export class Learner {
     const { id, world } = this.lesson;
     return {
       ...{ format: 'kubarium-session', version: 1, world: world.name, ...openingOf(world.name) },
-      ...{ seed: this.world.plan.seed, epoch: usualEpoch, until: this.now },
+      ...{ seed: this.world.plan.seed, epoch: defaultEpoch, until: this.now },
       inputs: this.player.inputs.toSorted((a, b) => a.at - b.at),
       lesson: { id, moves: this.recording.items.filter((item) => 'move' in item) },
     };
@@ -238,7 +238,7 @@ export class Learner {
     const from = this.now;
     while (this.now < from + mostMs) {
       const since = Math.max(this.changedAt, from);
-      if (this.now >= since + leastMs && this.now >= busyUntil(this.cluster, usualEpoch)) break;
+      if (this.now >= since + leastMs && this.now >= busyUntil(this.cluster, defaultEpoch)) break;
       this.player.advance(Math.min(settlePollMs, from + mostMs - this.now));
       this.catchUp();
     }

@@ -52,14 +52,14 @@ export function playAll(
 
 /** The results of a solution, and both history hashes if it was played twice. */
 interface SolutionRun {
-  readonly sights: StepResults;
+  readonly results: StepResults;
   readonly hashes: readonly [string, string] | undefined;
 }
 
 class LessonRun {
   private readonly source: LessonSource;
   private readonly cache: PlayCache;
-  private readonly judged: string;
+  private readonly lessonHash: string;
   /** The learner who played the first solution, restored for reuse. */
   private learner: Learner | undefined;
 
@@ -67,7 +67,7 @@ class LessonRun {
     const rejects = Object.values(source.proofs.rejects);
     this.source = source;
     this.cache = cache;
-    this.judged = digest(
+    this.lessonHash = digest(
       source.lesson,
       rejects.map(({ step, fails, hint }) => [step, fails, hint]),
     );
@@ -81,7 +81,7 @@ class LessonRun {
       const name = names[number % names.length] as string;
       const isFurther = number >= names.length;
       const played = isFurther ? `${name}${seedSeparator}${number}` : name;
-      const { sights, hashes } = this.solution(number, name, number < seeds);
+      const { results: sights, hashes } = this.solution(number, name, number < seeds);
       solutions.set(played, sights);
       if (sights.has(setupCheckpoint)) return { solutions, attempts: new Map(), twins };
       if (hashes !== undefined) twins.set(played, hashes);
@@ -97,7 +97,7 @@ class LessonRun {
   }
 
   private solution(number: number, name: string, isTwice: boolean): SolutionRun {
-    const { source, cache, judged } = this;
+    const { source, cache, lessonHash: judged } = this;
     const { lesson, proofs } = source;
     const pace = { number, isCurious: number === 0 };
     const steps = lesson.steps.map(({ id }) => [
@@ -108,33 +108,35 @@ class LessonRun {
     const key = digest('solution', cacheKeyOf(lesson), steps, number, isTwice);
     const [cached] = cache.find(key);
     if (cached !== undefined) {
-      const sights = replayRecording(cached.tape, lesson);
-      if (cached.judged === judged || isComplete(source, sights))
-        return { sights, hashes: cached.twins };
+      const sights = replayRecording(cached.recording, lesson);
+      if (cached.lessonHash === judged || isComplete(source, sights))
+        return { results: sights, hashes: cached.hashes };
     }
     const learner = new Learner(lesson, number);
     if (learner.setUp()) {
       const before = takeSnapshot(learner);
       playSolution(source, name, learner, pace);
       const hashes = isTwice ? ([learner.world.hash, this.hashOf(name, pace)] as const) : undefined;
-      cache.keep(key, [{ judged, tape: learner.recording, ...(hashes && { twins: hashes }) }]);
+      cache.store(key, [
+        { lessonHash: judged, recording: learner.recording, ...(hashes && { hashes: hashes }) },
+      ]);
       const sights = replayRecording(learner.recording, lesson);
       if (number === 0 && restoreSnapshot(learner, before)) {
         this.learner = learner;
         learner.restart();
       }
-      return { sights, hashes };
+      return { results: sights, hashes };
     }
     learner.checkpoint(setupCheckpoint);
-    return { sights: replayRecording(learner.recording, lesson), hashes: undefined };
+    return { results: replayRecording(learner.recording, lesson), hashes: undefined };
   }
 
   private attempts(ways: readonly Attempt[]): StepResults {
-    const { source, cache, judged } = this;
+    const { source, cache, lessonHash: judged } = this;
     const first = Object.values(firstSolution(source)).map((actions) => actions.map(formatAction));
     const key = digest('ways', cacheKeyOf(source.lesson), first, source.proofs.waits);
     const cached = cache.find(key);
-    const replayed = cached.map(({ tape, judged: before }) => ({
+    const replayed = cached.map(({ recording: tape, lessonHash: before }) => ({
       sights: replayRecording(tape, source.lesson),
       isFinal: before === judged,
     }));
@@ -152,7 +154,7 @@ class LessonRun {
     if (open.size === 0) return new Map([...known, ...final]);
     const recordings = playAttempts(source, [...open.values()], this.learner);
     const played = recordings.map((tape) => ({ judged, tape }));
-    cache.keep(key, [...cached, ...played]);
+    cache.store(key, [...cached, ...played]);
     const seen = merged(recordings.map((tape) => replayRecording(tape, source.lesson)));
     return new Map([...known, ...final, ...seen]);
   }

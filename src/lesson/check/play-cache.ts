@@ -3,24 +3,26 @@ import { base64UrlOfBytes } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import type { Recording } from './recording.ts';
 
-export interface KeptTape {
-  /** The lesson as it was when this was played: of the same one, it is the last word. */
-  readonly judged: string;
-  readonly tape: Recording;
-  /** Of a solution that was played twice: the hashes of both histories. */
-  readonly twins?: readonly [string, string];
+export interface CachedRecording {
+  /**
+   * The hash of the lesson when this was played. If the lesson is unchanged, the result is final.
+   */
+  readonly lessonHash: string;
+  readonly recording: Recording;
+  /** The hashes of both histories, if the solution was played twice. */
+  readonly hashes?: readonly [string, string];
 }
 
 /** The recorded plays of one lesson, by a digest of everything that decides what happens in them. */
 export interface PlayCache {
-  find(key: string): readonly KeptTape[];
-  keep(key: string, tapes: readonly KeptTape[]): void;
+  find(key: string): readonly CachedRecording[];
+  store(key: string, recordings: readonly CachedRecording[]): void;
   /** Stores the plays that were found or added, and drops the others. */
   save(): void;
 }
 
 /** A cache that stores nothing, so everything is played. */
-export const noCache: PlayCache = { find: () => [], keep: () => undefined, save: () => undefined };
+export const noCache: PlayCache = { find: () => [], store: () => undefined, save: () => undefined };
 
 /** Returns 22 characters of the SHA-256 of the arguments' JSON. Translation locks store these. */
 export function digest(...parts: readonly unknown[]): string {

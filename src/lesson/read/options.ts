@@ -11,9 +11,9 @@ export interface Options {
 export interface Option {
   readonly id: string;
   readonly line: Line;
-  readonly says: readonly Span[];
+  readonly spans: readonly Span[];
   /** The first line of its feedback, and the feedback's text. */
-  readonly feedback?: { readonly line: Line; readonly says: readonly Span[] };
+  readonly feedback?: { readonly line: Line; readonly spans: readonly Span[] };
 }
 
 export function readOptions(lines: readonly Line[], problems: Problems): Options {
@@ -29,10 +29,10 @@ export function readOptions(lines: readonly Line[], problems: Problems): Options
   }
   const options = found.map(({ id, line, text, feedback }) => {
     if (text === '') problems.add(line.place, `option "${id}" says nothing`);
-    const says = readParagraph([{ text, place: line.place }], problems);
+    const spans = readParagraph([{ text, place: line.place }], problems);
     const [first] = feedback;
-    if (first === undefined) return { id, line, says };
-    return { id, line, says, feedback: { line: first, says: readParagraph(feedback, problems) } };
+    if (first === undefined) return { id, line, spans };
+    return { id, line, spans, feedback: { line: first, spans: readParagraph(feedback, problems) } };
   });
   return { question, options };
 }

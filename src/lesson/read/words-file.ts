@@ -169,10 +169,10 @@ class WordsFileParser {
     }
     return {
       question: this.sentence(question, place, name),
-      options: Object.fromEntries(options.map(({ id, says }) => [id, says])),
+      options: Object.fromEntries(options.map(({ id, spans }) => [id, spans])),
       feedback: Object.fromEntries(
         options.flatMap(({ id, feedback }) =>
-          feedback === undefined ? [] : [[id, feedback.says]],
+          feedback === undefined ? [] : [[id, feedback.spans]],
         ),
       ),
     };

@@ -44,15 +44,15 @@ interface Round<Engine> {
 }
 
 /**
- * Each `next` goes on for as long as its limits allow, and gives the moment that it has come to.
- * @param mark the hash of the history as it was: who reaches it needs no book.
+ * Replays a history. Each `next` advances by one slice, and yields the time reached.
+ * @param mark the hash of the original history. A replay that matches it needs no book.
  */
 export function* replayHistory<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   until: Ms,
   mark?: HistoryMark,
 ): Generator<Ms, ReplayedHistory<Engine>> {
-  const kept = driver.book;
+  const recorded = driver.book;
   if (mark !== undefined && mark.at <= until) {
     const engine = driver.open(undefined);
     yield* goTo(driver, engine, mark.at);
@@ -61,15 +61,15 @@ export function* replayHistory<Engine extends ReplayEngine>(
       return { engine, inputs: driver.inputs, book: undefined, unassigned: [] };
     }
   }
-  let book: RecordedChoices = kept ?? {};
+  let book: RecordedChoices = recorded ?? {};
   // If a typed name exists, all choices up to it match the original history.
   let proven = 0;
   for (let turn = 1; ; turn++) {
     const round: Round<Engine> = yield* playRound(driver, book, until, proven);
-    const isFirst = turn === 1 && kept === undefined && mark === undefined;
+    const isFirst = turn === 1 && recorded === undefined && mark === undefined;
     if (round.more === undefined || turn === maxRounds) {
       const { engine, inputs, unassigned } = round;
-      const isPlain = kept === undefined && Object.keys(book).length === 0;
+      const isPlain = recorded === undefined && Object.keys(book).length === 0;
       return isPlain
         ? { engine, inputs, book: undefined, unassigned: [] }
         : { engine, inputs, book, unassigned };

@@ -12,7 +12,7 @@ export interface ChaosStep {
 
 /** The state and the random generator that an action can use. */
 export interface ChaosContext {
-  readonly chance: SeededRandom;
+  readonly random: SeededRandom;
   readonly view: InvariantView;
   /** Returns an unused run number for a script. */
   script(): number;
@@ -38,7 +38,10 @@ const named = (view: InvariantView, kind: string): readonly ApiObject[] =>
   [...view.of(kind).values()].filter(({ metadata }) => metadata.namespace === 'default');
 
 /** Returns the name of a random object of a kind in the default namespace, if there is one. */
-export function randomObjectName({ chance, view }: ChaosContext, kind: string): string | undefined {
+export function randomObjectName(
+  { random: chance, view }: ChaosContext,
+  kind: string,
+): string | undefined {
   const names = named(view, kind).map(({ metadata }) => metadata.name);
   return names.length === 0 ? undefined : chance.pick(names.toSorted());
 }
@@ -51,7 +54,7 @@ const onRandom =
     return name === undefined ? [] : script(context, command(name, context));
   };
 
-function manifest({ chance }: ChaosContext): string {
+function manifest({ random: chance }: ChaosContext): string {
   const app = chance.pick(apps);
   const cpu = chance.pick(['10m', '100m', '250m']);
   const probe =
@@ -94,7 +97,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Deployment',
-      (name, { chance }) => `kubectl scale deployment ${name} --replicas=${chance.below(8)}`,
+      (name, { random: chance }) =>
+        `kubectl scale deployment ${name} --replicas=${chance.below(8)}`,
     ),
   },
   {
@@ -102,7 +106,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Pod',
-      (name, { chance }) => `kubectl delete pod ${name} --wait=false${chance.pick(deleteFlags)}`,
+      (name, { random: chance }) =>
+        `kubectl delete pod ${name} --wait=false${chance.pick(deleteFlags)}`,
     ),
   },
   {
@@ -110,7 +115,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Deployment',
-      (name, { chance }) => `kubectl set image deployment ${name} main=${chance.pick(images)}`,
+      (name, { random: chance }) =>
+        `kubectl set image deployment ${name} main=${chance.pick(images)}`,
     ),
   },
   {
@@ -128,7 +134,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 1,
     steps: onRandom(
       'Deployment',
-      (name, { chance }) =>
+      (name, { random: chance }) =>
         `kubectl rollout pause deployment ${name}; sleep ${chance.below(20)}; ` +
         `kubectl rollout resume deployment ${name}`,
     ),
@@ -138,7 +144,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Pod',
-      (name, { chance }) =>
+      (name, { random: chance }) =>
         `kubectl label pod ${name} --overwrite app=${chance.pick([...apps, 'orphan'])}`,
     ),
   },
@@ -147,7 +153,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 2,
     steps: onRandom(
       'Deployment',
-      (name, { chance }) =>
+      (name, { random: chance }) =>
         `kubectl delete deployment ${name} --wait=false ` +
         `--cascade=${chance.pick(['background', 'background', 'foreground', 'orphan'])}`,
     ),
@@ -190,7 +196,7 @@ export const actions: readonly ChaosAction[] = [
   },
 ];
 
-export function randomWorker({ chance, view }: ChaosContext): string | undefined {
+export function randomWorker({ random: chance, view }: ChaosContext): string | undefined {
   const names = [...view.machines.values()]
     .filter(({ description }) => description.role === 'worker')
     .map(({ name }) => name);
@@ -206,5 +212,5 @@ export const controlPlanes = ({ view }: ChaosContext): string[] =>
 /** Returns a random control plane. With only one, it draws no random number. */
 export function randomControlPlane(context: ChaosContext): string {
   const all = controlPlanes(context);
-  return all.length > 1 ? context.chance.pick(all) : (all[0] ?? '');
+  return all.length > 1 ? context.random.pick(all) : (all[0] ?? '');
 }

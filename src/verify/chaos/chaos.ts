@@ -67,7 +67,7 @@ export interface ChaosOptions {
 }
 
 export interface ChaosReport {
-  readonly breaches: readonly Violation[];
+  readonly violations: readonly Violation[];
   /** The liveness problems that remain at the end. */
   readonly unsettled: readonly string[];
   /** The whole run, for replay. */
@@ -105,7 +105,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     if (input.input.type === 'script') scripts.begin(input.input.run);
   };
   let lastRun = 0;
-  const context: ChaosContext = { chance, view, script: () => (lastRun += 1) };
+  const context: ChaosContext = { random: chance, view, script: () => (lastRun += 1) };
   const enter = (steps: readonly ChaosStep[]) =>
     pending.push(...steps.map((step) => timed(world, step)));
   let pending: TimedInput[] = [];
@@ -132,7 +132,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   enter(script(context, reachScript(view)));
   play(world, pending, world.now + reachMs, note);
   return {
-    breaches: watchdog.breaches,
+    violations: watchdog.violations,
     unsettled: [...unsettled, ...scripts.linesOf(lastRun)],
     session: sessionOf(options, inputs, world.now),
     hash: world.hash,

@@ -25,11 +25,11 @@ const temporaryFault =
   (broken: 'power-off' | 'cut-cable', repair: 'power-on' | 'mend-cable') =>
   (context: ChaosContext): readonly ChaosStep[] => {
     const machine =
-      context.chance.below(5) === 0 ? randomControlPlane(context) : randomWorker(context);
+      context.random.below(5) === 0 ? randomControlPlane(context) : randomWorker(context);
     if (machine === undefined) return [];
     return [
       fault({ do: broken, machine }),
-      fault({ do: repair, machine }, randomDuration(context.chance)),
+      fault({ do: repair, machine }, randomDuration(context.random)),
     ];
   };
 
@@ -40,7 +40,7 @@ interface Running {
 }
 
 /** Returns a random running container. */
-function randomContainer({ chance, view }: ChaosContext): Running | undefined {
+function randomContainer({ random: chance, view }: ChaosContext): Running | undefined {
   const running: Running[] = [];
   for (const machine of view.machines.values()) {
     for (const { config, sandbox, process } of runtimeOf(machine)?.containers.values() ?? []) {
@@ -78,10 +78,10 @@ export const faults: readonly ChaosAction[] = [
     steps: (context) => {
       const machine = randomWorker(context);
       if (machine === undefined) return [];
-      const unit = context.chance.pick(['kubelet', 'containerd']);
+      const unit = context.random.pick(['kubelet', 'containerd']);
       return [
         fault({ do: 'stop-unit', machine, unit }),
-        fault({ do: 'start-unit', machine, unit }, randomDuration(context.chance)),
+        fault({ do: 'start-unit', machine, unit }, randomDuration(context.random)),
       ];
     },
   },

@@ -27,9 +27,9 @@ const daemons: ReadonlySet<string> = new Set([
 const manifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const manifestFolder = '/etc/kubernetes/manifests';
 
-const seconds = ({ chance }: ChaosContext): number => chance.pick([5, 20, 90]);
+const seconds = ({ random: chance }: ChaosContext): number => chance.pick([5, 20, 90]);
 
-function killDaemon({ chance, view }: ChaosContext): readonly ChaosStep[] {
+function killDaemon({ random: chance, view }: ChaosContext): readonly ChaosStep[] {
   const found: (readonly [machine: string, process: Process])[] = [];
   for (const machine of view.machines.values()) {
     for (const process of machine.processes.values()) {
@@ -42,7 +42,7 @@ function killDaemon({ chance, view }: ChaosContext): readonly ChaosStep[] {
 }
 
 /** Powers off every machine but the laptop, and powers them on again at different times. */
-function blackout({ chance, view }: ChaosContext): readonly ChaosStep[] {
+function blackout({ random: chance, view }: ChaosContext): readonly ChaosStep[] {
   const backMs = chance.pick([1_000, 30_000, 400_000]);
   return [...view.machines.values()]
     .filter(({ description }) => description.role !== 'workstation')
@@ -70,7 +70,7 @@ export const outages: readonly ChaosAction[] = [
     name: 'take a manifest away',
     weight: 2,
     steps: (context) => {
-      const file = `${context.chance.pick(manifests)}.yaml`;
+      const file = `${context.random.pick(manifests)}.yaml`;
       const there = `${manifestFolder}/${file}`;
       const gone = `mv ${there} /root/; sleep ${seconds(context)}; mv /root/${file} ${there}`;
       return script(context, `ssh ${randomControlPlane(context)} '${gone}'`);
@@ -88,7 +88,7 @@ export const outages: readonly ChaosAction[] = [
     name: 'delete system Pods',
     weight: 2,
     steps: (context) => {
-      const namespace = context.chance.pick(['kube-system', 'kube-flannel']);
+      const namespace = context.random.pick(['kube-system', 'kube-flannel']);
       return script(context, `kubectl delete pods --all -n ${namespace} --wait=false`);
     },
   },

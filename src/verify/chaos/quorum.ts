@@ -10,13 +10,13 @@ import {
 import { fault } from './faults.ts';
 
 /** Returns a random duration, from below an election timeout to above the scheduler's Lease. */
-const randomDuration = ({ chance }: ChaosContext): Ms =>
+const randomDuration = ({ random: chance }: ChaosContext): Ms =>
   chance.pick([700, 1_500, 4_000, 12_000, 30_000]);
 
 /** Returns a control plane: half of the time the leader, whose loss matters most. */
 function victim(context: ChaosContext): string {
   const leader = context.view.raft.furthest?.machine;
-  return leader !== undefined && context.chance.below(2) === 0
+  return leader !== undefined && context.random.below(2) === 0
     ? leader
     : randomControlPlane(context);
 }
@@ -41,7 +41,7 @@ function partition(context: ChaosContext): readonly ChaosStep[] {
   const machine = victim(context);
   const peers = controlPlanes(context).filter((name) => name !== machine);
   const ms = randomDuration(context);
-  return (context.chance.below(2) === 0 ? peers : [context.chance.pick(peers)]).flatMap((other) => [
+  return (context.random.below(2) === 0 ? peers : [context.random.pick(peers)]).flatMap((other) => [
     fault({ do: 'partition', machine, other }),
     fault({ do: 'reunite', machine, other }, ms),
   ]);
@@ -50,7 +50,7 @@ function partition(context: ChaosContext): readonly ChaosStep[] {
 function slowDisk(context: ChaosContext): readonly ChaosStep[] {
   const machine = victim(context);
   return [
-    fault({ do: 'slow-disk', machine, fsyncMs: context.chance.pick([30, 400, 2_500]) }),
+    fault({ do: 'slow-disk', machine, fsyncMs: context.random.pick([30, 400, 2_500]) }),
     fault({ do: 'mend-disk', machine }, randomDuration(context)),
   ];
 }

@@ -10,7 +10,7 @@ import {
 const apply = (manifest: (context: ChaosContext) => string) => (context: ChaosContext) =>
   script(context, 'kubectl apply -f -', manifest(context));
 
-const statefulSet = ({ chance }: ChaosContext): string => {
+const statefulSet = ({ random: chance }: ChaosContext): string => {
   const name = chance.pick(['db', 'queue']);
   return `apiVersion: v1
 kind: Service
@@ -33,7 +33,7 @@ spec:
 `;
 };
 
-const daemonSet = ({ chance }: ChaosContext): string => `apiVersion: apps/v1
+const daemonSet = ({ random: chance }: ChaosContext): string => `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent}
 spec:
@@ -47,15 +47,15 @@ spec:
 
 const job = (context: ChaosContext): string => `apiVersion: batch/v1
 kind: Job
-metadata: {name: job-${context.chance.below(1000)}}
+metadata: {name: job-${context.random.below(1000)}}
 spec:
-  completions: ${1 + context.chance.below(3)}
+  completions: ${1 + context.random.below(3)}
   parallelism: 2
   backoffLimit: 20
   template:
     spec:
-      restartPolicy: ${context.chance.pick(['Never', 'OnFailure'])}
-      containers: [{name: main, image: 'busybox:1.36', command: [sleep, '${context.chance.below(60)}']}]
+      restartPolicy: ${context.random.pick(['Never', 'OnFailure'])}
+      containers: [{name: main, image: 'busybox:1.36', command: [sleep, '${context.random.below(60)}']}]
 `;
 
 export const workloads: readonly ChaosAction[] = [
@@ -81,7 +81,7 @@ export const workloads: readonly ChaosAction[] = [
       const taint = `kubectl taint nodes ${node} chaos`;
       return script(
         context,
-        `${taint}=1:NoExecute; sleep ${10 + context.chance.below(60)}; ${taint}-`,
+        `${taint}=1:NoExecute; sleep ${10 + context.random.below(60)}; ${taint}-`,
       );
     },
   },

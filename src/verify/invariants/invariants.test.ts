@@ -102,7 +102,7 @@ class Scenario {
     for (const end = this.at + ms; this.at < end; this.at += 1_000) {
       this.watchdog.sink({ at: this.at, site: 0, record: { type: 'flight' } });
     }
-    return this.watchdog.breaches;
+    return this.watchdog.violations;
   }
 }
 
@@ -376,7 +376,9 @@ it('reports processes on a machine without power, even during that fault', () =>
   watchdog.attach(world);
   Object.defineProperty(world.machines.get('control-plane'), 'isOn', { value: false });
   for (const at of [6_000, 8_000]) watchdog.sink({ at, site: 0, record: { type: 'flight' } });
-  expect(watchdog.breaches).toMatchObject([{ invariant: 'nothing runs on a machine that is off' }]);
+  expect(watchdog.violations).toMatchObject([
+    { invariant: 'nothing runs on a machine that is off' },
+  ]);
 });
 
 it('reports a program that panics, although the world continues', () => {
@@ -390,5 +392,5 @@ it('reports a program that panics, although the world continues', () => {
   }
   world.machines.get('laptop')!.spawn({ program: { name: 'odd', main }, args: ['odd'] });
   world.runUntil(200);
-  expect(watchdog.breaches).toMatchObject([{ invariant: 'no program panics' }]);
+  expect(watchdog.violations).toMatchObject([{ invariant: 'no program panics' }]);
 });

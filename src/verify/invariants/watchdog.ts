@@ -37,7 +37,7 @@ export interface WatchdogOptions {
 }
 
 export class Watchdog {
-  readonly breaches: Violation[] = [];
+  readonly violations: Violation[] = [];
   private view: InvariantView | undefined;
   private readonly safeties: readonly SafetyInvariant[];
   private readonly livenesses: readonly LivenessInvariant[];
@@ -110,10 +110,10 @@ export class Watchdog {
 
   private report({ name }: Pick<Invariant, 'name'>, what: string): void {
     const key = `${name}: ${what}`;
-    if (this.reported.has(key) || this.breaches.length >= maxViolations) return;
+    if (this.reported.has(key) || this.violations.length >= maxViolations) return;
     this.reported.add(key);
     const tail = this.recent.slice(-tailMax).map(traceLine);
-    this.breaches.push({ at: this.view?.now ?? 0, invariant: name, what, tail });
+    this.violations.push({ at: this.view?.now ?? 0, invariant: name, what, tail });
   }
 }
 

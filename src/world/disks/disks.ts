@@ -7,7 +7,7 @@ import { bareDisk } from './bare-disk.ts';
 import { isNode, startsWithoutCluster, type WorldDefinition } from '../definition.ts';
 import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
 import { controlPlaneFiles, nodeFiles } from '../../programs/kubeadm/phases/finished.ts';
-import { finishedOf } from './finished-cluster.ts';
+import { finishedClusterOf } from './finished-cluster.ts';
 import { loadBalancerFiles } from '../../programs/haproxy/disk.ts';
 import {
   containerdPackage,
@@ -21,7 +21,7 @@ import { sampleManifests } from './sample-manifests.ts';
 
 /** Returns the API server's URL in kubeconfigs. */
 export function serverUrl(world: WorldDefinition): string {
-  const { cluster, first } = finishedOf(world);
+  const { cluster, first } = finishedClusterOf(world);
   return serverUrlOf(cluster, first);
 }
 
@@ -167,7 +167,7 @@ const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
 
 function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable {
   if (world.setup === 'rig') return rigFiles(serverUrl(world));
-  const finished = finishedOf(world);
+  const finished = finishedClusterOf(world);
   const machine = {
     ...packageFiles,
     ...(world.release !== undefined && olderPackages(world.release)),

@@ -3,8 +3,8 @@ import type { WorldDefinition } from '../definition.ts';
 import { finishedCluster } from '../../programs/kubeadm/configuration.ts';
 import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 
-/** Of a world: its load balancer, if it has one, is the control planes' endpoint. */
-export function finishedOf({ machines, release }: WorldDefinition): FinishedCluster {
+/** Returns a world's finished cluster. Its load balancer, if any, is the controlPlaneEndpoint. */
+export function finishedClusterOf({ machines, release }: WorldDefinition): FinishedCluster {
   const controlPlanes = machines
     .filter(({ role }) => role === 'control-plane')
     .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));

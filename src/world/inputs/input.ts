@@ -1,9 +1,9 @@
 /** The inputs of a world: everything that can be done to it from outside. */
 import { isObject } from '../../lib/json.ts';
 
-/** Something done to the world from outside. A history is a world, a seed, and these. */
+/** An external input to the world. A world, a seed and its inputs determine a history. */
 export type Input =
-  /** A line typed on a terminal: a command, or what a running program reads. */
+  /** A line typed on a terminal: a command, or input for a running program. */
   | { readonly type: 'line'; readonly terminal: string; readonly text: string }
   /** Ctrl-C. */
   | { readonly type: 'interrupt'; readonly terminal: string }
@@ -15,12 +15,12 @@ export type Input =
       readonly type: 'file';
       readonly path: string;
       readonly text: string;
-      /** The console's machine without it. */
+      /** Defaults to the console's machine. */
       readonly machine?: string;
       /** A different file at this path is first copied to `PATH.bak`. */
       readonly keepsBackup?: true;
     }
-  /** An editor that a program waits for (`kubectl edit`) is closed; with a text, it was saved. */
+  /** The editor that a program waits for (`kubectl edit`) was closed; with `text`, it was saved. */
   | {
       readonly type: 'edited';
       readonly machine: string;
@@ -29,8 +29,8 @@ export type Input =
     }
   | { readonly type: 'fault'; readonly fault: Fault }
   /**
-   * An address opened in the web browser of the console's machine; `way`: one seen before; `isTrusted`:
-   * though nobody vouches for the server's certificate.
+   * A URL opened in the browser on the console's machine. `way` is set for back and forward;
+   * `isTrusted` if the user accepted an untrusted certificate.
    */
   | {
       readonly type: 'visit';
@@ -38,7 +38,7 @@ export type Input =
       readonly way?: 'back' | 'forward';
       readonly isTrusted?: true;
     }
-  /** A script of the command line, in a bash of its own on the console's machine. */
+  /** A script from the command line, run in its own bash on the console's machine. */
   | {
       readonly type: 'script';
       readonly run: number;
@@ -47,13 +47,13 @@ export type Input =
     }
   /** Ctrl-C for a script. */
   | { readonly type: 'interrupt-script'; readonly run: number }
-  /** A message of a real client, through the bridge, to the API server. */
+  /** A real client's message to the API server, through the bridge. */
   | { readonly type: 'api'; readonly client: number; readonly message: unknown };
 
-/** What can be broken, and mended. Machines and Pods by name, as on the stage. */
+/** A fault or its repair. Machines and Pods are identified by name. */
 export type Fault =
   | { readonly do: 'power-off' | 'power-on' | 'cut-cable' | 'mend-cable'; readonly machine: string }
-  /** Nothing passes between these two machines; all others reach both. */
+  /** Blocks or restores traffic between two machines. Other machines still reach both. */
   | { readonly do: 'partition' | 'reunite'; readonly machine: string; readonly other: string }
   | { readonly do: 'slow-disk'; readonly machine: string; readonly fsyncMs: number }
   | { readonly do: 'mend-disk'; readonly machine: string }
@@ -86,7 +86,7 @@ const shapes: Readonly<Record<string, readonly string[]>> = {
   api: [],
 };
 
-/** Checks one input that came from outside. */
+/** Validates one untrusted input. */
 export const isInput = (value: unknown): value is Input => isObject(value) && hasShape(value);
 
 function hasShape(input: Record<string, unknown>): boolean {

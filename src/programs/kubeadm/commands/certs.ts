@@ -142,6 +142,6 @@ export function printUserKubeconfig(call: KubeadmCall): void {
     subject: () => ({ commonName, organizations: call.listFlag('org') }),
     isLocal: false,
   };
-  const seal = issueKeyAndValidity({ call, cluster }, ca);
-  call.println(kubeconfigText(cluster, machine, user, { authority: call.read(ca) ?? '', seal }));
+  const issued = issueKeyAndValidity({ call, cluster }, ca);
+  call.println(kubeconfigText(cluster, machine, user, { authority: call.read(ca) ?? '', issued }));
 }

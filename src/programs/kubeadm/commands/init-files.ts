@@ -53,8 +53,8 @@ function* makeCertificate(context: InitContext, spec: CertificateSpec): Coroutin
     throw new KubeadmError(
       `couldn't load CA certificate ${authority.phase}: couldn't load ${authority.file} certificate authority from ${folder}`,
     );
-  const seal = issueKeyAndValidity(context, authority && `${folder}/${authority.file}.crt`);
-  writeAll(call, certificateFiles(cluster, machine, spec, seal));
+  const issued = issueKeyAndValidity(context, authority && `${folder}/${authority.file}.crt`);
+  writeAll(call, certificateFiles(cluster, machine, spec, issued));
   call.println(`[certs] Generating "${spec.file}" certificate and key`);
   const served = spec.serves?.(cluster, machine);
   if (served === undefined) return;
@@ -159,8 +159,8 @@ function makeKubeconfig(context: InitContext, spec: KubeconfigSpec): void {
   );
   if (spec.name !== 'kubelet') warnOfPorts(context);
   if (call.read(path) === undefined) {
-    const seal = issueKeyAndValidity(context, authorityPath);
-    call.write(path, kubeconfigText(cluster, machine, spec, { authority, seal }));
+    const issued = issueKeyAndValidity(context, authorityPath);
+    call.write(path, kubeconfigText(cluster, machine, spec, { authority, issued }));
     call.println(`[kubeconfig] Writing "${spec.name}.conf" kubeconfig file`);
   } else if (isExternalCa(call, authorityPath))
     call.println(`[kubeconfig] External CA mode: Using user provided ${spec.name}.conf`);

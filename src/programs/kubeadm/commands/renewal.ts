@@ -77,13 +77,13 @@ export function renew(
   const old = certificateIn(call, path);
   if (old === undefined) return 'missing';
   if (isExternalCa(call, authorityPath)) return 'external';
-  const seal = issueKeyAndValidity(context, authorityPath);
-  const text = encodeCertificate(withKeyAndValidity(old, seal));
+  const issued = issueKeyAndValidity(context, authorityPath);
+  const text = encodeCertificate(withKeyAndValidity(old, issued));
   if (path.endsWith('.conf')) {
     call.write(path, (call.read(path) ?? '').replace(embedded, `$1${encodeBase64(text)}`));
   } else {
     call.write(path, text, 0o644);
-    call.write(keyPathOf(path), keyFile('RSA PRIVATE', seal.privateKey));
+    call.write(keyPathOf(path), keyFile('RSA PRIVATE', issued.privateKey));
   }
   return 'renewed';
 }

@@ -1,6 +1,6 @@
 /**
- * The phase `certs`: who is who on a control plane. Follows cmd/kubeadm/app/phases/certs; what
- * certificates are here is said in lib/x509/certificate.ts.
+ * The phase `certs`: the certificates of a control plane. Follows cmd/kubeadm/app/phases/certs.
+ * See lib/x509/certificate.ts for how certificates are simulated.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { derivePublicKey } from '../../../lib/x509/certificate.ts';

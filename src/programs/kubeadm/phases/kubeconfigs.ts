@@ -61,7 +61,7 @@ export function kubeconfigText(
   cluster: ClusterConfiguration,
   machine: ControlPlaneMachine,
   { subject, isLocal }: Pick<KubeconfigSpec, 'subject' | 'isLocal'>,
-  seal?: { readonly authority: string; readonly seal: KeyAndValidity },
+  signing?: { readonly authority: string; readonly issued: KeyAndValidity },
 ): string {
   const user = subject(machine);
 
@@ -69,7 +69,7 @@ export function kubeconfigText(
     clusterName: cluster.clusterName,
     server: serverOf(cluster, machine, { isLocal }),
     userName: user.commonName,
-    subject: seal === undefined ? user : withKeyAndValidity(user, seal.seal),
-    ...(seal === undefined ? {} : { authority: seal.authority }),
+    subject: signing === undefined ? user : withKeyAndValidity(user, signing.issued),
+    ...(signing === undefined ? {} : { authority: signing.authority }),
   });
 }

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
-import { componentHash, loggingYaml, withOverrides } from './objects.ts';
+import { componentHash, loggingYaml, withOverrides } from './component-config.ts';
 import {
   account,
   clusterBinding,

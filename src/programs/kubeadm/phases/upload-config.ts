@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, clusterYaml } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import { dnsAddress } from './dns.ts';
-import { componentHash, loggingYaml, withOverrides } from './objects.ts';
+import { componentHash, loggingYaml, withOverrides } from './component-config.ts';
 import { configMap, group, reader } from '../../../api/object-builders.ts';
 
 /**

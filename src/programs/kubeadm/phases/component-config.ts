@@ -1,4 +1,4 @@
-/** Builders for the API objects that kubeadm and flannel's manifest create. */
+/** Helpers for the component configurations that kubeadm writes. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { mergePatch } from '../../../api/patch/index.ts';
 import { sha256 } from '../../../lib/sha256.ts';
