@@ -33,12 +33,12 @@ async function readBytes(file: string): Promise<Uint8Array> {
 /** Returns a short description of a system error. */
 export function describeSystemError(problem: unknown): string {
   const { code, message } = problem as NodeJS.ErrnoException;
-  const usual: Record<string, string> = {
+  const descriptions: Record<string, string> = {
     ENOENT: 'no such file',
     EISDIR: 'it is a folder',
     EACCES: 'not allowed',
     EADDRINUSE: 'in use',
     ECONNREFUSED: 'nothing listens there',
   };
-  return usual[code ?? ''] ?? message;
+  return descriptions[code ?? ''] ?? message;
 }

@@ -32,9 +32,9 @@ async function main(argv: readonly string[]): Promise<number> {
       process.stdout.write(helpOf(usages[name]));
       return 0;
     }
-    const words = parseArguments(usages[name], rest);
+    const args = parseArguments(usages[name], rest);
     const command = await commands[name]();
-    return await command.run(words);
+    return await command.run(args);
   } catch (problem) {
     if (!(problem instanceof UsageError)) throw problem;
     process.stderr.write(`kubarium: ${problem.message.trimEnd()}\n`);
@@ -46,9 +46,9 @@ function isCommand(name: string): name is keyof typeof usages {
   return Object.hasOwn(usages, name);
 }
 
-function isHelpAsked(words: readonly string[]): boolean {
-  const end = words.indexOf('--');
-  const own = end < 0 ? words : words.slice(0, end);
+function isHelpAsked(args: readonly string[]): boolean {
+  const end = args.indexOf('--');
+  const own = end < 0 ? args : args.slice(0, end);
   return own.includes('--help') || own.includes('-h');
 }
 

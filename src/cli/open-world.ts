@@ -19,20 +19,20 @@ import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 
 /** Returns the world selected by `--world`, `--rig` and `--seed`. */
-export function worldOf(words: ParsedArguments): { definition: WorldDefinition; seed: number } {
-  const isRig = words.flags['rig'] === true;
-  const asked = textFlag(words, 'world');
-  if (isRig && asked !== undefined && asked !== 'rig') {
-    throw new UsageError(`--rig is a world of its own: leave --world ${asked} out`);
+export function worldOf(args: ParsedArguments): { definition: WorldDefinition; seed: number } {
+  const isRig = args.flags['rig'] === true;
+  const requested = textFlag(args, 'world');
+  if (isRig && requested !== undefined && requested !== 'rig') {
+    throw new UsageError(`--rig is a world of its own: leave --world ${requested} out`);
   }
-  const name = isRig ? 'rig' : (asked ?? defaultWorld);
+  const name = isRig ? 'rig' : (requested ?? defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
     throw new UsageError(
       `there is no world "${name}": there are ${suggestWorldNames(name).join(', ')}`,
     );
   }
-  const seed = numberFlag(words, 'seed', 1);
+  const seed = numberFlag(args, 'seed', 1);
   if (!Number.isInteger(seed)) throw new UsageError(`--seed must be a whole number, not ${seed}`);
   return { definition, seed };
 }

@@ -177,11 +177,11 @@ export class PacedWorld implements ApiLink {
 
   private runAhead(): void {
     const { world } = this;
-    const most = this.target + maxAheadMs;
+    const limit = this.target + maxAheadMs;
     const until = performance.now() + budgetMs;
-    while (this.unanswered > 0 && world.now < most && performance.now() < until) {
+    while (this.unanswered > 0 && world.now < limit && performance.now() < until) {
       world.runUntil(world.now + 0.5);
     }
-    if (this.unanswered > 0 && world.now < most) this.scheduleRunAhead();
+    if (this.unanswered > 0 && world.now < limit) this.scheduleRunAhead();
   }
 }

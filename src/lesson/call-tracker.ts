@@ -130,8 +130,8 @@ export class CallTracker {
   }
 
   private handleReceived({ id, src, dst, note }: Hop): boolean {
-    const asked = this.pendingCallOf(id);
-    if (asked !== undefined) asked.receiverIp = ipOf(dst);
+    const pending = this.pendingCallOf(id);
+    if (pending !== undefined) pending.receiverIp = ipOf(dst);
     const key = `${dst} ${src}`;
     if (!this.open.has(key)) return false;
     if (note === 'RST' || note === 'FIN') return this.end(key, false);

@@ -11,8 +11,8 @@ export function measureFirstPod(root: string, bareMs: number): Promise<readonly 
   return measureBuiltPage(root, async (browser) => {
     const times: number[] = [];
     for (let i = 0; i < visits; i += 1) {
-      const line = new ThrottledServer(root);
-      const url = await line.listen();
+      const server = new ThrottledServer(root);
+      const url = await server.listen();
       const context = await browser.newContext({ serviceWorkers: 'block' });
       const page = await context.newPage();
       const start = performance.now();
@@ -24,7 +24,7 @@ export function measureFirstPod(root: string, bareMs: number): Promise<readonly 
         .waitFor({ state: 'attached', timeout: 120_000 });
       times.push(performance.now() - start);
       await context.close();
-      line.close();
+      server.close();
     }
     const ms = median(times);
     const name = 'first Pod is ready, cold link';

@@ -17,8 +17,8 @@ const settledMs = 5_000;
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
 export function measureManyPodsStarting(root: string): Promise<readonly Measurement[]> {
   return measureBuiltPage(root, async (browser, url) => {
-    const seen: (readonly number[])[] = [];
-    for (let run = 0; run < runs; run += 1) seen.push(await longTasks(browser, url + address));
+    const samples: (readonly number[])[] = [];
+    for (let run = 0; run < runs; run += 1) samples.push(await longTasks(browser, url + address));
     const row = (
       name: string,
       unit: string,
@@ -35,13 +35,13 @@ export function measureManyPodsStarting(root: string): Promise<readonly Measurem
       row(
         'tasks over 50 ms',
         '',
-        seen.map((tasks) => tasks.length),
+        samples.map((tasks) => tasks.length),
         '0',
       ),
       row(
         'time in them',
         'ms',
-        seen.map((tasks) => tasks.reduce((sum, ms) => sum + ms, 0)),
+        samples.map((tasks) => tasks.reduce((sum, ms) => sum + ms, 0)),
       ),
     ];
   });

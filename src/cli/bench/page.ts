@@ -59,11 +59,11 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
 }
 
 async function medianVisit(visit: () => Promise<Visit>): Promise<Visit> {
-  const seen: Visit[] = [];
-  for (let i = 0; i < visits; i += 1) seen.push(await visit());
+  const samples: Visit[] = [];
+  for (let i = 0; i < visits; i += 1) samples.push(await visit());
   const middle = (which: keyof Visit): Milestone => ({
-    ms: median(seen.map((one) => one[which].ms)),
-    bytes: median(seen.map((one) => one[which].bytes)),
+    ms: median(samples.map((one) => one[which].ms)),
+    bytes: median(samples.map((one) => one[which].bytes)),
   });
   return { picture: middle('picture'), answer: middle('answer') };
 }

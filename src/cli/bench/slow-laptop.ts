@@ -30,11 +30,11 @@ interface Sample {
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
 export function measureSlowLaptop(root: string): Promise<readonly Measurement[]> {
   return measureBuiltPage(root, async (browser, url) => {
-    const seen: Sample[] = [];
+    const samples: Sample[] = [];
     // At explain speed the cluster view pauses on purpose, so count updates at a steady speed.
     const steady: Sample[] = [];
     for (let run = 0; run < runs; run += 1) {
-      seen.push(await watch(browser, `${url}?lang=en`, 'explain'));
+      samples.push(await watch(browser, `${url}?lang=en`, 'explain'));
       steady.push(await watch(browser, `${url}?lang=en`, '0.5'));
     }
     const aSecond = (count: number): number => (1_000 * count) / watchedMs;
@@ -43,7 +43,7 @@ export function measureSlowLaptop(root: string): Promise<readonly Measurement[]>
       unit: string,
       of: (one: Sample) => number,
       aim = '',
-      all = seen,
+      all = samples,
     ): Measurement => ({
       name: `${slower} times slower, ${name}`,
       value: median(all.map(of)),

@@ -54,7 +54,7 @@ export async function serveApp(options: AppOptions): Promise<string> {
 }
 
 /** Creates the server for the built page in `root` and for the served world. */
-export function appServer(root: string, { live: present, token, host, tls }: AppOptions): Server {
+export function appServer(root: string, { live: live, token, host, tls }: AppOptions): Server {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes });
   const isAllowed = (message: IncomingMessage): boolean =>
     (token !== undefined || isOwnHost(message, host)) &&
@@ -81,7 +81,7 @@ export function appServer(root: string, { live: present, token, host, tls }: App
     if (!isHere || !isAllowed(message) || !isSameOrigin(message)) {
       return void socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n');
     }
-    sockets.handleUpgrade(message, socket, head, (page) => servePage(page, present));
+    sockets.handleUpgrade(message, socket, head, (page) => servePage(page, live));
   });
   return server;
 }

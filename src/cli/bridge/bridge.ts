@@ -102,9 +102,9 @@ export function createBridge(
     try {
       message.url = pathOf(message.url);
       const request = readHead(message, authenticator.authenticate(message));
-      const asked = { message, socket, head };
-      if (!handleUpgrade(clientOf(socket).caller, asked, request))
-        handleWithoutUpgrade(server, asked);
+      const upgrade = { message, socket, head };
+      if (!handleUpgrade(clientOf(socket).caller, upgrade, request))
+        handleWithoutUpgrade(server, upgrade);
     } catch (problem) {
       if (!(problem instanceof RequestError)) throw problem;
       rejectUpgrade(socket, problem.response);

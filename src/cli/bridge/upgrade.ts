@@ -26,21 +26,21 @@ export const isTwoWay = ({ path }: ApiRequest): boolean =>
  */
 export function handleUpgrade(
   caller: BridgeClient,
-  asked: UpgradeRequest,
+  upgrade: UpgradeRequest,
   request: ApiRequest,
 ): boolean {
-  const { message, socket } = asked;
+  const { message, socket } = upgrade;
   const protocol = message.headers.upgrade?.toLowerCase();
   const refused = (response: ApiResponse) => rejectUpgrade(socket, response);
   if (isTwoWay(request)) {
-    const form = negotiate(protocol, asked, request);
+    const form = negotiate(protocol, upgrade, request);
     if (form === undefined) return false;
     socket.on('error', () => socket.destroy());
     if ('refusal' in form) refused(form.refusal);
     else
       begin(
         caller,
-        asked,
+        upgrade,
         request,
         new UpgradedCall(request, form.accept, refused, createThrottle(socket)),
       );
@@ -51,7 +51,7 @@ export function handleUpgrade(
   const isLog = /\/pods\/[^/]+\/log$/.test(request.path);
   if (protocol !== 'websocket' || request.method !== 'GET' || !(isWatch || isLog)) return false;
   socket.on('error', () => socket.destroy());
-  begin(caller, asked, request, new OneWayCall(asked, !isLog, refused));
+  begin(caller, upgrade, request, new OneWayCall(upgrade, !isLog, refused));
   return true;
 }
 
@@ -71,13 +71,15 @@ function begin(
 
 function negotiate(
   protocol: string | undefined,
-  asked: UpgradeRequest,
+  upgrade: UpgradeRequest,
   request: ApiRequest,
 ): Negotiation | undefined {
   const isForward = request.path.endsWith('/portforward');
-  if (protocol === 'spdy/3.1') return negotiateSpdy(asked, request, isForward);
+  if (protocol === 'spdy/3.1') return negotiateSpdy(upgrade, request, isForward);
   if (protocol !== 'websocket') return undefined;
-  return isForward ? forwardOverWebSocket(asked, request) : commandOverWebSocket(asked, request);
+  return isForward
+    ? forwardOverWebSocket(upgrade, request)
+    : commandOverWebSocket(upgrade, request);
 }
 
 /** The headers that are removed before the request is parsed again. */

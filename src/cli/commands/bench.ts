@@ -19,7 +19,7 @@ import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.t
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 
 type Figures = Measurement | readonly Measurement[];
-type Benchmark = (bareMs: number, words: ParsedArguments) => Figures | Promise<Figures>;
+type Benchmark = (bareMs: number, args: ParsedArguments) => Figures | Promise<Figures>;
 
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   kernel: measureKernelEvents,
@@ -27,12 +27,12 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   boot: measureBoot,
   idle: (bareMs) => [measureIdle(bareMs, 'three-nodes', 1_000), measureIdle(bareMs, 'ha', 500)],
   seek: measureSeek,
-  pods: (bareMs, words) =>
-    measureThousandPods(bareMs, numberFlag(words, 'pods', 1_000), numberFlag(words, 'nodes', 100)),
+  pods: (bareMs, args) =>
+    measureThousandPods(bareMs, numberFlag(args, 'pods', 1_000), numberFlag(args, 'nodes', 100)),
   'requests inside': requestsInside,
   'requests over HTTP': requestsThroughBridge,
-  'fan-out inside': (bareMs, words) => fanOutInside(bareMs, watchersOf(words, 5_000)),
-  'fan-out over HTTP': (bareMs, words) => fanOutThroughBridge(bareMs, watchersOf(words, 1_000)),
+  'fan-out inside': (bareMs, args) => fanOutInside(bareMs, watchersOf(args, 5_000)),
+  'fan-out over HTTP': (bareMs, args) => fanOutThroughBridge(bareMs, watchersOf(args, 1_000)),
   frames: measureFrames,
   lessons: measureLessonChecks,
   page: (bareMs) => measurePageLoads('dist', bareMs),
@@ -42,21 +42,21 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'slow laptop': () => measureSlowLaptop('dist'),
 };
 
-const watchersOf = (words: ParsedArguments, fallback: number): number =>
-  numberFlag(words, 'watchers', fallback);
+const watchersOf = (args: ParsedArguments, fallback: number): number =>
+  numberFlag(args, 'watchers', fallback);
 
-export async function run(words: ParsedArguments): Promise<number> {
-  const only = textFlag(words, 'only') ?? '';
+export async function run(args: ParsedArguments): Promise<number> {
+  const only = textFlag(args, 'only') ?? '';
   const chosen = Object.entries(benchmarks).filter(([name]) => name.includes(only));
   if (chosen.length === 0) {
     throw new UsageError(`no benchmark "${only}": there are ${Object.keys(benchmarks).join(', ')}`);
   }
-  const isJson = words.flags['json'] === true;
+  const isJson = args.flags['json'] === true;
   const bareMs = bareStepMs();
   const figures: Measurement[] = [];
   if (!isJson) console.log(`bare loop: ${formatNumber(1_000 / bareMs)} steps/s\n${heading}`);
   for (const [, benchmark] of chosen) {
-    for (const figure of [await benchmark(bareMs, words)].flat()) {
+    for (const figure of [await benchmark(bareMs, args)].flat()) {
       figures.push(figure);
       if (!isJson) console.log(row(figure));
     }

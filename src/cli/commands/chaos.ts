@@ -9,18 +9,18 @@ import { usages } from '../usages.ts';
 import { worldOf } from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 
-export async function run(words: ParsedArguments): Promise<number> {
-  if (words.positional.length > 0) throw new UsageError(`usage: kubarium ${usages.chaos.usage}`);
-  const asked = textFlag(words, 'for') ?? '10m';
+export async function run(args: ParsedArguments): Promise<number> {
+  if (args.positional.length > 0) throw new UsageError(`usage: kubarium ${usages.chaos.usage}`);
+  const asked = textFlag(args, 'for') ?? '10m';
   const forMs = parseDurationMs(asked);
   if (forMs === undefined) throw new UsageError(`--for must be a duration, not "${asked}"`);
-  const { definition, seed } = worldOf(words);
-  const withFaults = words.flags['calm'] !== true;
+  const { definition, seed } = worldOf(args);
+  const withFaults = args.flags['calm'] !== true;
   const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
-  if (textFlag(words, 'seeds') !== undefined) return sweep(words, options);
+  if (textFlag(args, 'seeds') !== undefined) return sweep(args, options);
   const calmAt = definition.openAt + forMs;
   const {
-    violations: breaches,
+    violations: violations,
     hash,
     session,
     unsettled,
@@ -35,42 +35,42 @@ export async function run(words: ParsedArguments): Promise<number> {
     },
   });
   console.log(`${clock(calmAt)}  everything is mended`);
-  for (const breach of breaches) console.log(`\n${formatViolation(breach)}`);
+  for (const violation of violations) console.log(`\n${formatViolation(violation)}`);
   for (const what of unsettled) console.log(`still not settled: ${what}`);
-  const isSound = breaches.length + unsettled.length === 0;
+  const isHealthy = violations.length + unsettled.length === 0;
   console.log(
-    `${clock(world.now)}  ${isSound ? 'the cluster holds' : 'the cluster does not hold'}`,
+    `${clock(world.now)}  ${isHealthy ? 'the cluster holds' : 'the cluster does not hold'}`,
   );
-  const file = textFlag(words, 'save');
+  const file = textFlag(args, 'save');
   if (file !== undefined) await writeFile(file, `${JSON.stringify(session)}\n`);
   console.log(hash);
-  return isSound ? 0 : 1;
+  return isHealthy ? 0 : 1;
 }
 
 /** After an outage, a reflector in backoff may need about this long to catch up. */
 const calmMs = 100_000;
 
 /** Runs consecutive seeds, and prints one line for each. */
-function sweep(words: ParsedArguments, options: ChaosOptions): number {
-  const asked = textFlag(words, 'seeds') ?? '';
+function sweep(args: ParsedArguments, options: ChaosOptions): number {
+  const asked = textFlag(args, 'seeds') ?? '';
   if (!/^[1-9]\d*$/.test(asked)) throw new UsageError(`--seeds must be a count, not "${asked}"`);
-  if (textFlag(words, 'save') !== undefined) throw new UsageError('--save is for one seed');
+  if (textFlag(args, 'save') !== undefined) throw new UsageError('--save is for one seed');
   const count = Number(asked);
-  let sound = 0;
+  let passed = 0;
   for (let seed = options.seed; seed < options.seed + count; seed++) {
     const wrong = findFailures({ ...options, seed, calmMs });
     console.log(`seed ${seed}: ${wrong[0] ?? 'the cluster holds'}`);
-    if (wrong.length === 0) sound += 1;
+    if (wrong.length === 0) passed += 1;
   }
-  console.log(`${sound} of ${count} hold`);
-  return sound === count ? 0 : 1;
+  console.log(`${passed} of ${count} hold`);
+  return passed === count ? 0 : 1;
 }
 
 /** Returns the failures of one run. An exception counts as one, so that later seeds still run. */
 function findFailures(options: ChaosOptions): string[] {
   try {
-    const { violations: breaches, unsettled } = runChaos(options);
-    return [...breaches.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
+    const { violations: violations, unsettled } = runChaos(options);
+    return [...violations.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
   } catch (problem) {
     return [`the simulation stopped: ${String(problem)}`];
   }

@@ -8,13 +8,13 @@ import { usages } from '../usages.ts';
 import { readStdin, describeSystemError } from '../files.ts';
 import { shellLine } from '../script-runner.ts';
 
-export async function run(words: ParsedArguments): Promise<number> {
-  const command = [...words.positional, ...words.rest];
-  const access = command.length === 0 ? undefined : await accessOf(words);
+export async function run(args: ParsedArguments): Promise<number> {
+  const command = [...args.positional, ...args.rest];
+  const access = command.length === 0 ? undefined : await accessOf(args);
   if (access === undefined) throw new UsageError(`usage: kubarium ${usages.exec.usage}`);
   // A single argument is a shell line; several are a command and its arguments.
   const script = command.length === 1 ? (command[0] as string) : shellLine(command);
-  const stdin = words.flags['i'] === true ? { stdin: await readStdin() } : {};
+  const stdin = args.flags['i'] === true ? { stdin: await readStdin() } : {};
   const response = await post(access, { script, ...stdin });
   if (response.statusCode !== 200) throw new UsageError(await refusal(response), 1);
   return await follow(response);
@@ -24,10 +24,10 @@ export async function run(words: ParsedArguments): Promise<number> {
  * Returns the server and credentials from the flags or else the kubeconfig; undefined without a
  * server.
  */
-async function accessOf(words: ParsedArguments): Promise<ServerAccess | undefined> {
-  const server = textFlag(words, 'server');
-  const token = textFlag(words, 'token');
-  const given = textFlag(words, 'kubeconfig');
+async function accessOf(args: ParsedArguments): Promise<ServerAccess | undefined> {
+  const server = textFlag(args, 'server');
+  const token = textFlag(args, 'token');
+  const given = textFlag(args, 'kubeconfig');
   const file = given ?? (process.env['KUBECONFIG'] || undefined);
   // A world served over plain HTTP needs only an address.
   const isEnough = server !== undefined && given === undefined && !server.startsWith('https:');

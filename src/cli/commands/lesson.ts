@@ -25,20 +25,20 @@ import { readSessionFile } from '../open-world.ts';
 /** The number of seeds for `--all`. */
 const allSeeds = 20;
 
-export async function run(words: ParsedArguments): Promise<number> {
-  const [what = '', ...asked] = words.positional;
-  const given = textFlag(words, 'folder');
+export async function run(args: ParsedArguments): Promise<number> {
+  const [what = '', ...requested] = args.positional;
+  const given = textFlag(args, 'folder');
   const folder = given ?? 'lessons';
   // Shell completion turns an id into a path.
-  const ids = asked.map((id) => basename(id, '.yaml'));
+  const ids = requested.map((id) => basename(id, '.yaml'));
   const [id = ''] = ids;
   switch (what) {
     case 'check':
-      return words.flags['watch'] === true
-        ? await watchLessons(folder, () => check(words, folder, ids))
-        : await check(words, folder, ids);
+      return args.flags['watch'] === true
+        ? await watchLessons(folder, () => check(args, folder, ids))
+        : await check(args, folder, ids);
     case 'play':
-      return showPlay(folder, resolveIds(folder, [id])[0] ?? '', asked[1]);
+      return showPlay(folder, resolveIds(folder, [id])[0] ?? '', requested[1]);
     case 'par':
       process.stdout.write(parTable(loadLesson(folder, resolveIds(folder, [id])[0] ?? '')));
       return 0;
@@ -48,24 +48,24 @@ export async function run(words: ParsedArguments): Promise<number> {
     case 'new':
       return createLesson(folder, id);
     case 'sync': {
-      const isAccepted = words.flags['accept'] === true;
-      const guided = asked.length === 0 ? contents(folder).lessons : resolveIds(folder, ids);
+      const isAccepted = args.flags['accept'] === true;
+      const guided = requested.length === 0 ? contents(folder).lessons : resolveIds(folder, ids);
       return guided.map((each) => syncLesson(folder, each, isAccepted)).includes(false) ? 1 : 0;
     }
     case 'record':
-      process.stdout.write(draftStep(await readSessionFile(asked[0] ?? '-')));
+      process.stdout.write(draftStep(await readSessionFile(requested[0] ?? '-')));
       return 0;
     case 'results': {
-      if (asked.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
+      if (requested.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
       const { printResults } = await import('../lesson-results/results.ts');
       const own = given ?? (existsSync(folder) ? folder : bundledLessons());
-      return printResults(asked, own, words.flags['verify'] === true);
+      return printResults(requested, own, args.flags['verify'] === true);
     }
     case 'preview':
       return await previewLesson(
         folder,
         resolveIds(folder, [id])[0] ?? '',
-        numberFlag(words, 'port', previewPort),
+        numberFlag(args, 'port', previewPort),
       );
     default:
       throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
@@ -73,11 +73,11 @@ export async function run(words: ParsedArguments): Promise<number> {
 }
 
 /** Returns the given ids, or all ids if none are given. Throws if one does not exist. */
-function resolveIds(folder: string, asked: readonly string[]): readonly string[] {
+function resolveIds(folder: string, requested: readonly string[]): readonly string[] {
   const { lessons, broken } = contents(folder);
   const all = [...lessons, ...broken];
-  const unknown = asked.find((id) => !all.includes(id));
-  if (unknown === undefined) return asked.length === 0 ? all : asked;
+  const unknown = requested.find((id) => !all.includes(id));
+  if (unknown === undefined) return requested.length === 0 ? all : requested;
   throw new UsageError(
     `there is no lesson "${unknown}" in ${folder}: there are ${all.join(', ')}`,
     1,
@@ -85,24 +85,24 @@ function resolveIds(folder: string, asked: readonly string[]): readonly string[]
 }
 
 async function check(
-  words: ParsedArguments,
+  args: ParsedArguments,
   folder: string,
-  asked: readonly string[],
+  requested: readonly string[],
 ): Promise<number> {
-  const ids = resolveIds(folder, asked);
-  const seeds = words.flags['all'] === true ? allSeeds : numberFlag(words, 'seeds', 0);
-  const port = numberFlag(words, 'port', previewPort);
-  let isSound = true;
+  const ids = resolveIds(folder, requested);
+  const seeds = args.flags['all'] === true ? allSeeds : numberFlag(args, 'seeds', 0);
+  const port = numberFlag(args, 'port', previewPort);
+  let isPassing = true;
   await checkAll(folder, ids, { seeds, hasMutants: true, usesCache: true }, (id, verdict) => {
-    isSound &&= verdict.problems.length === 0;
+    isPassing &&= verdict.problems.length === 0;
     printVerdict(folder, id, verdict, port);
   });
-  for (const problem of asked.length === 0 ? checkFolder(folder) : []) {
+  for (const problem of requested.length === 0 ? checkFolder(folder) : []) {
     printProblem(folder, problem);
     if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
-    isSound = false;
+    isPassing = false;
   }
-  return isSound ? 0 : 1;
+  return isPassing ? 0 : 1;
 }
 
 const printProblem = (folder: string, problem: Problem): void =>

@@ -16,21 +16,21 @@ import { readSessionFile } from '../open-world.ts';
 import { ScriptRunner } from '../script-runner.ts';
 import { startThread } from '../threads.ts';
 
-export async function run(words: ParsedArguments): Promise<number> {
-  const [file, ...more] = words.positional;
+export async function run(args: ParsedArguments): Promise<number> {
+  const [file, ...more] = args.positional;
   if (file === undefined || more.length > 0)
     throw new UsageError(`usage: kubarium ${usages.replay.usage}`);
   const session = migrateSession(await readSessionFile(file), descriptions);
-  const until = numberFlag(words, 'until', session.until);
-  const workers = numberFlag(words, 'workers', 0);
+  const until = numberFlag(args, 'until', session.until);
+  const workers = numberFlag(args, 'workers', 0);
   const machines = worldByName(session.world)?.machines.length ?? 0;
   if (!Number.isInteger(workers) || workers > machines) {
     throw new UsageError(
       `--workers must be a whole number up to ${machines}, the world's machines`,
     );
   }
-  const command = textFlag(words, 'then');
-  const isConsoleShown = words.flags['console'] === true;
+  const command = textFlag(args, 'then');
+  const isConsoleShown = args.flags['console'] === true;
   if (command !== undefined || isConsoleShown) {
     if (workers > 0) throw new UsageError('--workers is only for the hash: leave it out');
     return replayAndInspect(session, until, { command, isConsoleShown });
@@ -75,7 +75,7 @@ function replayAndInspect(session: SessionFile, until: number, options: InspectO
   const runs = session.inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
   const scripts = new ScriptRunner(
     (input) => world.enter({ at: world.now + timeResolution, input }),
-    runs.reduce((most, run) => Math.max(most, run), 0),
+    runs.reduce((highest, run) => Math.max(highest, run), 0),
   );
   let text = '';
   const world = replayed(session, until, (entry) => {

@@ -15,12 +15,12 @@ import { ScriptRunner } from '../script-runner.ts';
 /** Simulated ms between checks of whether the script has ended. */
 const sliceMs = 100;
 
-export async function run(words: ParsedArguments): Promise<number> {
-  if (words.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
-  const script = cleanPastedText(await readText(words.positional[0] ?? '-'));
+export async function run(args: ParsedArguments): Promise<number> {
+  if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
+  const script = cleanPastedText(await readText(args.positional[0] ?? '-'));
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
-  const opening = { ...worldOf(words), epoch: defaultEpoch, sink };
+  const opening = { ...worldOf(args), epoch: defaultEpoch, sink };
   const scripts: ScriptRunner = new ScriptRunner((input) => {
     const timed = { at: world.now + timeResolution, input };
     inputs.push(timed);
@@ -41,7 +41,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   } catch (problem) {
     return await reportCrash(problem, sessionOf(opening, inputs, world.now));
   }
-  const file = textFlag(words, 'save');
+  const file = textFlag(args, 'save');
   if (file !== undefined) {
     const played = sessionOf(opening, inputs, Math.max(endedAt, world.now));
     await saveSession(file, await withRecord(played, descriptions));

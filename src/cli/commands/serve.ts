@@ -18,13 +18,13 @@ import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, ScriptRunner } from '../script-runner.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
 
-export async function run(words: ParsedArguments): Promise<number> {
-  const [saved, ...more] = words.positional;
+export async function run(args: ParsedArguments): Promise<number> {
+  const [saved, ...more] = args.positional;
   if (more.length > 0) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
-  const options = apiOptions(words);
+  const options = apiOptions(args);
   validateApiOptions(options);
-  const past = saved === undefined ? undefined : await readPast(saved, words);
-  const { definition, seed } = past ?? worldOf(words);
+  const past = saved === undefined ? undefined : await readPast(saved, args);
+  const { definition, seed } = past ?? worldOf(args);
   const epoch = past?.epoch ?? Math.floor(Date.now() - definition.openAt);
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { definition, seed, epoch, sink, book: past?.book };
@@ -41,8 +41,8 @@ export async function run(words: ParsedArguments): Promise<number> {
   );
   // Catch up with the real clock after booting. A saved session continues from its own end.
   world.runUntil(past?.until ?? roundTime(Date.now() - epoch));
-  const file = textFlag(words, 'save');
-  const speed = numberFlag(words, 'speed', 1);
+  const file = textFlag(args, 'save');
+  const speed = numberFlag(args, 'speed', 1);
   const paced = new PacedWorld(world, speed, file !== undefined, past?.inputs);
   listening = paced;
   const live = new LivePlayback(world, paced, speed);
@@ -51,7 +51,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   const guard = api.token === undefined ? {} : { token: api.token, ...tlsOf(api) };
   const app = await serveApp({
     host,
-    port: numberFlag(words, 'port', 8080),
+    port: numberFlag(args, 'port', 8080),
     live: live,
     ...guard,
   });
@@ -83,8 +83,8 @@ export async function run(words: ParsedArguments): Promise<number> {
 }
 
 /** Reads the saved session that the served world continues. */
-async function readPast(file: string, words: ParsedArguments) {
-  const other = ['world', 'rig', 'seed'].find((flag) => words.flags[flag] !== undefined);
+async function readPast(file: string, args: ParsedArguments) {
+  const other = ['world', 'rig', 'seed'].find((flag) => args.flags[flag] !== undefined);
   if (other !== undefined) throw new UsageError(`${file} has its own world: leave --${other} out`);
   const session = migrateSession(await readSessionFile(file), descriptions);
   const { world, seed, epoch, inputs, until, book } = session;
@@ -93,14 +93,14 @@ async function readPast(file: string, words: ParsedArguments) {
   return { definition, seed, epoch, inputs, until: end, book };
 }
 
-function apiOptions(words: ParsedArguments): ApiOptions {
+function apiOptions(args: ParsedArguments): ApiOptions {
   return {
-    host: textFlag(words, 'host') ?? '127.0.0.1',
-    port: numberFlag(words, 'api-port', 6443),
-    isHttp: words.flags['http'] === true,
-    certs: textFlag(words, 'certs'),
-    kubeconfig: textFlag(words, 'kubeconfig'),
-    users: (words.values['user'] ?? []).map(readUser),
+    host: textFlag(args, 'host') ?? '127.0.0.1',
+    port: numberFlag(args, 'api-port', 6443),
+    isHttp: args.flags['http'] === true,
+    certs: textFlag(args, 'certs'),
+    kubeconfig: textFlag(args, 'kubeconfig'),
+    users: (args.values['user'] ?? []).map(readUser),
   };
 }
 

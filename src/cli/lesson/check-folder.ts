@@ -9,10 +9,13 @@ export function checkFolder(folder: string): readonly Finding[] {
   const read = readerOf(folder);
   const { courses, lessons } = contentsOf(folder);
   // Problems inside a course's lessons are reported with those lessons.
-  const ofCourses = courses
+  const courseProblems = courses
     .flatMap((id) => readCourse(read, id).problems)
     .filter(({ file }) => file.startsWith('courses/'));
   // Not for a single lesson: its author would have to accept every corrected word.
-  const ofLocks = lessons.flatMap((id) => lockProblem(read, id) ?? []);
-  return [...ofCourses, ...ofLocks.map((problem) => ({ ...problem, gate: 'G7' as const }))];
+  const lockProblems = lessons.flatMap((id) => lockProblem(read, id) ?? []);
+  return [
+    ...courseProblems,
+    ...lockProblems.map((problem) => ({ ...problem, gate: 'G7' as const })),
+  ];
 }

@@ -49,8 +49,8 @@ export class LiveDirector implements Director {
   private problem: string | undefined;
 
   /** @param isReady returns whether the page has acknowledged its updates. */
-  constructor(present: LivePlayback, environment: DirectorEnvironment, isReady: () => boolean) {
-    this.live = present;
+  constructor(live: LivePlayback, environment: DirectorEnvironment, isReady: () => boolean) {
+    this.live = live;
     this.environment = environment;
     this.isReady = isReady;
   }
@@ -133,16 +133,16 @@ export class LiveDirector implements Director {
   }
 
   async stuck(): Promise<StuckObject | undefined> {
-    const { past, live: present } = this;
+    const { past, live: live } = this;
     if (past !== undefined) return past.director.stuck();
-    const { observer, epoch, now } = present.world.engine;
+    const { observer, epoch, now } = live.world.engine;
     return findStuckObject(observer.cluster, epoch + now);
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
-    const { past, live: present } = this;
+    const { past, live: live } = this;
     return past === undefined
-      ? await inspect(present.world.engine, subject)
+      ? await inspect(live.world.engine, subject)
       : await past.director.inspect(subject);
   }
 

@@ -13,11 +13,11 @@ const maxUnacknowledged = 4;
 const isRefused = (call: string): boolean => call === 'move' || call === 'beginStepAgain';
 
 /** Serves one page until its socket closes. */
-export function servePage(socket: WebSocket, present: LivePlayback): void {
+export function servePage(socket: WebSocket, live: LivePlayback): void {
   let sent = 0;
   let heard = 0;
   const isReady = (): boolean => sent - heard < maxUnacknowledged;
-  const director = new LiveDirector(present, serverEnvironment, isReady);
+  const director = new LiveDirector(live, serverEnvironment, isReady);
   const send = (message: ServedMessage): void => socket.send(JSON.stringify(message));
   socket.on('message', (data, isBinary) => {
     const message = isBinary ? undefined : messageOf(String(data));

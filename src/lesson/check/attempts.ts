@@ -13,7 +13,7 @@ export interface Attempt {
   /** Set if the attempt follows the text, and stops clicking once the step is solved. */
   readonly isReading?: true;
   /** Whether a result is the expected one. If not, the attempt is played again in a new world. */
-  readonly isExpected: (seen: StepSnapshot) => boolean;
+  readonly isExpected: (result: StepSnapshot) => boolean;
 }
 
 /** Returns an attempt's key. Attempts with the same actions share it. */

@@ -234,12 +234,12 @@ export class Learner {
   }
 
   /** Runs until the cluster has settled. */
-  settle(mostMs: Ms, leastMs: Ms = quietMs): void {
+  settle(maxMs: Ms, minMs: Ms = quietMs): void {
     const from = this.now;
-    while (this.now < from + mostMs) {
+    while (this.now < from + maxMs) {
       const since = Math.max(this.changedAt, from);
-      if (this.now >= since + leastMs && this.now >= busyUntil(this.cluster, defaultEpoch)) break;
-      this.player.advance(Math.min(settlePollMs, from + mostMs - this.now));
+      if (this.now >= since + minMs && this.now >= busyUntil(this.cluster, defaultEpoch)) break;
+      this.player.advance(Math.min(settlePollMs, from + maxMs - this.now));
       this.catchUp();
     }
   }

@@ -41,11 +41,16 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     place: SourceLocation,
     change: Omit<Change, 'text'>,
   ) => {
-    const way: Attempt = { step, actions, clicks: [], isExpected: (seen) => !seen.isSolved };
+    const attempt: Attempt = {
+      step,
+      actions,
+      clicks: [],
+      isExpected: (result) => !result.isSolved,
+    };
     const { value, what } = change;
     let id = `${step}/${change.id}`;
     for (let number = 2; found.has(id); number++) id = `${step}/${change.id}-${number}`;
-    found.set(id, { attempt: way, id, place, what, ...(value === undefined ? {} : { value }) });
+    found.set(id, { attempt: attempt, id, place, what, ...(value === undefined ? {} : { value }) });
   };
   for (const { id: step, goals } of compileLesson(lesson).steps) {
     for (const solution of Object.values(proofs.solutions)) {

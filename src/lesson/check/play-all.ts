@@ -43,11 +43,11 @@ const cacheKeyOf = (lesson: Lesson): unknown => [
 /** @param seeds the number of seeds with which solutions are played twice. */
 export function playAll(
   source: LessonSource,
-  ways: readonly Attempt[],
+  attempts: readonly Attempt[],
   seeds: number,
   cache: PlayCache,
 ): PlayResults {
-  return new LessonRun(source, cache).run(ways, seeds);
+  return new LessonRun(source, cache).run(attempts, seeds);
 }
 
 /** The results of a solution, and both history hashes if it was played twice. */
@@ -73,7 +73,7 @@ class LessonRun {
     );
   }
 
-  run(ways: readonly Attempt[], seeds: number): PlayResults {
+  run(attempts: readonly Attempt[], seeds: number): PlayResults {
     const solutions = new Map<string, StepResults>();
     const twins = new Map<string, readonly [string, string]>();
     const names = Object.keys(this.source.proofs.solutions);
@@ -81,12 +81,12 @@ class LessonRun {
       const name = names[number % names.length] as string;
       const isFurther = number >= names.length;
       const played = isFurther ? `${name}${seedSeparator}${number}` : name;
-      const { results: sights, hashes } = this.solution(number, name, number < seeds);
-      solutions.set(played, sights);
-      if (sights.has(setupCheckpoint)) return { solutions, attempts: new Map(), twins };
+      const { results: results, hashes } = this.solution(number, name, number < seeds);
+      solutions.set(played, results);
+      if (results.has(setupCheckpoint)) return { solutions, attempts: new Map(), twins };
       if (hashes !== undefined) twins.set(played, hashes);
     }
-    return { solutions, attempts: this.attempts(ways), twins };
+    return { solutions, attempts: this.attempts(attempts), twins };
   }
 
   /** Plays a solution again, and returns the hash of its history. */
@@ -97,7 +97,7 @@ class LessonRun {
   }
 
   private solution(number: number, name: string, isTwice: boolean): SolutionRun {
-    const { source, cache, lessonHash: judged } = this;
+    const { source, cache, lessonHash: lessonHash } = this;
     const { lesson, proofs } = source;
     const pace = { number, isCurious: number === 0 };
     const steps = lesson.steps.map(({ id }) => [
@@ -108,9 +108,9 @@ class LessonRun {
     const key = digest('solution', cacheKeyOf(lesson), steps, number, isTwice);
     const [cached] = cache.find(key);
     if (cached !== undefined) {
-      const sights = replayRecording(cached.recording, lesson);
-      if (cached.lessonHash === judged || isComplete(source, sights))
-        return { results: sights, hashes: cached.hashes };
+      const results = replayRecording(cached.recording, lesson);
+      if (cached.lessonHash === lessonHash || isComplete(source, results))
+        return { results: results, hashes: cached.hashes };
     }
     const learner = new Learner(lesson, number);
     if (learner.setUp()) {
@@ -118,59 +118,61 @@ class LessonRun {
       playSolution(source, name, learner, pace);
       const hashes = isTwice ? ([learner.world.hash, this.hashOf(name, pace)] as const) : undefined;
       cache.store(key, [
-        { lessonHash: judged, recording: learner.recording, ...(hashes && { hashes: hashes }) },
+        { lessonHash: lessonHash, recording: learner.recording, ...(hashes && { hashes: hashes }) },
       ]);
-      const sights = replayRecording(learner.recording, lesson);
+      const results = replayRecording(learner.recording, lesson);
       if (number === 0 && restoreSnapshot(learner, before)) {
         this.learner = learner;
         learner.restart();
       }
-      return { results: sights, hashes };
+      return { results: results, hashes };
     }
     learner.checkpoint(setupCheckpoint);
     return { results: replayRecording(learner.recording, lesson), hashes: undefined };
   }
 
-  private attempts(ways: readonly Attempt[]): StepResults {
-    const { source, cache, lessonHash: judged } = this;
+  private attempts(attempts: readonly Attempt[]): StepResults {
+    const { source, cache, lessonHash: lessonHash } = this;
     const first = Object.values(firstSolution(source)).map((actions) => actions.map(formatAction));
     const key = digest('ways', cacheKeyOf(source.lesson), first, source.proofs.waits);
     const cached = cache.find(key);
-    const replayed = cached.map(({ recording: tape, lessonHash: before }) => ({
-      sights: replayRecording(tape, source.lesson),
-      isFinal: before === judged,
+    const replayed = cached.map(({ recording: recording, lessonHash: before }) => ({
+      sights: replayRecording(recording, source.lesson),
+      isFinal: before === lessonHash,
     }));
-    const known = merged(replayed.map(({ sights }) => sights));
-    const final = merged(replayed.flatMap(({ sights, isFinal }) => (isFinal ? [sights] : [])));
+    const known = merged(replayed.map(({ sights: results }) => results));
+    const final = merged(
+      replayed.flatMap(({ sights: results, isFinal }) => (isFinal ? [results] : [])),
+    );
     const open = new Map<string, Attempt>();
-    for (const way of ways) {
-      const look = attemptKey(way);
-      const seen = known.get(look);
-      if (seen === undefined || (!way.isExpected(seen) && !final.has(look))) {
-        const same = open.get(look);
-        open.set(look, same === undefined ? way : bothOf(way, same));
+    for (const attempt of attempts) {
+      const checkpoint = attemptKey(attempt);
+      const result = known.get(checkpoint);
+      if (result === undefined || (!attempt.isExpected(result) && !final.has(checkpoint))) {
+        const same = open.get(checkpoint);
+        open.set(checkpoint, same === undefined ? attempt : bothOf(attempt, same));
       }
     }
     if (open.size === 0) return new Map([...known, ...final]);
     const recordings = playAttempts(source, [...open.values()], this.learner);
-    const played = recordings.map((tape) => ({ judged, tape }));
+    const played = recordings.map((recording) => ({ judged: lessonHash, tape: recording }));
     cache.store(key, [...cached, ...played]);
-    const seen = merged(recordings.map((tape) => replayRecording(tape, source.lesson)));
-    return new Map([...known, ...final, ...seen]);
+    const result = merged(recordings.map((recording) => replayRecording(recording, source.lesson)));
+    return new Map([...known, ...final, ...result]);
   }
 }
 
 /** Merges a mutant and a reject with the same actions: both expectations must hold. */
-const bothOf = (way: Attempt, other: Attempt): Attempt => ({
-  ...way,
-  isExpected: (seen) => way.isExpected(seen) && other.isExpected(seen),
+const bothOf = (attempt: Attempt, other: Attempt): Attempt => ({
+  ...attempt,
+  isExpected: (result) => attempt.isExpected(result) && other.isExpected(result),
 });
 
 /** Merges results. If an attempt was played twice, the result from a fresh world wins. */
 function merged(all: readonly StepResults[]): StepResults {
   const found = new Map<string, StepResult>();
-  for (const [look, seen] of all.flatMap((sights) => [...sights])) {
-    if (seen.isFresh || found.get(look)?.isFresh !== true) found.set(look, seen);
+  for (const [checkpoint, result] of all.flatMap((results) => [...results])) {
+    if (result.isFresh || found.get(checkpoint)?.isFresh !== true) found.set(checkpoint, result);
   }
   return found;
 }

@@ -22,15 +22,15 @@ const dependsOnHistory = /rollout (undo|history)|--to-revision|kubectl (get )?ev
  */
 export function playAttempts(
   source: LessonSource,
-  ways: readonly Attempt[],
+  attempts: readonly Attempt[],
   learner?: Learner,
 ): Recording[] {
   const player = new AttemptPlayer(source, learner);
   for (const step of source.lesson.steps) {
-    const own = ways.filter((way) => way.step === step.id);
+    const own = attempts.filter((attempt) => attempt.step === step.id);
     // Button attempts come last, since the next step can continue from them.
     own.sort((a, b) => Number(a.isReading ?? false) - Number(b.isReading ?? false));
-    for (const way of own) if (!player.try(step, way)) return player.recordings;
+    for (const attempt of own) if (!player.try(step, attempt)) return player.recordings;
   }
   return player.recordings;
 }
@@ -39,11 +39,11 @@ export function playAttempts(
  * Plays one attempt without restoring.
  * @param learner a learner who has not started the first step.
  */
-export function playAlone(source: LessonSource, way: Attempt, learner: Learner): void {
+export function playAlone(source: LessonSource, attempt: Attempt, learner: Learner): void {
   const player = new AttemptPlayer(source, learner);
-  const step = source.lesson.steps.find(({ id }) => id === way.step) as Step;
+  const step = source.lesson.steps.find(({ id }) => id === attempt.step) as Step;
   player.goToStep(step);
-  player.play(learner, step, way);
+  player.play(learner, step, attempt);
 }
 
 class AttemptPlayer {
@@ -61,19 +61,19 @@ class AttemptPlayer {
   }
 
   /** Plays an attempt, then restores the world. Returns false if the step could not be reached. */
-  try(step: Step, way: Attempt): boolean {
-    if (dependsOnHistory.test(attemptKey(way))) this.learner = undefined;
+  try(step: Step, attempt: Attempt): boolean {
+    if (dependsOnHistory.test(attemptKey(attempt))) this.learner = undefined;
     let learner = this.goToStep(step);
     if (learner === undefined) return false;
     const isFresh = learner.isFresh;
-    const isFine = this.play(learner, step, way);
+    const isFine = this.play(learner, step, attempt);
     if (!isFine && !isFresh) {
       this.learner = undefined;
       learner = this.goToStep(step);
       if (learner === undefined) return false;
-      this.play(learner, step, way);
+      this.play(learner, step, attempt);
     }
-    if (learner.isSystemTouched && isFine && isFirstSolution(this.source, way)) {
+    if (learner.isSystemTouched && isFine && isFirstSolution(this.source, attempt)) {
       // A machine cannot be restored, but a new world would only be brought to this same state.
       learner.isFresh = false;
       this.finishStep(learner, step);
@@ -115,32 +115,32 @@ class AttemptPlayer {
 
   /** Waits until a step whose actions are done is solved and the cluster has settled. */
   private finishStep(learner: Learner, { id, predict }: Step): void {
-    const most = this.source.proofs.waits[id] ?? 0;
-    learner.until(() => learner.isSolved, most);
+    const limitMs = this.source.proofs.waits[id] ?? 0;
+    learner.until(() => learner.isSolved, limitMs);
     if (predict !== undefined && !learner.isAnswered) learner.wait(predict.afterMs + lateMs);
-    learner.settle(most);
+    learner.settle(limitMs);
     this.passed += 1;
     this.snapshot = undefined;
   }
 
   /** Plays an attempt. Returns whether it had the expected result. */
-  play(learner: Learner, step: Step, way: Attempt): boolean {
+  play(learner: Learner, step: Step, attempt: Attempt): boolean {
     const { id } = step;
-    const key = attemptKey(way);
+    const key = attemptKey(attempt);
     learner.begin(id);
-    learner.wait(way.isReading ? 0 : readingMs);
-    learner.act(way.actions);
-    const most = way.isReading ? 0 : (this.source.proofs.waits[id] ?? 0);
-    const latest = learner.now + most;
-    learner.settle(most, minQuietMs(step));
-    let isFine = way.isExpected(learner.checkpoint(key));
+    learner.wait(attempt.isReading ? 0 : readingMs);
+    learner.act(attempt.actions);
+    const limitMs = attempt.isReading ? 0 : (this.source.proofs.waits[id] ?? 0);
+    const latest = learner.now + limitMs;
+    learner.settle(limitMs, minQuietMs(step));
+    let isFine = attempt.isExpected(learner.checkpoint(key));
     if (!isFine && learner.now < latest) {
       learner.wait(latest - learner.now);
-      isFine = way.isExpected(learner.checkpoint(key));
+      isFine = attempt.isExpected(learner.checkpoint(key));
     }
-    let last = way.clicks[0]?.place;
-    for (const [number, click] of way.clicks.entries()) {
-      if (way.isReading && click.place !== last && learner.isSolved) break;
+    let last = attempt.clicks[0]?.place;
+    for (const [number, click] of attempt.clicks.entries()) {
+      if (attempt.isReading && click.place !== last && learner.isSolved) break;
       last = click.place;
       const cause = clickButton(learner, click);
       learner.checkpoint(`${key} ${number}`, cause);

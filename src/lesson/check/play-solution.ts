@@ -21,11 +21,11 @@ export const clickCheckpoint = (step: string, click: number): string => `${step}
  */
 export function isComplete(
   { lesson }: LessonSource,
-  sights: ReadonlyMap<string, StepResult>,
+  results: ReadonlyMap<string, StepResult>,
 ): boolean {
   return lesson.steps.every(({ id, predict }) => {
     const [read, acted, foreseen] = (['read', 'acted', 'foreseen'] as const).map((phase) =>
-      sights.get(checkpointName(id, phase)),
+      results.get(checkpointName(id, phase)),
     );
     if (read?.isSolved !== false || !read.isOpen || acted?.isSolved !== true) return false;
     return predict === undefined || (foreseen?.outcomes ?? []).length > 0;

@@ -37,14 +37,14 @@ export function playLesson(
   // A demo has no learner who could make an error.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
   const mutants = hasMutants ? mutantsOf(source) : [];
-  const ways = [
+  const attempts = [
     ...namedAttempts(source).values(),
-    ...mutants.map(({ attempt: way }) => way),
+    ...mutants.map(({ attempt: attempt }) => attempt),
     ...(options.isBuiltIn === true ? clickOnlyAttempts(source) : []),
   ];
   // A challenge has only a command or two, so lessons test determinism better.
-  const least = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
-  const plays = playAll(source, ways, Math.max(seeds, least), cache);
+  const minSeeds = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
+  const plays = playAll(source, attempts, Math.max(seeds, minSeeds), cache);
   cache.save();
   checkPlays(source, plays, findings, hasMutants);
   if (options.isBuiltIn === true) checkClicking(source, plays, findings);

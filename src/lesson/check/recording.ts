@@ -71,7 +71,7 @@ export function replayRecording(
   }
   for (const [machine, known] of facts) cluster.facts.set(machine, known);
   const evaluator = new LessonEvaluator(lesson, cluster);
-  const seen = new Map<string, StepResult>();
+  const results = new Map<string, StepResult>();
   for (const item of items) {
     if ('record' in item) evaluator.handleEntry(item);
     else {
@@ -79,9 +79,9 @@ export function replayRecording(
       if ('move' in item) evaluator.move(item.at, item.move);
       else {
         const { look, at, ...details } = item;
-        seen.set(look, { ...evaluator.snapshot(at), ...details });
+        results.set(look, { ...evaluator.snapshot(at), ...details });
       }
     }
   }
-  return seen;
+  return results;
 }

@@ -90,9 +90,9 @@ function restoreObjects(learner: Learner, before: WorldSnapshot): boolean {
   if (toDelete.some(([key]) => before.objects.has(key))) learner.settle(maxSettleMs, 500);
   for (const [key, was] of before.objects) {
     if (isOwned(was)) continue;
-    const present = learner.state.objects.get(now.get(key)?.metadata.uid ?? '');
-    if (present === undefined) sendRequest(learner, 'POST', was, requestBody(was, true));
-    else if (desiredStateOf(present) !== desiredStateOf(was))
+    const current = learner.state.objects.get(now.get(key)?.metadata.uid ?? '');
+    if (current === undefined) sendRequest(learner, 'POST', was, requestBody(was, true));
+    else if (desiredStateOf(current) !== desiredStateOf(was))
       sendRequest(learner, 'PUT', was, requestBody(was, false));
   }
   learner.settle(maxSettleMs, 1_000);

@@ -107,7 +107,7 @@ class ChallengeParser {
       ],
     };
     const [title, complaint] = [this.both(fields.title), this.both(fields.complaint)];
-    const mended = this.both(fields.mended);
+    const doneText = this.both(fields.mended);
     const words = (language: 'en' | 'zh'): LessonWords => {
       const stepWords: StepWords = {
         task: complaint[language],
@@ -116,7 +116,7 @@ class ChallengeParser {
           ...said.map((all, i) => [hintIds[i], all[language]] as const),
           ...wrong.map(({ name, why }) => [name, why[language]] as const),
         ]),
-        done: mended[language],
+        done: doneText[language],
         // The reason would give away the cause, so it is replaced by an empty text.
         fails: Object.fromEntries(goals.map(({ goal }) => [goal.id, []])),
         cues: {},

@@ -12,8 +12,9 @@ export function readCue(part: YamlPart): Cue {
   const { follow, depth, view, highlight, speed, pauseOn } = fields;
   if (depth?.text() !== 'pods') depth?.report(`depth must be pods, not "${depth.text()}"`);
   if (follow === undefined) depth?.report('depth needs something to follow');
-  const seen = view?.text() ?? 'near';
-  if (seen !== 'near' && seen !== 'all') view?.report(`view must be near or all, not "${seen}"`);
+  const viewName = view?.text() ?? 'near';
+  if (viewName !== 'near' && viewName !== 'all')
+    view?.report(`view must be near or all, not "${viewName}"`);
   const factor = speed?.count() ?? 1;
   if (factor < 1 || factor > 60) speed?.report('speed must be 1 to 60 seconds a second');
   return {
@@ -21,7 +22,7 @@ export function readCue(part: YamlPart): Cue {
     when: fields.when.text(),
     ...(follow === undefined ? {} : { follow: readTarget(follow) }),
     ...(depth === undefined ? {} : { depth: 'pods' }),
-    view: seen === 'all' ? 'all' : 'near',
+    view: viewName === 'all' ? 'all' : 'near',
     highlight: highlight?.items().map(readTarget) ?? [],
     ...(speed === undefined ? {} : { speed: factor }),
     ...(pauseOn === undefined ? {} : { pauseOn: pauseOn.text() }),

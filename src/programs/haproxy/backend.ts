@@ -109,8 +109,8 @@ export class Backend {
     server.contraryChecks = isHealthy === server.isUp ? 0 : server.contraryChecks + 1;
     const isTransitioning =
       server.contraryChecks > 0 && server.contraryChecks < (isHealthy ? server.rise : server.fall);
-    const usualMs = isHealthy ? server.intervalMs : server.downIntervalMs;
-    this.schedule(server, isTransitioning ? server.fastIntervalMs : usualMs);
+    const regularMs = isHealthy ? server.intervalMs : server.downIntervalMs;
+    this.schedule(server, isTransitioning ? server.fastIntervalMs : regularMs);
     if (isTransitioning || isHealthy === server.isUp) return;
     server.isUp = isHealthy;
     server.contraryChecks = 0;

@@ -101,10 +101,10 @@ export class InputAdapter {
 /**
  * Replaces the n-th line of each server-generated field by the one in the file that is open now.
  */
-function withCurrentServerFields(edited: string, present: string): string {
+function withCurrentServerFields(edited: string, current: string): string {
   const fieldOf = (line: string) => serverField.exec(line)?.slice(1).find(Boolean);
   const lines = new Map<string, string[]>();
-  for (const line of present.split('\n')) {
+  for (const line of current.split('\n')) {
     const field = fieldOf(line);
     if (field !== undefined) lines.set(field, [...(lines.get(field) ?? []), line]);
   }

@@ -42,8 +42,8 @@ function bookOf(
     (key.startsWith('id ') && [...typed].some((word) => value.startsWith(word)));
   // Skip ids, which are long and seldom typed, and the names of system objects.
   const isPlain = (key: string) => !/^(?:id |\w+ \w+ (?:kube-|\/))/.test(key);
-  const seen = made.filter(([key]) => isPlain(key)).slice(-maxChoices);
-  return Object.fromEntries([...made.filter(([key, value]) => isTyped(key, value)), ...seen]);
+  const untyped = made.filter(([key]) => isPlain(key)).slice(-maxChoices);
+  return Object.fromEntries([...made.filter(([key, value]) => isTyped(key, value)), ...untyped]);
 }
 
 function failedIn(

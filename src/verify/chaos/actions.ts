@@ -39,11 +39,11 @@ const named = (view: InvariantView, kind: string): readonly ApiObject[] =>
 
 /** Returns the name of a random object of a kind in the default namespace, if there is one. */
 export function randomObjectName(
-  { random: chance, view }: ChaosContext,
+  { random: random, view }: ChaosContext,
   kind: string,
 ): string | undefined {
   const names = named(view, kind).map(({ metadata }) => metadata.name);
-  return names.length === 0 ? undefined : chance.pick(names.toSorted());
+  return names.length === 0 ? undefined : random.pick(names.toSorted());
 }
 
 /** Returns an action that runs a command on a random object of a kind. */
@@ -54,27 +54,27 @@ const onRandom =
     return name === undefined ? [] : script(context, command(name, context));
   };
 
-function manifest({ random: chance }: ChaosContext): string {
-  const app = chance.pick(apps);
-  const cpu = chance.pick(['10m', '100m', '250m']);
+function manifest({ random: random }: ChaosContext): string {
+  const app = random.pick(apps);
+  const cpu = random.pick(['10m', '100m', '250m']);
   const probe =
-    chance.below(2) === 0
+    random.below(2) === 0
       ? ''
       : `
-        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: ${1 + chance.below(5)}}`;
+        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: ${1 + random.below(5)}}`;
   return `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${app}}
 spec:
-  replicas: ${chance.below(6)}
+  replicas: ${random.below(6)}
   selector: {matchLabels: {app: ${app}}}
   template:
     metadata: {labels: {app: ${app}}}
     spec:
-      terminationGracePeriodSeconds: ${chance.pick([1, 5, 30])}
+      terminationGracePeriodSeconds: ${random.pick([1, 5, 30])}
       containers:
       - name: main
-        image: ${chance.pick(images)}
+        image: ${random.pick(images)}
         resources: {requests: {cpu: ${cpu}, memory: 32Mi}}${probe}
 ---
 apiVersion: v1
@@ -97,8 +97,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Deployment',
-      (name, { random: chance }) =>
-        `kubectl scale deployment ${name} --replicas=${chance.below(8)}`,
+      (name, { random: random }) =>
+        `kubectl scale deployment ${name} --replicas=${random.below(8)}`,
     ),
   },
   {
@@ -106,8 +106,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Pod',
-      (name, { random: chance }) =>
-        `kubectl delete pod ${name} --wait=false${chance.pick(deleteFlags)}`,
+      (name, { random: random }) =>
+        `kubectl delete pod ${name} --wait=false${random.pick(deleteFlags)}`,
     ),
   },
   {
@@ -115,8 +115,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Deployment',
-      (name, { random: chance }) =>
-        `kubectl set image deployment ${name} main=${chance.pick(images)}`,
+      (name, { random: random }) =>
+        `kubectl set image deployment ${name} main=${random.pick(images)}`,
     ),
   },
   {
@@ -134,8 +134,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 1,
     steps: onRandom(
       'Deployment',
-      (name, { random: chance }) =>
-        `kubectl rollout pause deployment ${name}; sleep ${chance.below(20)}; ` +
+      (name, { random: random }) =>
+        `kubectl rollout pause deployment ${name}; sleep ${random.below(20)}; ` +
         `kubectl rollout resume deployment ${name}`,
     ),
   },
@@ -144,8 +144,8 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Pod',
-      (name, { random: chance }) =>
-        `kubectl label pod ${name} --overwrite app=${chance.pick([...apps, 'orphan'])}`,
+      (name, { random: random }) =>
+        `kubectl label pod ${name} --overwrite app=${random.pick([...apps, 'orphan'])}`,
     ),
   },
   {
@@ -153,9 +153,9 @@ export const actions: readonly ChaosAction[] = [
     weight: 2,
     steps: onRandom(
       'Deployment',
-      (name, { random: chance }) =>
+      (name, { random: random }) =>
         `kubectl delete deployment ${name} --wait=false ` +
-        `--cascade=${chance.pick(['background', 'background', 'foreground', 'orphan'])}`,
+        `--cascade=${random.pick(['background', 'background', 'foreground', 'orphan'])}`,
     ),
   },
   {
@@ -196,11 +196,11 @@ export const actions: readonly ChaosAction[] = [
   },
 ];
 
-export function randomWorker({ random: chance, view }: ChaosContext): string | undefined {
+export function randomWorker({ random: random, view }: ChaosContext): string | undefined {
   const names = [...view.machines.values()]
     .filter(({ description }) => description.role === 'worker')
     .map(({ name }) => name);
-  return names.length === 0 ? undefined : chance.pick(names);
+  return names.length === 0 ? undefined : random.pick(names);
 }
 
 /** Returns the names of all control planes. */

@@ -97,7 +97,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     },
   });
   const view = watchdog.attach(world);
-  const chance = new SeededRandom(seed, 'chaos');
+  const random = new SeededRandom(seed, 'chaos');
   const inputs: TimedInput[] = [];
   const note = (input: TimedInput): void => {
     inputs.push(input);
@@ -105,17 +105,17 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     if (input.input.type === 'script') scripts.begin(input.input.run);
   };
   let lastRun = 0;
-  const context: ChaosContext = { random: chance, view, script: () => (lastRun += 1) };
+  const context: ChaosContext = { random: random, view, script: () => (lastRun += 1) };
   const enter = (steps: readonly ChaosStep[]) =>
     pending.push(...steps.map((step) => timed(world, step)));
   let pending: TimedInput[] = [];
   const triesQuorum = controlPlanes(context).length > 1 && options.withFaults !== false;
-  const choice = [...enabledActions(options, chance), ...(triesQuorum ? quorumFaults : [])];
+  const choice = [...enabledActions(options, random), ...(triesQuorum ? quorumFaults : [])];
   world.runUntil(definition.openAt);
   const end = world.now + forMs;
   while (world.now < end) {
-    enter(draw(chance, choice).steps(context));
-    const next = Math.min(end, world.now + roundTime(chance.between(50, options.everyMs ?? 8_000)));
+    enter(draw(random, choice).steps(context));
+    const next = Math.min(end, world.now + roundTime(random.between(50, options.everyMs ?? 8_000)));
     pending = play(world, pending, next, note);
   }
   pending = [];
@@ -182,7 +182,7 @@ function play(
  */
 function enabledActions(
   { isSwarm, withFaults }: ChaosOptions,
-  chance: SeededRandom,
+  random: SeededRandom,
 ): readonly ChaosAction[] {
   const broken = withFaults === false ? [] : faults;
   if (isSwarm !== true) return [...actions, ...broken];
@@ -191,11 +191,11 @@ function enabledActions(
     ...workloads,
     ...(withFaults === false ? [] : [...broken, ...outages]),
   ];
-  return [first as ChaosAction, ...rest.filter(() => chance.below(2) === 0)];
+  return [first as ChaosAction, ...rest.filter(() => random.below(2) === 0)];
 }
 
-function draw(chance: SeededRandom, choice: readonly ChaosAction[]): ChaosAction {
-  let at = chance.below(choice.reduce((sum, { weight }) => sum + weight, 0));
+function draw(random: SeededRandom, choice: readonly ChaosAction[]): ChaosAction {
+  let at = random.below(choice.reduce((sum, { weight }) => sum + weight, 0));
   for (const action of choice) {
     at -= action.weight;
     if (at < 0) return action;

@@ -18,7 +18,7 @@ export const fault = (what: Fault, afterMs: Ms = 0): ChaosStep => ({
 });
 
 /** Returns a random duration: mostly short, sometimes long enough for the cluster to notice. */
-const randomDuration = (chance: SeededRandom): Ms => chance.pick([2_000, 15_000, 60_000, 400_000]);
+const randomDuration = (random: SeededRandom): Ms => random.pick([2_000, 15_000, 60_000, 400_000]);
 
 /** Returns an action that breaks a random machine, and repairs it later. */
 const temporaryFault =
@@ -40,7 +40,7 @@ interface Running {
 }
 
 /** Returns a random running container. */
-function randomContainer({ random: chance, view }: ChaosContext): Running | undefined {
+function randomContainer({ random: random, view }: ChaosContext): Running | undefined {
   const running: Running[] = [];
   for (const machine of view.machines.values()) {
     for (const { config, sandbox, process } of runtimeOf(machine)?.containers.values() ?? []) {
@@ -49,7 +49,7 @@ function randomContainer({ random: chance, view }: ChaosContext): Running | unde
       running.push({ namespace, pod, container: config.name });
     }
   }
-  return running.length === 0 ? undefined : chance.pick(running);
+  return running.length === 0 ? undefined : random.pick(running);
 }
 
 export const faults: readonly ChaosAction[] = [

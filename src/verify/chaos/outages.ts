@@ -27,9 +27,9 @@ const daemons: ReadonlySet<string> = new Set([
 const manifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const manifestFolder = '/etc/kubernetes/manifests';
 
-const seconds = ({ random: chance }: ChaosContext): number => chance.pick([5, 20, 90]);
+const seconds = ({ random: random }: ChaosContext): number => random.pick([5, 20, 90]);
 
-function killDaemon({ random: chance, view }: ChaosContext): readonly ChaosStep[] {
+function killDaemon({ random: random, view }: ChaosContext): readonly ChaosStep[] {
   const found: (readonly [machine: string, process: Process])[] = [];
   for (const machine of view.machines.values()) {
     for (const process of machine.processes.values()) {
@@ -37,13 +37,13 @@ function killDaemon({ random: chance, view }: ChaosContext): readonly ChaosStep[
     }
   }
   if (found.length === 0) return [];
-  const [machine, { pid }] = chance.pick(found);
+  const [machine, { pid }] = random.pick(found);
   return [{ afterMs: 0, input: { type: 'fault', fault: { do: 'kill-process', machine, pid } } }];
 }
 
 /** Powers off every machine but the laptop, and powers them on again at different times. */
-function blackout({ random: chance, view }: ChaosContext): readonly ChaosStep[] {
-  const backMs = chance.pick([1_000, 30_000, 400_000]);
+function blackout({ random: random, view }: ChaosContext): readonly ChaosStep[] {
+  const backMs = random.pick([1_000, 30_000, 400_000]);
   return [...view.machines.values()]
     .filter(({ description }) => description.role !== 'workstation')
     .flatMap(({ name: machine }) => {
@@ -51,7 +51,7 @@ function blackout({ random: chance, view }: ChaosContext): readonly ChaosStep[] 
         afterMs,
         input: { type: 'fault', fault: { do: what, machine } },
       });
-      return [fault('power-off', 0), fault('power-on', backMs + chance.below(20_000))];
+      return [fault('power-off', 0), fault('power-on', backMs + random.below(20_000))];
     });
 }
 

@@ -10,8 +10,8 @@ import {
 const apply = (manifest: (context: ChaosContext) => string) => (context: ChaosContext) =>
   script(context, 'kubectl apply -f -', manifest(context));
 
-const statefulSet = ({ random: chance }: ChaosContext): string => {
-  const name = chance.pick(['db', 'queue']);
+const statefulSet = ({ random: random }: ChaosContext): string => {
+  const name = random.pick(['db', 'queue']);
   return `apiVersion: v1
 kind: Service
 metadata: {name: ${name}}
@@ -22,18 +22,18 @@ kind: StatefulSet
 metadata: {name: ${name}}
 spec:
   serviceName: ${name}
-  replicas: ${chance.below(4)}
+  replicas: ${random.below(4)}
   podManagementPolicy: ${name === 'db' ? 'OrderedReady' : 'Parallel'}
   selector: {matchLabels: {app: ${name}}}
   template:
     metadata: {labels: {app: ${name}}}
     spec:
-      terminationGracePeriodSeconds: ${chance.pick([1, 10])}
-      containers: [{name: main, image: '${chance.pick(['nginx:1.27', 'nginx:1.28'])}'}]
+      terminationGracePeriodSeconds: ${random.pick([1, 10])}
+      containers: [{name: main, image: '${random.pick(['nginx:1.27', 'nginx:1.28'])}'}]
 `;
 };
 
-const daemonSet = ({ random: chance }: ChaosContext): string => `apiVersion: apps/v1
+const daemonSet = ({ random: random }: ChaosContext): string => `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent}
 spec:
@@ -42,7 +42,7 @@ spec:
     metadata: {labels: {app: agent}}
     spec:
       terminationGracePeriodSeconds: 2
-      containers: [{name: main, image: '${chance.pick(['nginx:1.27', 'httpd:2.4'])}'}]
+      containers: [{name: main, image: '${random.pick(['nginx:1.27', 'httpd:2.4'])}'}]
 `;
 
 const job = (context: ChaosContext): string => `apiVersion: batch/v1

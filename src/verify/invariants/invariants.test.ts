@@ -77,7 +77,7 @@ class Scenario {
 
   /** Reports an etcd member's Raft status. By default it follows `a` in term 2. */
   raftStatus(member: string, status: Partial<RaftRecord>): this {
-    const usual = {
+    const defaults = {
       role: 'follower',
       term: 2,
       leader: 'a',
@@ -86,7 +86,7 @@ class Scenario {
       commitTerm: 2,
       revision: 5,
     };
-    const record = { type: 'raft', machine: member, member, ...usual, ...status };
+    const record = { type: 'raft', machine: member, member, ...defaults, ...status };
     this.watchdog.sink({ at: this.at, site: 0, record });
     return this;
   }
@@ -283,38 +283,38 @@ describe('each invariant detects a violation', () => {
   ])('%s', (_, arrange, what) => {
     const scenario = new Scenario();
     arrange(scenario);
-    const breaches = scenario.wait(200_000);
-    expect(breaches.map((breach) => breach.what).join('\n')).toContain(what);
+    const violations = scenario.wait(200_000);
+    expect(violations.map((violation) => violation.what).join('\n')).toContain(what);
   });
 
   it('a node that does not get Ready', () => {
     const broken = { ...node('n'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-    const breaches = new Scenario()
+    const violations = new Scenario()
       .write(broken as ApiObject)
       .write(lease('n'))
       .wait(200_000);
-    expect(breaches.map(({ what }) => what)).toContain('Node n is not Ready');
+    expect(violations.map(({ what }) => what)).toContain('Node n is not Ready');
   });
 });
 
 describe('the watchdog', () => {
   const short = object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: { replicas: 0 } });
   const full = object('ReplicaSet', 'web', { spec: { replicas: 0 }, status: { replicas: 0 } });
-  const ofSets = (breaches: readonly Violation[]) =>
-    breaches.filter(({ invariant }) => invariant.startsWith('ReplicaSets'));
+  const replicaSetViolations = (violations: readonly Violation[]) =>
+    violations.filter(({ invariant }) => invariant.startsWith('ReplicaSets'));
 
   it('allows a liveness invariant time to settle', () => {
     const scenario = new Scenario().write(short);
-    expect(ofSets(scenario.wait(50_000))).toEqual([]);
+    expect(replicaSetViolations(scenario.wait(50_000))).toEqual([]);
     scenario.write(full, 'update');
-    expect(ofSets(scenario.wait(200_000))).toEqual([]);
+    expect(replicaSetViolations(scenario.wait(200_000))).toEqual([]);
   });
 
   it('reports each violation once, with its time and the preceding trace', () => {
-    const [breach, ...others] = ofSets(new Scenario().write(short).wait(200_000));
+    const [violation, ...others] = replicaSetViolations(new Scenario().write(short).wait(200_000));
     expect(others).toEqual([]);
-    expect(formatViolation(breach!)).toMatch(/^at 10\d\d\.\d{3} s: ReplicaSets have .*\n {4}1/);
-    expect(breach!.tail.join('\n')).toContain('write ReplicaSet');
+    expect(formatViolation(violation!)).toMatch(/^at 10\d\d\.\d{3} s: ReplicaSets have .*\n {4}1/);
+    expect(violation!.tail.join('\n')).toContain('write ReplicaSet');
   });
 
   it('does not check liveness during a fault', () => {
@@ -324,14 +324,14 @@ describe('the watchdog', () => {
       site: 0,
       record: { type: 'cable', machine: 'laptop', isCut: true },
     });
-    expect(ofSets(scenario.wait(300_000))).toEqual([]);
+    expect(replicaSetViolations(scenario.wait(300_000))).toEqual([]);
   });
 });
 
 /** Each of these is correct behaviour that an invariant once reported as a violation. */
 describe('no false alarms', () => {
-  const messagesOf = (breaches: readonly Violation[]) =>
-    breaches.map(({ what }) => what).join('\n');
+  const messagesOf = (violations: readonly Violation[]) =>
+    violations.map(({ what }) => what).join('\n');
 
   it('controllers get time for two back-offs when the API server has started twice', () => {
     const scenario = new Scenario().setApiServer(true);

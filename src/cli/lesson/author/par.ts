@@ -19,7 +19,7 @@ export function parTable(source: LessonSource): string {
   const width = Math.max(4, ...steps.map(({ id }) => id.length));
   const rows = steps.map(({ id }) => {
     const costs = [...solutions.values()].flatMap(
-      (seen) => seen.get(checkpointName(id, 'acted'))?.cost ?? [],
+      (results) => results.get(checkpointName(id, 'acted'))?.cost ?? [],
     );
     const least = (measure: keyof StepCost): string =>
       costs.length === 0 ? '-' : String(Math.min(...costs.map((cost) => cost[measure])));

@@ -42,11 +42,11 @@ export function findPlaythrough(source: LessonSource, asked?: string): Playthrou
   }
   const others = new Map<string | undefined, Attempt>([
     ...namedAttempts(source),
-    ...mutantsOf(source).map(({ id, attempt: way }) => [`mutants/${id}`, way] as const),
+    ...mutantsOf(source).map(({ id, attempt: attempt }) => [`mutants/${id}`, attempt] as const),
   ]);
-  const way = others.get(asked);
-  if (way !== undefined)
-    return { seedOffset: 0, play: (learner) => playAlone(source, way, learner) };
+  const attempt = others.get(asked);
+  if (attempt !== undefined)
+    return { seedOffset: 0, play: (learner) => playAlone(source, attempt, learner) };
   const known = [...solutions.map((each) => `solutions/${each}`), ...others.keys()];
   throw new UsageError(`there is no "${asked}" to play: there are ${known.join(', ')}`, 1);
 }

@@ -26,9 +26,9 @@ const counts = ['readyReplicas', 'phase', 'succeeded'];
 /** Returns a step and its solution in the format of `lesson.yaml`. */
 export function draftStep(session: SessionFile): string {
   // In a lesson's session, skip the setup and the earlier steps.
-  const begun = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
-  const inputs = session.inputs.filter(({ at }) => at >= begun);
-  const from = Math.max(begun, (inputs[0]?.at ?? session.until) - 1);
+  const stepStart = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
+  const inputs = session.inputs.filter(({ at }) => at >= stepStart);
+  const from = Math.max(stepStart, (inputs[0]?.at ?? session.until) - 1);
   const before = stateAt(session, from);
   const after = stateAt(session, session.until);
   const actions = inputs.flatMap(({ input }) => actionsOf(input));

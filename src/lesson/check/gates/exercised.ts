@@ -10,20 +10,26 @@ import { rejectAttempt } from './rejects.ts';
 export function checkExercised(
   source: LessonSource,
   mutants: readonly Mutant[],
-  { attempts: ways, solutions }: PlayResults,
+  { attempts: attempts, solutions }: PlayResults,
   findings: Findings,
 ): void {
   const { lesson, proofs, places } = source;
   const wrong = Object.values(proofs.rejects).map((reject) => rejectAttempt(source, reject));
   for (const { id, goals, hints } of lesson.steps) {
-    const seen = (tried: readonly Attempt[]) =>
-      tried.flatMap((way) => (way.step === id ? (ways.get(attemptKey(way)) ?? []) : []));
-    const rejected = seen(wrong);
+    const results = (tried: readonly Attempt[]) =>
+      tried.flatMap((attempt) =>
+        attempt.step === id ? (attempts.get(attemptKey(attempt)) ?? []) : [],
+      );
+    const rejected = results(wrong);
     // A goal that is unmet at the start counts as missed by doing nothing.
-    const begun = [...solutions.values()].flatMap(
-      (sights) => sights.get(checkpointName(id, 'begun')) ?? [],
+    const atStart = [...solutions.values()].flatMap(
+      (checkpoints) => checkpoints.get(checkpointName(id, 'begun')) ?? [],
     );
-    const all = [...rejected, ...seen(mutants.map(({ attempt: way }) => way)), ...begun];
+    const all = [
+      ...rejected,
+      ...results(mutants.map(({ attempt: attempt }) => attempt)),
+      ...atStart,
+    ];
     for (const { id: goal } of goals) {
       if (all.some(({ missed }) => missed.includes(goal))) continue;
       const place = places.get(`${id}/goal/${goal}`) as SourceLocation;
@@ -51,11 +57,11 @@ export function checkExercised(
 
 /** Checks that each cue is triggered in some playthrough before its step is solved. */
 export function checkCues({ places }: LessonSource, plays: PlayResults, findings: Findings): void {
-  const seen = [...plays.solutions.values(), plays.attempts].flatMap((sights) => [
-    ...sights.values(),
+  const results = [...plays.solutions.values(), plays.attempts].flatMap((checkpoints) => [
+    ...checkpoints.values(),
   ]);
   for (const [key, place] of places) {
-    if (!key.includes('/cue/') || seen.some(({ cued }) => cued.includes(key))) continue;
+    if (!key.includes('/cue/') || results.some(({ cued }) => cued.includes(key))) continue;
     findings.report('G9', place, 'this cue never comes before its step is solved');
   }
 }

@@ -15,14 +15,14 @@ const languages = ['en', 'zh'] as const;
 export function checkMutants(
   source: LessonSource,
   mutants: readonly Mutant[],
-  { attempts: ways }: PlayResults,
+  { attempts: attempts }: PlayResults,
   findings: Findings,
 ): void {
-  for (const { id, attempt: way, place, value, what } of mutants) {
-    const seen = ways.get(attemptKey(way));
-    if (seen === undefined) continue;
-    const { step } = way;
-    if (seen.isSolved) {
+  for (const { id, attempt: attempt, place, value, what } of mutants) {
+    const result = attempts.get(attemptKey(attempt));
+    if (result === undefined) continue;
+    const { step } = attempt;
+    if (result.isSolved) {
       const isAsked = value === undefined || asksFor(source.words.en.steps[step], value);
       if (!isAsked) continue;
       findings.report(

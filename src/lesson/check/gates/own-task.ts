@@ -69,14 +69,14 @@ export function clickOnlyAttempts(source: LessonSource): Attempt[] {
 
 export function checkClicking(
   source: LessonSource,
-  { attempts: ways }: PlayResults,
+  { attempts: attempts }: PlayResults,
   findings: Findings,
 ): void {
-  for (const way of clickOnlyAttempts(source)) {
-    const key = attemptKey(way);
-    const looks = [key, ...way.clicks.map((_, number) => `${key} ${number}`)];
-    if (!looks.some((look) => ways.get(look)?.isSolved === true)) continue;
-    const cause = `the last step "${way.step}" is solved by clicking its buttons or Apply`;
-    findings.report('G13', source.places.get(way.step) as SourceLocation, cause);
+  for (const attempt of clickOnlyAttempts(source)) {
+    const key = attemptKey(attempt);
+    const checkpoints = [key, ...attempt.clicks.map((_, number) => `${key} ${number}`)];
+    if (!checkpoints.some((checkpoint) => attempts.get(checkpoint)?.isSolved === true)) continue;
+    const cause = `the last step "${attempt.step}" is solved by clicking its buttons or Apply`;
+    findings.report('G13', source.places.get(attempt.step) as SourceLocation, cause);
   }
 }

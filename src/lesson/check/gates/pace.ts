@@ -17,9 +17,9 @@ const longestWaitSeconds = 60;
 
 export function checkPace(source: LessonSource, plays: PlayResults, findings: Findings): void {
   const { lesson, places } = source;
-  const [[solution, sights] = ['', undefined]] = plays.solutions;
-  if (sights === undefined || lesson.kind === 'challenge') return;
-  const minutes = Math.round(estimateMinutes(source, sights));
+  const [[solution, results] = ['', undefined]] = plays.solutions;
+  if (results === undefined || lesson.kind === 'challenge') return;
+  const minutes = Math.round(estimateMinutes(source, results));
   const place = places.get('minutes') ?? (places.get('id') as SourceLocation);
   if (minutes > longestMinutes) {
     const cause = `it takes at least ${minutes} minutes: ${longestMinutes} are the most`;
@@ -33,14 +33,14 @@ export function checkPace(source: LessonSource, plays: PlayResults, findings: Fi
 /** Estimates the minutes that a learner needs with the first solution. */
 export function estimateMinutes(
   { lesson, words, proofs }: LessonSource,
-  sights: StepResults,
+  results: StepResults,
 ): number {
   const [solution = {}] = Object.values(proofs.solutions);
   const actions = Object.values(solution).flat().length;
   const waits = lesson.steps.map(({ id, predict }) => {
     const end =
-      sights.get(checkpointName(id, predict === undefined ? 'acted' : 'foreseen'))?.at ?? 0;
-    const ms = end - (sights.get(checkpointName(id, 'read'))?.at ?? end);
+      results.get(checkpointName(id, predict === undefined ? 'acted' : 'foreseen'))?.at ?? 0;
+    const ms = end - (results.get(checkpointName(id, 'read'))?.at ?? end);
     return Math.min(longestWaitSeconds, ms / 1_000);
   });
   const seconds = actions * secondsPerAction + waits.reduce((sum, each) => sum + each, 0);

@@ -10,7 +10,7 @@ import type { PlayResults } from '../play-all.ts';
 
 /** Checks that each object named in a text exists when the text is read. */
 export function checkNarrative(source: LessonSource, plays: PlayResults, findings: Findings): void {
-  const [[solution, sights] = ['', undefined]] = plays.solutions;
+  const [[solution, results] = ['', undefined]] = plays.solutions;
   for (const { id, predict } of source.lesson.steps) {
     const stepWords = source.words.en.steps[id];
     const last: StepPhase = predict === undefined ? 'acted' : 'foreseen';
@@ -18,8 +18,8 @@ export function checkNarrative(source: LessonSource, plays: PlayResults, finding
       ['begun', id, stepWords?.task ?? []],
       [last, `${id}/done`, stepWords?.done ?? []],
     ];
-    for (const [moment, key, blocks] of parts) {
-      const names = sights?.get(checkpointName(id, moment))?.names;
+    for (const [phase, key, blocks] of parts) {
+      const names = results?.get(checkpointName(id, phase))?.names;
       const missing = namesIn(sentencesIn(blocks).map(plainText).join(' ')).find(
         (name) => names?.includes(name) === false,
       );

@@ -16,7 +16,7 @@ export function rejectAttempt({ words, files }: LessonSource, reject: Reject): A
   const advice = words.en.steps[step]?.hints[hint] ?? [];
   const place = files.en.places.get(`${step}/hint/${hint}`);
   const clicks = place === undefined ? noClicks : clicksIn(advice, place);
-  return { step, actions: run, clicks, isExpected: (seen) => matchesReject(reject, seen) };
+  return { step, actions: run, clicks, isExpected: (result) => matchesReject(reject, result) };
 }
 
 /** Returns an attempt for each step that clicks all its buttons in order. */
@@ -42,32 +42,35 @@ export const namedAttempts = (source: LessonSource): ReadonlyMap<string, Attempt
       `rejects/${name}`,
       rejectAttempt(source, reject),
     ]),
-    ...buttonAttempts(source).map((way): [string, Attempt] => [`offers/${way.step}`, way]),
+    ...buttonAttempts(source).map((attempt): [string, Attempt] => [
+      `offers/${attempt.step}`,
+      attempt,
+    ]),
   ]);
 
 export function checkRejects(
   source: LessonSource,
-  { attempts: ways }: PlayResults,
+  { attempts: attempts }: PlayResults,
   findings: Findings,
 ): void {
   for (const [name, reject] of Object.entries(source.proofs.rejects)) {
-    const way = rejectAttempt(source, reject);
-    const seen = ways.get(attemptKey(way));
-    if (seen === undefined) continue;
+    const attempt = rejectAttempt(source, reject);
+    const result = attempts.get(attemptKey(attempt));
+    if (result === undefined) continue;
     const { place, step, fails, hint, run } = reject;
     const own = `rejects/${name}`;
-    if (seen.cause !== undefined) {
-      findings.report('G5', run[seen.action ?? 0]?.place ?? place, seen.cause, undefined, own);
+    if (result.cause !== undefined) {
+      findings.report('G5', run[result.action ?? 0]?.place ?? place, result.cause, undefined, own);
       continue;
     }
-    if (seen.isSolved) {
+    if (result.isSolved) {
       findings.report('G5', place, `the wrong way "${name}" solves step "${step}"`, undefined, own);
       continue;
     }
-    const { missed, advised } = seen;
+    const { missed, advised } = result;
     if (missed.toSorted().join() !== fails.toSorted().join()) {
       const cause = `the wrong way "${name}" misses ${missed.join(', ')}, not ${fails.join(', ')}`;
-      findings.report('G5', place, `${cause}${lastOutput(seen)}`, undefined, own);
+      findings.report('G5', place, `${cause}${lastOutput(result)}`, undefined, own);
     }
     if (!advised.includes(hint)) {
       const instead = advised.length === 0 ? '' : `, but ${advised.join(', ')}`;
@@ -84,9 +87,9 @@ export function checkRejects(
 
 /** Checks that each button works where it appears. */
 export function checkClicks(source: LessonSource, plays: PlayResults, findings: Findings): void {
-  for (const [name, way] of namedAttempts(source)) {
-    for (const [number, { words, place }] of way.clicks.entries()) {
-      const cause = plays.attempts.get(`${attemptKey(way)} ${number}`)?.cause;
+  for (const [name, attempt] of namedAttempts(source)) {
+    for (const [number, { words, place }] of attempt.clicks.entries()) {
+      const cause = plays.attempts.get(`${attemptKey(attempt)} ${number}`)?.cause;
       if (cause !== undefined)
         findings.report('G11', place, `\`${words}\` ${cause}`, undefined, name);
     }

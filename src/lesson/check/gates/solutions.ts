@@ -20,9 +20,9 @@ export function checkSolutions(source: LessonSource, plays: PlayResults, finding
   const outcomes = new Map<string, string>();
   const fewest = new Map<string, number>();
   checkDeterminism(source, plays, findings);
-  for (const [played, sights] of plays.solutions) {
+  for (const [played, results] of plays.solutions) {
     const own = played.includes(seedSeparator) ? findings.as('G10') : findings;
-    const unready = sights.get(setupCheckpoint);
+    const unready = results.get(setupCheckpoint);
     if (unready !== undefined) {
       const place = source.places.get('until') as SourceLocation;
       const cause = `this does not become true in 15 minutes${lastOutput(unready)}`;
@@ -30,12 +30,12 @@ export function checkSolutions(source: LessonSource, plays: PlayResults, finding
       return;
     }
     for (const step of source.lesson.steps) {
-      if (!checkStepSolved(source, step, played, sights, own)) break;
-      const changes = sights.get(checkpointName(step.id, 'acted'))?.cost?.actions ?? Infinity;
+      if (!checkStepSolved(source, step, played, results, own)) break;
+      const changes = results.get(checkpointName(step.id, 'acted'))?.cost?.actions ?? Infinity;
       fewest.set(step.id, Math.min(fewest.get(step.id) ?? Infinity, changes));
-      if (!checkPrediction(source, step, played, sights, outcomes, own)) break;
+      if (!checkPrediction(source, step, played, results, outcomes, own)) break;
       for (const [number, { words, place }] of clicksAfter(source, step.id).entries()) {
-        const cause = sights.get(clickCheckpoint(step.id, number))?.cause;
+        const cause = results.get(clickCheckpoint(step.id, number))?.cause;
         if (cause !== undefined)
           findings.report('G11', place, `\`${words}\` ${cause}`, undefined, playName(played));
       }
@@ -79,42 +79,66 @@ function checkStepSolved(
   { proofs, places }: LessonSource,
   { id, hints }: Step,
   solution: string,
-  sights: StepResults,
+  results: StepResults,
   findings: Pick<Findings, 'report'>,
 ): boolean {
   const own = places.get(id) as SourceLocation;
   const [name = ''] = solution.split(seedSeparator);
-  const way = playName(solution);
-  const at = (moment: StepPhase): StepResult | undefined => sights.get(checkpointName(id, moment));
-  const setup = sights.get(stepSetupCheckpoint(id));
+  const playthrough = playName(solution);
+  const at = (phase: StepPhase): StepResult | undefined => results.get(checkpointName(id, phase));
+  const setup = results.get(stepSetupCheckpoint(id));
   if (setup?.cause !== undefined) {
     const cause = `${setup.cause}${lastOutput(setup)}`;
-    findings.report('G1', places.get(`${id}/until`) as SourceLocation, cause, undefined, way);
+    findings.report(
+      'G1',
+      places.get(`${id}/until`) as SourceLocation,
+      cause,
+      undefined,
+      playthrough,
+    );
     return false;
   }
   if (at('begun')?.isSolved === true) {
-    findings.report('G2', own, `step "${id}" is solved when it begins`, undefined, way);
+    findings.report('G2', own, `step "${id}" is solved when it begins`, undefined, playthrough);
     return false;
   }
   if (at('read')?.isSolved === true) {
-    findings.report('G2', own, `step "${id}" is solved by waiting`, undefined, way);
+    findings.report('G2', own, `step "${id}" is solved by waiting`, undefined, playthrough);
     return false;
   }
   if (at('read')?.isOpen === false) {
     const cause = 'this is true before anything is done: nobody could guess any more';
-    findings.report('G6', places.get(`${id}/done`) as SourceLocation, cause, undefined, way);
+    findings.report(
+      'G6',
+      places.get(`${id}/done`) as SourceLocation,
+      cause,
+      undefined,
+      playthrough,
+    );
     return false;
   }
   const acted = at('acted');
   const actions = proofs.solutions[name]?.[id] ?? [];
   if (acted === undefined) return false;
   if (acted.cause !== undefined) {
-    findings.report('G3', actions[acted.action ?? 0]?.place ?? own, acted.cause, undefined, way);
+    findings.report(
+      'G3',
+      actions[acted.action ?? 0]?.place ?? own,
+      acted.cause,
+      undefined,
+      playthrough,
+    );
     return false;
   }
   if (!acted.isSolved) {
     const cause = `solution "${solution}" does not solve "${id}": not met: ${acted.missed.join(', ')}`;
-    findings.report('G3', actions[0]?.place ?? own, `${cause}${lastOutput(acted)}`, undefined, way);
+    findings.report(
+      'G3',
+      actions[0]?.place ?? own,
+      `${cause}${lastOutput(acted)}`,
+      undefined,
+      playthrough,
+    );
     return false;
   }
   for (const hint of hints) {
@@ -125,7 +149,7 @@ function checkStepSolved(
       places.get(`${id}/hint/${hint.id}`) as SourceLocation,
       cause,
       undefined,
-      way,
+      playthrough,
     );
   }
   return true;
@@ -136,26 +160,32 @@ function checkPrediction(
   { places }: LessonSource,
   { id, predict }: Step,
   solution: string,
-  sights: StepResults,
+  results: StepResults,
   outcomes: Map<string, string>,
   findings: Pick<Findings, 'report'>,
 ): boolean {
   if (predict === undefined) return true;
   const place = places.get(`${id}/predict`) as SourceLocation;
-  const way = playName(solution);
-  if (sights.get(checkpointName(id, 'guessed'))?.isOpen !== false) {
+  const playthrough = playName(solution);
+  if (results.get(checkpointName(id, 'guessed'))?.isOpen !== false) {
     const cause = `"done" of prediction "${predict.id}" does not become true in "${solution}"`;
-    findings.report('G6', places.get(`${id}/done`) as SourceLocation, cause, undefined, way);
+    findings.report(
+      'G6',
+      places.get(`${id}/done`) as SourceLocation,
+      cause,
+      undefined,
+      playthrough,
+    );
     return false;
   }
-  const [outcome, other] = sights.get(checkpointName(id, 'foreseen'))?.outcomes ?? [];
+  const [outcome, other] = results.get(checkpointName(id, 'foreseen'))?.outcomes ?? [];
   if (outcome === undefined) {
     findings.report(
       'G6',
       place,
       `no option of "${predict.id}" comes true in solution "${solution}"`,
       undefined,
-      way,
+      playthrough,
     );
     return false;
   }
@@ -168,7 +198,7 @@ function checkPrediction(
       place,
       `two options of "${predict.id}" come true: ${both}`,
       undefined,
-      way,
+      playthrough,
     );
   } else if (outcome !== known) {
     const before = `"${known}" in the first solution`;
@@ -177,7 +207,7 @@ function checkPrediction(
       place,
       `of "${predict.id}" "${outcome}" comes true in "${solution}", ${before}`,
       undefined,
-      way,
+      playthrough,
     );
   }
   return true;

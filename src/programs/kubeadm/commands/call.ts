@@ -169,10 +169,10 @@ export class KubeadmCall {
 }
 
 /** Returns the client configuration in a kubeconfig file. */
-export function loadKubeconfig(one: KubeadmCall, path: string): ClientConfig {
-  const text = wrapError('failed to load admin kubeconfig', () => one.open(path));
+export function loadKubeconfig(kubeadm: KubeadmCall, path: string): ClientConfig {
+  const text = wrapError('failed to load admin kubeconfig', () => kubeadm.open(path));
   try {
-    const config = clientConfig(parseKubeconfig(text, (file) => one.read(file)));
+    const config = clientConfig(parseKubeconfig(text, (file) => kubeadm.read(file)));
     if (config !== undefined) return config;
   } catch (problem) {
     throw new KubeadmError(`failed to load admin kubeconfig: ${(problem as Error).message}`);
@@ -181,41 +181,42 @@ export function loadKubeconfig(one: KubeadmCall, path: string): ClientConfig {
 }
 
 /** Returns the administrator's client configuration. A user who is not root uses ~/.kube/config. */
-export function loadAdminKubeconfig(one: KubeadmCall): ClientConfig {
-  const { files, env } = one.process;
-  const usual = '/etc/kubernetes/admin.conf';
+export function loadAdminKubeconfig(kubeadm: KubeadmCall): ClientConfig {
+  const { files, env } = kubeadm.process;
+  const defaultPath = '/etc/kubernetes/admin.conf';
   const own = `${env['HOME']}/.kube/config`;
-  const isOwn = files.isUnreadable(usual) && files.stat(own) !== undefined;
-  return loadKubeconfig(one, one.stringFlag('kubeconfig') ?? (isOwn ? own : usual));
+  const isOwn = files.isUnreadable(defaultPath) && files.stat(own) !== undefined;
+  return loadKubeconfig(kubeadm, kubeadm.stringFlag('kubeconfig') ?? (isOwn ? own : defaultPath));
 }
 
 /** Prints a request of a dry run, and returns a successful response. */
-function dryRunResponse(one: KubeadmCall, { method, path, body }: ApiRequest): ApiResponse {
+function dryRunResponse(kubeadm: KubeadmCall, { method, path, body }: ApiRequest): ApiResponse {
   const [, group = 'core/v1', resource] =
     /^\/api(?:s\/([^/]+\/[^/]+)|\/v1)(?:\/namespaces\/[^/]+)?\/([^/]+)/.exec(path) ?? [];
   const action = method.replace('POST', 'CREATE');
-  one.println(
+  kubeadm.println(
     `[dryrun] Would perform action ${action} on resource "${resource}" in API group "${group}"`,
   );
-  if (method === 'PATCH') one.println(`[dryrun] Attached patch:\n\t${JSON.stringify(body)}`);
-  else if (body !== undefined) one.process.print(`[dryrun] Attached object:\n${yamlText(body)}`);
+  if (method === 'PATCH') kubeadm.println(`[dryrun] Attached patch:\n\t${JSON.stringify(body)}`);
+  else if (body !== undefined)
+    kubeadm.process.print(`[dryrun] Attached object:\n${yamlText(body)}`);
   return { status: 200, body: body ?? { metadata: { uid: '' } } };
 }
 
 /** Sends a request to the API server. */
 export function* sendRequest(
-  one: KubeadmCall,
+  kubeadm: KubeadmCall,
   client: Omit<ClientOptions, 'userAgent'>,
   request: ApiRequest,
 ): Coroutine<ApiResponse> {
   // A dry run of `init` has no API server to read from.
-  if (one.isDryRun && (request.method !== 'GET' || one.words.args[0] === 'init'))
-    return dryRunResponse(one, request);
-  const userAgent = `kubeadm/${releaseOf(one.process)} (linux/amd64) kubernetes/8adc0f0`;
-  const response = yield* callApi(one.process, { ...client, userAgent }, request);
+  if (kubeadm.isDryRun && (request.method !== 'GET' || kubeadm.words.args[0] === 'init'))
+    return dryRunResponse(kubeadm, request);
+  const userAgent = `kubeadm/${releaseOf(kubeadm.process)} (linux/amd64) kubernetes/8adc0f0`;
+  const response = yield* callApi(kubeadm.process, { ...client, userAgent }, request);
   if (/POST|PUT|PATCH/.test(request.method) && response.status >= 200 && response.status < 300) {
     const { kind, metadata } = response.body as unknown as ApiObject;
-    one.trace({ event: 'object', kind, name: metadata.name, uid: metadata.uid });
+    kubeadm.trace({ event: 'object', kind, name: metadata.name, uid: metadata.uid });
   }
   return response;
 }

@@ -236,11 +236,11 @@ function* signedInfo(
 
 type Data = Readonly<Record<string, string>>;
 
-/** Fetches cluster-info, and retries until `lackOf` finds nothing missing. */
+/** Fetches cluster-info, and retries until `findProblem` finds nothing missing. */
 function* clusterInfo(
   call: KubeadmCall,
   { endpoint, authority }: { readonly endpoint: string; readonly authority: string | undefined },
-  lackOf: (data: Data) => string | undefined,
+  findProblem: (data: Data) => string | undefined,
 ): Coroutine<Data> {
   const { site } = call.process;
   const server = parseServer(`https://${endpoint}`);
@@ -258,12 +258,12 @@ function* clusterInfo(
       { method: 'GET', path, query: { timeout: '10s' }, because: ['a machine wants to join'] },
     );
     const data = (response.body as { data?: Data } | null)?.data ?? {};
-    const lack =
+    const problem =
       response.status === 200
-        ? lackOf(data)
+        ? findProblem(data)
         : `failed to request the cluster-info ConfigMap: Get "https://${endpoint}${path}?timeout=10s": ${errorMessageOf(response)}`;
-    if (lack === undefined) return data;
-    if (site.now >= giveUpAt) throw new KubeadmError(identityError + lack);
+    if (problem === undefined) return data;
+    if (site.now >= giveUpAt) throw new KubeadmError(identityError + problem);
     yield* sleep(periodMs);
   }
 }

@@ -326,12 +326,12 @@ export function* pullControlPlane(
   cluster: ClusterConfiguration,
   tag = 'preflight',
 ): Coroutine {
-  const say = (line: string) => call.println(`[${tag}] ${line}`);
+  const print = (line: string) => call.println(`[${tag}] ${line}`);
   if (call.isDryRun)
-    return say("Would pull the required images (like 'kubeadm config images pull')");
-  say('Pulling images required for setting up a Kubernetes cluster');
-  say('This might take a minute or two, depending on the speed of your internet connection');
-  say("You can also perform this action beforehand using 'kubeadm config images pull'");
+    return print("Would pull the required images (like 'kubeadm config images pull')");
+  print('Pulling images required for setting up a Kubernetes cluster');
+  print('This might take a minute or two, depending on the speed of your internet connection');
+  print("You can also perform this action beforehand using 'kubeadm config images pull'");
   const problem = runtimeProblem(call);
   if (problem !== undefined)
     throw new KubeadmError(`[preflight] Some fatal errors occurred:\n${problem}${advice}`);

@@ -109,19 +109,19 @@ function renewAll(context: Context, component: string): readonly string[] {
 
 export function* upgradeStaticPods(context: Context): Coroutine {
   const { call } = context;
-  const say = (line: string) => call.println(`[upgrade/staticpods] ${line}`);
+  const print = (line: string) => call.println(`[upgrade/staticpods] ${line}`);
   const backups = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${formatDate(call.process.site.clock, '%Y-%m-%d-%H-%M-%S')}`;
   const replaced = new Map<string, string>();
-  say(`Writing new Static Pod manifests to "${call.temporaryFolder('upgraded-manifests')}"`);
+  print(`Writing new Static Pod manifests to "${call.temporaryFolder('upgraded-manifests')}"`);
   for (const [name, text] of newManifests(context)) {
     const path = manifestPath(name);
     const old = call.read(path) ?? '';
-    say(`Preparing for "${name}" upgrade`);
-    for (const renewed of renewAll(context, name)) say(`Renewing ${renewed} certificate`);
+    print(`Preparing for "${name}" upgrade`);
+    for (const renewed of renewAll(context, name)) print(`Renewing ${renewed} certificate`);
     if (isDeepEqual(parseYamlDocument(old), parseYamlDocument(text))) {
-      say(`Current and new manifests of ${name} are equal, skipping upgrade`);
+      print(`Current and new manifests of ${name} are equal, skipping upgrade`);
     } else {
-      say(
+      print(
         `Moving new manifest to "${path}" and backing up old manifest to "${backups}/${name}.yaml"`,
       );
       call.write(`${backups}/${name}.yaml`, old);

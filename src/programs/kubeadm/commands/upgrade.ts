@@ -76,13 +76,13 @@ function* nodePreflight({ call, cluster, isControlPlane }: UpgradeContext): Coro
 
 function* controlPlane(context: UpgradeContext): Coroutine {
   const { call, cluster, isControlPlane } = context;
-  const say = (line: string) => call.println(`[upgrade/control-plane] ${line}`);
-  if (!isControlPlane) return say(`Skipping phase. ${notHere}`);
+  const print = (line: string) => call.println(`[upgrade/control-plane] ${line}`);
+  if (!isControlPlane) return print(`Skipping phase. ${notHere}`);
   const to = `to version "${cluster.kubernetesVersion}"`;
   const what = call.words.args[1] === 'apply' ? `${to} (timeout: 5m0s)` : `instance ${to}`;
-  say(`Upgrading your static Pod-hosted control plane ${what}...`);
+  print(`Upgrading your static Pod-hosted control plane ${what}...`);
   yield* upgradeStaticPods(context);
-  say('The control plane instance for this node was successfully upgraded!');
+  print('The control plane instance for this node was successfully upgraded!');
 }
 
 /**
