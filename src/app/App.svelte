@@ -2,15 +2,15 @@
   /** The page: lesson panel, top bar, cluster view, timeline, dock and inspector. */
   import { flushSync, onMount } from 'svelte';
   import type { Action } from './state/actions.ts';
-  import Address from './layout/Address.svelte';
+  import Router from './layout/Router.svelte';
   import { leaveInspector } from './layout/focus-areas.ts';
-  import Bar from './layout/Bar.svelte';
+  import TopBar from './layout/TopBar.svelte';
   import { shell } from './console/console.svelte.ts';
   import Dock, { heightSettingOf, type Pane } from './layout/Dock.svelte';
-  import Keys from './layout/Keys.svelte';
+  import KeyHandler from './layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
   import { route } from './lesson/route.svelte.ts';
-  import Reader from './layout/Reader.svelte';
+  import LessonPanel from './layout/LessonPanel.svelte';
   import {
     hasColumn,
     hasLessonColumn,
@@ -21,11 +21,11 @@
   import { isEmbedded } from './state/page-mode.ts';
   import { applySettings, settings } from './state/settings.svelte.ts';
   import type { Shortcut } from './layout/shortcuts.ts';
-  import Stage from './stage/Stage.svelte';
+  import ClusterView from './stage/ClusterView.svelte';
   import type { Tab } from './layout/Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
   import { words } from './words/index.svelte.ts';
-  import Way from './stage/Way.svelte';
+  import LoadingProgress from './stage/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
 
   /** The inspector's width in pixels. */
@@ -145,8 +145,12 @@
   }
 </script>
 
-<Address />
-{#if route.page === undefined}<Keys {actions} onescape={escape} ontype={showConsoleNow} />{/if}
+<Router />
+{#if route.page === undefined}<KeyHandler
+    {actions}
+    onescape={escape}
+    ontype={showConsoleNow}
+  />{/if}
 <svelte:body
   ondragover={(event) => {
     event.preventDefault();
@@ -170,20 +174,20 @@
   style:--dock="{settings[heightSettingOf(pane)] * 100}%"
 >
   <div class="head" bind:offsetHeight={barHeight}>
-    <Bar onhelp={() => (isHelpOpen = true)} onpresent={() => (isPresenting = true)} />
+    <TopBar onhelp={() => (isHelpOpen = true)} onpresent={() => (isPresenting = true)} />
   </div>
   {#if hasPanel}
-    <div class="column" inert={isInColumn}><Reader onact={act} /></div>
+    <div class="column" inert={isInColumn}><LessonPanel onact={act} /></div>
   {/if}
   <main>
     <!-- Dimmed while only the saved snapshot is shown and the session is still replaying. -->
     <div class="sea" class:waiting={!world.isOpen && world.playback.isSeeking}>
-      <Stage
+      <ClusterView
         bind:this={stage}
         covered={isCovering ? INSPECTOR_WIDTH : 0}
         onmenu={(key, at) => (menu = { key, ...at })}
       />
-      <Way />
+      <LoadingProgress />
       {#if !hasPanel || !hasColumn() || isInLesson}
         {#await import('./narration/Narration.svelte') then { default: Narration }}<Narration
             {isPresenting}
@@ -242,7 +246,7 @@
     />{/await}
 {/if}
 {#if world.isOpen}
-  {#await import('./narration/StoryVoice.svelte') then { default: StoryVoice }}<StoryVoice
+  {#await import('./narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
     />{/await}
 {/if}
 <Notice onopen={(text) => dock.openEditor({ path: 'pasted.yaml', text })} />

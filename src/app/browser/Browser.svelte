@@ -5,11 +5,11 @@
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { world } from '../state/world.svelte.ts';
   import { hostOf, shortAddress } from './address.ts';
-  import Answer from './Answer.svelte';
+  import RespondingPod from './RespondingPod.svelte';
   import { nodePortLinks } from './node-port-links.ts';
-  import Start from './Start.svelte';
-  import View from './View.svelte';
-  import Why from './Why.svelte';
+  import StartPage from './StartPage.svelte';
+  import VisitResult from './VisitResult.svelte';
+  import FailureExplanation from './FailureExplanation.svelte';
   import { said } from './words/index.ts';
 
   type Visit = Input & { readonly type: 'visit' };
@@ -98,23 +98,26 @@
       {#each doors as { name, address } (address)}<option value={address}>{name}</option>{/each}
     </datalist>
     {#if page !== undefined && loading === undefined}
-      {#key page.at}<Answer by={page.by} at={page.at} />{/key}
+      {#key page.at}<RespondingPod by={page.by} at={page.at} />{/key}
     {/if}
   </form>
   <div class="view" class:loading={loading !== undefined}>
     {#if isSlow}
       <div class="waiting">
         <h2>{said.now.loading(hostOf(loading?.url ?? ''))}</h2>
-        {#if loading?.doubt !== undefined}<Why why={loading.doubt} onvisit={visit} />{/if}
+        {#if loading?.doubt !== undefined}<FailureExplanation
+            why={loading.doubt}
+            onvisit={visit}
+          />{/if}
       </div>
     {:else if page !== undefined}
-      {#key page.at}<View
+      {#key page.at}<VisitResult
           {page}
           onvisit={visit}
           ontrust={(url) => visit(url, { isTrusted: true })}
         />{/key}
     {:else}
-      <Start {doors} onvisit={visit} />
+      <StartPage {doors} onvisit={visit} />
     {/if}
   </div>
   <p class="unseen" role="status">

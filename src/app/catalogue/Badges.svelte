@@ -1,9 +1,9 @@
 <script lang="ts">
   /** An entry's topic, difficulty and length. */
   import type { CatalogueEntry } from '../../worker/protocol.ts';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import Level from './Level.svelte';
-  import Marked from './Marked.svelte';
+  import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import { text } from './words.ts';
 
@@ -12,7 +12,9 @@
 
 {#if entry.topic}
   <span class="badge">
-    <Glyph name={entry.topic} /><span><Marked text={text.now.topics[entry.topic]} {query} /></span>
+    <CatalogueIcon name={entry.topic} /><span
+      ><Highlighted text={text.now.topics[entry.topic]} {query} /></span
+    >
   </span>
 {/if}
 {#if entry.difficulty}
@@ -21,7 +23,7 @@
   </span>
 {/if}
 {#if entry.kind !== 'sandbox'}
-  <span class="badge number"><Glyph name="clock" />{text.now.minutes(entry.minutes)}</span>
+  <span class="badge number"><CatalogueIcon name="clock" />{text.now.minutes(entry.minutes)}</span>
 {/if}
 
 <style>

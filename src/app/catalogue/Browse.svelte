@@ -11,7 +11,7 @@
   import { contents } from './entries.ts';
   import Entry from './Entry.svelte';
   import Feature from './Feature.svelte';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import { nextLesson } from './path.ts';
   import Progress from './Progress.svelte';
   import Section from './Section.svelte';
@@ -52,7 +52,9 @@
 <Section id="challenges" title={text.now.challenges} about={text.now.challengesAbout}>
   {#snippet aside()}
     <span>{text.now.solvedOf(solved, challenges.length)}</span>
-    <button class="action" onclick={playAny}><Glyph name="shuffle" />{text.now.surprise}</button>
+    <button class="action" onclick={playAny}
+      ><CatalogueIcon name="shuffle" />{text.now.surprise}</button
+    >
   {/snippet}
   {#if today}
     {@const isSolved = learner.isFinished(today.id)}
@@ -63,7 +65,9 @@
         </button>
       {:else}
         <a class="action primary" href={addressOfLesson(today.id)} target={linkTarget()}>
-          {today.id === learner.open ? text.now.resume : text.now.solve}<Glyph name="arrow" />
+          {today.id === learner.open ? text.now.resume : text.now.solve}<CatalogueIcon
+            name="arrow"
+          />
         </a>
       {/if}
     </Feature>
@@ -78,7 +82,7 @@
     {#if !isServed()}
       {@const href = addressOfHandout(learner.open ?? '', words.language)}
       <a class="action" {href} target="_blank" rel="noopener">
-        <Glyph name="print" />{text.now.handouts}
+        <CatalogueIcon name="print" />{text.now.handouts}
       </a>
     {/if}
   {/snippet}

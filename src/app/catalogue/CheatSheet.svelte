@@ -6,7 +6,7 @@
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import { parseQuery } from './match.ts';
   import { recaps } from './recaps.ts';
   import SearchField from './SearchField.svelte';
@@ -46,7 +46,7 @@
             placeholder={text.now.sheetSearch}
           />
           <button class="action" onclick={() => print()}>
-            <Glyph name="print" />{text.now.print}
+            <CatalogueIcon name="print" />{text.now.print}
           </button>
         </div>
       {/if}

@@ -4,7 +4,7 @@
   import { words } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import Feature from './Feature.svelte';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import { nextLesson, type Status, statusOf } from './path.ts';
   import { learner, linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
@@ -35,7 +35,7 @@
     note={noteOn(entry.id, status, entry.steps.length)}
   >
     <a class="action primary" href={addressOfLesson(entry.id)} target={linkTarget()}>
-      {status.is === 'new' ? text.now.start : text.now.resume}<Glyph name="arrow" />
+      {status.is === 'new' ? text.now.start : text.now.resume}<CatalogueIcon name="arrow" />
     </a>
   </Feature>
 {:else}

@@ -6,7 +6,7 @@
   import { isServed } from '../state/served.ts';
   import { words } from '../words/index.svelte.ts';
   import Badges from './Badges.svelte';
-  import Marked from './Marked.svelte';
+  import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import Matches from './Matches.svelte';
   import { newStepsOf, statusOf } from './path.ts';
@@ -48,7 +48,7 @@
         target={linkTarget()}
         aria-current={entry.id === learner.open || undefined}
       >
-        <Marked text={title} {query} />
+        <Highlighted text={title} {query} />
       </a>
       {#if status.is === 'finished'}
         <span class="status done">
@@ -64,7 +64,7 @@
       {/if}
     </div>
     <p class="about" class:short={entry.kind === 'challenge' && query.length === 0}>
-      <Marked text={entry.about[words.language]} {query} />
+      <Highlighted text={entry.about[words.language]} {query} />
     </p>
     {#if matches.length > 0}<Matches {matches} {query} />{/if}
     <div class="facts">

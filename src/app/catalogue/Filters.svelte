@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Toggles for the topics and difficulties that the catalogue has. */
   import type { CatalogueEntry, Topic } from '../../worker/protocol.ts';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import Level from './Level.svelte';
   import { DIFFICULTIES } from './path.ts';
   import { filters } from './state.svelte.ts';
@@ -23,7 +23,7 @@
         <button
           aria-pressed={filters.topic === topic}
           onclick={() => (filters.topic = filters.topic === topic ? undefined : topic)}
-          ><Glyph name={topic} />{text.now.topics[topic]}</button
+          ><CatalogueIcon name={topic} />{text.now.topics[topic]}</button
         >
       {/each}
     </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Why a search found an entry: the terms, commands and texts of the other language that matched. */
-  import Marked from './Marked.svelte';
+  import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import type { Match } from './search.ts';
   import { text } from './words.ts';
@@ -12,9 +12,9 @@
   {#each matches as match, at (at)}
     <dt>{text.now.matchedIn[match.in]}</dt>
     <dd lang={match.language === 'zh' ? 'zh-CN' : 'en'}>
-      {#if match.in === 'command'}<code><Marked text={match.text} {query} isCommand /></code>
-      {:else}<Marked text={match.text} {query} />{/if}
-      {#if match.note}<span><Marked text={match.note} {query} /></span>{/if}
+      {#if match.in === 'command'}<code><Highlighted text={match.text} {query} isCommand /></code>
+      {:else}<Highlighted text={match.text} {query} />{/if}
+      {#if match.note}<span><Highlighted text={match.note} {query} /></span>{/if}
     </dd>
   {/each}
 </dl>

@@ -4,7 +4,7 @@
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import { learner, linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
 
@@ -26,7 +26,7 @@
         title={name}
         aria-label="{text.now.requires}: {name}"
       >
-        {#if isDone}<Icon name="tick" />{:else}<Glyph name="ring" />{/if}
+        {#if isDone}<Icon name="tick" />{:else}<CatalogueIcon name="ring" />{/if}
         <!-- The subject is enough here: "Services" for "Services: one stable address". -->
         <span>{title[words.language].split(/: |：/)[0]}</span>
       </a>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A search field. `/` focuses it; Escape empties it before it closes the catalogue. */
   import Icon from '../ui/Icon.svelte';
-  import Glyph from './Glyph.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import { text } from './words.ts';
 
   interface Props {
@@ -32,7 +32,7 @@
 <svelte:document onkeydown={press} />
 
 <div class="field" role="search">
-  <Glyph name="search" />
+  <CatalogueIcon name="search" />
   <input
     type="search"
     aria-label={label}

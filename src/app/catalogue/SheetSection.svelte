@@ -7,8 +7,8 @@
   import { world } from '../state/world.svelte.ts';
   import type { SheetSection } from './cheat-sheet.ts';
   import { contents } from './entries.ts';
-  import Glyph from './Glyph.svelte';
-  import Marked from './Marked.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
+  import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import { linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
@@ -54,9 +54,9 @@
                 {#each spans as span, index (index)}
                   {@const has = (key: string) => typeof span === 'object' && key in span}
                   {#if has('code') || has('label')}<code
-                      ><Marked text={textOfSpan(span)} {query} /></code
-                    >{:else if has('strong')}<b><Marked text={textOfSpan(span)} {query} /></b
-                    >{:else}<Marked text={textOfSpan(span)} {query} />{/if}
+                      ><Highlighted text={textOfSpan(span)} {query} /></code
+                    >{:else if has('strong')}<b><Highlighted text={textOfSpan(span)} {query} /></b
+                    >{:else}<Highlighted text={textOfSpan(span)} {query} />{/if}
                 {/each}
               </li>
             {/each}
@@ -67,8 +67,8 @@
           <dl>
             {#each section.terms as { name, definition }, at (at)}
               <div>
-                <dt><Marked text={name} {query} /></dt>
-                <dd><Marked text={definition} {query} /></dd>
+                <dt><Highlighted text={name} {query} /></dt>
+                <dd><Highlighted text={definition} {query} /></dd>
               </div>
             {/each}
           </dl>
@@ -81,15 +81,17 @@
         <ul class="commands">
           {#each section.commands as { command, comment } (command)}
             <li>
-              <code><Marked text={command} {query} isCommand /></code>
-              <span><Marked text={comment} {query} /></span>
+              <code><Highlighted text={command} {query} isCommand /></code>
+              <span><Highlighted text={comment} {query} /></span>
               <button
                 class="button screen-only"
                 class:copied={copied === command}
                 aria-label={text.now.copy(command)}
                 onclick={(event) => void copy(command, event.currentTarget)}
               >
-                {#if copied === command}<Icon name="tick" />{:else}<Glyph name="copy" />{/if}
+                {#if copied === command}<Icon name="tick" />{:else}<CatalogueIcon
+                    name="copy"
+                  />{/if}
               </button>
             </li>
           {/each}

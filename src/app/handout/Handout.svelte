@@ -5,11 +5,11 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
-  import Stage from '../stage/Stage.svelte';
+  import ClusterView from '../stage/ClusterView.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { handoutPlayer } from './handout-player.svelte.ts';
-  import Sheet from './Sheet.svelte';
+  import HandoutPage from './HandoutPage.svelte';
   import { printed } from './words.ts';
 
   const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
@@ -76,7 +76,7 @@
   <main>
     {#if hasFailed}<p role="alert">{printed.now.failed}</p>
     {:else if lesson.words && lesson.module}
-      <Sheet
+      <HandoutPage
         lesson={lesson.words}
         ids={lesson.module.lesson.steps.map((step) => step.id)}
         played={handoutPlayer.steps}
@@ -92,7 +92,7 @@
           <p role="status">{printed.now.preparing(handoutPlayer.steps.length, length)}</p>
         {/if}
         <div class="stage-of-paper" bind:this={stage}>
-          <Stage covered={0} onmenu={() => undefined} />
+          <ClusterView covered={0} onmenu={() => undefined} />
         </div>
       </div>
     {/if}

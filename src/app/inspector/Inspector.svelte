@@ -16,7 +16,7 @@
   import Chart from './Chart.svelte';
   import { newestOf } from './chart-layout.ts';
   import Summary from './Summary.svelte';
-  import Why from './Why.svelte';
+  import Causes from './Causes.svelte';
   import Yaml from './Yaml.svelte';
 
   let {
@@ -169,7 +169,7 @@
     {:else if shown === 'summary'}
       <Summary {key} tables={found?.tables ?? []} events={found?.events ?? []} />
     {:else if shown === 'why'}
-      <Why causes={found?.why ?? []} />
+      <Causes causes={found?.why ?? []} />
     {:else if shown === 'events'}
       <ul class="events">
         {#each found?.events ?? [] as event, index (index)}

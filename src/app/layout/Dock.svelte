@@ -12,7 +12,7 @@
    * or by arrow keys. The large editor leaves the dock and goes beside or over the cluster view.
    */
   import { tick, untrack } from 'svelte';
-  import Screen from '../console/Screen.svelte';
+  import TerminalConsole from '../console/TerminalConsole.svelte';
   import { shell } from '../console/console.svelte.ts';
   import type { EditorRequest } from '../editor/request.ts';
   import Icon from '../ui/Icon.svelte';
@@ -182,7 +182,8 @@
     {/if}
   </div>
   {#if shell.waiting.length > 0}
-    {#await import('../console/Waiting.svelte') then { default: Waiting }}<Waiting />{/await}
+    {#await import('../console/WaitingCommands.svelte') then { default: WaitingCommands }}<WaitingCommands
+      />{/await}
   {/if}
   <div class="body">
     <div
@@ -193,12 +194,12 @@
       hidden={pane !== 'console'}
     >
       {#if settings.isPlainConsole}
-        {#await import('../console/Plain.svelte') then { default: Plain }}<Plain
+        {#await import('../console/PlainConsole.svelte') then { default: PlainConsole }}<PlainConsole
             onopen={openAddress}
           />{/await}
       {:else}
         <p class="unseen" id="console-keys">{words.now.consoleKeys}</p>
-        <Screen
+        <TerminalConsole
           onopen={openAddress}
           onleave={() => document.getElementById('tab-console')?.focus()}
         />

@@ -10,7 +10,7 @@
   import Command from './Command.svelte';
   import Fault from './Fault.svelte';
   import Listing from './Listing.svelte';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import Visit from './Visit.svelte';
 
   let {
@@ -25,10 +25,10 @@
 </script>
 
 {#each blocks as block, index (index)}
-  {#if 'text' in block}<p><Said spans={block.text} /></p>
+  {#if 'text' in block}<p><RichText spans={block.text} /></p>
   {:else if 'list' in block}
     {#snippet items()}{#each block.list as spans, number (number)}<li>
-          <Said {spans} />
+          <RichText {spans} />
         </li>{/each}{/snippet}
     {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
         {@render items()}

@@ -9,7 +9,7 @@
   import { cued } from '../stage/cued.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { reveal } from './reveal.ts';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { keyOf } from './object-name.ts';
   import { messages } from './words/index.ts';
 
@@ -49,7 +49,7 @@
 </script>
 
 <div class="cue" bind:this={place}>
-  <p role="status"><Said spans={words[cue.id] ?? []} /></p>
+  <p role="status"><RichText spans={words[cue.id] ?? []} /></p>
   {#if pausedAt !== undefined && !world.playback.isPlaying}
     <p class="still">
       {messages.current.standsStill}

@@ -3,7 +3,7 @@
   import type { Action } from '../state/actions.ts';
   import { words } from '../words/index.svelte.ts';
   import Blocks from './Blocks.svelte';
-  import BrokenEntry from '../challenges/BrokenEntry.svelte';
+  import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './route.svelte.ts';
@@ -41,7 +41,7 @@
     <h3>{messages.current.recap}</h3>
     <Blocks blocks={recap.blocks} {onact} />
   {/if}
-  {#if lesson.isLast}<BrokenEntry />{/if}
+  {#if lesson.isLast}<ChallengesLink />{/if}
   <div class="others">
     <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
     <button class="button" onclick={() => void resetLesson()}>{messages.current.anew}</button>

@@ -6,9 +6,9 @@
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { world } from '../state/world.svelte.ts';
-  import Answer from './Answer.svelte';
+  import AnswerInput from './AnswerInput.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { explainGoal } from './explain-goal.ts';
   import { messages } from './words/index.ts';
 
@@ -40,12 +40,12 @@
     {:else if isMet}<path d="m5.500 9.300 2.400 2.400 4.700-5" />{/if}
   </svg>
   <div>
-    <span id={uid}><Said spans={words.goals[goal.id] ?? [goal.id]} /></span>
+    <span id={uid}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
       <small>
         {messages.current.broken(formatClock(brokenAt))}
-        {#if why}<Said spans={why} />{/if}
+        {#if why}<RichText spans={why} />{/if}
         {#if !isThere && world.lesson?.isShown !== true}
           <button class="there" onclick={() => world.seek(brokenAt)}
             >{messages.current.goThere}</button
@@ -54,8 +54,8 @@
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
       <small aria-live="off">{messages.current.held(secondsLeft)}</small>
-    {:else if why}<small><Said spans={why} /></small>{/if}
-    {#if goal.asks && !isMet && !isWaiting}<Answer {goal} labelledby={uid} />{/if}
+    {:else if why}<small><RichText spans={why} /></small>{/if}
+    {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
 </li>
 

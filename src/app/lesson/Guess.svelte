@@ -2,7 +2,7 @@
   /** The learner's answer to a prediction and, once it is known, what really happened. */
   import type { PredictionView, StepWords } from '../../worker/protocol.ts';
   import { lesson } from './lesson.svelte.ts';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { messages } from './words/index.ts';
 
   let {
@@ -18,13 +18,13 @@
 
 {#if answer !== undefined || outcome !== undefined || isOpen}
   <div class="guess">
-    {#if hasQuestion}<p class="question"><Said spans={words.question} /></p>{/if}
+    {#if hasQuestion}<p class="question"><RichText spans={words.question} /></p>{/if}
     {#if !isRight && (answer !== undefined || isOpen)}
       <p>
         <span
           >{answer === undefined ? messages.current.notGuessed : messages.current.youGuessed}</span
         >
-        {#if answer !== undefined}<Said spans={words.options[answer] ?? [answer]} />{/if}
+        {#if answer !== undefined}<RichText spans={words.options[answer] ?? [answer]} />{/if}
         {#if isOpen && !lesson.isInPast}
           <button onclick={() => lesson.guessAgain()}
             >{answer === undefined
@@ -37,7 +37,7 @@
     {#if outcome !== undefined}
       <p class="true">
         <span>{isRight ? messages.current.guessedRight : messages.current.itWas}</span>
-        <Said spans={words.options[outcome] ?? [outcome]} />
+        <RichText spans={words.options[outcome] ?? [outcome]} />
       </p>
     {/if}
   </div>

@@ -11,12 +11,12 @@
   import End from './End.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import Past from './Past.svelte';
+  import PastBanner from './PastBanner.svelte';
   import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
-  import Show from './Show.svelte';
+  import Demonstration from './Demonstration.svelte';
   import Step from './Step.svelte';
-  import Steps from './Steps.svelte';
+  import StepProgress from './StepProgress.svelte';
   import { messages } from './words/index.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
@@ -70,7 +70,7 @@
     {/if}
   </div>
   <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
-  {#if !lesson.isSandbox && !lesson.isChallenge}<Steps />{/if}
+  {#if !lesson.isSandbox && !lesson.isChallenge}<StepProgress />{/if}
 </header>
 
 {#if lesson.hasFailed}
@@ -81,14 +81,14 @@
 {:else if lesson.isAtEnd}<End {onact} />
 {:else if isLoaded && step === undefined}
   <!-- Before the first step: it is being set up, or the timeline is before it. -->
-  {#if lesson.isInPast}<Past />{/if}
+  {#if lesson.isInPast}<PastBanner />{/if}
   <div class="body">
     <p>{lesson.words?.about}</p>
     {#if !lesson.isInPast}<p class="quiet" role="status">{messages.current.preparing}</p>{/if}
   </div>
-{:else if step && world.lesson?.isShown}<Show words={step} {onact} />
+{:else if step && world.lesson?.isShown}<Demonstration words={step} {onact} />
 {:else if step}
-  {#if lesson.isInPast && !lesson.isPreparing}<Past />{/if}
+  {#if lesson.isInPast && !lesson.isPreparing}<PastBanner />{/if}
   {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
 {/if}
 

@@ -4,7 +4,7 @@
   import type { Action } from '../state/actions.ts';
   import Blocks from './Blocks.svelte';
   import { broken } from '../challenges/broken-words.ts';
-  import Cost from '../challenges/Cost.svelte';
+  import ChangeCount from '../challenges/ChangeCount.svelte';
   import Guess from './Guess.svelte';
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
@@ -28,7 +28,7 @@
     {/if}
   </div>
   <Blocks blocks={step.done} {onact} />
-  <Cost words={step} />
+  <ChangeCount words={step} />
   {#if lesson.isNextStepNew}<NewSteps />{/if}
 </div>
 

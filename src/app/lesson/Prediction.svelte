@@ -4,7 +4,7 @@
   import type { StepWords } from '../../worker/protocol.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { messages } from './words/index.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
@@ -22,7 +22,7 @@
     {messages.current.guess}
     <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
   </header>
-  <p class="question" id={uid}><Said spans={question.question} /></p>
+  <p class="question" id={uid}><RichText spans={question.question} /></p>
   {#each lesson.prediction?.options ?? [] as option (option)}
     <button
       class="option"
@@ -30,7 +30,7 @@
       disabled={lesson.isInPast}
       onclick={() => void lesson.answer(option)}
     >
-      <span><Said spans={question.options[option] ?? [option]} isInControl /></span>
+      <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>
     </button>
   {/each}
 </div>

@@ -6,7 +6,7 @@
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { messages } from './words/index.ts';
 
   let {
@@ -68,7 +68,7 @@
 
 <div class="ask roomy" role="group" aria-labelledby={uid} bind:this={card}>
   <header>{label}</header>
-  <p class="question" id={uid}><Said spans={words.question} /></p>
+  <p class="question" id={uid}><RichText spans={words.question} /></p>
   {#if quiz.type === 'single'}
     {#each quiz.options as option (option)}
       {@const isChosen = quiz.answer?.[0] === option}
@@ -78,7 +78,7 @@
         aria-pressed={isChosen}
         disabled={isOver}
         onclick={() => choose(option)}
-        ><span><Said spans={textOf(option)} isInControl /></span></button
+        ><span><RichText spans={textOf(option)} isInControl /></span></button
       >
     {/each}
   {:else if quiz.type === 'multi'}
@@ -90,14 +90,14 @@
           disabled={isOver}
           onchange={() => toggle(option)}
         />
-        <span><Said spans={textOf(option)} isInControl /></span>
+        <span><RichText spans={textOf(option)} isInControl /></span>
       </label>
     {/each}
   {:else if quiz.type === 'order'}
     <ol>
       {#each draft as option, index (option)}
         <li class="option">
-          <span><Said spans={textOf(option)} isInControl /></span>
+          <span><RichText spans={textOf(option)} isInControl /></span>
           <button
             class="button"
             aria-label={messages.current.earlier(plain(option))}
@@ -116,7 +116,7 @@
   {:else}
     {#each quiz.options as option, index (option)}
       <label class="pair">
-        <span><Said spans={textOf(option)} isInControl /></span>
+        <span><RichText spans={textOf(option)} isInControl /></span>
         <select bind:value={draft[index]} disabled={isOver}>
           <option value={undefined}>…</option>
           {#each quiz.partners ?? [] as partner (partner)}
@@ -137,7 +137,7 @@
         {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}
       </p>
       {#each withFeedback as option (option)}<p>
-          <Said spans={words.feedback[option] ?? []} />
+          <RichText spans={words.feedback[option] ?? []} />
         </p>{/each}
     {/if}
   </div>

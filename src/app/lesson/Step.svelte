@@ -13,17 +13,17 @@
   import Hints from './Hints.svelte';
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
-  import Onward from './Onward.svelte';
+  import NextButton from './NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
   import Outcome from './Outcome.svelte';
   import Pager from './Pager.svelte';
   import Prediction from './Prediction.svelte';
   import Quiz from './Quiz.svelte';
-  import Required from './Required.svelte';
+  import Prerequisite from './Prerequisite.svelte';
   import { resetLesson, resetStep } from '../progress/resets.ts';
   import { reveal } from './reveal.ts';
   import { demonstration } from './demonstration.svelte.ts';
-  import Trouble from './Trouble.svelte';
+  import LessonFault from './LessonFault.svelte';
   import { messages } from './words/index.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
@@ -87,7 +87,7 @@
   <Pager><Quiz {quiz} words={step.quiz} label={messages.current.quiz} /></Pager>
 {:else}
   <Pager>
-    {#if lesson.stepIndex === 0 && !isSolved}<Required /><NewSteps />{/if}
+    {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite /><NewSteps />{/if}
     {#if questions.length === 0 || !hasOutcome}
       <div class="spread task" bind:this={task}>
         <Blocks blocks={step.task} {onact} {look} />
@@ -108,7 +108,7 @@
         {/if}
       {/key}
     {/if}
-    {#if world.lesson?.troubleAt}<Trouble />{/if}
+    {#if world.lesson?.troubleAt}<LessonFault />{/if}
     {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
     {#if cue && !lesson.isInPast}
       {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
@@ -126,7 +126,7 @@
     <button class="button" onclick={() => void resetLesson()}>{messages.current.sandboxAnew}</button
     >
   {:else if question?.isRight && !lesson.isInPast}
-    {#key question.id}<Onward text={messages.current.next} onclick={passQuestion} />{/key}
+    {#key question.id}<NextButton text={messages.current.next} onclick={passQuestion} />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
     <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
     <span class="space"></span>
@@ -134,8 +134,8 @@
       >{messages.current.skip}</button
     >
   {:else if hasOutcome && !lesson.isInPast}
-    {#if isQuizNext}<Onward text={messages.current.next} onclick={() => (wantsQuiz = true)} />
-    {:else}<Onward text={nextLabel} onclick={() => void lesson.advance()} />{/if}
+    {#if isQuizNext}<NextButton text={messages.current.next} onclick={() => (wantsQuiz = true)} />
+    {:else}<NextButton text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
     {#if lesson.hasMoreHints}
       <button class="button help" onclick={() => lesson.askForHint()}

@@ -6,10 +6,10 @@
   import Icon from '../ui/Icon.svelte';
   import { isNarrow } from '../layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
-  import Story from './Story.svelte';
-  import StoryLine from './StoryLine.svelte';
+  import NarrationList from './NarrationList.svelte';
+  import CurrentSentence from './CurrentSentence.svelte';
   import { visibleNarration } from './visible-narration.ts';
-  import StoryWait from './StoryWait.svelte';
+  import WaitCountdown from './WaitCountdown.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/words/index.ts';
 
@@ -20,16 +20,16 @@
   const label = $derived(isOpen ? messages.current.narrationLess : messages.current.narrationMore);
 </script>
 
-{#if isPresenting}<StoryLine />
+{#if isPresenting}<CurrentSentence />
 {:else if newest !== undefined || lesson.isInPast || world.lessonId === undefined}
-  {#if isNarrow()}<StoryLine />
+  {#if isNarrow()}<CurrentSentence />
   {:else}
     <div class="narration" class:open={isOpen}>
-      {#if isOpen}<Story />
+      {#if isOpen}<NarrationList />
       {:else}
-        <StoryLine />
+        <CurrentSentence />
         {#if newest?.dueAt !== undefined}<div class="wait">
-            <StoryWait activity={newest} />
+            <WaitCountdown activity={newest} />
           </div>{/if}
       {/if}
       <button

@@ -7,10 +7,10 @@
   import { onMount } from 'svelte';
   import type { Action } from '../state/actions.ts';
   import { shell } from '../console/console.svelte.ts';
-  import Screen from '../console/Screen.svelte';
+  import TerminalConsole from '../console/TerminalConsole.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
-  import Stage from '../stage/Stage.svelte';
+  import ClusterView from '../stage/ClusterView.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';
@@ -81,9 +81,9 @@
 
 <div class="class">
   {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
-  <div class="sea"><Stage bind:this={stage} covered={0} onmenu={() => undefined} /></div>
+  <div class="sea"><ClusterView bind:this={stage} covered={0} onmenu={() => undefined} /></div>
   <div class="typed" id="pane-console">
-    <Screen onleave={() => undefined} onopen={() => undefined} />
+    <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
   </div>
 </div>
 {#if !world.isOpen}<p class="waiting" role="status">{told.now.waiting}</p>{/if}

@@ -9,7 +9,7 @@
   import Blocks from '../lesson/Blocks.svelte';
   import Cue from '../lesson/Cue.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import Said from '../lesson/Said.svelte';
+  import RichText from '../lesson/RichText.svelte';
   import { world } from '../state/world.svelte.ts';
   import { told } from './words.ts';
 
@@ -34,7 +34,7 @@
 <!-- Buttons are left out, because the audience sees their effect. -->
 {#snippet text(blocks: readonly Block[], isMain: boolean)}
   {#each blocks as block, index (index)}
-    {#if 'text' in block}<p class:main={isMain}><Said spans={block.text} isInControl /></p>
+    {#if 'text' in block}<p class:main={isMain}><RichText spans={block.text} isInControl /></p>
     {:else if !isButton(block)}<Blocks blocks={[block]} {onact} />{/if}
   {/each}
 {/snippet}
@@ -53,7 +53,7 @@
       {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
     {:else if question}
       {@render text(step.task, false)}
-      <p class="main"><Said spans={question.question} /></p>
+      <p class="main"><RichText spans={question.question} /></p>
     {:else}
       {@render text(step.task, true)}
     {/if}
@@ -61,7 +61,7 @@
       <ol class:known={right}>
         {#each options as [id, spans], index (id)}
           <li class:true={right?.includes(id)}>
-            <b>{LETTERS[index]}</b><span><Said {spans} /></span>
+            <b>{LETTERS[index]}</b><span><RichText {spans} /></span>
           </li>
         {/each}
       </ol>

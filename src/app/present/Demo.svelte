@@ -9,10 +9,10 @@
   import CommandText from '../lesson/CommandText.svelte';
   import Cue from '../lesson/Cue.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import Onward from '../lesson/Onward.svelte';
+  import NextButton from '../lesson/NextButton.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
-  import Said from '../lesson/Said.svelte';
-  import Steps from '../lesson/Steps.svelte';
+  import RichText from '../lesson/RichText.svelte';
+  import StepProgress from '../lesson/StepProgress.svelte';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -72,7 +72,7 @@
     <Clock startedAt={demo.startedAt} />
   </div>
   <h2>{lesson.words?.title ?? '…'}</h2>
-  <Steps />
+  <StepProgress />
 </header>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -105,7 +105,7 @@
     {:else if phase === 'playing'}<p>{told.now.thenWait}</p>
     {:else if phase === 'over' && following}
       <p>
-        <Said
+        <RichText
           spans={following.predict?.question ??
             following.task.flatMap((block) => ('text' in block ? block.text : []))}
         />
@@ -138,7 +138,7 @@
     title={told.now.back}
     onclick={() => press('back')}><Icon name="left" /></button
   >
-  <Onward
+  <NextButton
     text={forwardLabel}
     onclick={() => (phase === 'end' ? void demo.restart() : press('forward'))}
   />

@@ -7,7 +7,7 @@
   import type { PageMessages } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import Line from './Line.svelte';
+  import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
 
   const PACES: readonly Pace[] = ['explain', 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
@@ -81,7 +81,7 @@
       {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
     </output>
   </div>
-  <Line />
+  <Track />
   <div class="controls">
     {#if world.playback.isSeeking}<span class="said">{words.now.seeking}</span>
     {:else if world.playback.stoppedBy}<span class="said"

@@ -6,9 +6,9 @@
   import Fault from './Fault.svelte';
   import Goals from './Goals.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import Onward from './Onward.svelte';
+  import NextButton from './NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
-  import Said from './Said.svelte';
+  import RichText from './RichText.svelte';
   import { demonstration } from './demonstration.svelte.ts';
   import { messages } from './words/index.ts';
 
@@ -39,9 +39,9 @@
           <code>{lesson.fillNames(action.visit)}</code>
         {:else if 'quiz' in action}
           {@const asked = words.questions?.[action.quiz]}
-          <p class="what"><Said spans={asked?.question ?? []} /></p>
+          <p class="what"><RichText spans={asked?.question ?? []} /></p>
           {#each action.choice as option, number (number)}
-            <p><strong><Said spans={asked?.options[option] ?? [option]} /></strong></p>
+            <p><strong><RichText spans={asked?.options[option] ?? [option]} /></strong></p>
           {/each}
         {:else if 'tell' in action}
           {#if typeof action.answer === 'string'}
@@ -64,7 +64,7 @@
         >{messages.current.showAnother}</button
       >
     {/if}
-    <Onward text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
+    <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
     <button class="button enough" onclick={() => void demonstration.end()}
       >{messages.current.showEnough}</button

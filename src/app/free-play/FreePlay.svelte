@@ -5,7 +5,7 @@
   import { drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import Below from '../narration/Below.svelte';
+  import PanelNarration from '../narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
@@ -72,7 +72,7 @@
   {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
   {/if}
 </div>
-<Below />
+<PanelNarration />
 <div class="foot">
   <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
 </div>

@@ -10,7 +10,7 @@
   import { world } from '../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, timeScale } from './scale.ts';
-  import type Strands from './Strands.svelte';
+  import type BranchLines from './BranchLines.svelte';
   import { BEND, LANE, nameOfBranch, layOutBranches } from './branch-lines.ts';
 
   let width = $state(600);
@@ -197,7 +197,7 @@
   </div>
   {#if strands.length > 0}
     <div class="strands" style:left="{PAD}px" style:width="{room}px">
-      {#await import('./Strands.svelte') then { default: Branches }}
+      {#await import('./BranchLines.svelte') then { default: Branches }}
         <Branches
           bind:this={branchList}
           {strands}
@@ -211,8 +211,8 @@
   {/if}
   {#if peeked}
     <div class="peek" style:left="{Math.min(Math.max(peekX ?? 0, 90), width - 260)}px">
-      {#await import('./Peek.svelte') then { default: Peek }}
-        <Peek at={peeked.at} ticks={peeked.ticks} {glimpse} />
+      {#await import('./Preview.svelte') then { default: Preview }}
+        <Preview at={peeked.at} ticks={peeked.ticks} {glimpse} />
       {/await}
     </div>
   {:else if peekedBranch}

@@ -397,7 +397,10 @@
       </div>
     {/if}
   </div>
-  {#await import('./Tree.svelte') then { default: Tree }}<Tree {onmenu} onzoom={zoomTo} />{/await}
+  {#await import('./ClusterTree.svelte') then { default: ClusterTree }}<ClusterTree
+      {onmenu}
+      onzoom={zoomTo}
+    />{/await}
   <div class="lens" style:right="{10 + covered}px">
     <button
       class="button"

@@ -2,8 +2,8 @@
   /** Shows the result of a visit: the page, a note about a file, or an error page. */
   import type { PageView } from '../../worker/protocol.ts';
   import { hostOf } from './address.ts';
-  import Problem from './Problem.svelte';
-  import Sheet from './Sheet.svelte';
+  import ErrorPage from './ErrorPage.svelte';
+  import PageFrame from './PageFrame.svelte';
   import { said } from './words/index.ts';
 
   let {
@@ -25,7 +25,7 @@
 </script>
 
 {#if problem !== undefined}
-  <Problem
+  <ErrorPage
     {host}
     told={said.now.problems[problem]}
     code={problem.replace(/^ERR_CERT/, 'NET::ERR_CERT')}
@@ -37,10 +37,10 @@
         >{said.now.proceed(host)}</button
       >
     {/if}
-  </Problem>
+  </ErrorPage>
 {:else if content?.bytes === 0 && status >= 400}
   {@const told = status === 404 ? said.now.notFound : said.now.serverError}
-  <Problem {host} {told} code="HTTP ERROR {status}" why={undefined} {onvisit} />
+  <ErrorPage {host} {told} code="HTTP ERROR {status}" why={undefined} {onvisit} />
 {:else if content?.text === undefined}
   <div class="file" role="status">
     <h2>{content?.form === 'too-large' ? said.now.tooLarge : said.now.file}</h2>
@@ -48,7 +48,7 @@
     <p>{said.now.saveIt} <code>curl -O {page.url}</code></p>
   </div>
 {:else}
-  <Sheet {page} {onvisit} />
+  <PageFrame {page} {onvisit} />
 {/if}
 
 <style>

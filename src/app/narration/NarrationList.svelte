@@ -9,9 +9,9 @@
   import { isSlow, drawLater } from '../stage/render-loop.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import StorySentence from './StorySentence.svelte';
-  import StorySteps from './StorySteps.svelte';
-  import StoryWait from './StoryWait.svelte';
+  import SentenceButton from './SentenceButton.svelte';
+  import NarrationSteps from './NarrationSteps.svelte';
+  import WaitCountdown from './WaitCountdown.svelte';
   import { visibleNarration } from './visible-narration.ts';
 
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
@@ -79,7 +79,7 @@
 <section class="story" aria-labelledby="story">
   <header>
     <h3 id="story">{words.now.narration}</h3>
-    <StorySteps onstep={() => (isAtEnd = true)} />
+    <NarrationSteps onstep={() => (isAtEnd = true)} />
   </header>
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <ol
@@ -91,8 +91,8 @@
   >
     {#each activities as activity (activity.id)}
       <li class:newest={activity === newest}>
-        <StorySentence {activity} tabindex={activity === newest ? 0 : -1} />
-        {#if activity === newest}<StoryWait {activity} />{:else}
+        <SentenceButton {activity} tabindex={activity === newest ? 0 : -1} />
+        {#if activity === newest}<WaitCountdown {activity} />{:else}
           <button
             class="button there"
             tabindex="-1"

@@ -5,7 +5,7 @@
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
-  import Text from './Text.svelte';
+  import HandoutText from './HandoutText.svelte';
   import { printed } from './words.ts';
 
   let {
@@ -45,16 +45,16 @@
 
 {#snippet blocks(all: readonly Block[], names: PlayedStep['names'])}
   {#each all as block, index (index)}
-    {#if 'text' in block}<p><Text spans={block.text} {names} /></p>
+    {#if 'text' in block}<p><HandoutText spans={block.text} {names} /></p>
     {:else if 'list' in block}
       {#snippet items()}{#each block.list as spans, number (number)}<li>
-            <Text {spans} {names} />
+            <HandoutText {spans} {names} />
           </li>{/each}{/snippet}
       {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
           {@render items()}
         </ul>{/if}
     {:else if 'listing' in block}<pre>{block.listing}</pre>
-    {:else}<pre><Text spans={[lineOf(block)]} {names} /></pre>{/if}
+    {:else}<pre><HandoutText spans={[lineOf(block)]} {names} /></pre>{/if}
   {/each}
 {/snippet}
 
@@ -70,25 +70,29 @@
         <li>
           {@render blocks(said.task, done?.names ?? {})}
           {#if said.predict}
-            <p><b><Text spans={said.predict.question} names={done?.names ?? {}} /></b></p>
+            <p><b><HandoutText spans={said.predict.question} names={done?.names ?? {}} /></b></p>
             <ul>
               {#each optionsOf(said) as [option, spans], index (option)}
-                <li><i></i>{LETTERS[index]}&ensp;<Text {spans} names={done?.names ?? {}} /></li>
+                <li>
+                  <i></i>{LETTERS[index]}&ensp;<HandoutText {spans} names={done?.names ?? {}} />
+                </li>
               {/each}
             </ul>
           {/if}
           {#each Object.entries(said.questions ?? {}) as [key, { question, options }] (key)}
-            <p><b><Text spans={question} names={done?.names ?? {}} /></b></p>
+            <p><b><HandoutText spans={question} names={done?.names ?? {}} /></b></p>
             <ul>
               {#each Object.entries(options) as [option, spans], index (option)}
-                <li><i></i>{LETTERS[index]}&ensp;<Text {spans} names={done?.names ?? {}} /></li>
+                <li>
+                  <i></i>{LETTERS[index]}&ensp;<HandoutText {spans} names={done?.names ?? {}} />
+                </li>
               {/each}
             </ul>
           {/each}
           {#if !isDemo}
             <ul class="goals">
               {#each Object.entries(said.goals) as [goal, spans] (goal)}
-                <li><i></i><Text {spans} names={done?.names ?? {}} /></li>
+                <li><i></i><HandoutText {spans} names={done?.names ?? {}} /></li>
               {/each}
             </ul>
           {/if}
@@ -113,12 +117,15 @@
           <li>
             {#each done?.actions ?? [] as action, index (index)}
               {@const line = lineOf(action)}
-              {#if line !== ''}<pre><Text spans={[line]} names={done?.names ?? {}} /></pre>{/if}
+              {#if line !== ''}<pre><HandoutText
+                    spans={[line]}
+                    names={done?.names ?? {}}
+                  /></pre>{/if}
               {#if 'quiz' in action}
                 {@const options = said.questions?.[action.quiz]?.options ?? {}}
                 {#each action.choice as option, number (number)}
                   <p>
-                    <b>{LETTERS[Object.keys(options).indexOf(option)]}</b>&ensp;<Text
+                    <b>{LETTERS[Object.keys(options).indexOf(option)]}</b>&ensp;<HandoutText
                       spans={options[option] ?? []}
                       names={done?.names ?? {}}
                     />
@@ -128,7 +135,7 @@
             {/each}
             {#each optionsOf(said) as [option, spans], index (option)}
               {#if option === done?.outcome}
-                <p><b>{LETTERS[index]}</b>&ensp;<Text {spans} names={done.names} /></p>
+                <p><b>{LETTERS[index]}</b>&ensp;<HandoutText {spans} names={done.names} /></p>
               {/if}
             {/each}
             {@render blocks(said.done, done?.names ?? {})}

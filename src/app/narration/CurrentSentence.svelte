@@ -5,8 +5,8 @@
   import { isNarrow } from '../layout/breakpoints.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import StorySentence from './StorySentence.svelte';
-  import StorySteps from './StorySteps.svelte';
+  import SentenceButton from './SentenceButton.svelte';
+  import NarrationSteps from './NarrationSteps.svelte';
   import { visibleNarration } from './visible-narration.ts';
 
   const newest = $derived.by(() => {
@@ -18,10 +18,10 @@
 <section class="line" aria-label={words.now.narration}>
   <div>
     {#if newest === undefined}<span>{words.now.noEvents}</span>
-    {:else}{#key newest.id}<StorySentence activity={newest} />{/key}{/if}
+    {:else}{#key newest.id}<SentenceButton activity={newest} />{/key}{/if}
   </div>
   <!-- On wider screens the timeline has these buttons. -->
-  {#if isNarrow()}<StorySteps />{/if}
+  {#if isNarrow()}<NarrationSteps />{/if}
 </section>
 
 <style>

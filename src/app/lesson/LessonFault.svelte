@@ -5,7 +5,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import { visibleNarration } from '../narration/visible-narration.ts';
-  import StoryPhrase from '../narration/StoryPhrase.svelte';
+  import SentenceText from '../narration/SentenceText.svelte';
 
   const latest = $derived.by(() => {
     void world.version;
@@ -15,7 +15,7 @@
   });
 </script>
 
-{#if latest}<p role="status" {@attach reveal}><StoryPhrase activity={latest} /></p>{/if}
+{#if latest}<p role="status" {@attach reveal}><SentenceText activity={latest} /></p>{/if}
 
 <style>
   p {

@@ -2,7 +2,7 @@
   /** The browser's error page, with one sentence that explains the cause. */
   import type { Snippet } from 'svelte';
   import type { LoadFailureCause as Reason } from '../../worker/protocol.ts';
-  import Why from './Why.svelte';
+  import FailureExplanation from './FailureExplanation.svelte';
   import type { ErrorPageText } from './words/en.ts';
 
   let {
@@ -35,7 +35,7 @@
     <p class="code">{code}</p>
     {@render children?.()}
   </div>
-  {#if why !== undefined}<Why {why} {onvisit} />{/if}
+  {#if why !== undefined}<FailureExplanation {why} {onvisit} />{/if}
 </div>
 
 <style>

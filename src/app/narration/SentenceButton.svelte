@@ -4,7 +4,7 @@
    */
   import type { Activity } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
-  import StoryPhrase from './StoryPhrase.svelte';
+  import SentenceText from './SentenceText.svelte';
 
   let { activity, tabindex = 0 }: { activity: Activity; tabindex?: 0 | -1 } = $props();
 
@@ -20,7 +20,7 @@
   {tabindex}
   onclick={(event) => (world.selected = keyAt(event) ?? world.selected)}
   onpointerover={(event) => (world.hovered = keyAt(event))}
-  onpointerleave={() => (world.hovered = undefined)}><StoryPhrase {activity} /></button
+  onpointerleave={() => (world.hovered = undefined)}><SentenceText {activity} /></button
 >
 
 <style>

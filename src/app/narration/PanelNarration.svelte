@@ -1,11 +1,11 @@
 <script lang="ts">
   /** In free play, the narration takes the rest of the panel. */
   import { hasColumn } from '../layout/breakpoints.ts';
-  import Story from './Story.svelte';
+  import NarrationList from './NarrationList.svelte';
 </script>
 
 {#if hasColumn()}
-  <div class="below"><Story /></div>
+  <div class="below"><NarrationList /></div>
 {/if}
 
 <style>

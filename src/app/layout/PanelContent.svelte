@@ -2,7 +2,7 @@
   /** The lesson panel's content after the welcome screen. It is loaded after the first render. */
   import type { Action } from '../state/actions.ts';
   import { world } from '../state/world.svelte.ts';
-  import Free from '../free-play/Free.svelte';
+  import FreePlay from '../free-play/FreePlay.svelte';
   import Lesson from '../lesson/Lesson.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
 
@@ -14,4 +14,4 @@
     {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
   {/await}
 {:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />
-{:else}<Free {onact} />{/if}
+{:else}<FreePlay {onact} />{/if}

@@ -55,7 +55,9 @@
     <!-- It is not yet known whether this is a new visitor. -->
   {:else if isNew}<Welcome />
   {:else}
-    {#await import('./Inside.svelte') then { default: Inside }}<Inside {onact} />{/await}
+    {#await import('./PanelContent.svelte') then { default: PanelContent }}<PanelContent
+        {onact}
+      />{/await}
   {/if}
 </section>
 
