@@ -24,7 +24,7 @@
   import ClusterView from './stage/ClusterView.svelte';
   import type { Tab } from './layout/Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
-  import { words } from './words/index.svelte.ts';
+  import { i18n } from './words/index.svelte.ts';
   import LoadingProgress from './stage/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
 
@@ -250,7 +250,7 @@
     />{/await}
 {/if}
 <Notice onopen={(text) => dock.openEditor({ path: 'pasted.yaml', text })} />
-{#if isDropping}<div class="drop">{words.now.dropHere}</div>{/if}
+{#if isDropping}<div class="drop">{i18n.current.dropHere}</div>{/if}
 
 <style>
   .page {

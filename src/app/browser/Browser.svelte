@@ -10,7 +10,7 @@
   import StartPage from './StartPage.svelte';
   import VisitResult from './VisitResult.svelte';
   import FailureExplanation from './FailureExplanation.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   type Visit = Input & { readonly type: 'visit' };
 
@@ -54,24 +54,24 @@
     <button
       class="button"
       type="button"
-      aria-label={said.now.back}
-      title={said.now.back}
+      aria-label={messages.current.back}
+      title={messages.current.back}
       disabled={view?.back === undefined}
       onclick={() => visit(view?.back ?? '', { way: 'back' })}><Icon name="left" /></button
     >
     <button
       class="button turned"
       type="button"
-      aria-label={said.now.forward}
-      title={said.now.forward}
+      aria-label={messages.current.forward}
+      title={messages.current.forward}
       disabled={view?.forward === undefined}
       onclick={() => visit(view?.forward ?? '', { way: 'forward' })}><Icon name="left" /></button
     >
     <button
       class="button"
       type="button"
-      aria-label={said.now.reload}
-      title={said.now.reload}
+      aria-label={messages.current.reload}
+      title={messages.current.reload}
       disabled={shown === ''}
       onclick={() => visit(shown)}
       ><svg viewBox="0 0 16 16" aria-hidden="true"
@@ -81,8 +81,8 @@
     <input
       bind:this={field}
       value={typed ?? shown}
-      aria-label={said.now.address}
-      placeholder={said.now.addressHint}
+      aria-label={messages.current.address}
+      placeholder={messages.current.addressHint}
       list="open-doors"
       inputmode="url"
       enterkeyhint="go"
@@ -104,7 +104,7 @@
   <div class="view" class:loading={loading !== undefined}>
     {#if isSlow}
       <div class="waiting">
-        <h2>{said.now.loading(hostOf(loading?.url ?? ''))}</h2>
+        <h2>{messages.current.loading(hostOf(loading?.url ?? ''))}</h2>
         {#if loading?.doubt !== undefined}<FailureExplanation
             why={loading.doubt}
             onvisit={visit}
@@ -121,7 +121,7 @@
     {/if}
   </div>
   <p class="unseen" role="status">
-    {loading === undefined ? '' : said.now.loading(hostOf(loading.url))}
+    {loading === undefined ? '' : messages.current.loading(hostOf(loading.url))}
   </p>
 </div>
 

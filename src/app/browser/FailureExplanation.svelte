@@ -1,15 +1,15 @@
 <script lang="ts">
   /** Explains in one sentence why an address does not respond, and offers an alternative. */
   import type { LoadFailureCause } from '../../worker/protocol.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { why, onvisit }: { why: LoadFailureCause; onvisit: (url: string) => void } = $props();
 
-  const pieces = $derived(said.now.whys[why.because](why.names).split('`'));
+  const pieces = $derived(messages.current.whys[why.because](why.names).split('`'));
 </script>
 
 <div class="why">
-  <h3>{said.now.why}</h3>
+  <h3>{messages.current.why}</h3>
   <p>
     {#each pieces as piece, index (index)}{#if index % 2 === 1}<code>{piece}</code
         >{:else}{piece}{/if}{/each}
@@ -17,7 +17,7 @@
   {#if why.instead !== undefined}
     {@const { instead } = why}
     <button class="button strong" onclick={() => onvisit(instead)}
-      >{said.now.instead(instead)}</button
+      >{messages.current.instead(instead)}</button
     >
   {/if}
 </div>

@@ -5,7 +5,7 @@
    */
   import type { PageView } from '../../worker/protocol.ts';
   import { linkNumber, sandboxPage } from './sandboxed-page.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { page, onvisit }: { page: PageView; onvisit: (url: string) => void } = $props();
 
@@ -40,13 +40,13 @@
 
 <iframe
   bind:this={frame}
-  title={sandboxed.title || said.now.page}
+  title={sandboxed.title || messages.current.page}
   sandbox="allow-same-origin"
   referrerpolicy="no-referrer"
   srcdoc={sandboxed.html}
   onload={listen}
 ></iframe>
-{#if sandboxed.hasScripts}<p class="note">{said.now.noScripts}</p>{/if}
+{#if sandboxed.hasScripts}<p class="note">{messages.current.noScripts}</p>{/if}
 
 <style>
   iframe {

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import type { RequestHop } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
 
@@ -38,17 +38,18 @@
   {@const [stem, end] = parts(last.name)}
   <p class="answer" role="status">
     <span class="light" aria-hidden="true"></span>
-    <span class="unseen">{said.now.answeredBy}</span>
+    <span class="unseen">{messages.current.answeredBy}</span>
     <button
       class="pod"
       type="button"
-      title={said.now.answeredBy}
+      title={messages.current.answeredBy}
       onclick={() => (world.selected = last.uid)}
       onpointerenter={() => (world.hovered = last.uid)}
       onpointerleave={() => (world.hovered = undefined)}>{stem}<b>{end}</b></button
     >
-    <span class="where">{said.now.on(last.machine)}</span>
-    {#if pods.length > 1}<span class="way">{said.now.through(pods[0]?.name ?? '')}</span>{/if}
+    <span class="where">{messages.current.on(last.machine)}</span>
+    {#if pods.length > 1}<span class="way">{messages.current.through(pods[0]?.name ?? '')}</span
+      >{/if}
   </p>
 {/if}
 

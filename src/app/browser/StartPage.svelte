@@ -1,20 +1,20 @@
 <script lang="ts">
   /** The browser's start page, which lists the addresses that can be opened. */
   import type { NodePortLink } from './node-port-links.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { doors, onvisit }: { doors: readonly NodePortLink[]; onvisit: (url: string) => void } =
     $props();
 </script>
 
 <div class="start">
-  <h2>{said.now.startTitle}</h2>
-  <p>{said.now.startAbout}</p>
+  <h2>{messages.current.startTitle}</h2>
+  <p>{messages.current.startAbout}</p>
   {#if doors.length === 0}
-    <p>{said.now.startNone}</p>
+    <p>{messages.current.startNone}</p>
     <code>kubectl expose deployment NAME --type=NodePort --port=80</code>
   {:else}
-    <p>{said.now.startSome}</p>
+    <p>{messages.current.startSome}</p>
     <ul>
       {#each doors as { name, address } (address)}
         <li>

@@ -4,7 +4,7 @@
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
   import PageFrame from './PageFrame.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let {
     page,
@@ -27,25 +27,25 @@
 {#if problem !== undefined}
   <ErrorPage
     {host}
-    told={said.now.problems[problem]}
+    told={messages.current.problems[problem]}
     code={problem.replace(/^ERR_CERT/, 'NET::ERR_CERT')}
     why={page.why}
     {onvisit}
   >
     {#if problem === 'ERR_CERT_AUTHORITY_INVALID'}
       <button class="button proceed" onclick={() => ontrust(page.url)}
-        >{said.now.proceed(host)}</button
+        >{messages.current.proceed(host)}</button
       >
     {/if}
   </ErrorPage>
 {:else if content?.bytes === 0 && status >= 400}
-  {@const told = status === 404 ? said.now.notFound : said.now.serverError}
+  {@const told = status === 404 ? messages.current.notFound : messages.current.serverError}
   <ErrorPage {host} {told} code="HTTP ERROR {status}" why={undefined} {onvisit} />
 {:else if content?.text === undefined}
   <div class="file" role="status">
-    <h2>{content?.form === 'too-large' ? said.now.tooLarge : said.now.file}</h2>
+    <h2>{content?.form === 'too-large' ? messages.current.tooLarge : messages.current.file}</h2>
     <p>{content?.type}, {size(content?.bytes ?? 0)}</p>
-    <p>{said.now.saveIt} <code>curl -O {page.url}</code></p>
+    <p>{messages.current.saveIt} <code>curl -O {page.url}</code></p>
   </div>
 {:else}
   <PageFrame {page} {onvisit} />

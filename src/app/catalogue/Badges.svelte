@@ -5,7 +5,7 @@
   import Level from './Level.svelte';
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { entry, query = [] }: { entry: CatalogueEntry; query?: readonly QueryWord[] } = $props();
 </script>
@@ -13,17 +13,19 @@
 {#if entry.topic}
   <span class="badge">
     <CatalogueIcon name={entry.topic} /><span
-      ><Highlighted text={text.now.topics[entry.topic]} {query} /></span
+      ><Highlighted text={messages.current.topics[entry.topic]} {query} /></span
     >
   </span>
 {/if}
 {#if entry.difficulty}
   <span class="badge">
-    <Level difficulty={entry.difficulty} />{text.now.difficulties[entry.difficulty]}
+    <Level difficulty={entry.difficulty} />{messages.current.difficulties[entry.difficulty]}
   </span>
 {/if}
 {#if entry.kind !== 'sandbox'}
-  <span class="badge number"><CatalogueIcon name="clock" />{text.now.minutes(entry.minutes)}</span>
+  <span class="badge number"
+    ><CatalogueIcon name="clock" />{messages.current.minutes(entry.minutes)}</span
+  >
 {/if}
 
 <style>

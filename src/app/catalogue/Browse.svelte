@@ -5,7 +5,7 @@
   import { goToLesson } from '../lesson/route.svelte.ts';
   import { isServed } from '../state/served.ts';
   import { addressOfHandout } from '../session/address.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { challengeOfTheDay, randomChallenge } from './challenge-picks.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';
@@ -16,7 +16,7 @@
   import Progress from './Progress.svelte';
   import Section from './Section.svelte';
   import { learner, linkTarget, play } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   const { courses, path, challenges, demos, sandboxes } = contents;
   const today = challengeOfTheDay(challenges, new Date());
@@ -33,13 +33,13 @@
 
 {#each courses as { id, title, lessons }, at (id)}
   {@const ticks = lessons.map((lesson) => learner.isFinished(lesson.id))}
-  <Section id="course-{id}" title={title[words.language]} overline={text.now.course(at + 1)}>
+  <Section id="course-{id}" title={title[i18n.language]} overline={messages.current.course(at + 1)}>
     {#snippet aside()}
       <span class="ticks" aria-hidden="true">
         {#each ticks as isDone, tick (tick)}<i class:done={isDone}></i>{/each}
       </span>
-      {text.now.finishedOf(ticks.filter(Boolean).length, ticks.length)} ·
-      {text.now.minutes(lessons.reduce((sum, { minutes }) => sum + minutes, 0))}
+      {messages.current.finishedOf(ticks.filter(Boolean).length, ticks.length)} ·
+      {messages.current.minutes(lessons.reduce((sum, { minutes }) => sum + minutes, 0))}
     {/snippet}
     <ol class="entries path">
       {#each lessons as entry, place (entry.id)}
@@ -49,25 +49,33 @@
   </Section>
 {/each}
 
-<Section id="challenges" title={text.now.challenges} about={text.now.challengesAbout}>
+<Section
+  id="challenges"
+  title={messages.current.challenges}
+  about={messages.current.challengesAbout}
+>
   {#snippet aside()}
-    <span>{text.now.solvedOf(solved, challenges.length)}</span>
+    <span>{messages.current.solvedOf(solved, challenges.length)}</span>
     <button class="action" onclick={playAny}
-      ><CatalogueIcon name="shuffle" />{text.now.surprise}</button
+      ><CatalogueIcon name="shuffle" />{messages.current.surprise}</button
     >
   {/snippet}
   {#if today}
     {@const isSolved = learner.isFinished(today.id)}
-    <Feature entry={today} label={text.now.today} note={isSolved ? text.now.solved : undefined}>
+    <Feature
+      entry={today}
+      label={messages.current.today}
+      note={isSolved ? messages.current.solved : undefined}
+    >
       {#if isSolved}
         <button class="action primary" onclick={() => void play(today.id)}>
-          {text.now.solveAgain}
+          {messages.current.solveAgain}
         </button>
       {:else}
         <a class="action primary" href={addressOfLesson(today.id)} target={linkTarget()}>
-          {today.id === learner.open ? text.now.resume : text.now.solve}<CatalogueIcon
-            name="arrow"
-          />
+          {today.id === learner.open
+            ? messages.current.resume
+            : messages.current.solve}<CatalogueIcon name="arrow" />
         </a>
       {/if}
     </Feature>
@@ -77,12 +85,12 @@
   </ul>
 </Section>
 
-<Section id="demos" title={text.now.demos} about={text.now.demosAbout}>
+<Section id="demos" title={messages.current.demos} about={messages.current.demosAbout}>
   {#snippet aside()}
     {#if !isServed()}
-      {@const href = addressOfHandout(learner.open ?? '', words.language)}
+      {@const href = addressOfHandout(learner.open ?? '', i18n.language)}
       <a class="action" {href} target="_blank" rel="noopener">
-        <CatalogueIcon name="print" />{text.now.handouts}
+        <CatalogueIcon name="print" />{messages.current.handouts}
       </a>
     {/if}
   {/snippet}
@@ -91,13 +99,16 @@
   </ul>
 </Section>
 
-<Section id="sandboxes" title={text.now.sandboxes} about={text.now.sandboxesAbout}>
+<Section id="sandboxes" title={messages.current.sandboxes} about={messages.current.sandboxesAbout}>
   <ul class="entries pairs">
     {#if !isServed()}
       <li>
         <button class="own" onclick={() => goToLesson(undefined)}>
           <span class="mark"><Icon name="play" /></span>
-          <span><b>{text.now.ownCluster}</b> <small>{text.now.ownClusterAbout}</small></span>
+          <span
+            ><b>{messages.current.ownCluster}</b>
+            <small>{messages.current.ownClusterAbout}</small></span
+          >
         </button>
       </li>
     {/if}
@@ -105,7 +116,7 @@
   </ul>
 </Section>
 
-<Section id="progress" title={text.now.progress}><Progress /></Section>
+<Section id="progress" title={messages.current.progress}><Progress /></Section>
 
 <style>
   .ticks {

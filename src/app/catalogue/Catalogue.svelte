@@ -5,23 +5,23 @@
   import { closeCatalogue, route } from '../lesson/route.svelte.ts';
   import { isEmbedded } from '../state/page-mode.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import './catalogue.css';
   import Lessons from './Lessons.svelte';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { onclosed }: { onclosed: () => void } = $props();
 
   const isSheet = $derived(route.page === 'cheat-sheet');
-  const name = $derived(isSheet ? text.now.cheatSheet : text.now.catalogue);
+  const name = $derived(isSheet ? messages.current.cheatSheet : messages.current.catalogue);
   const back = $derived(
-    world.lessonId === undefined ? text.now.backToCluster : text.now.backToLesson,
+    world.lessonId === undefined ? messages.current.backToCluster : messages.current.backToLesson,
   );
   const isDark = $derived(settings.theme === 'abyss');
 
   $effect(() => {
-    if (route.page !== undefined) document.title = `${name} · ${words.now.appName}`;
+    if (route.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
   });
 
   onMount(() => {
@@ -54,26 +54,29 @@
     >
       <Icon name="left" /><span>{back}</span>
     </button>
-    <nav aria-label={text.now.pages}>
-      <a href="#lessons" aria-current={isSheet ? undefined : 'page'}>{text.now.catalogue}</a>
-      <a href="#cheat-sheet" aria-current={isSheet ? 'page' : undefined}>{text.now.cheatSheet}</a>
+    <nav aria-label={messages.current.pages}>
+      <a href="#lessons" aria-current={isSheet ? undefined : 'page'}>{messages.current.catalogue}</a
+      >
+      <a href="#cheat-sheet" aria-current={isSheet ? 'page' : undefined}
+        >{messages.current.cheatSheet}</a
+      >
     </nav>
     <div class="settings">
-      <a class="button docs" href={text.now.docsAddress} target="_blank" rel="noopener"
-        >{text.now.docs}</a
+      <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener"
+        >{messages.current.docs}</a
       >
       <!-- The page around an embedded one chooses the language and the theme. -->
       {#if !isEmbedded()}
         <button
           class="button"
           lang={settings.language === 'en' ? 'zh' : 'en'}
-          aria-label={words.now.languageLabel}
+          aria-label={i18n.current.languageLabel}
           onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-          >{words.now.language}</button
+          >{i18n.current.language}</button
         >
         <button
           class="button"
-          aria-label={isDark ? words.now.themeToChart : words.now.themeToAbyss}
+          aria-label={isDark ? i18n.current.themeToChart : i18n.current.themeToAbyss}
           onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
           ><Icon name={isDark ? 'sun' : 'moon'} /></button
         >
@@ -82,7 +85,7 @@
   </header>
   {#if isSheet}
     {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
-    {:catch}<main><p class="empty" role="alert">{text.now.sheetFailed}</p></main>{/await}
+    {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
   {:else}<Lessons />{/if}
 </div>
 

@@ -2,7 +2,7 @@
   /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
   import { onMount, tick } from 'svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';
@@ -12,7 +12,7 @@
   import SearchField from './SearchField.svelte';
   import SheetSection from './SheetSection.svelte';
   import { clearFilters, learner } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   const all = contents.path.flatMap(({ id }) => recaps.get(id) ?? []);
 
@@ -21,7 +21,7 @@
 
   const earned = $derived(all.filter(({ id }) => learner.isFinished(id)));
   const query = $derived(parseQuery(typed));
-  const sections = $derived(assembleSheet(earned, query, words.language));
+  const sections = $derived(assembleSheet(earned, query, i18n.language));
 
   async function searchCatalogue(): Promise<void> {
     const asked = typed;
@@ -36,37 +36,37 @@
 <main tabindex="-1" bind:this={main}>
   <div class="hero">
     <div class="columns">
-      <h1>{text.now.cheatSheet}</h1>
-      <p>{text.now.sheetIntro(earned.length, all.length)}</p>
+      <h1>{messages.current.cheatSheet}</h1>
+      <p>{messages.current.sheetIntro(earned.length, all.length)}</p>
       {#if earned.length > 0}
         <div class="tools screen-only">
           <SearchField
             bind:value={typed}
-            label={text.now.sheetSearch}
-            placeholder={text.now.sheetSearch}
+            label={messages.current.sheetSearch}
+            placeholder={messages.current.sheetSearch}
           />
           <button class="action" onclick={() => print()}>
-            <CatalogueIcon name="print" />{text.now.print}
+            <CatalogueIcon name="print" />{messages.current.print}
           </button>
         </div>
       {/if}
     </div>
   </div>
   <p class="unseen" role="status">
-    {query.length > 0 ? text.now.sheetResults(sections.length) : ''}
+    {query.length > 0 ? messages.current.sheetResults(sections.length) : ''}
   </p>
   <div class="columns sheet">
     {#each sections as section (section.id)}<SheetSection {section} {query} />
     {:else}
       <div class="empty">
         {#if earned.length === 0}
-          <h2>{text.now.sheetEmpty}</h2>
-          <p>{text.now.sheetEmptyHelp}</p>
+          <h2>{messages.current.sheetEmpty}</h2>
+          <p>{messages.current.sheetEmptyHelp}</p>
         {:else}
-          <h2>{text.now.noResults}</h2>
-          <p>{text.now.sheetNoResults}</p>
+          <h2>{messages.current.noResults}</h2>
+          <p>{messages.current.sheetNoResults}</p>
           <button class="action" onclick={() => void searchCatalogue()}
-            >{text.now.searchCatalogue}</button
+            >{messages.current.searchCatalogue}</button
           >
         {/if}
       </div>

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The table of contents: beside the catalogue, or in one scrolling line above it on a narrow screen. */
   import type { CatalogueEntry } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import { learner } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { current, onjump }: { current: string | undefined; onjump: (id: string) => void } = $props();
   let nav: HTMLElement;
@@ -26,16 +26,16 @@
   </button>
 {/snippet}
 
-<nav aria-label={text.now.contents} bind:this={nav}>
-  <p>{text.now.path}</p>
+<nav aria-label={messages.current.contents} bind:this={nav}>
+  <p>{messages.current.path}</p>
   {#each contents.courses as { id, title, lessons } (id)}
-    {@render item(`course-${id}`, title[words.language], lessons)}
+    {@render item(`course-${id}`, title[i18n.language], lessons)}
   {/each}
   <hr />
-  {@render item('challenges', text.now.challenges, contents.challenges)}
-  {@render item('demos', text.now.demos)}
-  {@render item('sandboxes', text.now.sandboxes)}
-  {@render item('progress', text.now.progress)}
+  {@render item('challenges', messages.current.challenges, contents.challenges)}
+  {@render item('demos', messages.current.demos)}
+  {@render item('sandboxes', messages.current.sandboxes)}
+  {@render item('progress', messages.current.progress)}
 </nav>
 
 <style>

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** The card that says where to start or continue on the path. */
   import { addressOfLesson } from '../session/address.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import Feature from './Feature.svelte';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import { nextLesson, type Status, statusOf } from './path.ts';
   import { learner, linkTarget } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   const entry = $derived(nextLesson(contents.path, learner));
   const isFirstVisit = $derived(contents.path.every((one) => statusOf(one, learner).is === 'new'));
@@ -16,12 +16,12 @@
     const course = contents.courses.find(({ lessons }) => lessons.some((one) => one.id === id));
     const ids = course?.lessons.map((one) => one.id) ?? [];
     const parts = [
-      course?.title[words.language],
-      text.now.lessonOf(ids.indexOf(id) + 1, ids.length),
+      course?.title[i18n.language],
+      messages.current.lessonOf(ids.indexOf(id) + 1, ids.length),
     ];
-    if (status.is === 'finished') parts.push(text.now.newSteps(status.newSteps));
+    if (status.is === 'finished') parts.push(messages.current.newSteps(status.newSteps));
     if (status.is === 'started' && status.stepsDone > 0) {
-      parts.push(text.now.stepsDone(status.stepsDone, steps));
+      parts.push(messages.current.stepsDone(status.stepsDone, steps));
     }
     return parts.join(' · ');
   }
@@ -31,17 +31,19 @@
   {@const status = statusOf(entry, learner)}
   <Feature
     {entry}
-    label={isFirstVisit ? text.now.startHere : text.now.continueHere}
+    label={isFirstVisit ? messages.current.startHere : messages.current.continueHere}
     note={noteOn(entry.id, status, entry.steps.length)}
   >
     <a class="action primary" href={addressOfLesson(entry.id)} target={linkTarget()}>
-      {status.is === 'new' ? text.now.start : text.now.resume}<CatalogueIcon name="arrow" />
+      {status.is === 'new' ? messages.current.start : messages.current.resume}<CatalogueIcon
+        name="arrow"
+      />
     </a>
   </Feature>
 {:else}
   <div class="empty">
-    <h2>{text.now.allFinished}</h2>
-    <p>{text.now.allFinishedHelp}</p>
-    <a class="action" href="#cheat-sheet">{text.now.cheatSheet}</a>
+    <h2>{messages.current.allFinished}</h2>
+    <p>{messages.current.allFinishedHelp}</p>
+    <a class="action" href="#cheat-sheet">{messages.current.cheatSheet}</a>
   </div>
 {/if}

@@ -4,7 +4,7 @@
   import type { CatalogueEntry } from '../../worker/protocol.ts';
   import Icon from '../ui/Icon.svelte';
   import { isServed } from '../state/served.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import Badges from './Badges.svelte';
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
@@ -13,7 +13,7 @@
   import Prerequisites from './Prerequisites.svelte';
   import type { Match } from './search.ts';
   import { learner, linkTarget, play } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   interface Props {
     entry: CatalogueEntry;
@@ -31,7 +31,7 @@
 
   const status = $derived(statusOf(entry, learner));
   const newSteps = $derived(newStepsOf(status));
-  const title = $derived(entry.title[words.language]);
+  const title = $derived(entry.title[i18n.language]);
 </script>
 
 <li class={['entry', entry.kind, status.is, { next: isNext }]}>
@@ -52,27 +52,31 @@
       </a>
       {#if status.is === 'finished'}
         <span class="status done">
-          {entry.kind === 'challenge' ? text.now.solved : text.now.finished}
+          {entry.kind === 'challenge' ? messages.current.solved : messages.current.finished}
         </span>
-        {#if newSteps > 0}<span class="status pill">{text.now.newSteps(newSteps)}</span>{/if}
+        {#if newSteps > 0}<span class="status pill">{messages.current.newSteps(newSteps)}</span
+          >{/if}
       {:else if status.is === 'started'}
         <span class="status">
           {status.stepsDone > 0
-            ? text.now.stepsDone(status.stepsDone, entry.steps.length)
-            : text.now.inProgress}
+            ? messages.current.stepsDone(status.stepsDone, entry.steps.length)
+            : messages.current.inProgress}
         </span>
       {/if}
     </div>
     <p class="about" class:short={entry.kind === 'challenge' && query.length === 0}>
-      <Highlighted text={entry.about[words.language]} {query} />
+      <Highlighted text={entry.about[i18n.language]} {query} />
     </p>
     {#if matches.length > 0}<Matches {matches} {query} />{/if}
     <div class="facts">
       <Badges {entry} {query} />
       <Prerequisites ids={entry.requires} />
       {#if status.is === 'finished' && !isServed()}
-        <button aria-label="{text.now.startAgain}: {title}" onclick={() => void play(entry.id)}>
-          <Icon name="undo" />{text.now.startAgain}
+        <button
+          aria-label="{messages.current.startAgain}: {title}"
+          onclick={() => void play(entry.id)}
+        >
+          <Icon name="undo" />{messages.current.startAgain}
         </button>
       {/if}
     </div>

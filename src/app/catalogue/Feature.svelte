@@ -2,7 +2,7 @@
   /** A large card for one entry: the lesson to continue with, or the challenge of the day. */
   import type { Snippet } from 'svelte';
   import type { CatalogueEntry } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import Badges from './Badges.svelte';
 
   interface Props {
@@ -21,8 +21,8 @@
     <p class="label">
       <b>{label}</b>{#if note}<span>{note}</span>{/if}
     </p>
-    <p class="title">{entry.title[words.language]}</p>
-    <p class="about">{entry.about[words.language]}</p>
+    <p class="title">{entry.title[i18n.language]}</p>
+    <p class="about">{entry.about[i18n.language]}</p>
     <p class="badges"><Badges {entry} /></p>
   </div>
   {@render children()}

@@ -5,7 +5,7 @@
   import Level from './Level.svelte';
   import { DIFFICULTIES } from './path.ts';
   import { filters } from './state.svelte.ts';
-  import { text, topicNames } from './words.ts';
+  import { messages, topicNames } from './messages.ts';
 
   let { entries }: { entries: readonly CatalogueEntry[] } = $props();
 
@@ -16,28 +16,28 @@
 </script>
 
 {#if topics.length > 0}
-  <div role="group" aria-label={text.now.topic}>
-    <span aria-hidden="true">{text.now.topic}</span>
+  <div role="group" aria-label={messages.current.topic}>
+    <span aria-hidden="true">{messages.current.topic}</span>
     <div class="chips">
       {#each topics as topic (topic)}
         <button
           aria-pressed={filters.topic === topic}
           onclick={() => (filters.topic = filters.topic === topic ? undefined : topic)}
-          ><CatalogueIcon name={topic} />{text.now.topics[topic]}</button
+          ><CatalogueIcon name={topic} />{messages.current.topics[topic]}</button
         >
       {/each}
     </div>
   </div>
 {/if}
 {#if levels.length > 0}
-  <div role="group" aria-label={text.now.difficulty}>
-    <span aria-hidden="true">{text.now.difficulty}</span>
+  <div role="group" aria-label={messages.current.difficulty}>
+    <span aria-hidden="true">{messages.current.difficulty}</span>
     <div class="chips">
       {#each levels as level (level)}
         <button
           aria-pressed={filters.difficulty === level}
           onclick={() => (filters.difficulty = filters.difficulty === level ? undefined : level)}
-          ><Level difficulty={level} />{text.now.difficulties[level]}</button
+          ><Level difficulty={level} />{messages.current.difficulties[level]}</button
         >
       {/each}
     </div>

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { contents } from './entries.ts';
   import { indexEntries, search, type SearchIndex } from './search.ts';
-  import { text, topicNames } from './words.ts';
+  import { messages, topicNames } from './messages.ts';
 
   const entries = [contents.path, contents.challenges, contents.demos, contents.sandboxes].flat();
   /** Built for the first search. */
@@ -14,7 +14,7 @@
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
   import { route } from '../lesson/route.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';
   import Filters from './Filters.svelte';
@@ -33,7 +33,7 @@
   const query = $derived(parseQuery(filters.query));
   const isFiltered = $derived(query.length > 0 || Boolean(filters.topic ?? filters.difficulty));
   const found = $derived(
-    isFiltered ? search((index ??= indexEntries(entries, topicNames)), query, words.language) : [],
+    isFiltered ? search((index ??= indexEntries(entries, topicNames)), query, i18n.language) : [],
   );
   const results = $derived(
     found.filter(
@@ -83,23 +83,23 @@
   <div class="hero">
     <div class="columns">
       <div class="intro">
-        <h1>{text.now.heading}</h1>
+        <h1>{messages.current.heading}</h1>
         <p>
-          {text.now.intro(contents.path.length, contents.challenges.length)}
-          <button onclick={() => void jump('challenges')}>{text.now.toChallenges}</button>
+          {messages.current.intro(contents.path.length, contents.challenges.length)}
+          <button onclick={() => void jump('challenges')}>{messages.current.toChallenges}</button>
         </p>
       </div>
       <div class="tools">
         <SearchField
           bind:value={filters.query}
-          label={text.now.search}
-          placeholder={text.now.searchExample}
+          label={messages.current.search}
+          placeholder={messages.current.searchExample}
         />
         <Filters {entries} />
       </div>
     </div>
   </div>
-  <p class="unseen" role="status">{isFiltered ? text.now.results(results.length) : ''}</p>
+  <p class="unseen" role="status">{isFiltered ? messages.current.results(results.length) : ''}</p>
   <div class="columns listing">
     <Contents current={isFiltered ? undefined : current} onjump={(id) => void jump(id)} />
     <div class="sections">

@@ -3,14 +3,14 @@
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import type { Match } from './search.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { matches, query }: { matches: readonly Match[]; query: readonly QueryWord[] } = $props();
 </script>
 
 <dl>
   {#each matches as match, at (at)}
-    <dt>{text.now.matchedIn[match.in]}</dt>
+    <dt>{messages.current.matchedIn[match.in]}</dt>
     <dd lang={match.language === 'zh' ? 'zh-CN' : 'en'}>
       {#if match.in === 'command'}<code><Highlighted text={match.text} {query} isCommand /></code>
       {:else}<Highlighted text={match.text} {query} />{/if}

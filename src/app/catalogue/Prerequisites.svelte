@@ -2,11 +2,11 @@
   /** Links to the lessons that an entry builds on, each marked as finished or not. Nothing is locked. */
   import { addressOfLesson } from '../session/address.ts';
   import Icon from '../ui/Icon.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import { learner, linkTarget } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { ids }: { ids: readonly string[] } = $props();
 
@@ -15,20 +15,20 @@
 
 {#if required.length > 0}
   <span class="requires">
-    <span class="label">{text.now.requires}</span>
+    <span class="label">{messages.current.requires}</span>
     {#each required as { id, title } (id)}
       {@const isDone = learner.isFinished(id)}
-      {@const name = `${title[words.language]} (${isDone ? text.now.finished : text.now.notFinished})`}
+      {@const name = `${title[i18n.language]} (${isDone ? messages.current.finished : messages.current.notFinished})`}
       <a
         href={addressOfLesson(id)}
         target={linkTarget()}
         class:done={isDone}
         title={name}
-        aria-label="{text.now.requires}: {name}"
+        aria-label="{messages.current.requires}: {name}"
       >
         {#if isDone}<Icon name="tick" />{:else}<CatalogueIcon name="ring" />{/if}
         <!-- The subject is enough here: "Services" for "Services: one stable address". -->
-        <span>{title[words.language].split(/: |：/)[0]}</span>
+        <span>{title[i18n.language].split(/: |：/)[0]}</span>
       </a>
     {/each}
   </span>

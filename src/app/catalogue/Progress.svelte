@@ -5,7 +5,7 @@
   import { progress } from '../progress/progress.svelte.ts';
   import { resetAll, resetLesson } from '../progress/resets.ts';
   import { world } from '../state/world.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let input: HTMLInputElement;
 
@@ -18,32 +18,37 @@
     const { savedJson } = await import('../../worker/saved.ts');
     const found = savedJson(content);
     const isOurs = 'value' in found && progress.import(found.value);
-    world.notify(isOurs ? text.now.imported : text.now.notProgress, isOurs ? 'good' : 'bad');
+    world.notify(
+      isOurs ? messages.current.imported : messages.current.notProgress,
+      isOurs ? 'good' : 'bad',
+    );
   }
 </script>
 
 <div class="progress">
   <div>
-    <p>{text.now.progressAbout}</p>
+    <p>{messages.current.progressAbout}</p>
     <button class="action" onclick={() => download('kubarium-progress.json', progress.export())}>
-      {text.now.exportProgress}
+      {messages.current.exportProgress}
     </button>
-    <button class="action" onclick={() => input.click()}>{text.now.importProgress}</button>
+    <button class="action" onclick={() => input.click()}>{messages.current.importProgress}</button>
     <input
       type="file"
       accept=".json,application/json"
       hidden
-      aria-label={text.now.importProgress}
+      aria-label={messages.current.importProgress}
       bind:this={input}
       onchange={() => void importFile()}
     />
   </div>
   <div>
-    <p>{text.now.resetAbout}</p>
+    <p>{messages.current.resetAbout}</p>
     {#if world.lessonId !== undefined}
-      <button class="action" onclick={() => void resetLesson()}>{text.now.resetLesson}</button>
+      <button class="action" onclick={() => void resetLesson()}
+        >{messages.current.resetLesson}</button
+      >
     {/if}
-    <button class="action" onclick={() => void resetAll()}>{text.now.resetAll}</button>
+    <button class="action" onclick={() => void resetAll()}>{messages.current.resetAll}</button>
   </div>
 </div>
 

@@ -6,7 +6,7 @@
   import type { Result } from './search.ts';
   import Section from './Section.svelte';
   import { clearFilters, filters } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   interface Props {
     results: readonly Result[];
@@ -28,8 +28,8 @@
 {#each GROUPS as [kind, name] (kind)}
   {@const found = results.filter(({ entry }) => entry.kind === kind)}
   {#if found.length > 0}
-    <Section id={name} title={text.now[name]}>
-      {#snippet aside()}{text.now.results(found.length)}{/snippet}
+    <Section id={name} title={messages.current[name]}>
+      {#snippet aside()}{messages.current.results(found.length)}{/snippet}
       <ul class="entries">
         {#each found as { entry, matches } (entry.id)}<Entry {entry} {query} {matches} />{/each}
       </ul>
@@ -39,15 +39,15 @@
 
 <div class={results.length === 0 ? 'empty' : 'more'}>
   {#if results.length === 0}
-    <h2>{text.now.noResults}</h2>
-    {#if unfiltered === 0}<p>{text.now.noResultsHelp}</p>{/if}
+    <h2>{messages.current.noResults}</h2>
+    {#if unfiltered === 0}<p>{messages.current.noResultsHelp}</p>{/if}
   {/if}
   {#if query.length > 0 && unfiltered > results.length}
     <button class="action" onclick={() => clearFilters(filters.query)}>
-      {text.now.hiddenByFilters(unfiltered)}
+      {messages.current.hiddenByFilters(unfiltered)}
     </button>
   {:else}
-    <button class="action" onclick={() => clearFilters()}>{text.now.showAll}</button>
+    <button class="action" onclick={() => clearFilters()}>{messages.current.showAll}</button>
   {/if}
 </div>
 

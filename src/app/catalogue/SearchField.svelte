@@ -2,7 +2,7 @@
   /** A search field. `/` focuses it; Escape empties it before it closes the catalogue. */
   import Icon from '../ui/Icon.svelte';
   import CatalogueIcon from './CatalogueIcon.svelte';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   interface Props {
     value: string;
@@ -51,7 +51,7 @@
   />
   {#if typed === ''}<kbd aria-hidden="true">/</kbd>
   {:else}
-    <button class="button" aria-label={text.now.clearSearch} onclick={clear}>
+    <button class="button" aria-label={messages.current.clearSearch} onclick={clear}>
       <Icon name="close" />
     </button>
   {/if}

@@ -3,7 +3,7 @@
   import { textOfSpan } from '../../worker/protocol.ts';
   import { addressOfLesson } from '../session/address.ts';
   import Icon from '../ui/Icon.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import type { SheetSection } from './cheat-sheet.ts';
   import { contents } from './entries.ts';
@@ -11,7 +11,7 @@
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import { linkTarget } from './state.svelte.ts';
-  import { text } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { section, query }: { section: SheetSection; query: readonly QueryWord[] } = $props();
 
@@ -32,7 +32,7 @@
     } catch {
       const code = button.parentElement?.querySelector('code');
       if (code) getSelection()?.selectAllChildren(code);
-      world.notify(text.now.copyFailed, 'bad');
+      world.notify(messages.current.copyFailed, 'bad');
     }
   }
 </script>
@@ -40,14 +40,14 @@
 <article>
   <h2>
     <a href={addressOfLesson(section.id)} target={linkTarget()}
-      >{contents.byId.get(section.id)?.title[words.language]}</a
+      >{contents.byId.get(section.id)?.title[i18n.language]}</a
     >
   </h2>
   <div class="parts">
     {#if section.terms.length + section.facts.length > 0}
       <div>
         {#if section.facts.length > 0}
-          <h3>{text.now.facts}</h3>
+          <h3>{messages.current.facts}</h3>
           <ul class="facts">
             {#each section.facts as spans, at (at)}
               <li>
@@ -63,7 +63,7 @@
           </ul>
         {/if}
         {#if section.terms.length > 0}
-          <h3>{text.now.terms}</h3>
+          <h3>{messages.current.terms}</h3>
           <dl>
             {#each section.terms as { name, definition }, at (at)}
               <div>
@@ -77,7 +77,7 @@
     {/if}
     <div>
       {#if section.commands.length > 0}
-        <h3>{text.now.commands}</h3>
+        <h3>{messages.current.commands}</h3>
         <ul class="commands">
           {#each section.commands as { command, comment } (command)}
             <li>
@@ -86,7 +86,7 @@
               <button
                 class="button screen-only"
                 class:copied={copied === command}
-                aria-label={text.now.copy(command)}
+                aria-label={messages.current.copy(command)}
                 onclick={(event) => void copy(command, event.currentTarget)}
               >
                 {#if copied === command}<Icon name="tick" />{:else}<CatalogueIcon
@@ -96,10 +96,10 @@
             </li>
           {/each}
         </ul>
-        <p class="unseen" role="status">{copied === undefined ? '' : text.now.copied}</p>
+        <p class="unseen" role="status">{copied === undefined ? '' : messages.current.copied}</p>
       {/if}
       {#if section.links.length > 0}
-        <h3>{text.now.documentation}</h3>
+        <h3>{messages.current.documentation}</h3>
         <ul class="links">
           {#each section.links as { link, href }, at (at)}
             <li><a {href} target="_blank" rel="noopener">{link}</a></li>

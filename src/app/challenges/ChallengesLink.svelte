@@ -1,9 +1,11 @@
 <script lang="ts">
   /** A link to the challenges in the catalogue. */
-  import { broken } from './broken-words.ts';
+  import { challengeMessages } from './messages.ts';
 </script>
 
-<a href="#challenges"><b>{broken.now.broken}</b><span>{broken.now.about}</span></a>
+<a href="#challenges"
+  ><b>{challengeMessages.current.broken}</b><span>{challengeMessages.current.about}</span></a
+>
 
 <style>
   a {

@@ -3,7 +3,7 @@
    * The console as plain text with an ordinary input field, for screen readers and touch screens.
    */
   import { onMount, tick } from 'svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { splitAtAddresses } from './addresses.ts';
@@ -87,7 +87,7 @@
     class="log"
     role="log"
     aria-live="polite"
-    aria-label={words.now.consoleLog}
+    aria-label={i18n.current.consoleLog}
     tabindex="0"
     bind:this={log}
   >
@@ -109,7 +109,7 @@
     <input
       bind:this={field}
       bind:value
-      aria-label={words.now.commandLine}
+      aria-label={i18n.current.commandLine}
       autocomplete="off"
       autocapitalize="off"
       autocorrect="off"
@@ -119,7 +119,7 @@
       onkeydown={press}
       onpaste={paste}
     />
-    <button class="button" type="submit">{words.now.run}</button>
+    <button class="button" type="submit">{i18n.current.run}</button>
   </form>
 </div>
 

@@ -3,7 +3,7 @@
    * Lists the clicked commands that wait for the prompt, with the reason and a button to fix it.
    */
   import { messages } from '../lesson/words/index.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import { clearPromptBlocker, promptBlocker } from './prompt-blocker.ts';
@@ -15,7 +15,7 @@
   const [reason, remedy] = $derived(
     {
       editor: [messages.current.waitsForEditor],
-      paused: [messages.current.waitsForClock, words.now.play],
+      paused: [messages.current.waitsForClock, i18n.current.play],
       shell: [messages.current.waitsForExit, messages.current.typeExit],
       unfinished: [messages.current.waitsForQuote, 'Ctrl+C'],
       running: [messages.current.waitsForCommand, 'Ctrl+C'],
@@ -32,7 +32,7 @@
   </div>
   {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker()}>{remedy}</button
     >{/if}
-  <button class="button" onclick={() => shell.cancelWaiting()}>{words.now.cancel}</button>
+  <button class="button" onclick={() => shell.cancelWaiting()}>{i18n.current.cancel}</button>
 </div>
 
 <style>

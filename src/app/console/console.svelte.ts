@@ -1,6 +1,6 @@
 /** The console's state: the line, history, completion and pasting. Both console views share it. */
 import { world } from '../state/world.svelte.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 
@@ -114,7 +114,7 @@ class Console {
   refusePaste(text: string): void {
     this.refusedPaste = text;
     world.notify(
-      words.now.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
+      i18n.current.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
       'bad',
     );
   }
@@ -151,7 +151,7 @@ class Console {
     if (world.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
-    world.notice = { text: words.now.notInThisStep(refused), kind: 'bad', isOfLast: true };
+    world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', isOfLast: true };
   }
 
   #saveHistory(): void {

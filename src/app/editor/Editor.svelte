@@ -6,7 +6,7 @@
   import { messages } from '../lesson/words/index.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
   import { EditorFiles } from './files.svelte.ts';
@@ -264,7 +264,7 @@
         />
       {:else}
         <select
-          aria-label={words.now.file}
+          aria-label={i18n.current.file}
           value={files.path}
           onchange={(event) => open(event.currentTarget.value)}
           onfocus={() => void files.list()}
@@ -308,7 +308,7 @@
         title={messages.current.applyHint}
         disabled={files.isReadOnly || text === undefined}
         aria-busy={isApplying}
-        onclick={() => void apply()}><Icon name="play" />{words.now.apply}</button
+        onclick={() => void apply()}><Icon name="play" />{i18n.current.apply}</button
       >
       <button
         class="button resize"

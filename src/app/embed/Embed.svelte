@@ -10,7 +10,7 @@
   import { closeCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { parseEmbedCommand, type EmbedCommand, progressOf } from './messages.ts';
 
@@ -81,7 +81,7 @@
     return undefined;
   }
 
-  const ownWindow = $derived(words.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
+  const ownWindow = $derived(i18n.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
   /** The address of the same lesson in a full window. */
   const fullPageAddress = $derived.by(() => {
     const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });

@@ -3,7 +3,7 @@
   import type { Action } from '../state/actions.ts';
   import { hasColumn } from '../layout/breakpoints.ts';
   import { drawLater } from '../stage/render-loop.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import PanelNarration from '../narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
@@ -24,7 +24,7 @@
   $effect(() => {
     void world.version;
     void world.now;
-    void words.language;
+    void i18n.language;
     if (world.version === 0) return;
     timer ??= drawLater(300, () => {
       timer = undefined;
@@ -32,8 +32,8 @@
       // Once the user has seen the past, rewinding is no longer suggested.
       hasLookedBack ||= isInPast;
       suggestion = isInPast
-        ? { text: world.playback.isServed ? words.now.servedPast : messages.current.tryPast }
-        : suggestionFor(world.model, { ...words.now, ...messages.current }, hasLookedBack);
+        ? { text: world.playback.isServed ? i18n.current.servedPast : messages.current.tryPast }
+        : suggestionFor(world.model, { ...i18n.current, ...messages.current }, hasLookedBack);
     });
   });
   $effect(() => () => clearTimeout(timer));

@@ -3,7 +3,7 @@
   import { isServed } from '../state/served.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { firstLesson } from '../lesson/fetch-lesson.ts';
 
@@ -17,24 +17,24 @@
 </script>
 
 <div class="body welcome">
-  <h2>{words.now.welcome}</h2>
-  <p>{words.now.welcomeWhat}</p>
+  <h2>{i18n.current.welcome}</h2>
+  <p>{i18n.current.welcomeWhat}</p>
   {#if isServed()}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
     {#await firstLesson() then lesson}
       <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener"
-        >{words.now.begin}</a
+        >{i18n.current.begin}</a
       >
     {/await}
   {:else}
     <button class="big" disabled={isBeginning} onclick={() => void start()}
-      >{isBeginning ? words.now.loading : words.now.begin}</button
+      >{isBeginning ? i18n.current.loading : i18n.current.begin}</button
     >
   {/if}
   <div class="others">
-    <a class="around" href="#lessons">{words.now.browseLessons}</a>
+    <a class="around" href="#lessons">{i18n.current.browseLessons}</a>
     <button class="around" onclick={() => (settings.hasLookedAround = true)}
-      >{words.now.lookAround}</button
+      >{i18n.current.lookAround}</button
     >
   </div>
 </div>

@@ -6,11 +6,11 @@
   import { lessonInAddress } from '../session/address.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
   import ClusterView from '../stage/ClusterView.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { handoutPlayer } from './handout-player.svelte.ts';
   import HandoutPage from './HandoutPage.svelte';
-  import { printed } from './words.ts';
+  import { messages } from './messages.ts';
 
   const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
   let hasSolution = $state(true);
@@ -22,7 +22,7 @@
   settings.theme = 'chart';
   $effect.pre(() => applySettings());
   $effect(() => {
-    document.title = `${lesson.words?.title ?? printed.now.handout} · ${words.now.appName}`;
+    document.title = `${lesson.words?.title ?? messages.current.handout} · ${i18n.current.appName}`;
   });
 
   onMount(() => {
@@ -50,31 +50,33 @@
 <div class="desk">
   <header>
     <label
-      >{printed.now.lesson}
+      >{messages.current.lesson}
       <select value={id} onchange={choose}>
         {#each courses as course (course.id)}
-          <optgroup label={course.title[words.language]}>
+          <optgroup label={course.title[i18n.language]}>
             {#each [...course.lessons, ...course.demos, ...course.sandboxes] as each (each.id)}
-              <option value={each.id}>{each.title[words.language]}</option>
+              <option value={each.id}>{each.title[i18n.language]}</option>
             {/each}
           </optgroup>
         {/each}
       </select></label
     >
-    <label><input type="checkbox" bind:checked={hasSolution} /> {printed.now.withSolution}</label>
+    <label
+      ><input type="checkbox" bind:checked={hasSolution} /> {messages.current.withSolution}</label
+    >
     <span></span>
     <button
       class="button"
       lang={settings.language === 'en' ? 'zh' : 'en'}
       onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-      >{words.now.language}</button
+      >{i18n.current.language}</button
     >
     <button class="print" disabled={picture === ''} onclick={() => print()}
-      >{printed.now.print}</button
+      >{messages.current.print}</button
     >
   </header>
   <main>
-    {#if hasFailed}<p role="alert">{printed.now.failed}</p>
+    {#if hasFailed}<p role="alert">{messages.current.failed}</p>
     {:else if lesson.words && lesson.module}
       <HandoutPage
         lesson={lesson.words}
@@ -89,7 +91,7 @@
       <div class="making">
         {#if lesson.module}
           {@const { length } = lesson.module.lesson.steps}
-          <p role="status">{printed.now.preparing(handoutPlayer.steps.length, length)}</p>
+          <p role="status">{messages.current.preparing(handoutPlayer.steps.length, length)}</p>
         {/if}
         <div class="stage-of-paper" bind:this={stage}>
           <ClusterView covered={0} onmenu={() => undefined} />

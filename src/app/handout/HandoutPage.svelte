@@ -3,10 +3,10 @@
    * The handout's content: tasks, questions and the final cluster, then the solution on a new page.
    */
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
   import HandoutText from './HandoutText.svelte';
-  import { printed } from './words.ts';
+  import { messages } from './messages.ts';
 
   let {
     lesson,
@@ -35,8 +35,8 @@
   const optionsOf = ({ predict }: StepWords) => Object.entries(predict?.options ?? {});
   const lineOf = (action: LearnerAction): string => {
     if ('command' in action) return action.command;
-    if ('fault' in action) return printed.now.byHand(action.fault);
-    if ('visit' in action) return printed.now.visit(action.visit);
+    if ('fault' in action) return messages.current.byHand(action.fault);
+    if ('visit' in action) return messages.current.visit(action.visit);
     if ('tell' in action)
       return `→ ${typeof action.answer === 'string' ? action.answer : action.answer.name}`;
     return 'write' in action ? `${action.write}:\n${action.text}` : '';
@@ -58,11 +58,11 @@
   {/each}
 {/snippet}
 
-<article lang={words.language === 'zh' ? 'zh-CN' : 'en'}>
+<article lang={i18n.language === 'zh' ? 'zh-CN' : 'en'}>
   <section>
     <header>
       <h1>{lesson.title}</h1>
-      <span class="name">{printed.now.name}</span>
+      <span class="name">{messages.current.name}</span>
     </header>
     <p class="about">{lesson.about}</p>
     <ol class="steps">
@@ -105,13 +105,13 @@
              nodes. -->
         <!-- eslint-disable-next-line svelte/no-at-html-tags -->
         {@html picture}
-        <figcaption>{printed.now.inTheEnd}</figcaption>
+        <figcaption>{messages.current.inTheEnd}</figcaption>
       </figure>
     {/if}
   </section>
   {#if hasSolution}
     <section class="solution">
-      <h2>{printed.now.solution(lesson.title)}</h2>
+      <h2>{messages.current.solution(lesson.title)}</h2>
       <ol class="steps">
         {#each steps as { id, said, done } (id)}
           <li>

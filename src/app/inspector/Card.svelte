@@ -4,8 +4,8 @@
    */
   import type { CardView, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
-  import { words } from '../words/index.svelte.ts';
-  import { inspectorWords } from '../words/inspector.ts';
+  import { i18n } from '../words/index.svelte.ts';
+  import { inspectorMessages } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();
@@ -36,7 +36,7 @@
   {/if}
 </dl>
 {#each held as { title, columns, rows } (title)}
-  <h3>{words.now.tables(title)}</h3>
+  <h3>{i18n.current.tables(title)}</h3>
   {#if title === 'Data'}
     <dl class="data">
       {#each rows as [key, value = ''] (key)}
@@ -46,7 +46,9 @@
     </dl>
     {#if card.kind === 'Secret'}
       <button class="button" onclick={() => (revealedUid = isHidden ? card.uid : '')}
-        >{isHidden ? inspectorWords.now.showValues : inspectorWords.now.hideValues}</button
+        >{isHidden
+          ? inspectorMessages.current.showValues
+          : inspectorMessages.current.hideValues}</button
       >
     {/if}
   {:else}
@@ -67,7 +69,7 @@
   {/if}
 {/each}
 {#if users.length > 0}
-  <h3>{inspectorWords.now.usedBy}</h3>
+  <h3>{inspectorMessages.current.usedBy}</h3>
   <ul>
     {#each users as { uid, name } (uid)}
       <li>

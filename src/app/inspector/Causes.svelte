@@ -4,8 +4,8 @@
   import { formatClock } from '../ui/format-time.ts';
   import { reasonText } from '../words/reason-text.ts';
   import { displayUser } from '../words/display-user.ts';
-  import { words } from '../words/index.svelte.ts';
-  import { inspectorWords } from '../words/inspector.ts';
+  import { i18n } from '../words/index.svelte.ts';
+  import { inspectorMessages } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
   import { groupCauses } from './cause-groups.ts';
 
@@ -14,8 +14,10 @@
   const chain = $derived(groupCauses(causes));
 
   const did = (verb: string): string => {
-    if (verb === 'create') return inspectorWords.now.madeIt;
-    return verb === 'delete' ? inspectorWords.now.deletedIt : inspectorWords.now.changedIt;
+    if (verb === 'create') return inspectorMessages.current.madeIt;
+    return verb === 'delete'
+      ? inspectorMessages.current.deletedIt
+      : inspectorMessages.current.changedIt;
   };
 </script>
 
@@ -26,7 +28,7 @@
       <ol>
         {#each link.steps as step, at (at)}
           <li>
-            <button class="number" title={words.now.goThere} onclick={() => world.seek(step.at)}
+            <button class="number" title={i18n.current.goThere} onclick={() => world.seek(step.at)}
               >{formatClock(step.at, 2)}</button
             >
             <div>

@@ -3,7 +3,7 @@
    * Draws a live statechart: its states and arrows, the current state, and the pending transitions.
    */
   import type { ChartView } from '../../worker/protocol.ts';
-  import { inspectorWords } from '../words/inspector.ts';
+  import { inspectorMessages } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
   import { STATE_HEIGHT, isActiveState, planChart, nextTransitions } from './chart-layout.ts';
 
@@ -20,7 +20,7 @@
   <figcaption>
     <b>{chart.id}</b>
     {chart.subject}
-    <span>{inspectorWords.now.stateNow}: <b>{chart.value}</b></span>
+    <span>{inspectorMessages.current.stateNow}: <b>{chart.value}</b></span>
   </figcaption>
   <svg {width} height={plan.height} aria-hidden="true">
     <defs>

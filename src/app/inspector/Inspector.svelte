@@ -9,8 +9,8 @@
   import { nameOf, subjectOf, termOf } from '../state/subject.ts';
   import { cardMeanings } from '../words/card-meanings.ts';
   import type { PageMessages } from '../words/en.ts';
-  import { words } from '../words/index.svelte.ts';
-  import { inspectorWords } from '../words/inspector.ts';
+  import { i18n } from '../words/index.svelte.ts';
+  import { inspectorMessages } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
   import Card from './Card.svelte';
   import Chart from './Chart.svelte';
@@ -68,7 +68,7 @@
 
   const actions = $derived.by(() => {
     void world.version;
-    return actionsFor(key, world.model, words.now);
+    return actionsFor(key, world.model, i18n.current);
   });
   const name = $derived.by(() => {
     void world.version;
@@ -77,7 +77,7 @@
   const meaning = $derived.by(() => {
     void world.version;
     const term = termOf(key, world.model);
-    return words.meaning(term) || (cardMeanings[term as keyof typeof cardMeanings] ?? '');
+    return i18n.meaning(term) || (cardMeanings[term as keyof typeof cardMeanings] ?? '');
   });
   const card = $derived.by(() => {
     void world.version;
@@ -112,7 +112,7 @@
   }
 </script>
 
-<aside class="inspector" aria-label={words.now.inspector}>
+<aside class="inspector" aria-label={i18n.current.inspector}>
   <div class="head">
     <div class="who">
       <div class="kind">{found?.kind ?? ''}</div>
@@ -120,16 +120,16 @@
     </div>
     <button
       class="button"
-      aria-label={words.now.zoomTo}
-      title={words.now.zoomTo}
+      aria-label={i18n.current.zoomTo}
+      title={i18n.current.zoomTo}
       onclick={() => onzoom(key)}
     >
       <Icon name="fit" />
     </button>
     <button
       class="button"
-      aria-label={words.now.close}
-      title={words.now.close}
+      aria-label={i18n.current.close}
+      title={i18n.current.close}
       onclick={(event) => {
         if (event.detail === 0) leaveInspector();
         world.selected = undefined;
@@ -139,9 +139,9 @@
     </button>
   </div>
   {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
-  {#if isGone}<p class="gone" role="status">{inspectorWords.now.gone}</p>{/if}
+  {#if isGone}<p class="gone" role="status">{inspectorMessages.current.gone}</p>{/if}
   {#if actions.length > 0 && !isGone}
-    <div class="actions" role="group" aria-label={inspectorWords.now.actions}>
+    <div class="actions" role="group" aria-label={inspectorMessages.current.actions}>
       {#each actions as action (action.id)}
         <button
           class="act"
@@ -159,7 +159,7 @@
         id="inspect-{each}"
         aria-selected={shown === each}
         tabindex={shown === each ? 0 : -1}
-        onclick={() => (tab = each)}>{words.now[WORDS[each]]}</button
+        onclick={() => (tab = each)}>{i18n.current[WORDS[each]]}</button
       >
     {/each}
   </div>

@@ -6,7 +6,7 @@
   import type { EventLine, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
   import Setup from './Setup.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let {
@@ -128,7 +128,7 @@
   </div>
 {/each}
 {#each more as table (table.title)}
-  <h3>{words.now.tables(table.title)}</h3>
+  <h3>{i18n.current.tables(table.title)}</h3>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" role="region" tabindex="0" aria-label={table.title}>
     <table>

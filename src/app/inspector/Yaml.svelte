@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
-  import { words } from '../words/index.svelte.ts';
-  import { inspectorWords } from '../words/inspector.ts';
+  import { i18n } from '../words/index.svelte.ts';
+  import { inspectorMessages } from '../words/inspector.ts';
 
   let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
   let isCopied = $state(false);
@@ -34,9 +34,9 @@
 
 <div class="row">
   <button class="button" onclick={() => void copy()}
-    >{isCopied ? words.now.copied : words.now.copy}</button
+    >{isCopied ? i18n.current.copied : i18n.current.copy}</button
   >
-  <button class="button" onclick={onedit}>{inspectorWords.now.openInEditor}</button>
+  <button class="button" onclick={onedit}>{inspectorMessages.current.openInEditor}</button>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <pre

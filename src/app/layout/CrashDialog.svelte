@@ -7,7 +7,7 @@
   import { shell } from '../console/console.svelte.ts';
   import { download } from '../ui/download.ts';
   import { type RecoveryOption, recoveryOf } from '../session/recovery.ts';
-  import { crashWords } from '../words/crash.ts';
+  import { crashMessages } from '../words/crash.ts';
   import { world } from '../state/world.svelte.ts';
 
   let dialog: HTMLDialogElement;
@@ -32,8 +32,8 @@
   {#if world.crash}
     {@const crash = world.crash}
     {@const way = recoveryOf(crash, world.recovered)}
-    <h2 id="crash-title">{crashWords.now.crashTitle}</h2>
-    <p>{crashWords.now.crashText}</p>
+    <h2 id="crash-title">{crashMessages.current.crashTitle}</h2>
+    <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>
     <div class="row">
       <button
@@ -42,12 +42,12 @@
           download(
             'kubarium-crash.json',
             JSON.stringify({ ...crash.session, crash: crash.message }),
-          )}>{crashWords.now.crashDownload}</button
+          )}>{crashMessages.current.crashDownload}</button
       >
       <button class="button strong" onclick={() => recover(way)}>
-        {way.without === undefined ? crashWords.now.crashGoOn : crashWords.now.crashGoBack} · {formatClock(
-          way.at,
-        )}
+        {way.without === undefined
+          ? crashMessages.current.crashGoOn
+          : crashMessages.current.crashGoBack} · {formatClock(way.at)}
       </button>
     </div>
   {/if}

@@ -18,7 +18,7 @@
   import Icon from '../ui/Icon.svelte';
   import { hasRoomForEditor, isNarrow } from './breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   const PANES: readonly Pane[] = ['console', 'editor', 'browser', 'events'];
@@ -143,14 +143,14 @@
   }
 </script>
 
-<section class="dock" bind:this={dock} bind:offsetHeight={pixels} aria-label={words.now[pane]}>
+<section class="dock" bind:this={dock} bind:offsetHeight={pixels} aria-label={i18n.current[pane]}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
     class="grip"
     role="separator"
     tabindex="0"
     aria-orientation="horizontal"
-    aria-label={words.now.resizeDock}
+    aria-label={i18n.current.resizeDock}
     aria-valuenow={Math.round(settings[height] * 100)}
     onpointerdown={drag}
     onkeydown={onGripKey}
@@ -166,7 +166,7 @@
           aria-selected={pane === each}
           aria-controls="pane-{each}"
           tabindex={pane === each ? 0 : -1}
-          onclick={() => show(each)}>{words.now[each]}</button
+          onclick={() => show(each)}>{i18n.current[each]}</button
         >
       {/each}
     </div>
@@ -174,8 +174,8 @@
       <button
         class="button plain"
         aria-pressed={settings.isPlainConsole}
-        aria-label={words.now.plainText}
-        title={words.now.plainTextHint}
+        aria-label={i18n.current.plainText}
+        title={i18n.current.plainTextHint}
         onclick={() => (settings.isPlainConsole = !settings.isPlainConsole)}
         ><Icon name="text" /></button
       >
@@ -198,7 +198,7 @@
             onopen={openAddress}
           />{/await}
       {:else}
-        <p class="unseen" id="console-keys">{words.now.consoleKeys}</p>
+        <p class="unseen" id="console-keys">{i18n.current.consoleKeys}</p>
         <TerminalConsole
           onopen={openAddress}
           onleave={() => document.getElementById('tab-console')?.focus()}

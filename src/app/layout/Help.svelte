@@ -3,13 +3,13 @@
   import { type Snippet, onMount } from 'svelte';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
-  import { helpWords } from '../words/help.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { helpMessages } from '../words/help.ts';
+  import { i18n } from '../words/index.svelte.ts';
 
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
   let dialog: HTMLDialogElement;
 
-  const messages = $derived({ ...words.now, ...helpWords[words.language] });
+  const messages = $derived({ ...i18n.current, ...helpMessages[i18n.language] });
 
   onMount(() => dialog.showModal());
 

@@ -3,7 +3,7 @@
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Welcome from '../free-play/Welcome.svelte';
 
@@ -38,17 +38,17 @@
   }
 </script>
 
-<section class="reader" class:up={isUp} aria-label={words.now.reader} onclickcapture={guard}>
+<section class="reader" class:up={isUp} aria-label={i18n.current.reader} onclickcapture={guard}>
   <button
     class="grip"
     aria-expanded={isUp}
-    aria-label={words.now.readerUp}
+    aria-label={i18n.current.readerUp}
     onclick={() => (isUp = !isUp)}
   ></button>
   <button
     class="button fold"
-    aria-label={words.now.readerFold}
-    title={words.now.readerFold}
+    aria-label={i18n.current.readerFold}
+    title={i18n.current.readerFold}
     onclick={() => (settings.isReaderFolded = true)}><Icon name="column" /></button
   >
   {#if world.version === 0 && world.lessonId === undefined}

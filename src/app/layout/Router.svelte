@@ -3,7 +3,7 @@
   import type { LessonModule } from '../../worker/protocol.ts';
   import { fetchLesson } from '../lesson/fetch-lesson.ts';
   import { closeCatalogue, followAddress, route } from '../lesson/route.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();
@@ -22,8 +22,8 @@
   $effect(() => {
     // The catalogue sets its own title.
     if (route.page !== undefined) return;
-    const title = open?.words[words.language].title;
-    document.title = (title === undefined ? '' : `${title} · `) + words.now.appName;
+    const title = open?.words[i18n.language].title;
+    document.title = (title === undefined ? '' : `${title} · `) + i18n.current.appName;
   });
 
   /** F9 must not advance a lesson that the catalogue covers. */

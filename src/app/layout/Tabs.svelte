@@ -5,7 +5,7 @@
 <script lang="ts">
   /** On a phone: chooses the part of the page that is shown. A dot marks a part with something new. */
   import { onMount } from 'svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { tab = $bindable() }: { tab: Tab } = $props();
@@ -21,14 +21,14 @@
   });
 </script>
 
-<nav class="tabs" aria-label={words.now.appName}>
+<nav class="tabs" aria-label={i18n.current.appName}>
   {#each ['stage', 'console', 'inspector'] as const as each (each)}
     <button
       class="button"
       class:news={tab !== each && (each === 'inspector' || (each === 'console' && hasOutput))}
       aria-pressed={tab === each}
       disabled={each === 'inspector' && world.selected === undefined}
-      onclick={() => (tab = each)}>{words.now[each]}</button
+      onclick={() => (tab = each)}>{i18n.current[each]}</button
     >
   {/each}
 </nav>

@@ -4,7 +4,7 @@
   import Popover from '../ui/Popover.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import type { PageMessages } from '../words/en.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
@@ -43,8 +43,8 @@
   {#if settings.isReaderFolded}
     <button
       class="button"
-      aria-label={words.now.readerShow}
-      title={words.now.readerShow}
+      aria-label={i18n.current.readerShow}
+      title={i18n.current.readerShow}
       onclick={() => (settings.isReaderFolded = false)}><Icon name="column" /></button
     >
   {/if}
@@ -57,73 +57,75 @@
       />
       <rect class="capsule" x="6" y="7.500" width="12" height="6" rx="3" />
     </svg>
-    {words.now.appName}
+    {i18n.current.appName}
   </h1>
-  <a class="button" href="#lessons" title={words.now.catalogue}
-    ><Icon name="book" /><span class="word">{words.now.catalogue}</span></a
+  <a class="button" href="#lessons" title={i18n.current.catalogue}
+    ><Icon name="book" /><span class="word">{i18n.current.catalogue}</span></a
   >
   <Popover
-    label={words.now.session}
-    text={words.now.session}
+    label={i18n.current.session}
+    text={i18n.current.session}
     side="below"
     onopen={() => void world.listEarlier()}
   >
     {#if world.playback.isServed}
-      <p class="served">{words.now.servedAbout}</p>
+      <p class="served">{i18n.current.servedAbout}</p>
       <hr />
-      <button class="item" onclick={() => void world.exportSession()}>{words.now.exportFile}</button
+      <button class="item" onclick={() => void world.exportSession()}
+        >{i18n.current.exportFile}</button
       >
     {:else}
-      <h3>{words.now.newWorld}</h3>
+      <h3>{i18n.current.newWorld}</h3>
       {#each WORLDS as [name, word, purpose] (name)}
         <button class="item" onclick={() => void world.openFresh(name)}>
-          <span class="world">{words.now[word]}<br /><i>{words.now[purpose]}</i></span>
+          <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
         </button>
       {/each}
       <hr />
-      <button class="item" onclick={() => void world.exportSession()}>{words.now.exportFile}</button
+      <button class="item" onclick={() => void world.exportSession()}
+        >{i18n.current.exportFile}</button
       >
-      <button class="item" onclick={openFile}>{words.now.importFile}</button>
+      <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
       {#if world.earlier.length > 0}
         <hr />
-        <h3>{words.now.earlierSessions}</h3>
+        <h3>{i18n.current.earlierSessions}</h3>
         {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
           <button class="item" onclick={() => void world.openEarlier(each)}>
-            <code>{each.last}</code><small class="number">{words.now.date(each.savedAt)}</small>
+            <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
           </button>
         {/each}
       {/if}
     {/if}
   </Popover>
   {#if world.playback.isServed}
-    <span class="badge" title={words.now.servedAbout}>{words.now.served}</span>
+    <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
   {/if}
   <span class="space"></span>
   {#if !world.playback.isServed}
-    <button class="button" onclick={share} title={words.now.share}>
-      <Icon name="share" /><span class="word">{words.now.share}</span>
+    <button class="button" onclick={share} title={i18n.current.share}>
+      <Icon name="share" /><span class="word">{i18n.current.share}</span>
     </button>
   {/if}
-  <button class="button wide" onclick={onpresent} title={words.now.present}>
-    <Icon name="present" /><span class="word">{words.now.present}</span>
+  <button class="button wide" onclick={onpresent} title={i18n.current.present}>
+    <Icon name="present" /><span class="word">{i18n.current.present}</span>
   </button>
   <button
     class="button"
     lang={settings.language === 'en' ? 'zh' : 'en'}
-    aria-label={words.now.languageLabel}
-    title={words.now.languageLabel}
+    aria-label={i18n.current.languageLabel}
+    title={i18n.current.languageLabel}
     onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-    >{words.now.language}</button
+    >{i18n.current.language}</button
   >
   <button
     class="button"
-    aria-label={settings.theme === 'abyss' ? words.now.themeToChart : words.now.themeToAbyss}
-    title={settings.theme === 'abyss' ? words.now.themeToChart : words.now.themeToAbyss}
+    aria-label={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
+    title={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
     onclick={() => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss')}
   >
     <Icon name={settings.theme === 'abyss' ? 'sun' : 'moon'} />
   </button>
-  <button class="button" aria-label={words.now.help} title={words.now.help} onclick={onhelp}>
+  <button class="button" aria-label={i18n.current.help} title={i18n.current.help} onclick={onhelp}>
     <Icon name="help" />
   </button>
 </header>

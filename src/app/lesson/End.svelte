@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
   import type { Action } from '../state/actions.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import Blocks from './Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
@@ -55,7 +55,7 @@
           next.minutes,
         )}</small
       >
-      <b>{next.title[words.language]}</b>
+      <b>{next.title[i18n.language]}</b>
     </button>
   {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}
 </div>

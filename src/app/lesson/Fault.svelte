@@ -3,7 +3,7 @@
   import { parseFault } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
 
@@ -23,7 +23,7 @@
   /** The fault's label, as in the context menu, and its target. */
   const text = $derived.by(() => {
     const [what, first = '', second = ''] = filled.split(' ');
-    const { now } = words;
+    const { current: now } = i18n;
     const names: Readonly<Record<string, string>> = {
       'power-off': now.powerOff,
       'power-on': now.powerOn,

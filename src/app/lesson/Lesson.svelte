@@ -7,7 +7,7 @@
   import { isNarrow } from '../layout/breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { broken } from '../challenges/broken-words.ts';
+  import { challengeMessages } from '../challenges/messages.ts';
   import End from './End.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
@@ -60,7 +60,7 @@
       class="course"
       onclick={() => showCatalogue(lesson.isChallenge ? 'challenges' : 'lessons')}
       ><Icon name="left" /><span
-        >{lesson.isChallenge ? broken.now.broken : messages.current.lessons}</span
+        >{lesson.isChallenge ? challengeMessages.current.broken : messages.current.lessons}</span
       ></button
     >
     {#if isLoaded && lesson.course}

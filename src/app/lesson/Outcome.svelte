@@ -3,7 +3,7 @@
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import Blocks from './Blocks.svelte';
-  import { broken } from '../challenges/broken-words.ts';
+  import { challengeMessages } from '../challenges/messages.ts';
   import ChangeCount from '../challenges/ChangeCount.svelte';
   import Guess from './Guess.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -20,7 +20,7 @@
       <svg viewBox="0 0 18 18" aria-hidden="true"
         ><circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" /></svg
       >{lesson.isChallenge
-        ? `${messages.current.fixed} · ${broken.now.cause}`
+        ? `${messages.current.fixed} · ${challengeMessages.current.cause}`
         : messages.current.stepDone}
     </h3>
     {#if step.predict && lesson.prediction?.outcome !== undefined}

@@ -2,7 +2,7 @@
   /**
    * Recommends an unfinished prerequisite to a learner who arrives by a link. Nothing is locked.
    */
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { isFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
@@ -12,7 +12,7 @@
 
 {#if missed}
   <p>
-    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[words.language]}</a>
+    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[i18n.language]}</a>
   </p>
 {/if}
 

@@ -6,7 +6,7 @@
   import { hasLessonColumn } from '../layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
   import Blocks, { type ButtonState } from './Blocks.svelte';
-  import { broken } from '../challenges/broken-words.ts';
+  import { challengeMessages } from '../challenges/messages.ts';
   import Cue from './Cue.svelte';
   import Goals from './Goals.svelte';
   import Guess from './Guess.svelte';
@@ -50,7 +50,7 @@
   const isInQuiz = $derived(wantsQuiz && hasOutcome);
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
   const nextLabel = $derived.by(() => {
-    if (lesson.isChallenge) return broken.now.more;
+    if (lesson.isChallenge) return challengeMessages.current.more;
     if (lesson.isNextStepNew) return messages.current.tryNewStep;
     return lesson.stepIndex + 1 < lesson.steps.length
       ? messages.current.next

@@ -1,7 +1,7 @@
 /** Downloads a lesson when it is opened: the first load has none. */
 import type { LessonModule } from '../../worker/protocol.ts';
 import type { Notice } from '../ui/notice.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
@@ -16,9 +16,9 @@ export async function fetchLesson(id: string): Promise<LessonModule | undefined>
 /** Returns the message for a lesson that `fetchLesson` did not deliver. */
 export async function missingLessonNotice(id: string): Promise<Notice> {
   const list = await import('../state/lessons.ts').catch(() => undefined);
-  if (list?.hasLesson(id) !== false) return { text: words.now.noLesson, kind: 'bad' };
-  const way = { text: words.now.browseLessons, go: () => void (location.hash = 'lessons') };
-  return { text: words.now.unknownLesson(id.slice(0, 60)), kind: 'bad', way };
+  if (list?.hasLesson(id) !== false) return { text: i18n.current.noLesson, kind: 'bad' };
+  const way = { text: i18n.current.browseLessons, go: () => void (location.hash = 'lessons') };
+  return { text: i18n.current.unknownLesson(id.slice(0, 60)), kind: 'bad', way };
 }
 
 /** Returns the id of the first lesson of the path. */

@@ -10,7 +10,7 @@ import type {
   PredictionView,
   StepWords,
 } from '../../worker/protocol.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './route.svelte.ts';
@@ -96,7 +96,7 @@ class OpenLesson {
   }
 
   get words(): LessonWords | undefined {
-    return this.module?.words[words.language];
+    return this.module?.words[i18n.language];
   }
 
   /** The lesson's number in its course, from 1. */

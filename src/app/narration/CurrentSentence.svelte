@@ -3,7 +3,7 @@
    * The current sentence, shown under the cluster view when there is no room for the whole list.
    */
   import { isNarrow } from '../layout/breakpoints.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';
@@ -15,9 +15,9 @@
   });
 </script>
 
-<section class="line" aria-label={words.now.narration}>
+<section class="line" aria-label={i18n.current.narration}>
   <div>
-    {#if newest === undefined}<span>{words.now.noEvents}</span>
+    {#if newest === undefined}<span>{i18n.current.noEvents}</span>
     {:else}{#key newest.id}<SentenceButton activity={newest} />{/key}{/if}
   </div>
   <!-- On wider screens the timeline has these buttons. -->

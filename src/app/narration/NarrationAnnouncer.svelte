@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Announces new sentences to screen readers. After a burst, only the last ones are read. */
   import type { Activity } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { plain } from '../words/narration.ts';
   import { world } from '../state/world.svelte.ts';
   import { visibleNarration } from './visible-narration.ts';
@@ -22,8 +22,8 @@
 
   const spoken = (activity: Activity): string => {
     const { what, why } = sentences.current[activity.did](activity);
-    const reason = why === undefined ? '' : words.now.colon + plain(why);
-    return plain(what) + reason + words.now.fullStop;
+    const reason = why === undefined ? '' : i18n.current.colon + plain(why);
+    return plain(what) + reason + i18n.current.fullStop;
   };
 
   function announce(): void {
@@ -37,7 +37,7 @@
     if (fresh.length === 0) return;
     const more = fresh.length - AT_ONCE;
     announcement = [
-      ...(more > 0 ? [words.now.more(more) + words.now.fullStop] : []),
+      ...(more > 0 ? [i18n.current.more(more) + i18n.current.fullStop] : []),
       ...fresh.slice(-AT_ONCE).map(spoken),
     ].join(' ');
   }

@@ -7,7 +7,7 @@
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { isSlow, drawLater } from '../stage/render-loop.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';
@@ -78,7 +78,7 @@
 
 <section class="story" aria-labelledby="story">
   <header>
-    <h3 id="story">{words.now.narration}</h3>
+    <h3 id="story">{i18n.current.narration}</h3>
     <NarrationSteps onstep={() => (isAtEnd = true)} />
   </header>
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
@@ -96,14 +96,14 @@
           <button
             class="button there"
             tabindex="-1"
-            aria-label={words.now.goThere}
-            title={words.now.goThere}
+            aria-label={i18n.current.goThere}
+            title={i18n.current.goThere}
             onclick={() => world.seek(activity.at)}><Icon name="undo" /></button
           >
         {/if}
       </li>
     {:else}
-      <li class="none">{words.now.noEvents}</li>
+      <li class="none">{i18n.current.noEvents}</li>
     {/each}
   </ol>
 </section>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The text of one sentence, with its actor, objects and labels styled as in the cluster view. */
   import type { Activity } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import type { Phrase } from '../words/narration.ts';
   import { sentences } from './sentences.svelte.ts';
 
@@ -21,9 +21,9 @@
   {/each}
 {/snippet}
 
-{@render phrase(sentence.what)}{#if sentence.why}{words.now.colon}<span class="why"
+{@render phrase(sentence.what)}{#if sentence.why}{i18n.current.colon}<span class="why"
     >{@render phrase(sentence.why)}</span
-  >{/if}{words.now.fullStop}
+  >{/if}{i18n.current.fullStop}
 
 <style>
   b {

@@ -2,7 +2,7 @@
   /** The time left in a wait, such as an image pull, a back-off or an eviction. */
   import type { Activity } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { activity }: { activity: Activity } = $props();
@@ -14,7 +14,7 @@
 {#if left > 0}
   <p aria-hidden="true">
     <span class="bar"><span style:transform="scaleX({share})"></span></span>
-    <span class="number">{words.now.timeLeft(formatClock(left + 999))}</span>
+    <span class="number">{i18n.current.timeLeft(formatClock(left + 999))}</span>
   </p>
 {/if}
 

@@ -11,13 +11,13 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
   import ClusterView from '../stage/ClusterView.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
   import type { PresenterState } from './channel.ts';
   import { remoteCommandOf } from './remote.ts';
-  import { told } from './words.ts';
+  import { messages } from './messages.ts';
 
   let stage: Stage;
   let isFull = $state(false);
@@ -27,7 +27,7 @@
 
   $effect.pre(() => applySettings());
   $effect(() => {
-    document.title = words.now.appName;
+    document.title = i18n.current.appName;
   });
   onMount(() => void world.start(followPresenter()));
 
@@ -86,9 +86,11 @@
     <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
   </div>
 </div>
-{#if !world.isOpen}<p class="waiting" role="status">{told.now.waiting}</p>{/if}
+{#if !world.isOpen}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
-  <button class="button full" onclick={toggleFullScreen}>{told.now.fullScreen} <kbd>F</kbd></button>
+  <button class="button full" onclick={toggleFullScreen}
+    >{messages.current.fullScreen} <kbd>F</kbd></button
+  >
 {/if}
 {#if presenter?.isBlack}<div class="black"></div>{/if}
 

@@ -11,7 +11,7 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import RichText from '../lesson/RichText.svelte';
   import { world } from '../state/world.svelte.ts';
-  import { told } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -45,7 +45,7 @@
     {@render text(end.length > 0 ? end : (recap?.blocks ?? []), true)}
   {:else if step === undefined}
     <p class="main">{lesson.words?.title ?? '…'}</p>
-    <p>{lesson.words?.about ?? told.now.preparing}</p>
+    <p>{lesson.words?.about ?? messages.current.preparing}</p>
   {:else}
     {#if lesson.isOver}
       {@render text(step.done, true)}

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The time of day and the elapsed time, so that the presenter can finish on time. */
-  import { told } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { startedAt }: { startedAt: number | undefined } = $props();
 
@@ -23,7 +23,7 @@
 
 <span class="number">{time}</span>
 {#if startedAt !== undefined}
-  <span class="number since" title={told.now.since}>{since}</span>
+  <span class="number since" title={messages.current.since}>{since}</span>
 {/if}
 
 <style>

@@ -14,14 +14,14 @@
   import RichText from '../lesson/RichText.svelte';
   import StepProgress from '../lesson/StepProgress.svelte';
   import { addressOfHandout } from '../session/address.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { audience } from './audience.svelte.ts';
   import Clock from './Clock.svelte';
   import { demo } from './demo.svelte.ts';
   import Remote from './Remote.svelte';
   import type { RemoteCommand } from './remote.ts';
-  import { told } from './words.ts';
+  import { messages } from './messages.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -37,12 +37,12 @@
   );
   const forwardLabel = $derived(
     {
-      'set-up': told.now.preparing,
-      past: told.now.toNow,
-      question: told.now.play,
-      playing: told.now.faster,
-      over: told.now.next,
-      end: told.now.fromStart,
+      'set-up': messages.current.preparing,
+      past: messages.current.toNow,
+      question: messages.current.play,
+      playing: messages.current.faster,
+      over: messages.current.next,
+      end: messages.current.fromStart,
     }[phase],
   );
 
@@ -65,9 +65,9 @@
 
 <header class="head">
   <div class="row">
-    <button class="course" onclick={() => showCatalogue('demos')}>{told.now.demo}</button>
-    <a href={addressOfHandout(id, words.language)} target="_blank" rel="noopener"
-      >{told.now.handout}</a
+    <button class="course" onclick={() => showCatalogue('demos')}>{messages.current.demo}</button>
+    <a href={addressOfHandout(id, i18n.language)} target="_blank" rel="noopener"
+      >{messages.current.handout}</a
     >
     <Clock startedAt={demo.startedAt} />
   </div>
@@ -77,13 +77,13 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="body" tabindex="0">
-  {#if demo.isBlack}<p class="black" role="status">{told.now.isBlack}</p>{/if}
+  {#if demo.isBlack}<p class="black" role="status">{messages.current.isBlack}</p>{/if}
   {#if step === undefined}
     <p>{lesson.words?.about}</p>
-    <p class="quiet" role="status">{told.now.preparing}</p>
+    <p class="quiet" role="status">{messages.current.preparing}</p>
   {:else}
     {#if phase !== 'end'}
-      <h3>{told.now.say}</h3>
+      <h3>{messages.current.say}</h3>
       <div class="notes"><Blocks blocks={notes} {onact} /></div>
     {/if}
     {#if cue && phase !== 'end' && !lesson.isInPast}
@@ -94,7 +94,7 @@
 
 {#if step}
   <section class="then">
-    <h3>{told.now.press}</h3>
+    <h3>{messages.current.press}</h3>
     {#if phase === 'question'}
       {#each demo.actions as action, index (index)}
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
@@ -102,7 +102,7 @@
         {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
         {:else if 'write' in action}<code>{action.write}</code>{/if}
       {/each}
-    {:else if phase === 'playing'}<p>{told.now.thenWait}</p>
+    {:else if phase === 'playing'}<p>{messages.current.thenWait}</p>
     {:else if phase === 'over' && following}
       <p>
         <RichText
@@ -110,32 +110,32 @@
             following.task.flatMap((block) => ('text' in block ? block.text : []))}
         />
       </p>
-    {:else if phase === 'over'}<p>{told.now.thenEnd}</p>{/if}
+    {:else if phase === 'over'}<p>{messages.current.thenEnd}</p>{/if}
   </section>
 {/if}
 <div class="windows">
   {#if audience.windows.size > 0}
-    <p role="status"><strong>{told.now.isOpen}</strong> {told.now.openAbout}</p>
-    <button class="button quiet" onclick={() => audience.open()}>{told.now.another}</button>
+    <p role="status"><strong>{messages.current.isOpen}</strong> {messages.current.openAbout}</p>
+    <button class="button quiet" onclick={() => audience.open()}>{messages.current.another}</button>
   {:else}
     {#if audience.isBlocked}
       <p role="alert">
-        {told.now.blocked}
-        <a href={audience.address} target="_blank" rel="noopener">{told.now.open}</a>
+        {messages.current.blocked}
+        <a href={audience.address} target="_blank" rel="noopener">{messages.current.open}</a>
       </p>
     {:else}
       <button class="button" onclick={() => audience.open()}
-        ><Icon name="present" />{told.now.open}</button
+        ><Icon name="present" />{messages.current.open}</button
       >
     {/if}
-    <button class="button quiet" onclick={present}>{told.now.here}</button>
+    <button class="button quiet" onclick={present}>{messages.current.here}</button>
   {/if}
 </div>
 <div class="foot">
   <button
     class="button"
-    aria-label={told.now.back}
-    title={told.now.back}
+    aria-label={messages.current.back}
+    title={messages.current.back}
     onclick={() => press('back')}><Icon name="left" /></button
   >
   <NextButton
@@ -145,8 +145,8 @@
   <button
     class="button"
     aria-pressed={demo.isBlack}
-    aria-label={told.now.black}
-    title={told.now.black}
+    aria-label={messages.current.black}
+    title={messages.current.black}
     onclick={() => press('black')}><Icon name="moon" /></button
   >
 </div>

@@ -6,7 +6,7 @@
    */
   import type { Action } from '../state/actions.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();
 </script>
@@ -16,7 +16,7 @@
     <OneScreen {onact} {onleave} />
   {/await}
 {/if}
-<button class="button leave" onclick={onleave}>{words.now.presentLeave}</button>
+<button class="button leave" onclick={onleave}>{i18n.current.presentLeave}</button>
 
 <style>
   /* The smallest font size: 24 px at 1920 x 1080, and proportional on other screens. */

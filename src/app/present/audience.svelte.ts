@@ -4,7 +4,7 @@ import { shell } from '../console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { settings } from '../state/settings.svelte.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { demo } from './demo.svelte.ts';
 import {
@@ -78,7 +78,7 @@ class Audience {
     const { isAtEnd } = lesson;
     const { hovered } = world;
     return {
-      ...{ language: words.language, theme: settings.theme },
+      ...{ language: i18n.language, theme: settings.theme },
       ...{ isBlack, isAtEnd, hovered, line: this.#line },
     };
   }

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { plainText } from '../../worker/protocol.ts';
   import Icon from '../ui/Icon.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
   import { downloadResult } from './download-result.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -16,11 +16,11 @@
   const { module, steps, reached, date } = $derived(certificate);
   const isOwn = $derived(certificate.name === undefined);
   const name = $derived((certificate.name ?? progress.name).trim());
-  const text = $derived(module.words[words.language]);
+  const text = $derived(module.words[i18n.language]);
   const day = $derived(
     Number.isNaN(date.getTime())
       ? ''
-      : date.toLocaleDateString(words.language === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'long' }),
+      : date.toLocaleDateString(i18n.language === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'long' }),
   );
 
   /** Steps have no titles, so each is named by its last goal about the cluster. */
@@ -55,7 +55,7 @@
       >
     {/if}
     <button class="button strong" onclick={() => print()}>{messages.current.print}</button>
-    <button class="button" aria-label={words.now.close} onclick={() => dialog.close()}
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}
       ><Icon name="close" /></button
     >
   </div>
@@ -67,7 +67,7 @@
         />
         <rect x="1.5" y="3" width="21" height="18" rx="6" />
         <rect x="6" y="7.5" width="12" height="6" rx="3" />
-      </svg>{words.now.appName}
+      </svg>{i18n.current.appName}
     </p>
     <h2 id="certificate-title">{messages.current.certificate}</h2>
     <p class="name">{name}</p>

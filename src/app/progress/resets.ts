@@ -1,13 +1,13 @@
 /** Resets the step, the lesson or all progress. Each shows a notice with an Undo button. */
 import { removeLessons, saveSession, LESSON_KEY_PREFIX } from '../session/store.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
 import { messages } from '../lesson/words/index.ts';
 
 function notifyWithUndo(text: string, restore: () => Promise<void>): void {
-  const way = { text: words.now.undo, go: () => void restore() };
+  const way = { text: i18n.current.undo, go: () => void restore() };
   world.notice = { text, kind: 'good', way, isOfLast: true };
 }
 

@@ -2,7 +2,7 @@
 import type { SessionDifference, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
 import { settings } from '../state/settings.svelte.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 
 const en = {
@@ -35,7 +35,7 @@ export function showDifferences(
   session: SessionFile,
 ): void {
   const go = (): void => download('kubarium-session.json', JSON.stringify(session));
-  world.notify(describeAll(differences), 'bad', { text: words.now.download, go });
+  world.notify(describeAll(differences), 'bad', { text: i18n.current.download, go });
 }
 
 /** Describes the first difference and counts the others. */

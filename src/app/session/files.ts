@@ -1,7 +1,7 @@
 /** Reads files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { checkSession, isRefusal } from './check.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { refusalText } from '../words/refusals.ts';
 import { world } from '../state/world.svelte.ts';
 
@@ -32,7 +32,7 @@ async function openSession(session: SessionFile): Promise<void> {
   world.notice = undefined;
   if (!(await world.openSession(session))) return;
   // A notice about differences from the saved session takes priority.
-  world.notice ??= { text: words.now.sessionImported, kind: 'good' };
+  world.notice ??= { text: i18n.current.sessionImported, kind: 'good' };
   if ('result' in session)
     await (await import('../progress/certificate.ts')).verifyCertificate(session);
 }
@@ -49,7 +49,7 @@ export async function readManifest(file: File, opened: (text: string) => void): 
 export async function readFileText(file: File): Promise<string | undefined> {
   if (file.size > FILE_MAX) {
     world.notify(
-      words.now.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`),
+      i18n.current.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`),
       'bad',
     );
     return undefined;
@@ -57,6 +57,6 @@ export async function readFileText(file: File): Promise<string | undefined> {
   const { savedText } = await import('../../worker/saved.ts');
   const text = savedText(new Uint8Array(await file.arrayBuffer()));
   if (typeof text === 'string') return text;
-  world.notify(words.now.fileNoUnicode(text.line), 'bad');
+  world.notify(i18n.current.fileNoUnicode(text.line), 'bad');
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** Copies a link that contains the whole session to the clipboard. */
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from './share.ts';
 
@@ -10,17 +10,17 @@ export async function share(): Promise<void> {
   const session = await world.director?.export();
   const fragment = session === undefined ? undefined : toFragment(session);
   if (fragment === undefined) {
-    return world.notify(words.now.shareTooLong, 'bad', world.exportAction);
+    return world.notify(i18n.current.shareTooLong, 'bad', world.exportAction);
   }
   const link = location.origin + location.pathname + fragment;
   try {
     await navigator.clipboard.writeText(link);
-    const { shareCopied, shareFromHere, shareLong } = words.now;
+    const { shareCopied, shareFromHere, shareLong } = i18n.current;
     if (link.length > LONG) return world.notify(shareLong, 'good', world.exportAction);
     world.notify(session?.at === undefined ? shareCopied : shareFromHere, 'good');
   } catch {
     // Put the link in the address bar to be copied by hand. The next input removes it.
     history.replaceState(null, '', location.search + fragment);
-    world.notify(words.now.shareInAddress, 'good');
+    world.notify(i18n.current.shareInAddress, 'good');
   }
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The cluster view as text: a tree for arrow keys and screen readers. */
   import { enterInspector } from '../layout/focus-areas.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { drawLater } from './render-loop.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
@@ -24,11 +24,11 @@
   // Update the text at most a few times a second, however fast the simulation runs.
   $effect(() => {
     void world.version;
-    void words.language;
+    void i18n.language;
     void setupOverlay.module;
     timer ??= drawLater(world.model.pods.size > 60 ? 700 : 250, () => {
       timer = undefined;
-      shown = outline(world.model, words.now, setupOverlay.module?.branches);
+      shown = outline(world.model, i18n.current, setupOverlay.module?.branches);
     });
   });
 
@@ -78,7 +78,7 @@
   class="tree unseen"
   class:crowded={rows.length > MANY_ROWS}
   role="tree"
-  aria-label="{words.now.stage}. {words.now.stageHelp}"
+  aria-label="{i18n.current.stage}. {i18n.current.stageHelp}"
   id="stage-tree"
   bind:this={list}
   onkeydown={press}

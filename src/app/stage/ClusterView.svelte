@@ -12,7 +12,7 @@
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { nameOf, termOf } from '../state/subject.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { isSlow, startRenderLoop } from './render-loop.ts';
   import { Camera, BASE_FONT_SIZE, transformToFit, unitOf } from './camera.ts';
@@ -68,19 +68,19 @@
       ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
       : '';
     const looks = [selected, hovered, focused, ...expanded, ...cued.keys].join();
-    return `${words.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}`;
+    return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}`;
   }
 
   const sceneMessages = () => ({
-    off: words.now.stageOff,
-    cut: words.now.cableCut,
-    cordoned: words.now.stageCordoned,
-    allReady: words.now.stageAllReady,
-    notReady: words.now.stageNotReady,
-    old: words.now.stageOld,
-    reserved: words.now.stageReserved,
-    memory: words.now.stageMemory,
-    first: words.now.stageFirst,
+    off: i18n.current.stageOff,
+    cut: i18n.current.cableCut,
+    cordoned: i18n.current.stageCordoned,
+    allReady: i18n.current.stageAllReady,
+    notReady: i18n.current.stageNotReady,
+    old: i18n.current.stageOld,
+    reserved: i18n.current.stageReserved,
+    memory: i18n.current.stageMemory,
+    first: i18n.current.stageFirst,
   });
 
   function redraw(): void {
@@ -323,7 +323,7 @@
     if (key === undefined || key.startsWith('machine/')) return undefined;
     const pod = world.model.pods.get(key);
     if (pod === undefined) {
-      return { text: nameOf(key, world.model), meaning: words.meaning(termOf(key, world.model)) };
+      return { text: nameOf(key, world.model), meaning: i18n.meaning(termOf(key, world.model)) };
     }
     const labels = flagsOf(pod.labels).map(({ text }) => text);
     const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}`;
@@ -351,7 +351,7 @@
     !hasManyPods &&
     !isSlowDevice}
   class:far={isFar}
-  aria-label={words.now.stage}
+  aria-label={i18n.current.stage}
   bind:this={host}
 >
   <!-- The tree below offers the same content and actions to the keyboard and screen readers. -->
@@ -404,16 +404,16 @@
   <div class="lens" style:right="{10 + covered}px">
     <button
       class="button"
-      aria-label={words.now.zoomIn}
-      title={words.now.zoomIn}
+      aria-label={i18n.current.zoomIn}
+      title={i18n.current.zoomIn}
       onclick={() => zoomBy(1.5)}
     >
       <Icon name="plus" />
     </button>
     <button
       class="button"
-      aria-label={words.now.zoomOut}
-      title={words.now.zoomOut}
+      aria-label={i18n.current.zoomOut}
+      title={i18n.current.zoomOut}
       onclick={() => zoomBy(1 / 1.5)}
     >
       <Icon name="minus" />
@@ -421,8 +421,8 @@
     {#if isZoomed}
       <button
         class="button"
-        aria-label={words.now.zoomFit}
-        title={words.now.zoomFit}
+        aria-label={i18n.current.zoomFit}
+        title={i18n.current.zoomFit}
         onclick={() => showAll()}
       >
         <Icon name="fit" />

@@ -5,7 +5,7 @@
    */
   import type { ReplayProgress } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   /** Real ms before anything is shown, and between two polls of the progress. */
@@ -45,17 +45,17 @@
 <div class="said" role="status" data-open={!isLoading}>
   {#if isStarting}
     <div class="way">
-      {words.now.starting}
-      <p>{words.now.startingType}</p>
+      {i18n.current.starting}
+      <p>{i18n.current.startingType}</p>
     </div>
   {/if}
 </div>
 {#if progress && !isStarting}
-  {@const text = words.now.replayed(formatClock(progress.now, 1), formatClock(progress.until))}
+  {@const text = i18n.current.replayed(formatClock(progress.now, 1), formatClock(progress.until))}
   <div
     class="way number"
     role="progressbar"
-    aria-label={words.now.seeking}
+    aria-label={i18n.current.seeking}
     aria-valuemin="0"
     aria-valuemax={Math.round(progress.until)}
     aria-valuenow={Math.round(progress.now)}
@@ -65,7 +65,7 @@
     <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
   </div>
 {:else if world.version === 0 && !isStarting}
-  <div class="opening">{words.now.loading}</div>
+  <div class="opening">{i18n.current.loading}</div>
 {/if}
 
 <style>

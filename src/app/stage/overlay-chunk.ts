@@ -1,7 +1,7 @@
 /** The setup overlay's chunk, which is loaded when a machine first needs it. */
 import { createOverlay } from '../../scene/overlay/overlay.ts';
 import type { MachineView } from '../../worker/protocol.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { setupMessages } from '../words/setup.en.ts';
 import { world } from '../state/world.svelte.ts';
 import type { OutlineNode } from './outline.ts';
@@ -9,7 +9,7 @@ import { type SetupSection, sectionsOf } from './setup-outline.ts';
 
 export { figures as layer } from '../../scene/overlay/layer.ts';
 
-const currentMessages = () => words.chinese?.setupMessages ?? setupMessages;
+const currentMessages = () => i18n.chinese?.setupMessages ?? setupMessages;
 
 /** Returns the overlay in the current language. */
 export const overlay = () => createOverlay(currentMessages());

@@ -40,7 +40,7 @@ import { AutoSaver } from '../session/auto-saver.ts';
 import { beforeNextDraw } from '../stage/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 import { refusalText } from '../words/refusals.ts';
 
 type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
@@ -93,7 +93,7 @@ class World {
       const session = await this.director?.export();
       if (session !== undefined) await this.#keeper.save(session);
     },
-    () => isEmbedded() || this.notify(words.now.saveFailed, 'bad', this.exportAction),
+    () => isEmbedded() || this.notify(i18n.current.saveFailed, 'bad', this.exportAction),
   );
   readonly #keeper = new SessionKeeper();
   /** Whether playback was paused because the user was away. */
@@ -144,14 +144,14 @@ class World {
       resume: () => {
         this.#isAutoPaused = false;
         this.play();
-        this.notify(words.now.unwatched, 'good');
+        this.notify(i18n.current.unwatched, 'good');
       },
     });
   }
 
   #onConnection(isThere: boolean): void {
-    if (isThere) this.notify(words.now.servedBack, 'good');
-    else this.notify(words.now.servedLost, 'bad');
+    if (isThere) this.notify(i18n.current.servedBack, 'good');
+    else this.notify(i18n.current.servedLost, 'bad');
   }
 
   /** Shows a notice if a call fails, as when a served world refuses it or disconnects. */
@@ -185,7 +185,7 @@ class World {
     // Keep the damaged session, and save further work under a new key.
     await this.#keeper.startNew();
     const go = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
-    this.notify(words.now.saveDamaged, 'bad', { text: words.now.download, go });
+    this.notify(i18n.current.saveDamaged, 'bad', { text: i18n.current.download, go });
     return false;
   }
 
@@ -377,7 +377,7 @@ class World {
 
   /** The notice action that exports the session, for when it cannot be stored or shared. */
   get exportAction(): Notice['way'] {
-    return { text: words.now.exportFile, go: () => void this.exportSession() };
+    return { text: i18n.current.exportFile, go: () => void this.exportSession() };
   }
 
   async exportSession(): Promise<void> {
@@ -432,8 +432,8 @@ class World {
       await this.switchBranch(taken.branch, isEnd ? undefined : Math.max(now, taken.at));
       if (playback.isPlaying) this.play();
     };
-    const way = { text: words.now.redo, go: () => void go() };
-    this.notice = { text: words.now.undone(taken.what), kind: 'good', way, isOfLast: true };
+    const way = { text: i18n.current.redo, go: () => void go() };
+    this.notice = { text: i18n.current.undone(taken.what), kind: 'good', way, isOfLast: true };
   };
 
   switchBranch = async (id: string, at?: number): Promise<void> => {
@@ -463,7 +463,7 @@ class World {
 
   async openFresh(world: string): Promise<void> {
     if (await this.#replace(() => this.#open({ world }), world))
-      this.notify(words.now.sessionBegun, 'good');
+      this.notify(i18n.current.sessionBegun, 'good');
   }
 
   async #replace(

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The other branches, drawn from the point where each forks. Clicking one switches to it. */
   import type { Branch } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import type { TimeScale } from './scale.ts';
   import { BEND, LANE, type BranchLine, laneY, nameOfBranch } from './branch-lines.ts';
@@ -64,7 +64,7 @@
     </g>
   {/each}
 </svg>
-<ul aria-label={words.now.branches} bind:this={list}>
+<ul aria-label={i18n.current.branches} bind:this={list}>
   {#each strands as { branch, lane, name } (branch.id)}
     <li style:left="{name.x}px" style:top="{laneY(lane) - LANE / 2}px">
       <button
@@ -77,7 +77,7 @@
         onpointerenter={() => point(branch)}
         onpointerleave={() => point(undefined)}
         onfocus={() => point(branch)}
-        onblur={() => point(undefined)}>{nameOfBranch(branch, words.now)}</button
+        onblur={() => point(undefined)}>{nameOfBranch(branch, i18n.current)}</button
       >
     </li>
   {/each}

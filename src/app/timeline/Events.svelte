@@ -2,7 +2,7 @@
   /** The list of events, newest first. Clicking one seeks to its time. */
   import type { Tick } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   const SHOWN_MAX = 300;
@@ -19,13 +19,13 @@
 </script>
 
 <div class="events">
-  {#if ticks.length === 0}<p>{words.now.noEvents}</p>{/if}
+  {#if ticks.length === 0}<p>{i18n.current.noEvents}</p>{/if}
   <ol>
     {#each ticks as tick, index (`${tick.at}/${tick.kind}/${tick.what}/${index}`)}
       <li class:ahead={tick.at > world.now}>
-        <button title={words.now.goThere} onclick={() => world.seek(tick.at)}>
+        <button title={i18n.current.goThere} onclick={() => world.seek(tick.at)}>
           <time class="number">{formatClock(tick.at, 1)}</time>
-          <span class="kind" data-kind={tick.kind}>{words.now.tickKind(tick.kind)}</span>
+          <span class="kind" data-kind={tick.kind}>{i18n.current.tickKind(tick.kind)}</span>
           <code>{tick.what}</code>
         </button>
       </li>

@@ -2,7 +2,7 @@
   /** The preview of another time: a miniature of the cluster, and the events at that time. */
   import type { ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
 
   let {
     at,
@@ -38,7 +38,7 @@
 {#each ticks.slice(0, TICKS) as tick, index (index)}
   <div class="tick">{tick.what}</div>
 {/each}
-{#if ticks.length > TICKS}<small>{words.now.more(ticks.length - TICKS)}</small>{/if}
+{#if ticks.length > TICKS}<small>{i18n.current.more(ticks.length - TICKS)}</small>{/if}
 
 <style>
   .head {

@@ -5,7 +5,7 @@
   import Icon from '../ui/Icon.svelte';
   import Popover from '../ui/Popover.svelte';
   import type { PageMessages } from '../words/en.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
@@ -30,7 +30,7 @@
   /** Formats slow motion as "N times slower", rounded so that it does not flicker. */
   function paceText(factor: number): string {
     if (factor >= 1 || factor <= 0) return formatSpeed(factor);
-    return words.now.slower(formatSpeed(Number((1 / factor).toPrecision(1))));
+    return i18n.current.slower(formatSpeed(Number((1 / factor).toPrecision(1))));
   }
 
   function toggleBreak(breakpoint: Breakpoint): void {
@@ -40,28 +40,28 @@
   }
 </script>
 
-<section class="timeline" aria-label={words.now.timeline}>
+<section class="timeline" aria-label={i18n.current.timeline}>
   <div class="controls">
     <button
       class="button step"
-      aria-label={words.now.stepBack}
-      title="{words.now.stepBack} (Shift+F8)"
+      aria-label={i18n.current.stepBack}
+      title="{i18n.current.stepBack} (Shift+F8)"
       onclick={() => world.step(-1)}><Icon name="back" /></button
     >
     <button
       class="button play"
-      aria-label={world.playback.isPlaying ? words.now.pause : words.now.play}
-      title={world.playback.isPlaying ? words.now.pause : words.now.play}
+      aria-label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
+      title={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
       onclick={world.toggle}><Icon name={world.playback.isPlaying ? 'pause' : 'play'} /></button
     >
     <button
       class="button step"
-      aria-label={words.now.stepForward}
-      title="{words.now.stepForward} (F8)"
+      aria-label={i18n.current.stepForward}
+      title="{i18n.current.stepForward} (F8)"
       onclick={() => world.step(1)}><Icon name="forward" /></button
     >
-    <label class="pace" title={words.now.explainHint}>
-      <span class="unseen">{words.now.speed}</span>
+    <label class="pace" title={i18n.current.explainHint}>
+      <span class="unseen">{i18n.current.speed}</span>
       <select
         value={String(world.playback.pace)}
         onchange={(event) => {
@@ -71,45 +71,45 @@
       >
         {#each paces as pace (pace)}
           <option value={String(pace)}
-            >{pace === 'explain' ? words.now.explainSpeed : formatSpeed(pace)}</option
+            >{pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}</option
           >
         {/each}
       </select>
     </label>
-    <output class="clock number" aria-live="off" aria-label={words.now.simulatedTime}>
+    <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
       <b>{formatClock(world.now, 1)}</b>
       {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
     </output>
   </div>
   <Track />
   <div class="controls">
-    {#if world.playback.isSeeking}<span class="said">{words.now.seeking}</span>
+    {#if world.playback.isSeeking}<span class="said">{i18n.current.seeking}</span>
     {:else if world.playback.stoppedBy}<span class="said"
-        >{words.now.stoppedBy(world.playback.stoppedBy)}</span
+        >{i18n.current.stoppedBy(world.playback.stoppedBy)}</span
       >
     {:else if isBehind}
       <button
         class="button"
-        aria-label={words.now.toNow}
-        title="{words.now.toNow}. {world.playback.isServed
-          ? words.now.servedPast
-          : words.now.inPast}"
+        aria-label={i18n.current.toNow}
+        title="{i18n.current.toNow}. {world.playback.isServed
+          ? i18n.current.servedPast
+          : i18n.current.inPast}"
         onclick={() => world.seek(world.playback.until)}><Icon name="latest" /></button
       >
     {/if}
     {#if world.playback.canUndo}
       <button
         class="button"
-        aria-label={words.now.undo}
-        title={words.now.undo}
+        aria-label={i18n.current.undo}
+        title={i18n.current.undo}
         onclick={world.undo}
       >
         <Icon name="undo" />
       </button>
     {/if}
     {#if world.playback.branches.length > 1}
-      <Popover label={words.now.branches} icon="branch">
-        <h3>{words.now.branches}</h3>
+      <Popover label={i18n.current.branches} icon="branch">
+        <h3>{i18n.current.branches}</h3>
         {#each world.playback.branches as branch (branch.id)}
           {@const isHere = branch.id === world.playback.branch}
           <button
@@ -118,15 +118,15 @@
             onclick={() => void world.switchBranch(branch.id)}
           >
             <span class="when number">{formatClock(branch.forkedAt)}</span>
-            <code>{nameOfBranch(branch, words.now)}</code>
-            {#if isHere}<small>{words.now.branchHere}</small>{/if}
+            <code>{nameOfBranch(branch, i18n.current)}</code>
+            {#if isHere}<small>{i18n.current.branchHere}</small>{/if}
           </button>
         {/each}
       </Popover>
     {/if}
     {#if !world.playback.isServed}
-      <Popover label={words.now.breakpoints} icon="stop" isMarked={world.breakpoints.length > 0}>
-        <h3>{words.now.breakpoints}</h3>
+      <Popover label={i18n.current.breakpoints} icon="stop" isMarked={world.breakpoints.length > 0}>
+        <h3>{i18n.current.breakpoints}</h3>
         {#each BREAKS as [breakpoint, word] (breakpoint)}
           <label class="item">
             <input
@@ -134,7 +134,7 @@
               checked={world.breakpoints.includes(breakpoint)}
               onchange={() => toggleBreak(breakpoint)}
             />
-            <span>{words.now[word]}</span>
+            <span>{i18n.current[word]}</span>
           </label>
         {/each}
       </Popover>

@@ -6,7 +6,7 @@
   import type { Branch, ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { drawLater } from '../stage/render-loop.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, timeScale } from './scale.ts';
@@ -87,7 +87,7 @@
 
   /** Estimates the width of a branch's name in the 11 px mono font. */
   function widthOf(branch: Branch): number {
-    return nameOfBranch(branch, words.now).length * 6.7 + 11;
+    return nameOfBranch(branch, i18n.current).length * 6.7 + 11;
   }
 
   function peekAt(x: number): { at: number; ticks: readonly Tick[] } {
@@ -154,7 +154,7 @@
     class="slider"
     role="slider"
     tabindex="0"
-    aria-label={words.now.position}
+    aria-label={i18n.current.position}
     aria-valuemin={Math.round(from)}
     aria-valuemax={Math.round(until)}
     aria-valuenow={Math.round(world.now)}
@@ -221,7 +221,7 @@
       {#each peekedBranch.done as action, index (index)}
         <div class="action"><span class="number">{formatClock(action.at)}</span> {action.what}</div>
       {/each}
-      <small>{words.now.branchGo}</small>
+      <small>{i18n.current.branchGo}</small>
     </div>
   {/if}
 </div>

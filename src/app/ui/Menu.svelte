@@ -7,7 +7,7 @@
   import type { Action } from '../state/actions.ts';
   import { actionsFor } from '../state/actions.ts';
   import { nameOf } from '../state/subject.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let {
@@ -30,7 +30,7 @@
 
   let menu: HTMLElement;
   let place = $state({ x: 0, y: 0 });
-  const actions = $derived(actionsFor(key, world.model, words.now));
+  const actions = $derived(actionsFor(key, world.model, i18n.current));
   const harmless = $derived(actions.filter(({ isBreaking }) => isBreaking !== true));
   const breaking = $derived(actions.filter(({ isBreaking }) => isBreaking === true));
 
@@ -102,14 +102,14 @@
   }}
 >
   <div class="title" aria-hidden="true">{nameOf(key, world.model)}</div>
-  <button role="menuitem" tabindex="-1" onclick={inspect}>{words.now.inspect}</button>
+  <button role="menuitem" tabindex="-1" onclick={inspect}>{i18n.current.inspect}</button>
   <button
     role="menuitem"
     tabindex="-1"
     onclick={() => {
       onzoom(key);
       onclose();
-    }}>{words.now.zoomTo}</button
+    }}>{i18n.current.zoomTo}</button
   >
   {@render items(harmless)}
   {#if breaking.length > 0}<hr />{/if}

@@ -2,7 +2,7 @@
   /** Shows one notice at a time, with an optional action button. */
   import { shell } from '../console/console.svelte.ts';
   import Icon from './Icon.svelte';
-  import { words } from '../words/index.svelte.ts';
+  import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { onopen }: { onopen: (text: string) => void } = $props();
@@ -33,7 +33,7 @@
     <div class="notice" data-kind={world.notice.kind}>
       <span>{world.notice.text}</span>
       {#if shell.refusedPaste !== undefined}
-        <button class="button strong" onclick={open}>{words.now.pasteToEditor}</button>
+        <button class="button strong" onclick={open}>{i18n.current.pasteToEditor}</button>
       {:else if world.notice.way}
         {@const way = world.notice.way}
         <button
@@ -44,7 +44,7 @@
           }}>{way.text}</button
         >
       {/if}
-      <button class="button" aria-label={words.now.dismiss} onclick={close}
+      <button class="button" aria-label={i18n.current.dismiss} onclick={close}
         ><Icon name="close" /></button
       >
     </div>

@@ -1,4 +1,4 @@
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 /** A short message shown above everything else. */
 export interface Notice {
@@ -12,9 +12,9 @@ export interface Notice {
 
 /** Returns the notice for a part of the page that failed to load. */
 export const missingFileNotice = (): Notice => ({
-  text: words.now.fileMissing,
+  text: i18n.current.fileMissing,
   kind: 'bad',
-  way: { text: words.now.reload, go: () => location.reload() },
+  way: { text: i18n.current.reload, go: () => location.reload() },
 });
 
 /**
@@ -22,5 +22,5 @@ export const missingFileNotice = (): Notice => ({
  */
 export function noticeAfterLoad(isLoaded: boolean, shown: Notice | undefined): Notice | undefined {
   if (!isLoaded) return missingFileNotice();
-  return shown?.text === words.now.fileMissing ? undefined : shown;
+  return shown?.text === i18n.current.fileMissing ? undefined : shown;
 }

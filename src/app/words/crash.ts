@@ -1,5 +1,5 @@
 /** The text of the crash dialog; loaded with it. */
-import { words } from './index.svelte.ts';
+import { i18n } from './index.svelte.ts';
 
 const en = {
   crashTitle: 'The simulation stopped',
@@ -18,8 +18,8 @@ const zh: typeof en = {
   crashGoBack: '撤销最后一次操作并继续',
 };
 
-export const crashWords = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const crashMessages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };

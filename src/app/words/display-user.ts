@@ -1,9 +1,9 @@
 /** Returns a user's name for display, without its `system:` prefixes. */
-import { words } from './index.svelte.ts';
+import { i18n } from './index.svelte.ts';
 
 export const displayUser = (user: string): string =>
   user === 'kubernetes-admin'
-    ? words.now.you
+    ? i18n.current.you
     : user
         .replace(/^system:serviceaccount:[^:]+:/, '')
         .replace(/^system:node:/, 'kubelet ')

@@ -82,4 +82,4 @@ const zh: typeof en = {
 };
 
 /** The help dialog's strings by language. */
-export const helpWords = { en, zh };
+export const helpMessages = { en, zh };

@@ -20,8 +20,8 @@ async function loadMeanings(): Promise<void> {
 }
 
 /** The current language and its messages. They are reactive, so markup follows a switch. */
-export const words = {
-  get now(): PageMessages {
+export const i18n = {
+  get current(): PageMessages {
     return chosen.language === 'zh' && chinese !== undefined ? chinese.zh : en;
   },
   get language(): Language {

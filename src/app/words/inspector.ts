@@ -1,5 +1,5 @@
 /** The text of the inspector; loaded with it. */
-import { words } from './index.svelte.ts';
+import { i18n } from './index.svelte.ts';
 
 const en = {
   usedBy: 'Used by',
@@ -27,8 +27,8 @@ const zh: typeof en = {
   openInEditor: '在编辑器中打开',
 };
 
-export const inspectorWords = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const inspectorMessages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };

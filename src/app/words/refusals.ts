@@ -1,10 +1,10 @@
 /** Returns why a session could not be opened, in the user's language. */
 import type { SessionProblem } from '../../worker/protocol.ts';
 import type { PageMessages } from './en.ts';
-import { words } from './index.svelte.ts';
+import { i18n } from './index.svelte.ts';
 
 export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
-  const messages: PageMessages = words.now;
+  const messages: PageMessages = i18n.current;
   if (refusal.error === 'unknown-world') {
     const { available = [] } = refusal;
     return (

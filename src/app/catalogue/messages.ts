@@ -1,6 +1,6 @@
 /** The messages of the catalogue and the cheat sheet. */
 import type { Difficulty, Topic } from '../../worker/protocol.ts';
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 const count = (number: number, noun: string): string =>
   `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -216,8 +216,8 @@ const zh: typeof en = {
 
 export const topicNames = { en: en.topics, zh: zh.topics };
 
-export const text = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const messages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };

@@ -1,5 +1,5 @@
 /** The strings of the presenter's window and of the audience's window. */
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 const en = {
   demo: 'Demo for a class',
@@ -61,8 +61,8 @@ const zh: typeof en = {
   fullScreen: '全屏',
 };
 
-export const told = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const messages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };

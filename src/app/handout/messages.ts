@@ -1,5 +1,5 @@
 /** The strings of the printable handout. */
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 const en = {
   handout: 'Handout',
@@ -30,8 +30,8 @@ const zh: typeof en = {
   byHand: (fault) => `在集群视图中操作：${fault}`,
 };
 
-export const printed = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const messages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };

@@ -1,5 +1,5 @@
 /** The lesson panel's messages for challenges. */
-import { words } from '../words/index.svelte.ts';
+import { i18n } from '../words/index.svelte.ts';
 
 const en = {
   broken: 'Challenges',
@@ -15,8 +15,8 @@ const zh: typeof en = {
   more: '更多挑战',
 };
 
-export const broken = {
-  get now(): typeof en {
-    return words.language === 'zh' ? zh : en;
+export const challengeMessages = {
+  get current(): typeof en {
+    return i18n.language === 'zh' ? zh : en;
   },
 };
