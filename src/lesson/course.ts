@@ -34,6 +34,16 @@ export type LearnerAction =
   /** Answers a goal, by typing or by clicking an object in the cluster view. */
   | { readonly tell: string; readonly answer: string | ClickedObject };
 
+/** Returns the text of an action, which may contain object names. */
+export function actionText(action: LearnerAction): string {
+  if ('command' in action) return action.command;
+  if ('fault' in action) return action.fault;
+  if ('write' in action) return action.text;
+  if ('visit' in action) return action.visit;
+  if ('waitMs' in action || 'quiz' in action) return '';
+  return typeof action.answer === 'string' ? action.answer : action.answer.name;
+}
+
 /** A lesson's solutions, each with its actions by step. Fetched for "Show me". */
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];
 

@@ -1,5 +1,10 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
-import { parseFault, parseInterruption, type LearnerAction } from '../../worker/protocol.ts';
+import {
+  parseFault,
+  parseInterruption,
+  type LearnerAction,
+  actionText,
+} from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
 import { shell } from '../console/console.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -24,10 +29,10 @@ export async function performAction(
   isWatched = true,
 ): Promise<void> {
   await waitUntil(
-    () => !isCurrent() || (world.playback.isPlaying && !lesson.isMissing(textOf(action))),
+    () => !isCurrent() || (world.playback.isPlaying && !lesson.isMissing(actionText(action))),
   );
   if (!isCurrent()) return;
-  const text = lesson.fillNames(textOf(action));
+  const text = lesson.fillNames(actionText(action));
   if ('waitMs' in action) {
     const end = world.now + action.waitMs;
     return waitUntil(() => !isCurrent() || world.now >= end);
@@ -60,16 +65,6 @@ export async function performAction(
   }
   if (isWatched) await sleep(LOOK_MS);
 }
-
-/** Returns an action's text, which may contain name placeholders. */
-const textOf = (action: LearnerAction): string => {
-  if ('command' in action) return action.command;
-  if ('fault' in action) return action.fault;
-  if ('write' in action) return action.text;
-  if ('visit' in action) return action.visit;
-  if ('waitMs' in action || 'quiz' in action) return '';
-  return typeof action.answer === 'string' ? action.answer : action.answer.name;
-};
 
 export const sleep = (ms: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, ms));

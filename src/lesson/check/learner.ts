@@ -1,9 +1,10 @@
 /** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
 import type { ClickedObject, SessionFile } from '../../session/session-file.ts';
-import { type PlacedAction, namesIn, withNames, actionText } from '../read/index.ts';
+import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';

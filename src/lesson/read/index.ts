@@ -7,7 +7,7 @@ export {
   formatProblem,
   Problems,
 } from './problems.ts';
-export { type PlacedAction, type Proofs, type Reject, actionText } from './proofs.ts';
+export type { PlacedAction, Proofs, Reject } from './proofs.ts';
 export { readCourse } from './read-course.ts';
 export { type LessonSource, type ParseResult, readLesson } from './read-lesson.ts';
 export type { ReadFile } from './text.ts';

@@ -10,16 +10,6 @@ import type { YamlPart } from './yaml-part.ts';
 /** An action with its source location. */
 export type PlacedAction = { readonly place: SourceLocation } & LearnerAction;
 
-/** Returns the text of an action, which may contain object names. */
-export function actionText(action: PlacedAction): string {
-  if ('command' in action) return action.command;
-  if ('fault' in action) return action.fault;
-  if ('write' in action) return action.text;
-  if ('visit' in action) return action.visit;
-  if ('waitMs' in action || 'quiz' in action) return '';
-  return typeof action.answer === 'string' ? action.answer : action.answer.name;
-}
-
 /** A typical wrong attempt at a step. */
 export interface Reject {
   readonly place: SourceLocation;

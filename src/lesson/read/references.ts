@@ -1,9 +1,10 @@
 /** Checks a lesson's references: names in braces, and the steps, goals and hints in its tests. */
+import { actionText } from '../course.ts';
 import type { Step } from '../lesson.ts';
 import type { LessonFile } from './lesson-file.ts';
 import { namesIn } from './names.ts';
 import { suggestName, type SourceLocation, type Problems } from './problems.ts';
-import { type PlacedAction, actionText } from './proofs.ts';
+import type { PlacedAction } from './proofs.ts';
 
 export function checkReferences({ lesson, proofs, places }: LessonFile, problems: Problems): void {
   const known = (place: SourceLocation, what: string, id: string, ids: readonly string[]): void => {
