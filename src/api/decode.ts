@@ -9,7 +9,7 @@ import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
 import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';
-import { goTimeProblem, goTypeOf, restoreProblem } from './go/types.ts';
+import { goTimeError, goTypeOf, converterError } from './go/types.ts';
 import { zeroFields, zeroOf } from './go/zero-values.ts';
 
 /** How unknown fields are handled (`fieldValidation`). */
@@ -234,7 +234,7 @@ function readTime(walk: Walk, schema: Schema, value: Json): Json {
   if (schema.type === 'time' && canonicalTimes.has(value)) return value;
   const ms = parseTime(value);
   if (ms === undefined) {
-    walk.fatal ??= goTimeProblem(value, schema.type === 'micro-time');
+    walk.fatal ??= goTimeError(value, schema.type === 'micro-time');
     return value;
   }
   if (schema.type === 'time') return canonicalTime(value, ms);
@@ -267,7 +267,7 @@ function readBytes(walk: Walk, schema: Schema, value: Json): Json {
 /** Records a type error. Only the first one is reported. */
 function typeError(walk: Walk, schema: Schema, value: Json): Json {
   if (walk.source === 'map') {
-    walk.fatal ??= restoreProblem(schema, value);
+    walk.fatal ??= converterError(schema, value);
     return value;
   }
   const where =

@@ -2,7 +2,7 @@
  * Field errors, with the API server's messages. Follows apimachinery
  * pkg/util/validation/field/errors.go.
  */
-import { goQuote, showValue, type Shown } from '../lib/go/text.ts';
+import { goQuote, showValue, type FieldErrorValue } from '../lib/go/text.ts';
 import type { Json } from '../lib/json.ts';
 
 export type FieldErrorType =
@@ -38,28 +38,28 @@ export const required = (field: string, detail = ''): FieldError => ({
 /**
  * Returns the error for a malformed value. Structures print as JSON unless given as `goText(…)`.
  */
-export const invalid = (field: string, value: Shown, detail: string): FieldError => ({
+export const invalid = (field: string, value: FieldErrorValue, detail: string): FieldError => ({
   type: 'FieldValueInvalid',
   field,
   message: withDetail(`Invalid value: ${showValue(value)}`, detail),
 });
 
 /** Returns the error for a value of the wrong type. */
-export const typeInvalid = (field: string, value: Shown, detail: string): FieldError => ({
+export const typeInvalid = (field: string, value: FieldErrorValue, detail: string): FieldError => ({
   type: 'FieldValueTypeInvalid',
   field,
   message: withDetail(`Invalid value: ${showValue(value)}`, detail),
 });
 
 /** Returns the error for a repeated value that must be unique. */
-export const duplicate = (field: string, value: Shown): FieldError => ({
+export const duplicate = (field: string, value: FieldErrorValue): FieldError => ({
   type: 'FieldValueDuplicate',
   field,
   message: `Duplicate value: ${showValue(value)}`,
 });
 
 /** Returns the error for a reference to something that does not exist. */
-export const notFoundValue = (field: string, value: Shown): FieldError => ({
+export const notFoundValue = (field: string, value: FieldErrorValue): FieldError => ({
   type: 'FieldValueNotFound',
   field,
   message: `Not found: ${showValue(value)}`,
@@ -71,7 +71,7 @@ export const notFoundValue = (field: string, value: Shown): FieldError => ({
  */
 export function notSupported(
   field: string,
-  value: Shown,
+  value: FieldErrorValue,
   supported: readonly string[],
 ): FieldError {
   const detail =

@@ -1,7 +1,7 @@
 /**
- * A kind is one literal, shaped like a CustomResourceDefinition: everything that the API server,
- * kubectl, the editor and the stage know of a kind derives from it (and from its schema, which is
- * Kubernetes' own OpenAPI, in `schema/`).
+ * Describes a resource kind in one literal, shaped like a CustomResourceDefinition. The API server,
+ * kubectl, the editor and the stage derive all they need from it and from its OpenAPI schema in
+ * `schema/`.
  */
 import type { DecodeResult, FieldValidation } from './decode.ts';
 import type { FieldError } from './field.ts';
@@ -12,15 +12,15 @@ import type { Schema } from './schema.ts';
 /** A cell of a Table: what `kubectl get` prints. */
 export type Cell = string | number | boolean | null;
 
-/** What a column needs to know besides the object. */
+/** The inputs of a column other than the object. */
 export interface ColumnContext {
-  /** Milliseconds since the epoch, simulated: ages are relative to it. */
+  /** Simulated time in milliseconds since the epoch. Ages are relative to it. */
   readonly nowMs: number;
 }
 
 /**
- * A printer column. Follows pkg/printers/internalversion/printers.go; names, types, formats,
- * priorities and descriptions are compared with those of a recorded API server.
+ * A printer column. Follows pkg/printers/internalversion/printers.go. Tests compare names, types,
+ * formats, priorities and descriptions with a recording of a real API server.
  */
 export interface Column<T> {
   readonly name: string;
@@ -32,7 +32,7 @@ export interface Column<T> {
   readonly cell: (object: T, context: ColumnContext) => Cell;
 }
 
-/** Parts of the API path below an object; `status` splits spec from status on writes. */
+/** A path below an object. With `status`, spec and status are written separately. */
 export type Subresource =
   | 'status'
   | 'scale'
@@ -49,28 +49,28 @@ export type Subresource =
   | 'approval'
   | 'resize';
 
-/** What only kinds have that a CustomResourceDefinition brings (`crd/custom-kind.ts`). */
+/** Extra data of a kind that a CustomResourceDefinition defines (`crd/custom-kind.ts`). */
 export interface CustomParts {
   /** The definition's own schema, for server-side apply. */
   readonly schema: Schema;
   /** The kind's component in OpenAPI documents. */
   readonly openApi: () => JsonObject;
-  /** The apiVersion that objects have in etcd, whatever version they are written in. */
+  /** The apiVersion that objects have in etcd, whichever version the client wrote. */
   readonly storageVersion: string;
   readonly listKind: string;
   /** RFC 3339: when the definition was established. */
   readonly establishedAt: string;
-  /** The definition is going: nothing is created any more. */
+  /** Whether the definition is being deleted. New objects are then rejected. */
   readonly isTerminating: boolean;
-  /** What discovery says can be done: less, once the definition is going. */
+  /** The verbs that discovery lists. There are fewer while the definition is being deleted. */
   readonly listedVerbs: readonly string[];
-  /** From what a client sent: pruned, defaults filled in. */
+  /** Decodes a request body: prunes unknown fields and fills in defaults. */
   readonly decode: (data: JsonObject, mode: FieldValidation) => DecodeResult;
-  /** From what etcd holds to what this version shows. */
+  /** Converts a stored object to this version. */
   readonly read: (object: ApiObject) => ApiObject;
 }
 
-/** What a strategy may know of the request beside the object. */
+/** The parts of a request, other than the object, that a strategy can use. */
 export interface WriteContext {
   readonly user: {
     readonly name: string;
@@ -78,9 +78,9 @@ export interface WriteContext {
     readonly uid?: string;
     readonly extra?: Readonly<Record<string, readonly string[]>>;
   };
-  /** ms since 1970. */
+  /** Milliseconds since the epoch. */
   readonly nowMs: number;
-  /** As in the path: `approval`, where `status` is not all there is. */
+  /** The subresource in the request path, such as `approval` or `status`. */
   readonly subresource: string;
 }
 
@@ -97,20 +97,20 @@ export interface Kind<T extends ApiObject = ApiObject> {
   readonly verbs: readonly string[];
   readonly subresources: readonly Subresource[];
   /**
-   * The definition's name in Kubernetes' OpenAPI, e.g. `io.k8s.api.apps.v1.ReplicaSet`; empty for
-   * kinds that a CustomResourceDefinition brings.
+   * The definition's name in the Kubernetes OpenAPI, e.g. `io.k8s.api.apps.v1.ReplicaSet`. Empty
+   * for custom resources.
    */
   readonly schema: string;
   readonly custom?: CustomParts;
   /**
-   * Fills in what the server fills in, on create and on every update, in upstream's order
-   * (pkg/apis/<group>/<version>/defaults.go). Gets and returns plain frozen data.
+   * Fills in defaults on create and on every update, in upstream's order
+   * (pkg/apis/<group>/<version>/defaults.go). Takes and returns plain frozen data.
    */
   readonly defaults?: (object: T) => T;
   /**
-   * What the registry's strategy does before a write: clear the status on create, bump
-   * `metadata.generation` when the spec changes, keep the status on a spec update.
-   * `subresource` is `'status'` for writes to /status. Follows pkg/registry/<group>/<kind>/strategy.go.
+   * Runs the registry's strategy before a write: clears the status on create, bumps
+   * `metadata.generation` when the spec changes, keeps the status on a spec update. `subresource`
+   * is `'status'` for writes to /status. Follows pkg/registry/<group>/<kind>/strategy.go.
    */
   readonly prepare?: (
     next: T,
@@ -118,18 +118,18 @@ export interface Kind<T extends ApiObject = ApiObject> {
     subresource: '' | 'status',
     context?: WriteContext,
   ) => T;
-  /** All that is wrong, in upstream's order and words (pkg/apis/<group>/validation). */
+  /** Returns all errors, with upstream's order and messages (pkg/apis/<group>/validation). */
   readonly validate?: (
     next: T,
     previous: T | undefined,
     subresource: '' | 'status',
     context?: WriteContext,
   ) => readonly FieldError[];
-  /** For the `Warning` header of every request: the kind itself is on its way out. */
+  /** Set if the kind is deprecated: the `Warning` header of every response. */
   readonly deprecated?: string;
   /** Warnings for the `Warning` header (deprecated fields and the like). */
   readonly warnings?: (next: T) => readonly string[];
-  /** Field selectors beyond metadata.name and metadata.namespace, as path → value. */
+  /** Field selectors other than metadata.name and metadata.namespace, as path → value. */
   readonly selectableFields?: (object: T) => Readonly<Record<string, string>>;
   /** For the scale subresource. */
   readonly scale?: {
@@ -138,23 +138,23 @@ export interface Kind<T extends ApiObject = ApiObject> {
     readonly selector: (object: T) => string;
     readonly withReplicas: (object: T, replicas: number) => T;
   };
-  /** Seconds between the delete call and the end, when the caller says nothing (Pods only). */
+  /** The grace period of a delete request that does not specify one (Pods only). */
   readonly gracePeriodSeconds?: (object: T) => number;
   readonly columns: readonly Column<T>[];
-  /** Set where another kind's objects are served in this version, and nothing is stored in it. */
+  /** Set if this kind is only another view of objects that are stored in a different version. */
   readonly storedAs?: StoredAs<T>;
 }
 
-/** From one version of an object to the one that is stored, and back. */
+/** Converts objects between a served version and the stored version. */
 export interface StoredAs<T> {
   readonly apiVersion: string;
   readonly toStored: (object: T) => ApiObject;
   readonly fromStored: (object: ApiObject) => T;
-  /** Fields that selectors name otherwise: own → stored. */
+  /** Field selector names that differ: served name → stored name. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** Checks a kind's literal against its type, and forgets the type: lists of kinds are uniform. */
+/** Type-checks a kind's literal, then erases the object type so that all kinds fit in one list. */
 export function defineKind<T extends ApiObject>(kind: Kind<T>): Kind {
   return kind as unknown as Kind;
 }
@@ -163,7 +163,7 @@ export function defineKind<T extends ApiObject>(kind: Kind<T>): Kind {
 export const apiVersionOf = ({ group, version }: Pick<Kind, 'group' | 'version'>): string =>
   group === '' ? version : `${group}/${version}`;
 
-/** `deployments.apps`, or `pods`: how error texts name a resource. */
+/** The resource name in error messages: `deployments.apps`, or `pods`. */
 export const resourceOf = ({ group, plural }: Pick<Kind, 'group' | 'plural'>): string =>
   group === '' ? plural : `${plural}.${group}`;
 

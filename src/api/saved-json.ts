@@ -1,6 +1,6 @@
 /** JSON that somebody may have edited, or copied out of a chat. */
 import { lookalikeSpaces, stripCodeFence, invisibleCharacters } from './pasted-text.ts';
-import { jsonMistake } from '../lib/go/json-syntax.ts';
+import { findJsonError } from '../lib/go/json-syntax.ts';
 
 /** Why a text is no JSON, and where: lines and columns count from 1. */
 export interface JsonMistake {
@@ -26,7 +26,7 @@ export function savedJson(text: string): { readonly value: unknown } | JsonMista
     try {
       return { value: JSON.parse(repaired) };
     } catch {
-      const { at, problem } = jsonMistake(text);
+      const { at, problem } = findJsonError(text);
       const before = text.slice(0, at).split('\n');
       return { line: before.length, column: (before.at(-1) ?? '').length + 1, problem };
     }

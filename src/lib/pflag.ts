@@ -4,7 +4,7 @@
  * arguments between flags. Follows spf13/pflag flag.go.
  */
 import { goDurationProblem, parseGoDuration } from './go/duration.ts';
-import { parseBool, parseProblem } from './go/strconv.ts';
+import { parseBool, strconvError } from './go/strconv.ts';
 
 /** The flags that a program accepts. */
 export interface FlagSet {
@@ -75,15 +75,15 @@ export function scanFlags(args: readonly string[], flags: FlagSet): FlagToken[] 
 export function flagValueError(type: string, text: string): string | undefined {
   switch (type) {
     case 'bool':
-      return parseBool(text) === undefined ? parseProblem('ParseBool', text) : undefined;
+      return parseBool(text) === undefined ? strconvError('ParseBool', text) : undefined;
     case 'int':
-      if (!/^[+-]?\d+$/.test(text)) return parseProblem('ParseInt', text);
+      if (!/^[+-]?\d+$/.test(text)) return strconvError('ParseInt', text);
       return BigInt.asIntN(64, BigInt(text)) === BigInt(text)
         ? undefined
-        : parseProblem('ParseInt', text, 'value out of range');
+        : strconvError('ParseInt', text, 'value out of range');
     case 'float':
       return text.trim() === '' || Number.isNaN(Number(text))
-        ? parseProblem('ParseFloat', text)
+        ? strconvError('ParseFloat', text)
         : undefined;
     case 'duration':
       return parseGoDuration(text) === undefined ? goDurationProblem(text) : undefined;

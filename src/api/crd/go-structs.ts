@@ -2,7 +2,7 @@
  * Formats parts of a definition like Go's `%#v`, for error messages
  * (pkg/apis/apiextensions/types.go).
  */
-import { type Shown, goQuote, goText } from '../../lib/go/text.ts';
+import { type FieldErrorValue, goQuote, goText } from '../../lib/go/text.ts';
 import type { CustomResourceDefinitionVersion } from '../types.gen.ts';
 import type { ValidationRule } from './json-schema.ts';
 
@@ -13,10 +13,10 @@ const pointer = (type: string, value: unknown): string =>
   `(*${type})(${value === undefined ? 'nil' : '0xc000000000'})`;
 
 /** Formats strings as `[]string{"v1"}`. */
-export const shownStrings = (values: readonly string[]): Shown =>
+export const shownStrings = (values: readonly string[]): FieldErrorValue =>
   goText(values.length === 0 ? '[]string{}' : `[]string{${values.map(goQuote).join(', ')}}`);
 
-export const shownRule = (rule: ValidationRule): Shown =>
+export const shownRule = (rule: ValidationRule): FieldErrorValue =>
   goText(
     `${pkg}ValidationRule{Rule:${goQuote(rule.rule)}, Message:${goQuote(rule.message ?? '')}, ` +
       `MessageExpression:${goQuote(rule.messageExpression ?? '')}, ` +
@@ -25,7 +25,9 @@ export const shownRule = (rule: ValidationRule): Shown =>
       `OptionalOldSelf:${pointer('bool', rule.optionalOldSelf)}}`,
   );
 
-export const shownVersions = (versions: readonly CustomResourceDefinitionVersion[]): Shown =>
+export const shownVersions = (
+  versions: readonly CustomResourceDefinitionVersion[],
+): FieldErrorValue =>
   goText(
     versions.length === 0
       ? `[]${pkg}CustomResourceDefinitionVersion(nil)`

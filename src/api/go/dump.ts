@@ -2,14 +2,14 @@
  * Dumps Go values with all their types, as Kubernetes does to hash them. Follows
  * github.com/davecgh/go-spew spew/format.go (`%#v`, sorted keys).
  */
-import { insideOf } from './quantity.ts';
-import { type Named, type Value, typeName } from './value.ts';
+import { quantityFieldsOf } from './quantity.ts';
+import { type NamedValue, type GoValue, typeName } from './value.ts';
 
 /** Dumps a value as `(v1.PodTemplateSpec){ObjectMeta:(v1.ObjectMeta){Name:(string) …`. */
-export const dump = (value: Value): string => `(${typeName(value.type, 'v1')})${bare(value)}`;
+export const dump = (value: GoValue): string => `(${typeName(value.type, 'v1')})${bare(value)}`;
 
 /** Dumps a value without its own type, as for list elements and pointer targets. */
-function bare(value: Value): string {
+function bare(value: GoValue): string {
   switch (value.is) {
     case 'plain':
       return String(value.json);
@@ -27,11 +27,11 @@ function bare(value: Value): string {
   }
 }
 
-const struct = (fields: readonly Named[]): string =>
+const struct = (fields: readonly NamedValue[]): string =>
   `{${fields.map((field) => `${field.name}:${dump(field.value)}`).join(' ')}}`;
 
 function quantity(text: string): string {
-  const { value, scale, text: kept, format } = insideOf(text);
+  const { value, scale, text: kept, format } = quantityFieldsOf(text);
   return (
     `{i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${scale}} ` +
     `d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string)${kept} ` +

@@ -1,11 +1,14 @@
-/** What a quantity is inside Go. Follows apimachinery pkg/api/resource/quantity.go (ParseQuantity). */
+/**
+ * The internal fields of Go's resource.Quantity. Follows apimachinery pkg/api/resource/quantity.go
+ * (ParseQuantity).
+ */
 import { parseQuantity } from '../quantity.ts';
 
 /** `value` times ten to the power of `scale`. */
-export interface Inside {
+export interface QuantityFields {
   readonly value: bigint;
   readonly scale: number;
-  /** The text is kept only where reading can be sure that it is canonical; else it is empty. */
+  /** The cached string. Empty unless the parser is sure that its input was canonical. */
   readonly text: string;
   readonly format: string;
 }
@@ -13,8 +16,8 @@ export interface Inside {
 const binary = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const decimal = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 
-/** @param text in canonical form. */
-export function insideOf(text: string): Inside {
+/** @param text a quantity in canonical form. */
+export function quantityFieldsOf(text: string): QuantityFields {
   const [, digits = '0', suffix = ''] = /^([+-]?\d+)(.*)$/.exec(text) ?? [];
   const { format } = parseQuantity(text);
   const shift = binary.indexOf(suffix);

@@ -1,9 +1,10 @@
 /**
- * What a Pod template is to Go: its structs with their fields in order. Two of Kubernetes' answers
- * depend on it: the hash in the names of ReplicaSets, and the difference told when a Pod may not change.
+ * The Go structs of a Pod template, with their fields in order. Two things depend on them: the hash
+ * in ReplicaSet names, and the diff in the error for a forbidden Pod update.
  *
- * `Name type`, a string where no type is named; `^` marks an embedded struct, `=` another key in JSON.
- * A type that is neither here nor Go's own is a named string. Follows staging/src/k8s.io/api/core/v1 of 1.33.
+ * Each field is `Name type`, and the type defaults to string. `^` marks an embedded struct and `=`
+ * a different JSON key. A type that is neither listed here nor built into Go is a named string.
+ * Follows staging/src/k8s.io/api/core/v1 of 1.33.
  */
 const structs = `
 PodTemplateSpec: ObjectMeta=metadata v1.ObjectMeta, Spec PodSpec
@@ -116,11 +117,11 @@ VsphereVirtualDiskVolumeSource: VolumePath, FSType, StoragePolicyName, StoragePo
 `;
 
 /** A field of a struct. */
-export interface Field {
+export interface GoField {
   readonly name: string;
   /** Its key in JSON. */
   readonly key: string;
-  /** As Go writes it, packages of Kubernetes' own API left out. */
+  /** The Go type, without the package name for types of the Kubernetes API. */
   readonly type: string;
   readonly isInline: boolean;
 }
@@ -129,15 +130,15 @@ export interface Field {
 const keyOf = (name: string): string =>
   name.replace(/^[A-Z]+(?![a-z])|^[A-Z]/, (start) => start.toLowerCase());
 
-function fieldOf(text: string): Field {
+function fieldOf(text: string): GoField {
   const [given = '', type = 'string'] = text.split(' ');
   const isInline = given.startsWith('^');
   const [name = '', key = keyOf(name)] = given.slice(isInline ? 1 : 0).split('=');
   return { name, key, type, isInline };
 }
 
-/** Structs by name, each with its fields in order. */
-export function readStructs(text: string): ReadonlyMap<string, readonly Field[]> {
+/** Parses a table in the format above into the fields of each struct. */
+export function parseStructs(text: string): ReadonlyMap<string, readonly GoField[]> {
   return new Map(
     text
       .trim()
@@ -155,14 +156,14 @@ export function readStructs(text: string): ReadonlyMap<string, readonly Field[]>
   );
 }
 
-/** Gives the fields of a struct; undefined: the type is none. */
-export type FieldsOf = (type: string) => readonly Field[] | undefined;
+/** Returns the fields of a struct, or undefined if the type is not a struct. */
+export type FieldsOf = (type: string) => readonly GoField[] | undefined;
 
-let table: ReadonlyMap<string, readonly Field[]> | undefined;
+let table: ReadonlyMap<string, readonly GoField[]> | undefined;
 
-/** Of the structs that clients and controllers know. */
+/** Looks up the structs that clients and controllers use. */
 export const fieldsOf: FieldsOf = (type) => {
-  table ??= readStructs(structs);
+  table ??= parseStructs(structs);
   return (
     table.get(type) ?? (type === 'EphemeralContainerCommon' ? table.get('Container') : undefined)
   );

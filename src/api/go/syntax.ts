@@ -1,20 +1,23 @@
 /**
- * Go values as Go's `%#v` writes them, which is how the API server shows a struct that it refuses. What a
- * pointer leads to is not shown, but where it lies.
+ * Formats Go values like `%#v`, which is how the API server prints a struct that it rejects. A
+ * pointer is printed as its address.
  */
 import { goQuantity } from '../kinds/go-quantity.ts';
 import { fnv32a } from '../names.ts';
 import type { Json } from '../../lib/json.ts';
 import { fieldsOf } from './diff/types.ts';
 import { goQuote, type GoText, goText } from '../../lib/go/text.ts';
-import { type Named, typeName, type Value, valueOf } from './value.ts';
+import { type NamedValue, typeName, type GoValue, valueOf } from './value.ts';
 
-/** A part of an object for a field error. @param type as `structs.ts` writes it. */
+/**
+ * Formats part of an object for a field error.
+ * @param type a Go type in the notation of `structs.ts`.
+ */
 export const goValue = (type: string, part: unknown): GoText =>
   goText(valueSyntax(valueOf(type, part as Json | undefined, fieldsOf)));
 
-/** `core.PodTemplateSpec{ObjectMeta:v1.ObjectMeta{Name:"", …`, as the API server has it inside. */
-export function valueSyntax(value: Value): string {
+/** Formats a value with the server's internal types: `core.PodTemplateSpec{ObjectMeta:v1.Obj…`. */
+export function valueSyntax(value: GoValue): string {
   const type = typeName(value.type, 'core');
   switch (value.is) {
     case 'plain':
@@ -22,7 +25,7 @@ export function valueSyntax(value: Value): string {
     case 'quantity':
       return goQuantity(value.text).goText;
     case 'pointer':
-      // Times write themselves, and one that is not there says so.
+      // Times have their own formatter, which prints a nil time as `<nil>`.
       if (value.to === undefined) return type === '*v1.Time' ? '<nil>' : `(${type})(nil)`;
       return `(${type})(${addressOf(value.to)})`;
     case 'struct':
@@ -38,9 +41,9 @@ export function valueSyntax(value: Value): string {
   }
 }
 
-const named = (values: readonly Named[], shown: (name: string) => string): string =>
+const named = (values: readonly NamedValue[], shown: (name: string) => string): string =>
   values.map(({ name, value }) => `${shown(name)}:${valueSyntax(value)}`).join(', ');
 
-/** Somewhere in the memory of a Go program: the same for the same value. */
-const addressOf = (value: Value): string =>
+/** Returns a fake Go heap address. Equal values get the same address. */
+const addressOf = (value: GoValue): string =>
   `0xc0${(fnv32a(JSON.stringify(value)) & ~7 & 0x7fffffff).toString(16).padStart(8, '0')}`;

@@ -1,4 +1,4 @@
-/** Go's names of types, and Go's words on times, where error texts show them. */
+/** Go's type names and time parsing errors, as they appear in error messages. */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Schema } from '../schema.ts';
@@ -16,7 +16,9 @@ const scalarNames: Readonly<Partial<Record<Schema['type'], string>>> = {
   any: 'interface {}',
 };
 
-/** `int32`, `[]v1.Container`, `map[string]string`, `v1.Protocol`: reflect.Type's text. */
+/**
+ * Returns the reflect.Type string: `int32`, `[]v1.Container`, `map[string]string`, `v1.Protocol`.
+ */
 export function goTypeOf(schema: Schema): string {
   if (schema.goType !== undefined) return schema.goType;
   if (schema.type === 'integer') return `int${schema.bits ?? 64}`;
@@ -27,8 +29,8 @@ export function goTypeOf(schema: Schema): string {
   return scalarNames[schema.type] ?? schema.type;
 }
 
-/** What the converter from maps to structs says (apimachinery pkg/runtime/converter.go). */
-export function restoreProblem(schema: Schema, value: Json): string {
+/** Returns the error of the map-to-struct converter (apimachinery pkg/runtime/converter.go). */
+export function converterError(schema: Schema, value: Json): string {
   const [kind, name] = kindOf(value);
   if (schema.type === 'map' || schema.type === 'free') return `cannot restore map from ${kind}`;
   if (schema.type === 'list') return `cannot restore slice from ${kind}`;
@@ -71,8 +73,8 @@ const timeParts: readonly (readonly [RegExp, string])[] = [
   [/^(Z|[+-]\d\d:\d\d)/, 'Z07:00'],
 ];
 
-/** What time.Parse says of a text that is no RFC 3339 time. */
-export function goTimeProblem(text: string, micro = false): string {
+/** Returns the error of time.Parse for text that is not an RFC 3339 time. */
+export function goTimeError(text: string, micro = false): string {
   const head = `parsing time ${goQuote(text)}`;
   let rest = text;
   for (const [shape, name] of timeParts) {

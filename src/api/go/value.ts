@@ -1,28 +1,35 @@
-/** Go values: JSON with the types that Kubernetes' own structs give it. */
+/** A Go value: JSON data together with its type in the Kubernetes structs. */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { type FieldsOf, fieldsOf as clientFieldsOf } from './structs.ts';
 
-export type Value =
+export type GoValue =
   | { readonly is: 'plain'; readonly type: string; readonly json: string | number | boolean }
   | { readonly is: 'quantity'; readonly type: string; readonly text: string }
-  | { readonly is: 'struct'; readonly type: string; readonly fields: readonly Named[] }
-  | { readonly is: 'list'; readonly type: string; readonly items: readonly Value[] | undefined }
-  | { readonly is: 'map'; readonly type: string; readonly entries: readonly Named[] | undefined }
-  | { readonly is: 'pointer'; readonly type: string; readonly to: Value | undefined };
+  | { readonly is: 'struct'; readonly type: string; readonly fields: readonly NamedValue[] }
+  | { readonly is: 'list'; readonly type: string; readonly items: readonly GoValue[] | undefined }
+  | {
+      readonly is: 'map';
+      readonly type: string;
+      readonly entries: readonly NamedValue[] | undefined;
+    }
+  | { readonly is: 'pointer'; readonly type: string; readonly to: GoValue | undefined };
 
-export interface Named {
+export interface NamedValue {
   readonly name: string;
-  readonly value: Value;
+  readonly value: GoValue;
 }
 
 const mapTypes: Readonly<Record<string, string>> = { ResourceList: 'map[s]resource.Quantity' };
 
-/** @param type as `structs.ts` writes it. */
+/**
+ * Converts JSON to a Go value.
+ * @param type a Go type in the notation of `structs.ts`.
+ */
 export function valueOf(
   type: string,
   json: Json | undefined,
   fieldsOf: FieldsOf = clientFieldsOf,
-): Value {
+): GoValue {
   if (type.startsWith('*')) {
     const isNil = json === undefined || json === null;
     return { is: 'pointer', type, to: isNil ? undefined : valueOf(type.slice(1), json, fieldsOf) };
@@ -51,7 +58,7 @@ export function valueOf(
   };
 }
 
-function mapOf(type: string, element: string, json: Json | undefined): Value {
+function mapOf(type: string, element: string, json: Json | undefined): GoValue {
   if (json === undefined || json === null) return { is: 'map', type, entries: undefined };
   const object = json as JsonObject;
   const keys = Object.keys(object).sort();
@@ -64,13 +71,13 @@ function mapOf(type: string, element: string, json: Json | undefined): Value {
 
 const numbers = new Set(['int', 'int32', 'int64', 'uint64', 'intstr.Type']);
 
-function plainOf(type: string, json: Json | undefined): Value {
+function plainOf(type: string, json: Json | undefined): GoValue {
   const zero = type === 'bool' ? false : numbers.has(type) ? 0 : '';
   const isPlain = typeof json === 'string' || typeof json === 'number' || typeof json === 'boolean';
   return { is: 'plain', type, json: isPlain ? json : zero };
 }
 
-function intOrString(json: Json | undefined): Value {
+function intOrString(json: Json | undefined): GoValue {
   const isText = typeof json === 'string';
   const field = (name: string, type: string, value: Json) => ({
     name,
@@ -88,7 +95,7 @@ function intOrString(json: Json | undefined): Value {
 }
 
 /** Go's IsZero. */
-export function isZero(value: Value): boolean {
+export function isZero(value: GoValue): boolean {
   switch (value.is) {
     case 'plain':
       return value.json === '' || value.json === 0 || value.json === false;
@@ -106,8 +113,8 @@ export function isZero(value: Value): boolean {
 }
 
 /**
- * `[]v1.Container`, `v1.ResourceList`, `map[string]string`: as Go prints a type.
- * @param home the package of the API's own types.
+ * Formats a type as Go does: `[]v1.Container`, `v1.ResourceList`, `map[string]string`.
+ * @param home the package name to use for Kubernetes API types.
  */
 export function typeName(type: string, home: string): string {
   if (type.startsWith('[]')) return `[]${typeName(type.slice(2), home)}`;

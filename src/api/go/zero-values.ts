@@ -1,13 +1,11 @@
-/**
- * What Go's structs show of fields that are not set: JSON that clients of a real API server see.
- */
+/** The zero values that Go writes to JSON for unset fields, as clients of a real API server see. */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Definition, Schema } from '../schema.ts';
 
 const noMetadata: JsonObject = Object.freeze({});
 const zeros = new WeakMap<Definition, readonly (readonly [string, Json])[]>();
 
-/** The fields that are always shown, with their zero values. */
+/** Returns the fields that are always serialized, with their zero values. */
 export function zeroFields(definition: Definition): readonly (readonly [string, Json])[] {
   const kept = zeros.get(definition);
   if (kept !== undefined) return kept;
@@ -23,8 +21,8 @@ export function zeroFields(definition: Definition): readonly (readonly [string, 
 }
 
 /**
- * What Go shows of a field that is not set. Lists and maps that it shows as null are left out here
- * (undefined): nobody wants to guard against null.
+ * Returns what Go serializes for an unset field. Returns undefined for lists and maps, where Go
+ * writes null, so that other code need not check for null.
  */
 export function zeroOf(schema: Schema): Json | undefined {
   switch (schema.type) {

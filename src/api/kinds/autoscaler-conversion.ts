@@ -1,7 +1,7 @@
 /**
- * Autoscalers are stored as autoscaling/v2. In autoscaling/v1 there is one metric, the CPU's; all
- * else that the object says travels in annotations.
- * Follows pkg/apis/autoscaling/v1/conversion.go and pkg/apis/autoscaling/annotations.go.
+ * Autoscalers are stored as autoscaling/v2. autoscaling/v1 has only the CPU metric, so all other
+ * fields are carried in annotations. Follows pkg/apis/autoscaling/v1/conversion.go and
+ * pkg/apis/autoscaling/annotations.go.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type {
@@ -113,7 +113,7 @@ function parsed(text: string | undefined): Json | undefined {
   }
 }
 
-/** Fields of `value` that are set, under other names. */
+/** Copies the fields of `value` that are set, renamed according to `map`. */
 function renamed(value: object, map: Readonly<Record<string, string>>): JsonObject {
   const source = value as JsonObject;
   const found: Record<string, Json> = {};
@@ -125,8 +125,8 @@ function renamed(value: object, map: Readonly<Record<string, string>>): JsonObje
 }
 
 /**
- * The old API has the numbers beside the metric's name, and a name for each way to measure: of a
- * spec they are the `target`, of a status the `current` ones.
+ * Converts a metric to the v1 form, where the numbers are next to the metric's name. Their field
+ * names start with `target` in a spec and with `current` in a status.
  */
 function oldMetric(metric: MetricSpec | MetricStatus, part: 'target' | 'current'): JsonObject {
   const { type, object, pods, resource, containerResource, external } = metric;
@@ -174,5 +174,5 @@ function newSpec(old: JsonObject): MetricSpec {
   return { type, [fieldOf(type)]: { ...place, ...named, target } } as unknown as MetricSpec;
 }
 
-/** `Resource` is in the field `resource`. */
+/** Returns the field for a metric type: `Resource` → `resource`. */
 const fieldOf = (type: string): string => type.charAt(0).toLowerCase() + type.slice(1);

@@ -106,13 +106,13 @@ function checkMetric(errors: Errors, metric: MetricSpec, path: string): void {
   }
 }
 
-/** Of several sources only the first is looked into. */
+/** Validates only the first source if a metric has several. */
 function checkSource(errors: Errors, metric: MetricSpec, path: string): void {
   const { object, external, pods } = metric;
   const source = object ?? external ?? pods ?? metric.resource ?? metric.containerResource;
   if (source === undefined) return;
-  const need = (given: unknown, field: string, words: string) => {
-    if (given === undefined || given === '') errors.push(required(child(path, field), words));
+  const need = (given: unknown, field: string, detail: string) => {
+    if (given === undefined || given === '') errors.push(required(child(path, field), detail));
   };
   if (object) checkReference(errors, object.describedObject, child(path, 'describedObject'));
   if ('metric' in source) need(source.metric.name, 'metric.name', 'must specify a metric name');

@@ -21,7 +21,7 @@ export const autoscalingHorizontalPodAutoscaler = defineKind<AutoscalingHorizont
   schema: 'io.k8s.api.autoscaling.v1.HorizontalPodAutoscaler',
   defaults: (object) =>
     mapField(object, 'spec', (spec) =>
-      // The CPU's target comes with the conversion, which knows of other metrics.
+      // The default CPU target is set after conversion to v2, where other metrics are known.
       fillAbsent(spec, { minReplicas: 1 }),
     ),
   storedAs: {

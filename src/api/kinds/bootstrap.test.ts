@@ -5,11 +5,11 @@ import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk } from './index.ts';
 
-/** Objects that kubeadm and the API server itself had made, as a real server returned them. */
+/** Objects created by kubeadm and the API server, as a real server returned them. */
 const objects = JSON.parse(readFileSync('tests/golden/bootstrap.json', 'utf8')) as ApiObject[];
 
 test.each(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object] as const))(
-  '%s: read, defaulted and checked, it stays as it is',
+  '%s is valid and unchanged by decoding and defaulting',
   (_, object) => {
     const kind = kindByGvk(object.apiVersion, object.kind);
     const decoded = decode(kind?.schema ?? '', object as unknown as JsonObject);

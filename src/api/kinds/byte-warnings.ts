@@ -1,7 +1,10 @@
-/** `memory: 100m` is a tenth of a byte, where 100Mi was meant. Follows pkg/api/pod/warnings.go. */
+/**
+ * Warns about values like `memory: 100m`, a tenth of a byte, where 100Mi was meant. Follows
+ * pkg/api/pod/warnings.go.
+ */
 
-/** Of the resources in a list that count bytes. */
-export function fractionalBytes(
+/** Returns a warning for each memory or storage amount in `list` that has the suffix `m`. */
+export function fractionalByteWarnings(
   list: Readonly<Record<string, string>> | undefined,
   path: string,
 ): string[] {

@@ -1,7 +1,7 @@
 /**
- * A certificate signing request is its maker's word, and no one else's: who made it is noted, its
- * wish never changes, and only /approval approves.
- * Follows pkg/registry/certificates/certificates/strategy.go.
+ * The write rules of a CertificateSigningRequest: the server records the requesting user, the spec
+ * is immutable, and only /approval can approve it. Follows
+ * pkg/registry/certificates/certificates/strategy.go.
  */
 import { formatTime } from '../../kernel/calendar.ts';
 import { isDeepEqual } from '../equal.ts';
@@ -13,7 +13,7 @@ type Condition = Conditions[number];
 
 export const conditionsOf = (request: Request): Conditions => request.status?.conditions ?? [];
 
-/** What /status may not change, and /approval may. */
+/** The condition types that /approval can change and /status cannot. */
 export const decisions = ['Approved', 'Denied'] as const;
 
 export function prepareRequest(
@@ -22,22 +22,22 @@ export function prepareRequest(
   _subresource: '' | 'status',
   context?: WriteContext,
 ): Request {
-  if (previous === undefined) return madeBy(next, context);
+  if (previous === undefined) return withRequestingUser(next, context);
   const { spec, status } = previous;
   if (context?.subresource === 'approval') {
-    const conditions = timed(conditionsOf(next), previous, context);
+    const conditions = withTimestamps(conditionsOf(next), previous, context);
     return { ...next, spec, status: { ...status, conditions } };
   }
   if (context?.subresource === 'status') {
-    const kept = decided(conditionsOf(next), previous);
-    const conditions = timed(kept, previous, context);
+    const kept = withPreviousDecisions(conditionsOf(next), previous);
+    const conditions = withTimestamps(kept, previous, context);
     return { ...next, spec, status: { ...next.status, conditions } };
   }
   const { status: _, ...rest } = next;
   return { ...rest, spec, ...(status === undefined ? {} : { status }) } as Request;
 }
 
-function madeBy(next: Request, context: WriteContext | undefined): Request {
+function withRequestingUser(next: Request, context: WriteContext | undefined): Request {
   const { username: _, uid: __, groups: ___, extra: ____, ...spec } = next.spec;
   const { name = '', uid = '', groups = [], extra = {} } = context?.user ?? {};
   return {
@@ -53,8 +53,11 @@ function madeBy(next: Request, context: WriteContext | undefined): Request {
   };
 }
 
-/** Approval and denial stay as they were, unless some were added or taken away (then: refused). */
-function decided(conditions: Conditions, previous: Request): Conditions {
+/**
+ * Restores the previous Approved and Denied conditions. If some were added or removed, leaves them
+ * for validation to reject.
+ */
+function withPreviousDecisions(conditions: Conditions, previous: Request): Conditions {
   let kept: readonly Condition[] = conditions;
   for (const decision of decisions) {
     const before = conditionsOf(previous).filter(({ type }) => type === decision);
@@ -65,7 +68,11 @@ function decided(conditions: Conditions, previous: Request): Conditions {
   return kept as Conditions;
 }
 
-function timed(conditions: Conditions, previous: Request, context: WriteContext): Conditions {
+function withTimestamps(
+  conditions: Conditions,
+  previous: Request,
+  context: WriteContext,
+): Conditions {
   const now = formatTime(context.nowMs);
   return conditions.map((condition) => {
     if (condition.lastUpdateTime && condition.lastTransitionTime) return condition;

@@ -1,6 +1,6 @@
 /**
- * Follows pkg/apis/certificates/validation/validation.go. What is inside the request (ASN.1, its
- * signature) and inside a certificate is not looked at.
+ * Follows pkg/apis/certificates/validation/validation.go. The contents of the request (ASN.1,
+ * signature) and of the certificate are not checked.
  */
 import { decodeBase64 } from '../../lib/base64.ts';
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../field.ts';
@@ -111,7 +111,7 @@ function signerProblems(name: string): Errors {
   return errors;
 }
 
-/** Only the first bad label is told of. */
+/** Reports only the first invalid label. */
 function labelProblems(
   field: string,
   whole: string,
@@ -155,19 +155,19 @@ function changeProblems(next: Request, previous: Request, subresource: string): 
   const errors: Errors = [];
   const of = (request: Request, wanted: string) =>
     conditionsOf(request).filter(({ type }) => type === wanted);
-  const say = (verb: string, type: string) =>
+  const forbid = (verb: string, type: string) =>
     errors.push(
       forbidden('status.conditions', `updates may not ${verb} a condition of type "${type}"`),
     );
   for (const type of [...decisions, 'Failed']) {
-    if (of(next, type).length < of(previous, type).length) say('remove', type);
+    if (of(next, type).length < of(previous, type).length) forbid('remove', type);
   }
   if (subresource !== 'approval') {
     for (const type of decisions) {
       const [before, after] = [of(previous, type), of(next, type)];
-      if (after.length > before.length) say('add', type);
+      if (after.length > before.length) forbid('add', type);
       else if (after.length === before.length && !isSameConditions(before, after)) {
-        say('modify', type);
+        forbid('modify', type);
       }
     }
   }

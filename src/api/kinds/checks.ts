@@ -1,16 +1,14 @@
-/**
- * Checks that many kinds share. Each pushes what is wrong into the list that it is given.
- */
+/** Validation checks that many kinds share. Each appends its errors to the `errors` argument. */
 import { invalid, notSupported, required, type FieldError } from '../field.ts';
 import { isDnsSubdomain, isPortName, isPortNumber, type Rule } from '../names.ts';
 
 export type Errors = FieldError[];
 
-const sound = new WeakSet<object>();
+const knownValid = new WeakSet<object>();
 
 /**
- * Checks a part that many objects share by reference (a template's ports in all of its Pods) only
- * the first time: frozen data that was right once stays right. Wrong parts are told each time.
+ * Validates a part that many objects share by reference, such as a template's ports in all its
+ * Pods. A frozen part that passed once is skipped later. An invalid part is reported each time.
  */
 export function checkShared<T extends object>(
   errors: Errors,
@@ -18,18 +16,16 @@ export function checkShared<T extends object>(
   path: string,
   check: (errors: Errors, part: T, path: string) => void,
 ): void {
-  if (part === undefined || part === null || sound.has(part)) return;
+  if (part === undefined || part === null || knownValid.has(part)) return;
   const before = errors.length;
   check(errors, part, path);
-  if (errors.length === before && Object.isFrozen(part)) sound.add(part);
+  if (errors.length === before && Object.isFrozen(part)) knownValid.add(part);
 }
 
-/** `must be greater than or equal to 0`. */
 export const negativeMessage = 'must be greater than or equal to 0';
-/** `must be greater than zero`. */
 export const notPositiveMessage = 'must be greater than zero';
 
-/** One error for each thing that `rule` finds. */
+/** Adds one error for each message that `rule` returns. */
 export function checkRule(errors: Errors, path: string, value: string, rule: Rule): void {
   for (const message of rule(value)) errors.push(invalid(path, value, message));
 }
@@ -40,12 +36,12 @@ export function checkRequired(errors: Errors, path: string, value: string | unde
   return false;
 }
 
-/** 0 or more; absent counts as 0. */
+/** Requires 0 or more. An absent value passes. */
 export function checkNotNegative(errors: Errors, path: string, value: number | undefined): void {
   if (value !== undefined && value < 0) errors.push(invalid(path, value, negativeMessage));
 }
 
-/** One of `supported` (listed as given); `Required value` if empty. */
+/** Requires one of `supported`. An empty value is reported as `Required value`. */
 export function checkOneOf(
   errors: Errors,
   path: string,
@@ -56,7 +52,7 @@ export function checkOneOf(
   else if (!supported.includes(value)) errors.push(notSupported(path, value, supported));
 }
 
-/** Of a field that may be absent: if it is there, even empty, it is one of `supported`. */
+/** Like `checkOneOf` for an optional field: an absent value passes, an empty one does not. */
 export function checkAmong(
   errors: Errors,
   path: string,
@@ -67,19 +63,19 @@ export function checkAmong(
     errors.push(notSupported(path, value, supported));
 }
 
-/** @param why said after the limit. */
+/** @param why text appended to the message after the limit. */
 export function checkAtMost(
   errors: Errors,
   path: string,
   value: number | undefined,
-  most: number,
+  max: number,
   why = '',
 ): void {
-  if (value !== undefined && value > most)
-    errors.push(invalid(path, value, `must be less than or equal to ${most}${why}`));
+  if (value !== undefined && value > max)
+    errors.push(invalid(path, value, `must be less than or equal to ${max}${why}`));
 }
 
-/** How controllers are named: `k8s.io/ingress-nginx`. */
+/** Requires a domain-prefixed path, as in controller names: `k8s.io/ingress-nginx`. */
 export function checkDomainPath(errors: Errors, path: string, value: string): void {
   if (!checkRequired(errors, path, value)) return;
   const [, domain] = /^([^/]+)\/./.exec(value) ?? [];
@@ -87,7 +83,7 @@ export function checkDomainPath(errors: Errors, path: string, value: string): vo
   else errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
 }
 
-/** A port by number or by name. */
+/** Requires a valid port number or port name. */
 export function checkPort(errors: Errors, path: string, port: number | string | undefined): void {
   const messages = typeof port === 'string' ? isPortName(port) : isPortNumber(port ?? 0);
   for (const message of messages) errors.push(invalid(path, port ?? 0, message));
@@ -95,7 +91,7 @@ export function checkPort(errors: Errors, path: string, port: number | string | 
 
 export const protocols = ['SCTP', 'TCP', 'UDP'] as const;
 
-/** An IPv4 or IPv6 address, as `net.ParseIP` takes it. */
+/** Whether `net.ParseIP` accepts the text as an IPv4 or IPv6 address. */
 export const isIp = (text: string): boolean => isIpv4(text) || isIpv6(text);
 
 export function isIpv4(text: string): boolean {
@@ -117,7 +113,7 @@ export function isIpv6(text: string): boolean {
   return halves.length === 2 ? count < 8 : count === 8;
 }
 
-/** An address with a prefix length. */
+/** Whether the text is an address with a prefix length. */
 export function isCidr(text: string): boolean {
   const [address = '', bits = '', ...rest] = text.split('/');
   if (rest.length > 0 || !/^\d{1,3}$/.test(bits)) return false;

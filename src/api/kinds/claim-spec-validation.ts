@@ -1,6 +1,6 @@
 /**
- * What a claim asks for, be it an object or a Pod's ephemeral volume.
- * Follows pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec).
+ * Validates the spec of a PersistentVolumeClaim or of a Pod's ephemeral volume. Follows
+ * pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec).
  */
 import { child, forbidden, invalid, required } from '../field.ts';
 import { isDnsSubdomain } from '../names.ts';
@@ -9,7 +9,6 @@ import type { PersistentVolumeClaimSpec, PersistentVolumeSpec } from '../types.g
 import { checkAmong, checkRule, type Errors, notPositiveMessage } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 
-/** The whole spec. */
 export function checkClaimSpec(
   errors: Errors,
   spec: PersistentVolumeClaimSpec,
@@ -28,7 +27,7 @@ export function checkClaimSpec(
   checkClassAndMode(errors, spec, path);
 }
 
-/** Of claims and volumes alike. */
+/** Used for both claims and volumes. */
 export function checkAccessModes(
   errors: Errors,
   modes: readonly string[] = [],
@@ -41,7 +40,7 @@ export function checkAccessModes(
   }
 }
 
-/** Of claims and volumes alike. */
+/** Used for both claims and volumes. */
 export function checkClassAndMode(
   errors: Errors,
   { storageClassName: name, volumeMode }: PersistentVolumeClaimSpec | PersistentVolumeSpec,

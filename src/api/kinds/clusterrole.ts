@@ -17,7 +17,7 @@ export const clusterRole = defineKind<ClusterRole>({
   subresources: [],
   schema: 'io.k8s.api.rbac.v1.ClusterRole',
   validate: validateClusterRole,
-  // No printer of its own: the default one, which shows the time itself.
+  // Upstream has no printer for this kind. The default printer shows the creation time.
   columns: describeColumns<ClusterRole>('clusterroles.rbac.authorization.k8s.io', [
     nameColumn,
     creationTimeColumn,

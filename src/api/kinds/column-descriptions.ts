@@ -1,7 +1,7 @@
 /**
- * What each printer column says of itself (`description` in a Table's columnDefinitions), by
- * resource and column name. Data: the texts of a recorded API server plus the columns
- * that came since; Name and Age say the same everywhere.
+ * The `description` of each printer column in a Table's columnDefinitions, by resource and column
+ * name. The texts come from a recorded API server, plus columns added since. Name and Age have the
+ * same description for every kind.
  */
 export const nameDescription =
   'Name must be unique within a namespace. Is required when creating resources, although some resources may allow a client to request the generation of an appropriate name automatically. Name is primarily intended for creation idempotence and configuration definition. Cannot be updated. More info: http://kubernetes.io/docs/user-guide/identifiers#names';

@@ -23,7 +23,7 @@ const resources = read<
   }[]
 >('resources.json');
 
-/** Columns that came, went or moved between the recorded 1.25 and 1.33. */
+/** Columns that were added, removed or moved between the recorded 1.25 and 1.33. */
 const changed: Readonly<Record<string, readonly string[]>> = {
   'batch/v1/jobs': ['Name', 'Status', 'Completions', 'Duration', 'Age'],
   'batch/v1/cronjobs': ['Name', 'Schedule', 'Timezone', 'Suspend', 'Active'],
@@ -53,11 +53,11 @@ describe.each(
   }));
   const theirs = recorded[key] ?? [];
 
-  test('columns are those of a real server', () => {
+  test('columns match those of a real server', () => {
     const first = changed[key];
     if (first === undefined) expect(ours).toEqual(theirs);
     else {
-      // Known to differ in which there are; those in both are the same.
+      // The sets of columns differ. The columns that are in both must be equal.
       expect(ours.slice(0, first.length).map(({ name }) => name)).toEqual(first);
       const both = ours.filter(({ name }) => theirs.some((column) => column.name === name));
       for (const column of both) {
@@ -69,7 +69,7 @@ describe.each(
 });
 
 test.each(resources.filter(({ gv, kind }) => kindByGvk(gv, kind)))(
-  '$gv $kind: names, scope and verbs are those of discovery',
+  '$gv $kind: names, scope and verbs match discovery',
   ({ gv, kind, resource, namespaced, verbs }) => {
     const ours = kindByGvk(gv, kind);
     expect(ours?.plural).toBe(resource);
@@ -78,14 +78,14 @@ test.each(resources.filter(({ gv, kind }) => kindByGvk(gv, kind)))(
   },
 );
 
-test('every column says what it is', () => {
-  const mute = kinds.flatMap((kind) =>
+test('every column has a description', () => {
+  const undescribed = kinds.flatMap((kind) =>
     kind.columns
       .filter(({ description }) => description === '')
       .map(({ name }) => `${kind.kind}: ${name}`),
   );
-  // RuntimeClass's Handler has none upstream either.
-  expect(mute.filter((one) => one !== 'RuntimeClass: Handler')).toEqual([]);
+  // RuntimeClass's Handler has no description upstream either.
+  expect(undescribed.filter((one) => one !== 'RuntimeClass: Handler')).toEqual([]);
 });
 
 test('kinds are in the order of kubectl api-resources', () => {

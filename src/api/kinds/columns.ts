@@ -1,6 +1,6 @@
 /**
- * The words in which kinds declare their printer columns, and the texts that several cells share.
- * Follows pkg/printers/internalversion/printers.go.
+ * Helpers for declaring printer columns, and cell formatters that several kinds share. Follows
+ * pkg/printers/internalversion/printers.go.
  */
 import { parseTime } from '../../kernel/calendar.ts';
 import { humanDuration } from '../duration.ts';
@@ -15,7 +15,7 @@ import {
 } from '../selectors.ts';
 import { ageDescription, columnDescriptions, nameDescription } from './column-descriptions.ts';
 
-/** A column before it knows its kind: `describe` adds the description. */
+/** A column without its description, which `describeColumns` adds. */
 export type PlainColumn<T> = Omit<Column<T>, 'description'>;
 
 type CellOf<T> = (object: T, context: ColumnContext) => Cell;
@@ -28,7 +28,7 @@ export const text = <T>(name: string, cell: CellOf<T>): PlainColumn<T> => ({
   cell,
 });
 
-/** A whole number. */
+/** An integer column. */
 export const integer = <T>(name: string, cell: CellOf<T>): PlainColumn<T> => ({
   name,
   type: 'integer',
@@ -43,7 +43,7 @@ export const boolean = <T>(name: string, cell: CellOf<T>): PlainColumn<T> => ({
   cell,
 });
 
-/** Shown by `-o wide` only. */
+/** A column that only `-o wide` shows. */
 export const wide = <T>(name: string, cell: CellOf<T>): PlainColumn<T> => ({
   ...text(name, cell),
   priority: 1,
@@ -62,7 +62,7 @@ export const ageColumn: PlainColumn<ApiObject> = text('Age', ({ metadata }, { no
   since(metadata.creationTimestamp, nowMs),
 );
 
-/** What kinds without a printer of their own show: the moment, which kubectl does not shorten. */
+/** The column of kinds without their own printer. kubectl prints the full timestamp. */
 export const creationTimeColumn: PlainColumn<ApiObject> = {
   name: 'Created At',
   type: 'date',
@@ -70,12 +70,12 @@ export const creationTimeColumn: PlainColumn<ApiObject> = {
   cell: ({ metadata }) => metadata.creationTimestamp,
 };
 
-/** Adds to each column what upstream says of it; `resource` is `plural.group`. */
+/** Adds upstream's description to each column. `resource` is `plural.group`. */
 export function describeColumns<T extends ApiObject>(
   resource: string,
   columns: readonly PlainColumn<T>[],
 ): readonly Column<T>[] {
-  // Read when a table is made: there are many, and few are ever looked at.
+  // A lazy getter, because there are many columns and few descriptions are ever read.
   return columns.map((column) => ({
     ...column,
     get description() {
@@ -91,32 +91,32 @@ function describe(texts: Readonly<Record<string, string>>, name: string): string
   return name === 'Age' || name === 'Created At' ? ageDescription : '';
 }
 
-/** The time since an RFC 3339 moment, for people. */
+/** Formats the time since an RFC 3339 timestamp as a short age. */
 export function since(time: string | undefined | null, nowMs: number): string {
   if (time === undefined || time === null || time === '') return '<unknown>';
-  const moment = parseTime(time);
-  return moment === undefined ? '<unknown>' : humanDuration(nowMs - moment);
+  const timeMs = parseTime(time);
+  return timeMs === undefined ? '<unknown>' : humanDuration(nowMs - timeMs);
 }
 
 /** `app=web,tier=front`, sorted, or `<none>`. */
 export const formatLabels = (labels: Readonly<Record<string, string>> | undefined): string =>
   formatPairs(labels) || '<none>';
 
-/** A label selector as tables show it; `<none>` for one that asks for nothing. */
+/** Formats a label selector for a table cell. An empty selector is `<none>`. */
 export { formatLabelSelector as formatSelector } from '../selectors.ts';
 
-/** A label selector as `labelSelector=` takes it: requirements sorted by key. */
+/** Formats a label selector for `labelSelector=`, with requirements sorted by key. */
 export function selectorQuery(selector: LabelSelectorObject): string {
   try {
     return formatSelectorText(toSelector(selector));
   } catch (problem) {
-    // As `get deployments -o wide` shows a selector that makes no sense.
+    // This is how `get deployments -o wide` shows a malformed selector.
     if (problem instanceof ParseError) return '<invalid>';
     throw problem;
   }
 }
 
-/** At most `max` items and how many more there are. */
+/** Joins at most `max` items and appends the number of the remaining ones. */
 export function listWithMore(items: readonly string[], max: number, empty: string): string {
   if (items.length === 0) return empty;
   const shown = items.slice(0, max).join(',');

@@ -12,7 +12,7 @@ import { checkRule, type Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 
-/** 1 MiB: what one object may carry. */
+/** The maximum data size of one object: 1 MiB. */
 const maxBytes = 1024 * 1024;
 const rules = { namespaced: true, name: nameIsDnsSubdomain };
 type Texts = Readonly<Record<string, string>>;
@@ -68,7 +68,7 @@ export const validateSecret = validateMetadata<Secret>(rules, (next, previous) =
   return errors;
 });
 
-/** What each well-known type of secret must hold. */
+/** Checks that a Secret of a well-known type has the required keys. */
 function checkType(errors: Errors, type: string, data: Texts, annotations: Texts): void {
   const lacks = (key: string) => data[key] === undefined;
   const need = (...keys: readonly string[]) => {
@@ -77,9 +77,9 @@ function checkType(errors: Errors, type: string, data: Texts, annotations: Texts
   if (type === 'kubernetes.io/service-account-token') {
     const key = 'kubernetes.io/service-account.name';
     if (!annotations[key]) errors.push(required(at('metadata.annotations', key)));
-  } else if (type === 'kubernetes.io/dockercfg') checkLogins(errors, data, '.dockercfg');
+  } else if (type === 'kubernetes.io/dockercfg') checkDockerConfig(errors, data, '.dockercfg');
   else if (type === 'kubernetes.io/dockerconfigjson')
-    checkLogins(errors, data, '.dockerconfigjson');
+    checkDockerConfig(errors, data, '.dockerconfigjson');
   else if (type === 'kubernetes.io/basic-auth') {
     if (lacks('username') && lacks('password')) need('username', 'password');
   } else if (type === 'kubernetes.io/ssh-auth') {
@@ -87,8 +87,8 @@ function checkType(errors: Errors, type: string, data: Texts, annotations: Texts
   } else if (type === 'kubernetes.io/tls') need('tls.crt', 'tls.key');
 }
 
-/** Logins for registries are JSON: who has encoded them twice hears it here. */
-function checkLogins(errors: Errors, data: Texts, key: string): void {
+/** Requires registry credentials to be JSON. This catches data that was base64-encoded twice. */
+function checkDockerConfig(errors: Errors, data: Texts, key: string): void {
   const encoded = data[key];
   if (encoded === undefined) {
     errors.push(required(at('data', key)));

@@ -1,7 +1,7 @@
 /**
- * Follows apiextensions-apiserver pkg/apis/apiextensions/v1/defaults.go. Schemas below `items` and
- * `additionalProperties` are read here, too: to the decoder they can be anything
- * (v1/marshal.go: JSONSchemaPropsOrArray, JSONSchemaPropsOrBool).
+ * Follows apiextensions-apiserver pkg/apis/apiextensions/v1/defaults.go. Also decodes the schemas
+ * under `items` and `additionalProperties`, which the decoder treats as untyped (v1/marshal.go:
+ * JSONSchemaPropsOrArray, JSONSchemaPropsOrBool).
  */
 import { decode } from '../decode.ts';
 import { isDeepEqual } from '../equal.ts';
@@ -15,7 +15,7 @@ import type {
 } from '../types.gen.ts';
 import { fill, fillAbsent, mapField, mapItems } from './path-copy.ts';
 
-/** What Go has of a spec of which nothing was said. */
+/** Go's zero value of the spec. */
 const emptySpec: CustomResourceDefinitionSpec = {
   group: '',
   scope: '',
@@ -55,7 +55,7 @@ const versionDefaults = (
 
 const name = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps';
 
-/** A schema whose parts have been read as what they are. */
+/** Returns the schema with its nested schemas decoded. */
 function readSchema(schema: JsonObject): JsonObject {
   const read: Record<string, Json> = { ...schema } as Record<string, Json>;
   const { items, additionalProperties: values, properties, not } = schema;
@@ -78,7 +78,7 @@ function put(object: Record<string, Json>, key: string, value: Json | undefined)
   else object[key] = value;
 }
 
-/** What is no schema is not there. */
+/** Decodes a nested schema. Returns undefined if the value is not a schema. */
 function anySchema(value: Json): JsonObject | undefined {
   if (!isObject(value)) return undefined;
   const { object, fatal } = decode(name, value, 'Ignore');

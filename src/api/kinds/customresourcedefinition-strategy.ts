@@ -14,7 +14,7 @@ const prepare = prepareSpecAndStatus<CustomResourceDefinition>({
   isChanged: isSpecChanged,
 });
 
-/** A version that becomes the stored one is remembered as such. */
+/** Also adds the current storage version to `status.storedVersions`. */
 export function prepareDefinition(
   next: CustomResourceDefinition,
   previous: CustomResourceDefinition | undefined,

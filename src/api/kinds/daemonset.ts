@@ -78,7 +78,7 @@ function specDefaults(spec: DaemonSetSpec): DaemonSetSpec {
 
 const generationKey = 'deprecated.daemonset.template.generation';
 
-/** The template's own generation lives on as an annotation (pkg/apis/apps/v1/conversion.go). */
+/** Stores the template's generation in an annotation (pkg/apis/apps/v1/conversion.go). */
 function withTemplateGeneration(next: DaemonSet, previous: DaemonSet | undefined): DaemonSet {
   const before = Number(previous?.metadata.annotations?.[generationKey] ?? 0);
   const isSame =

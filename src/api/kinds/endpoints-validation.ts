@@ -5,7 +5,7 @@ import { at, child, invalid, required } from '../field.ts';
 import { isDnsLabel, isDnsSubdomain, isPortNumber, nameIsDnsSubdomain } from '../names.ts';
 import type { EndpointAddress, EndpointSubset, Endpoints } from '../types.gen.ts';
 import { checkOneOf, checkRule, ipMessage, isIp, protocols, type Errors } from './checks.ts';
-import { checkOrdinaryIp } from './ip-validation.ts';
+import { checkNonSpecialIp } from './ip-validation.ts';
 import { validateMetadata } from './metadata.ts';
 
 export const validateEndpoints = validateMetadata<Endpoints>(
@@ -48,5 +48,5 @@ function checkAddress(
   if (!isIp(ip)) errors.push(invalid(child(path, 'ip'), ip, ipMessage));
   if (hostname) checkRule(errors, child(path, 'hostname'), hostname, isDnsLabel);
   if (nodeName !== undefined) checkRule(errors, child(path, 'nodeName'), nodeName, isDnsSubdomain);
-  checkOrdinaryIp(errors, child(path, 'ip'), ip);
+  checkNonSpecialIp(errors, child(path, 'ip'), ip);
 }

@@ -34,7 +34,7 @@ export const endpoints = defineKind<Endpoints>({
   ]),
 });
 
-/** The first three addresses, each with its port where there is one. */
+/** Formats the first three addresses, each with its port if it has one. */
 function formatEndpoints({ subsets }: Endpoints): string {
   if (subsets === undefined || subsets.length === 0) return '<none>';
   const all = subsets.flatMap(({ addresses = [], ports = [] }) =>

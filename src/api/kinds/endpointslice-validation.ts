@@ -6,7 +6,7 @@ import { isDnsLabel, isDnsSubdomain, isQualifiedName, nameIsDnsSubdomain } from 
 import type { Endpoint, EndpointSlice } from '../types.gen.ts';
 import { validateImmutable } from '../validation/object-meta.ts';
 import { checkOneOf, checkRule, isIpv4, isIpv6, protocols, type Errors } from './checks.ts';
-import { checkOrdinaryIp } from './ip-validation.ts';
+import { checkNonSpecialIp } from './ip-validation.ts';
 import { validateMetadata } from './metadata.ts';
 
 const maxEndpoints = 1000;
@@ -22,7 +22,7 @@ export const validateEndpointSlice = validateMetadata<EndpointSlice>(
     if (endpoints.length > maxEndpoints) {
       errors.push(tooMany('endpoints', endpoints.length, maxEndpoints));
     } else {
-      // Endpoints that were there before were checked before.
+      // Unchanged endpoints have already been validated.
       const known = new Set(previous?.endpoints);
       for (let index = 0; index < endpoints.length; index++) {
         const endpoint = endpoints[index] as Endpoint;
@@ -61,7 +61,7 @@ function checkAddress(errors: Errors, address: string, type: string, path: strin
   if (type === 'IPv6' && !isIpv6(address)) {
     errors.push(invalid(path, address, 'must be a valid IPv6 address'));
   }
-  if (type === 'IPv4' || type === 'IPv6') checkOrdinaryIp(errors, path, address);
+  if (type === 'IPv4' || type === 'IPv6') checkNonSpecialIp(errors, path, address);
 }
 
 function checkPorts(errors: Errors, ports: NonNullable<EndpointSlice['ports']>): void {

@@ -1,6 +1,6 @@
 /**
- * Events are stored as the core group's; events.k8s.io has newer names for the same fields.
- * Follows pkg/apis/events/v1/conversion.go.
+ * Events are stored in the core group. events.k8s.io has newer names for the same fields. Follows
+ * pkg/apis/events/v1/conversion.go.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Event, EventsEvent } from '../types.gen.ts';
@@ -31,7 +31,7 @@ export const toCoreEvent = (event: EventsEvent): Event =>
 export const toNewEvent = (event: Event): EventsEvent =>
   renamed(event, back, 'events.k8s.io/v1') as EventsEvent;
 
-/** What field selectors of events.k8s.io name. */
+/** Maps field selector names of events.k8s.io to those of the core group. */
 export const eventFields: Readonly<Record<string, string>> = Object.fromEntries(
   ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath'].map(
     (field) => [`regarding.${field}`, `involvedObject.${field}`],

@@ -12,7 +12,7 @@ export const validateEvent = validateMetadata<Event>(
   ({ metadata, involvedObject }) => {
     const errors: Errors = [];
     const { namespace = '' } = involvedObject;
-    // What lives outside namespaces is reported in `default`.
+    // Events about cluster-scoped objects go in the `default` namespace.
     const isRight =
       namespace === ''
         ? metadata.namespace === '' || metadata.namespace === 'default'

@@ -46,7 +46,7 @@ export const event = defineKind<Event>({
   ]),
 });
 
-/** Without times of its own, an event counts from the newer API's `eventTime`. */
+/** Falls back to the newer API's `eventTime` if the event has no `firstTimestamp`. */
 const firstSeen = ({ firstTimestamp, eventTime }: Event, nowMs: number): string =>
   since(firstTimestamp ?? eventTime, nowMs);
 

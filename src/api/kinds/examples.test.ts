@@ -7,9 +7,9 @@ import { kindByGvk } from './index.ts';
 import { known, normalise, type Recorded } from '../../../tests/golden/normalise.ts';
 
 /**
- * Documents of the documentation and of the examples, as a real API server (1.25) took or refused
- * them in a dry run. What admission and allocators add is taken away first, and what has changed
- * since is put in: `tests/golden/normalise.ts` says what.
+ * Manifests from the Kubernetes docs and examples, with the dry-run response of a real API server
+ * (1.25). `tests/golden/normalise.ts` removes what admission and allocators add, and applies the
+ * changes since that version.
  */
 const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
   .trim()
@@ -17,8 +17,8 @@ const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
   .map((line) => JSON.parse(line) as Recorded)
   .filter(({ gvk: [apiVersion, kind] }) => kindByGvk(apiVersion, kind));
 
-/** What a create makes of a document before it is checked. */
-function created({ in: sent, gvk: [apiVersion, kindName], out }: Recorded): ApiObject {
+/** Decodes, defaults and prepares a manifest, as a create request does before validation. */
+function prepareForCreate({ in: sent, gvk: [apiVersion, kindName], out }: Recorded): ApiObject {
   const kind = kindByGvk(apiVersion, kindName);
   if (kind === undefined) throw new Error(`no kind ${kindName}`);
   const { object, fatal } = decode(kind.schema, sent);
@@ -33,7 +33,7 @@ function created({ in: sent, gvk: [apiVersion, kindName], out }: Recorded): ApiO
   return kind.prepare?.(defaulted, undefined, '') ?? defaulted;
 }
 
-/** The uid that the server had given a Job before it made its selector. */
+/** Returns the uid that the real server put into a Job's selector. */
 const uidOf = (out: JsonObject | undefined) => {
   const spec = out?.['spec'] as { selector?: { matchLabels?: Record<string, string> } } | undefined;
   return spec?.selector?.matchLabels?.['controller-uid'];
@@ -41,11 +41,11 @@ const uidOf = (out: JsonObject | undefined) => {
 
 const titleOf = ({ src, i }: Recorded) => `${src} #${i}`;
 
-describe('accepted documents default to the recorded object', () => {
+describe('accepted manifests get the recorded defaults', () => {
   test.each(
     documents.filter(({ code }) => code === 201).map((one) => [titleOf(one), one] as const),
   )('%s', (_, recorded) => {
-    const object = created(recorded);
+    const object = prepareForCreate(recorded);
     const [ours, theirs] = normalise(object as unknown as JsonObject, recorded);
     expect(ours).toEqual(theirs);
   });
@@ -54,8 +54,8 @@ describe('accepted documents default to the recorded object', () => {
     documents.filter(({ code }) => code === 201).map((one) => [titleOf(one), one] as const),
   )('%s is valid', (title, recorded) => {
     const [apiVersion, kindName] = recorded.gvk;
-    // Addresses were given out before the check.
-    const object = recorded.gvk[1] === 'Service' ? recorded.out : created(recorded);
+    // The server allocates a Service's addresses before validation.
+    const object = recorded.gvk[1] === 'Service' ? recorded.out : prepareForCreate(recorded);
     const errors =
       kindByGvk(apiVersion, kindName)?.validate?.(object as unknown as ApiObject, undefined, '') ??
       [];
@@ -66,24 +66,24 @@ describe('accepted documents default to the recorded object', () => {
     documents.filter(({ code }) => code === 201).map((one) => [titleOf(one), one] as const),
   )('%s: defaulting twice changes nothing', (_, recorded) => {
     const kind = kindByGvk(...recorded.gvk);
-    const object = created(recorded);
+    const object = prepareForCreate(recorded);
     expect(kind?.defaults?.(object) ?? object).toBe(object);
   });
 });
 
-describe('refused documents are refused for the same reasons', () => {
+describe('rejected manifests fail with the recorded errors', () => {
   test.each(
     documents.filter(({ code }) => code === 422).map((one) => [titleOf(one), one] as const),
   )('%s', (_, recorded) => {
     const [apiVersion, kindName] = recorded.gvk;
     const errors =
-      kindByGvk(apiVersion, kindName)?.validate?.(created(recorded), undefined, '') ?? [];
+      kindByGvk(apiVersion, kindName)?.validate?.(prepareForCreate(recorded), undefined, '') ?? [];
     const ours = errors.map(({ type, field, message }) => ({ reason: type, message, field }));
     expect(known.sorted(ours)).toEqual(known.sorted(known.causesOf(recorded)));
   });
 });
 
-describe('documents that 1.25 could not read', () => {
+describe('manifests that 1.25 could not decode', () => {
   const unreadable = documents.filter(({ code }) => code === 400);
   test.each(unreadable.map((one) => [titleOf(one), one] as const))('%s', (title, recorded) => {
     const [apiVersion, kindName] = recorded.gvk;
@@ -91,7 +91,7 @@ describe('documents that 1.25 could not read', () => {
     const { problems, fatal } = decode(kind?.schema ?? '', recorded.in);
     if (known.readableSince.has(title)) {
       expect([problems, fatal]).toEqual([[], undefined]);
-      expect(kind?.validate?.(created(recorded), undefined, '')).toEqual([]);
+      expect(kind?.validate?.(prepareForCreate(recorded), undefined, '')).toEqual([]);
       return;
     }
     const reason = fatal ?? strictDecodingError(problems);

@@ -149,7 +149,7 @@ export const kinds: readonly Kind[] = [
   volumeAttachment,
 ];
 
-// Backwards, so that the first of several versions, the preferred one, stays.
+// Reversed, so that the first (preferred) version of a resource wins.
 const byResource = new Map(
   kinds.toReversed().map((kind) => [`${kind.plural}.${kind.group}`, kind]),
 );
@@ -164,10 +164,10 @@ export const kindByGvk = (apiVersion: string, kind: string): Kind | undefined =>
   byGvk.get(`${apiVersion}/${kind}`);
 
 /**
- * The kind that a word on a command line means: plural, singular or short name, with or without
- * `.group` or `.version.group` behind it. The first in the list wins, as with kubectl.
+ * Finds a kind by its name on a command line: plural, singular or short name, optionally followed
+ * by `.group` or `.version.group`. The first match wins, as in kubectl.
  */
-export function kindByWord(word: string): Kind | undefined {
+export function kindByName(word: string): Kind | undefined {
   const lower = word.toLowerCase();
   const dot = lower.indexOf('.');
   const name = dot < 0 ? lower : lower.slice(0, dot);

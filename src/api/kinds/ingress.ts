@@ -47,7 +47,7 @@ export const ingress = defineKind<Ingress>({
   ]),
 });
 
-/** The hosts of the first rules that name one; `*` for any. */
+/** Formats the first three hosts, or `*` if no rule has a host. */
 function hosts({ spec }: Ingress): string {
   const rules = spec?.rules ?? [];
   const named: string[] = [];

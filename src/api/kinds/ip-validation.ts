@@ -1,12 +1,12 @@
 /**
- * Addresses that endpoints may have.
- * Follows pkg/apis/core/validation/validation.go (ValidateNonSpecialIP / ValidateEndpointIP).
+ * Validates the IP addresses of endpoints. Follows pkg/apis/core/validation/validation.go
+ * (ValidateNonSpecialIP / ValidateEndpointIP).
  */
 import { invalid } from '../field.ts';
 import { type Errors, isIp } from './checks.ts';
 
-/** Neither unspecified nor loopback nor link-local. */
-export function checkOrdinaryIp(errors: Errors, path: string, ip: string): void {
+/** Rejects unspecified, loopback and link-local addresses. */
+export function checkNonSpecialIp(errors: Errors, path: string, ip: string): void {
   if (!isIp(ip)) {
     errors.push(invalid(path, ip, 'must be a valid IP address'));
     return;

@@ -12,7 +12,7 @@ export function jobDefaults(object: Job): Job {
   return withTemplateLabels(withField(object, 'spec', jobSpecDefaults(object.spec)), labels);
 }
 
-/** A Job without labels of its own takes those of its Pods. */
+/** A Job without labels gets the labels of its Pod template. */
 function withTemplateLabels(job: Job, labels: Readonly<Record<string, string>> | undefined): Job {
   if (labels === undefined || Object.keys(job.metadata.labels ?? {}).length > 0) return job;
   return { ...job, metadata: { ...job.metadata, labels } };
@@ -28,7 +28,7 @@ function jobSpecDefaults(spec: JobSpec): JobSpec {
     completionMode: 'NonIndexed',
     suspend: false,
     manualSelector: false,
-    // With a limit for each index there is none for all.
+    // With a per-index limit, the overall limit defaults to unlimited.
     backoffLimit: both.backoffLimitPerIndex === undefined ? 6 : 2147483647,
     podReplacementPolicy: both.podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed',
   });
@@ -41,7 +41,7 @@ function jobSpecDefaults(spec: JobSpec): JobSpec {
 
 type FailurePolicy = NonNullable<JobSpec['podFailurePolicy']>;
 
-/** A condition that is named is a condition that holds. */
+/** The status of a Pod condition pattern defaults to True. */
 const policyDefaults = (policy: FailurePolicy): FailurePolicy =>
   mapField(policy, 'rules', (rules) =>
     mapItems(rules, (rule) =>
@@ -62,14 +62,14 @@ export const cronJobDefaults = (object: CronJob): CronJob =>
       const metadata = { creationTimestamp: null, ...template.metadata };
       const isSame = template.metadata !== undefined && 'creationTimestamp' in template.metadata;
       const whole = isSame ? template : { ...template, metadata };
-      // A template's Job gets its defaults when it is made; its Pods' template has them already.
+      // Only the Pod template is defaulted here. The Job is defaulted when it is created.
       return mapField(whole, 'spec', (job) => mapField(job, 'template', podTemplateDefaults));
     });
   });
 
 const prepare = prepareSpecAndStatus<Job>({ freshStatus: () => ({}), isChanged: isSpecChanged });
 
-/** A new Job picks its Pods by its own uid, unless it says that it knows better. */
+/** Generates a new Job's selector and Pod labels from its uid, unless `manualSelector` is set. */
 export function prepareJob(next: Job, previous: Job | undefined, subresource: '' | 'status'): Job {
   const prepared = prepare(next, previous, subresource);
   const {
@@ -77,7 +77,7 @@ export function prepareJob(next: Job, previous: Job | undefined, subresource: ''
     spec,
   } = prepared;
   if (previous !== undefined || spec.manualSelector === true || !uid) return prepared;
-  // Those of a Job that was copied stay, to be refused.
+  // Labels copied from another Job are kept, so that validation rejects them.
   const own = spec.template.metadata?.labels;
   const uidLabels = { 'batch.kubernetes.io/controller-uid': uid };
   const labels = { ...own, ...generatedLabels(prepared.metadata), ...own };
@@ -89,7 +89,7 @@ export function prepareJob(next: Job, previous: Job | undefined, subresource: ''
   return withTemplateLabels({ ...prepared, spec: { ...spec, selector, template } }, labels);
 }
 
-/** What a Job's Pods are known by. */
+/** The labels that identify a Job's Pods. */
 export const generatedLabels = ({ name, uid = '' }: Job['metadata']): Record<string, string> => ({
   'batch.kubernetes.io/controller-uid': uid,
   'batch.kubernetes.io/job-name': name,

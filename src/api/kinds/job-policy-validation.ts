@@ -1,6 +1,6 @@
 /**
- * When a Job counts as failed or done: its limits for indexes, and its policies.
- * Follows pkg/apis/batch/validation/validation.go.
+ * Validates a Job's per-index limits and its failure, success and replacement policies. Follows
+ * pkg/apis/batch/validation/validation.go.
  */
 import { at, child, duplicate, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
@@ -14,9 +14,8 @@ import type {
 } from '../types.gen.ts';
 import { checkAmong, checkAtMost, checkNotNegative, checkRule, type Errors } from './checks.ts';
 
-const mostIndexes = 100_000;
+const maxIndexes = 100_000;
 
-/** All of them. */
 export function checkJobPolicies(errors: Errors, spec: JobSpec, path: string): void {
   checkIndexLimits(errors, spec, path);
   const { podFailurePolicy, successPolicy, podReplacementPolicy } = spec;
@@ -44,14 +43,14 @@ function checkIndexLimits(errors: Errors, spec: JobSpec, path: string): void {
   } else if (failed !== undefined) {
     if (failed > completions)
       errors.push(invalid(failedPath, failed, 'must be less than or equal to completions'));
-    checkAtMost(errors, failedPath, failed, mostIndexes);
-  } else if (each !== undefined && completions > mostIndexes) {
-    errors.push(required(failedPath, `must be specified when completions is above ${mostIndexes}`));
+    checkAtMost(errors, failedPath, failed, maxIndexes);
+  } else if (each !== undefined && completions > maxIndexes) {
+    errors.push(required(failedPath, `must be specified when completions is above ${maxIndexes}`));
   }
 }
 
-function checkWord(errors: Errors, path: string, word: string, valid: readonly string[]): void {
-  if (word) checkAmong(errors, path, word, valid);
+function checkEnum(errors: Errors, path: string, value: string, valid: readonly string[]): void {
+  if (value) checkAmong(errors, path, value, valid);
   else errors.push(required(path, `valid values: [${valid.map(goQuote).join(' ')}]`));
 }
 
@@ -62,7 +61,7 @@ function checkFailureRule(
   path: string,
 ): void {
   const { action, onExitCodes, onPodConditions = [] } = rule;
-  checkWord(errors, child(path, 'action'), action, ['Count', 'FailIndex', 'FailJob', 'Ignore']);
+  checkEnum(errors, child(path, 'action'), action, ['Count', 'FailIndex', 'FailJob', 'Ignore']);
   if (action === 'FailIndex' && spec.backoffLimitPerIndex === undefined) {
     errors.push(
       invalid(child(path, 'action'), action, 'requires the backoffLimitPerIndex to be set'),
@@ -72,13 +71,13 @@ function checkFailureRule(
   for (const [index, { type, status }] of onPodConditions.entries()) {
     const where = `${path}.onPodConditions[${index}]`;
     checkRule(errors, child(where, 'type'), type, isQualifiedName);
-    checkWord(errors, child(where, 'status'), status, ['False', 'True', 'Unknown']);
+    checkEnum(errors, child(where, 'status'), status, ['False', 'True', 'Unknown']);
   }
   if (Boolean(onExitCodes) !== onPodConditions.length > 0) return;
-  const words = onExitCodes
+  const message = onExitCodes
     ? 'specifying both OnExitCodes and OnPodConditions is not supported'
     : 'specifying one of OnExitCodes and OnPodConditions is required';
-  errors.push(invalid(path, goText(words), ''));
+  errors.push(invalid(path, goText(message), ''));
 }
 
 function checkExitCodes(
@@ -88,7 +87,7 @@ function checkExitCodes(
   path: string,
 ): void {
   const { operator, containerName, values = [] } = codes;
-  checkWord(errors, child(path, 'operator'), operator, ['In', 'NotIn']);
+  checkEnum(errors, child(path, 'operator'), operator, ['In', 'NotIn']);
   const containers = [
     ...(template.spec?.containers ?? []),
     ...(template.spec?.initContainers ?? []),
@@ -163,7 +162,7 @@ function checkSuccessPolicy(
   }
 }
 
-/** How many `0,2-4` names, or what is wrong with it. */
+/** Returns the number of indexes in a list like `0,2-4`, or an error message. */
 function countIndexes(text: string, completions: number): number | string {
   let [count, last] = [0, -1];
   for (const range of text === '' ? [] : text.split(',')) {

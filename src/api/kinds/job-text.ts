@@ -22,7 +22,7 @@ export function jobCompletions({ spec, status }: Job): string {
   return parallelism > 1 ? `${succeeded}/1 of ${parallelism}` : `${succeeded}/1`;
 }
 
-/** How long it took, or has taken so far. */
+/** Formats how long the Job ran, or has been running. */
 export function jobDuration({ status }: Job, { nowMs }: ColumnContext): string {
   const start = parseTime(status?.startTime ?? '');
   if (start === undefined) return '';

@@ -32,11 +32,11 @@ export const validateJob = validateMetadata<Job>(rules, (next, previous, subreso
   checkLabelSelector(errors, selector, 'spec.selector');
   checkSelects(errors, selector, template, 'spec.template');
   if (previous === undefined) checkHostnames(errors, next);
-  else checkChange(errors, next.spec, previous);
+  else checkUpdate(errors, next.spec, previous);
   return errors;
 });
 
-/** A selector of one's own needs `manualSelector`; one that is copied from a Deployment has not. */
+/** Rejects a custom selector, e.g. one copied from a Deployment, unless `manualSelector` is set. */
 function checkGeneratedSelector(errors: Errors, { metadata, spec }: Job): void {
   if (spec.manualSelector === true || spec.selector === undefined) return;
   const generated = generatedLabels(metadata);
@@ -128,8 +128,11 @@ function checkJobSpec(errors: Errors, spec: JobSpec, path: string): void {
   }
 }
 
-/** A Job is what it is, but for its speed; where its Pods go is open while it has not started. */
-function checkChange(errors: Errors, next: JobSpec, previous: Job): void {
+/**
+ * Rejects changes to immutable fields. The scheduling fields of the template can change while the
+ * Job is suspended and has never started.
+ */
+function checkUpdate(errors: Errors, next: JobSpec, previous: Job): void {
   const before = previous.spec;
   if (next.completions !== before.completions) {
     if (next.completionMode !== 'Indexed')
@@ -147,29 +150,29 @@ function checkChange(errors: Errors, next: JobSpec, previous: Job): void {
     const shown = next.selector === undefined ? null : goLabelSelector(next.selector);
     errors.push(invalid('spec.selector', shown, immutableMessage));
   }
-  const isOpen = before.suspend === true && previous.status?.startTime === undefined;
-  const isKept = isOpen
-    ? isSameButPlace(next.template.spec!, before.template.spec!)
+  const isSchedulingMutable = before.suspend === true && previous.status?.startTime === undefined;
+  const isKept = isSchedulingMutable
+    ? isSameExceptScheduling(next.template.spec!, before.template.spec!)
     : isDeepEqual(next.template, before.template);
   if (!isKept) {
     const shown = goText(podTemplateSyntax(next.template));
     errors.push(invalid('spec.template', shown, immutableMessage));
   }
-  const settled = [
+  const immutableFields = [
     ['completionMode', 'string'],
     ['podFailurePolicy', 'batch.PodFailurePolicy'],
     ['backoffLimitPerIndex', 'int32'],
     ['managedBy', 'string'],
     ['successPolicy', 'batch.SuccessPolicy'],
   ] as const;
-  for (const [name, type] of settled) {
+  for (const [name, type] of immutableFields) {
     if (isDeepEqual(next[name], before[name])) continue;
     const shown = next[name] === undefined ? null : goValue(type, next[name]);
     errors.push(invalid(`spec.${name}`, shown, immutableMessage));
   }
 }
 
-function isSameButPlace(next: PodSpec, before: PodSpec): boolean {
+function isSameExceptScheduling(next: PodSpec, before: PodSpec): boolean {
   const { tolerations, schedulingGates } = before;
   return isDeepEqual({ ...withNodesOf(next, before), tolerations, schedulingGates }, before);
 }

@@ -1,6 +1,4 @@
-/**
- * What a label selector in an object must look like, and whom it selects.
- */
+/** Validates and evaluates the label selectors in objects. */
 import { ParseError } from '../../lib/parse-error.ts';
 import { matches, toSelector, validateLabelSelector } from '../selectors.ts';
 import type { LabelSelector } from '../types.gen.ts';
@@ -16,11 +14,11 @@ export function checkLabelSelector(
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Nothing asked for: such a selector takes all there is. */
+/** Whether the selector has no requirements, and so matches everything. */
 export const isEmptySelector = ({ matchLabels, matchExpressions }: LabelSelector): boolean =>
   Object.keys(matchLabels ?? {}).length === 0 && (matchExpressions ?? []).length === 0;
 
-/** Whether labels satisfy the selector; a malformed one is told of elsewhere and takes all. */
+/** Whether the labels match. A malformed selector matches, because another check reports it. */
 export function selectsLabels(selector: LabelSelector, labels: Labels | undefined): boolean {
   try {
     return matches(toSelector(selector), labels);

@@ -1,6 +1,4 @@
-/**
- * The validation that every kind begins with: its metadata.
- */
+/** Metadata validation, which runs first for every kind. */
 import { type FieldError, invalid } from '../field.ts';
 import type { ApiObject } from '../object.ts';
 import {
@@ -15,14 +13,14 @@ export type ValidateKind<T> = (
   subresource: '' | 'status',
 ) => readonly FieldError[];
 
-/** The rules of one kind beyond its metadata. */
+/** A kind's validation of everything except its metadata. */
 type Rest<T> = (
   next: T,
   previous: T | undefined,
   subresource: '' | 'status',
 ) => readonly FieldError[];
 
-/** Checks the metadata by `rules`, then what `rest` says. */
+/** Returns a validator that checks the metadata against `rules` and then runs `rest`. */
 export function validateMetadata<T extends ApiObject>(
   rules: MetaRules,
   rest?: Rest<T>,
@@ -41,7 +39,7 @@ export function validateMetadata<T extends ApiObject>(
   };
 }
 
-/** A finalizer of one's own has a domain; custom resources are only warned of that. */
+/** Requires a domain in custom finalizer names. Custom resources only get a warning instead. */
 export function checkFinalizerNames(errors: FieldError[], { metadata }: ApiObject): void {
   metadata.finalizers?.forEach((name, index) => {
     if (/\/|^(kubernetes|orphan|foregroundDeletion)$/.test(name)) return;

@@ -14,7 +14,7 @@ export const namespace = defineKind<Namespace>({
   shortNames: ['ns'],
   categories: [],
   namespaced: false,
-  // No deletecollection: emptying a whole cluster by one call is not offered.
+  // No deletecollection, so that one request cannot empty the whole cluster.
   verbs: ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'],
   subresources: ['finalize', 'status'],
   schema: 'io.k8s.api.core.v1.Namespace',

@@ -126,7 +126,7 @@ function checkPeer(
   }
 }
 
-/** Of IPv6 ranges, which no packet here is in, only the sizes are compared. */
+/** For IPv6 ranges, compares only the prefix lengths. The simulation has no IPv6 packets. */
 function isStrictSubset(inner: string, outer: string): boolean {
   const [[ip = '', bits], [outerIp = '', outerBits]] = [inner.split('/'), outer.split('/')];
   if (Number(bits) <= Number(outerBits) || isIpv4(ip) !== isIpv4(outerIp)) return false;

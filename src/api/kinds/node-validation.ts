@@ -15,7 +15,7 @@ export const validateNode = validateMetadata<Node>(
     const errors: Errors = [];
     const { spec = {}, status } = next;
     if (spec.taints !== undefined && spec.taints !== previous?.spec?.taints) {
-      // Upstream still names the place where taints stood when they were an annotation.
+      // Upstream still uses the path from the time when taints were an annotation.
       checkTaints(errors, spec.taints, 'metadata.taints');
     }
     for (const [index, cidr] of (spec.podCIDRs ?? []).entries()) {
@@ -26,7 +26,7 @@ export const validateNode = validateMetadata<Node>(
         checkQuantity(errors, name, quantity, at('status.capacity', name));
       }
     }
-    if (previous !== undefined) checkKept(errors, spec, previous.spec ?? {});
+    if (previous !== undefined) checkImmutableFields(errors, spec, previous.spec ?? {});
     return errors;
   },
 );
@@ -45,7 +45,7 @@ function checkTaints(errors: Errors, taints: readonly Taint[], path: string): vo
   }
 }
 
-/** Upstream adds a sentence to this one duplicate, after the taint as Go prints it. */
+/** Upstream appends a sentence to this duplicate error, after the taint in Go syntax. */
 const duplicateTaint = (field: string, { key, value = '', effect }: Taint): FieldError => ({
   type: 'FieldValueDuplicate',
   field,
@@ -56,7 +56,7 @@ const duplicateTaint = (field: string, { key, value = '', effect }: Taint): Fiel
 
 type Spec = Node['spec'];
 
-function checkKept(errors: Errors, next: Spec, previous: Spec): void {
+function checkImmutableFields(errors: Errors, next: Spec, previous: Spec): void {
   const before = previous.podCIDRs ?? [];
   if (before.length > 0) {
     const after = next.podCIDRs ?? [];

@@ -24,7 +24,7 @@ export const node = defineKind<Node>({
       'status',
       statusDefaults(object.status ?? {}),
     ),
-  // A kubelet registers with its status, so a new Node keeps what it came with.
+  // A kubelet registers its Node with a status, so create does not clear the status.
   prepare: (next, previous, subresource) => {
     if (previous === undefined) return next;
     return subresource === 'status'
@@ -50,7 +50,7 @@ export const node = defineKind<Node>({
   ]),
 });
 
-/** `podCIDR` is the first of `podCIDRs`; where the two differ, the older field counts. */
+/** Keeps `podCIDR` equal to the first of `podCIDRs`. If they differ, `podCIDR` wins. */
 function withRanges(spec: NodeSpec): NodeSpec {
   const first = spec.podCIDRs?.[0];
   if (spec.podCIDR === first) return spec;
@@ -59,7 +59,7 @@ function withRanges(spec: NodeSpec): NodeSpec {
 
 type Status = NonNullable<Node['status']>;
 
-/** What can be allotted is all there is, until the kubelet says less. */
+/** `allocatable` defaults to `capacity`. */
 function statusDefaults(status: Status): Status {
   const canonical = mapField(
     mapField(status, 'capacity', canonicalResources),

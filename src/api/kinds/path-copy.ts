@@ -1,13 +1,13 @@
 /**
- * Changing frozen data by copying the path to what changes, and only when something does: what
- * comes back is the same reference when all is as it should be, so later comparisons are free.
+ * Immutable updates of frozen data. Each helper copies only what changes and returns the same
+ * reference if nothing does, so later comparisons are cheap.
  */
 
-/** What Go would call unset: absent, null, empty text, 0. */
+/** Whether Go would treat the value as unset: absent, null, an empty string or 0. */
 export const isUnset = (value: unknown): boolean =>
   value === undefined || value === null || value === '' || value === 0;
 
-/** `object` with the fields of `values` that it has not set (`null` counts as unset). */
+/** Returns `object` with its unset fields (see `isUnset`) taken from `values`. */
 export function fill<T extends object>(object: T, values: Partial<T>): T {
   for (const key in values) {
     if (isUnset(object[key]) && values[key] !== undefined) return filled(object, values);
@@ -23,7 +23,7 @@ function filled<T extends object>(object: T, values: Partial<T>): T {
   return next;
 }
 
-/** As `fill`, for fields behind pointers: a 0 or an empty text that is there stays. */
+/** Like `fill`, for Go pointer fields: keeps an explicit 0 or empty string. */
 export function fillAbsent<T extends object>(object: T, values: Partial<T>): T {
   let next = object;
   for (const key in values) {
@@ -40,7 +40,7 @@ export function withField<T extends object, K extends keyof T>(object: T, key: K
   return object[key] === value ? object : { ...object, [key]: value };
 }
 
-/** One field mapped where it is there. */
+/** Returns `object` with `map` applied to one field, if that field is present. */
 export function mapField<T extends object, K extends keyof T>(
   object: T,
   key: K,

@@ -1,6 +1,6 @@
 import { defineKind } from '../kind.ts';
 import type { PersistentVolumeClaim } from '../types.gen.ts';
-import { fractionalBytes } from './byte-warnings.ts';
+import { fractionalByteWarnings } from './byte-warnings.ts';
 import { ageColumn, describeColumns, nameColumn, text, wide } from './columns.ts';
 import { accessModesText, storageClassOf } from '../storage.ts';
 import { claimDefaults } from './storage-defaults.ts';
@@ -24,7 +24,8 @@ export const persistentVolumeClaim = defineKind<PersistentVolumeClaim>({
     freshStatus: () => ({ phase: 'Pending' }),
   }),
   validate: validateClaim,
-  warnings: ({ spec }) => fractionalBytes(spec.resources?.requests, 'spec.resources.requests'),
+  warnings: ({ spec }) =>
+    fractionalByteWarnings(spec.resources?.requests, 'spec.resources.requests'),
   columns: describeColumns<PersistentVolumeClaim>('persistentvolumeclaims', [
     nameColumn,
     text('Status', ({ metadata, status }) =>

@@ -4,7 +4,7 @@ import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import type { Pod } from '../types.gen.ts';
 import { pod } from './pod.ts';
 
-/** One recorded Pod and what a real server's table said of it. */
+/** A recorded Pod and its row in a real server's table. */
 interface Row {
   readonly name: string;
   readonly ready: string;
@@ -28,7 +28,7 @@ test.each(rows)('$name: $ready $status $restarts', (row) => {
   };
   const object = { apiVersion: 'v1', kind: 'Pod', metadata, spec, status: row.status_in } as Pod;
   const cell = (name: string) =>
-    pod.columns.find((column) => column.name === name)?.cell(object, { nowMs: momentOf(row) });
+    pod.columns.find((column) => column.name === name)?.cell(object, { nowMs: recordedAtMs(row) });
   expect([cell('Ready'), cell('Status'), cell('Restarts')]).toEqual([
     row.ready,
     row.status,
@@ -36,8 +36,8 @@ test.each(rows)('$name: $ready $status $restarts', (row) => {
   ]);
 });
 
-/** The moment at which the row was recorded, from the age that it shows. */
-function momentOf({ restarts, status_in: status }: Row): number {
+/** Derives the time of the recording from the age that the row shows. */
+function recordedAtMs({ restarts, status_in: status }: Row): number {
   const [, minutes, seconds] = /\((?:(\d+)m)?(?:(\d+)s)? ago\)/.exec(restarts) ?? [];
   const times = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].map(
     ({ lastState }) => parseTime(lastState?.terminated?.finishedAt ?? '') ?? 0,
@@ -46,7 +46,7 @@ function momentOf({ restarts, status_in: status }: Row): number {
   return Math.max(0, ...times) + age * 1000;
 }
 
-test('a finished Pod that is being deleted keeps its own word', () => {
+test('a finished Pod that is being deleted is not shown as Terminating', () => {
   const object = {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -47,7 +47,7 @@ export const pod = defineKind<Pod>({
     'status.nominatedNodeName': status?.nominatedNodeName ?? '',
   }),
   gracePeriodSeconds: (object) => {
-    // Nothing runs before it has a node or after it has finished: nothing to wait for.
+    // An unscheduled or finished Pod has no running containers to wait for.
     if (!object.spec?.nodeName || isPodFinished(object)) return 0;
     const seconds = object.spec.terminationGracePeriodSeconds ?? 0;
     return seconds < 0 ? 1 : seconds;

@@ -4,7 +4,7 @@ import { freeze } from '../freeze.ts';
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { kindByGvk, kindByResource, kindByWord, kinds } from './index.ts';
+import { kindByGvk, kindByResource, kindByName, kinds } from './index.ts';
 
 /** Objects as the registry sees them, made from a few words; `patch` is laid over the spec. */
 function make(apiVersion: string, kind: string, spec: object, rest: object = {}): ApiObject {
@@ -496,12 +496,12 @@ describe('names', () => {
     ['widgets', undefined],
     ['pods.apps', undefined],
   ])('%s is %s', (word, expected) => {
-    expect(kindByWord(word)?.kind).toBe(expected);
+    expect(kindByName(word)?.kind).toBe(expected);
   });
 
   test('the preferred version is found first', () => {
     expect(kindByResource('autoscaling', 'horizontalpodautoscalers')?.version).toBe('v2');
-    expect(kindByWord('events')?.group).toBe('');
+    expect(kindByName('events')?.group).toBe('');
   });
 
   test('no two kinds of one version share a name', () => {

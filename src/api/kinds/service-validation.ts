@@ -17,7 +17,7 @@ import {
   isCidr,
   isIp,
 } from './checks.ts';
-import { checkOrdinaryIp } from './ip-validation.ts';
+import { checkNonSpecialIp } from './ip-validation.ts';
 import { validateMetadata } from './metadata.ts';
 import {
   checkAddresses,
@@ -90,7 +90,7 @@ function checkSpec(errors: Errors, spec: ServiceSpec): void {
   for (const [index, ip] of (spec.externalIPs ?? []).entries()) {
     const path = at('spec.externalIPs', index);
     if (!isIp(ip)) errors.push(invalid(path, ip, ipMessage));
-    else checkOrdinaryIp(errors, path, ip);
+    else checkNonSpecialIp(errors, path, ip);
   }
   checkOneOf(errors, 'spec.type', type, types);
   checkNodePorts(errors, spec);

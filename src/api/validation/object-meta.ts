@@ -13,7 +13,7 @@ import {
   tooLong,
   type FieldError,
 } from '../field.ts';
-import { goStrings, goText, type Shown, goTimeText } from '../../lib/go/text.ts';
+import { goStrings, goText, type FieldErrorValue, goTimeText } from '../../lib/go/text.ts';
 import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '../names.ts';
 import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
 import type { Json } from '../../lib/json.ts';
@@ -108,13 +108,13 @@ export function validateObjectMetaUpdate(
 function shownField(
   name: (typeof immutableFields)[number],
   value: string | number | undefined,
-): Shown {
+): FieldErrorValue {
   if (name === 'creationTimestamp') return goTime(String(value ?? '0001-01-01T00:00:00Z'));
   if (name === 'deletionTimestamp') return value === undefined ? null : goTime(String(value));
   return value ?? (name === 'deletionGracePeriodSeconds' ? null : '');
 }
 
-const goTime = (time: string): Shown => goText(goTimeText(time));
+const goTime = (time: string): FieldErrorValue => goText(goTimeText(time));
 
 /** Returns a "field is immutable" error if the two values differ. */
 export const validateImmutable = (

@@ -14,7 +14,7 @@ import { type RequestContext, intParam, param } from './request-context.ts';
 import { isTrue } from './paths.ts';
 import type { Resource } from './resource.ts';
 import type { WatchFilter } from './watchers.ts';
-import { parseProblem } from '../../lib/go/strconv.ts';
+import { strconvError } from '../../lib/go/strconv.ts';
 
 /** Returns the filter of a list or watch request. Throws a BadRequest for an invalid selector. */
 export function parseFilter(context: RequestContext, resource: Resource): WatchFilter {
@@ -131,7 +131,7 @@ function watchErrors(
 /** Throws if a resourceVersion is not a number. */
 export function checkVersion(text: string): void {
   if (text === '' || /^\d+$/.test(text)) return;
-  const detail = parseProblem('ParseUint', text);
+  const detail = strconvError('ParseUint', text);
   throw new StatusError(
     badRequest(
       `Invalid value: ${JSON.stringify(text)}: ${detail}`.replace(

@@ -23,7 +23,7 @@ import { type Route, firstValue } from './paths.ts';
 import type { ResourceRegistry, Resource } from './resource.ts';
 import type { AuditLog } from './audit.ts';
 import type { EntryReader } from './stored.ts';
-import { parseProblem } from '../../lib/go/strconv.ts';
+import { strconvError } from '../../lib/go/strconv.ts';
 
 /** An authenticated user (authentication.k8s.io UserInfo). */
 export interface User {
@@ -169,7 +169,7 @@ export const param = (context: RequestContext, name: string): string =>
 export function intParam(context: RequestContext, name: string): number {
   const text = param(context, name);
   if (text === '' || /^[+-]?\d+$/.test(text)) return Number(text);
-  throw new StatusError(badRequest(parseProblem('ParseInt', text)));
+  throw new StatusError(badRequest(strconvError('ParseInt', text)));
 }
 
 export const header = (context: RequestContext, name: string): string =>

@@ -1,20 +1,20 @@
 /**
- * Go's words for JSON that is none, as kube-apiserver passes them on. Follows the scanner of
- * encoding/json (src/encoding/json/scanner.go): the first character that cannot be there.
+ * Go's JSON syntax errors, as kube-apiserver reports them. Follows the scanner of encoding/json
+ * (src/encoding/json/scanner.go), which stops at the first invalid character.
  */
 
 import { maxDepth } from '../depth.ts';
 
-/** The complaint about a text that `JSON.parse` refuses. */
-export const goJsonError = (text: string): string => jsonMistake(text).problem;
+/** Returns Go's error message for text that `JSON.parse` rejects. */
+export const goJsonError = (text: string): string => findJsonError(text).problem;
 
-/** The same, with the place of the character that cannot be there. */
-export function jsonMistake(text: string): { readonly at: number; readonly problem: string } {
+/** Returns Go's error message and the offset of the first invalid character. */
+export function findJsonError(text: string): { readonly at: number; readonly problem: string } {
   const scanner = new Scanner(text);
   scanner.value();
   if (scanner.problem === undefined) {
     scanner.space();
-    if (!scanner.isOver) scanner.fail('after top-level value');
+    if (!scanner.isAtEnd) scanner.fail('after top-level value');
   }
   return { at: scanner.at, problem: scanner.problem ?? 'unexpected end of JSON input' };
 }
@@ -22,7 +22,7 @@ export function jsonMistake(text: string): { readonly at: number; readonly probl
 class Scanner {
   problem: string | undefined;
   private readonly text: string;
-  /** Stands still at the first problem. */
+  /** The current offset. It stops advancing at the first error. */
   at = 0;
   private depth = 0;
 
@@ -30,7 +30,7 @@ class Scanner {
     this.text = text;
   }
 
-  get isOver(): boolean {
+  get isAtEnd(): boolean {
     return this.at >= this.text.length;
   }
 
@@ -39,7 +39,7 @@ class Scanner {
   }
 
   fail(context: string): void {
-    this.problem ??= this.isOver
+    this.problem ??= this.isAtEnd
       ? 'unexpected end of JSON input'
       : `invalid character ${quoted(this.peek())} ${context}`;
   }
@@ -54,9 +54,9 @@ class Scanner {
     if (next === '{' || next === '[') this.nested(next);
     else if (next === '"') this.string();
     else if (next === '-' || /\d/.test(next)) this.number();
-    else if (next === 't') this.word('true');
-    else if (next === 'f') this.word('false');
-    else if (next === 'n') this.word('null');
+    else if (next === 't') this.literal('true');
+    else if (next === 'f') this.literal('false');
+    else if (next === 'n') this.literal('null');
     else this.fail('looking for beginning of value');
   }
 
@@ -146,7 +146,7 @@ class Scanner {
     return this.at > start;
   }
 
-  private word(word: string): void {
+  private literal(word: string): void {
     for (const letter of word) {
       if (this.peek() !== letter) {
         const context = `in literal ${word} (expecting ${quoted(letter)})`;
@@ -161,7 +161,7 @@ class Scanner {
   }
 }
 
-/** Go's %q of one character, as its scanner writes it. */
+/** Quotes one character as Go's JSON scanner does. */
 function quoted(char: string): string {
   if (char === "'") return "'\\''";
   if (char === '"') return "'\"'";

@@ -1,4 +1,4 @@
-/** JSON as Go writes it: keys in order, `<`, `>` and `&` escaped. */
+/** Encodes JSON as Go does: keys sorted, `<`, `>` and `&` escaped. */
 import type { Json, JsonObject } from '../json.ts';
 
 const escapes: Readonly<Record<string, string>> = {
@@ -9,7 +9,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\u2029': '\\u2029',
 };
 
-/** A string literal. */
+/** Encodes a string as a JSON literal. */
 export const goJsonString = (text: string): string =>
   JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => escapes[char] ?? char);
 
@@ -18,7 +18,7 @@ export const keysOf = (object: JsonObject): readonly string[] =>
     .filter((key) => object[key] !== undefined)
     .sort();
 
-/** On one line, without spaces: how the last-applied annotation is written. */
+/** Encodes on one line without spaces, the format of the last-applied annotation. */
 export function compactJson(value: Json): string {
   if (typeof value === 'string') return goJsonString(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
@@ -28,6 +28,6 @@ export function compactJson(value: Json): string {
   return `{${fields.join(',')}}`;
 }
 
-/** What encoding/json calls a value that it cannot use. */
+/** The name that encoding/json uses for a value's type in its error messages. */
 export const jsonKind = (value: Json): string =>
   Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;

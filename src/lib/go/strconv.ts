@@ -1,4 +1,4 @@
-/** What Go's strconv makes of texts, and what it says when it can make nothing of them. */
+/** Parsing and error messages of Go's strconv package. */
 
 /** strconv.ParseBool. */
 export function parseBool(text: string): boolean | undefined {
@@ -7,8 +7,11 @@ export function parseBool(text: string): boolean | undefined {
   return undefined;
 }
 
-/** An error of strconv's. @param parser `ParseInt`. */
-export const parseProblem = (
+/**
+ * Formats a strconv.NumError.
+ * @param parser the name of the Go function, such as `ParseInt`.
+ */
+export const strconvError = (
   parser: string,
   text: string,
   why: 'invalid syntax' | 'value out of range' = 'invalid syntax',

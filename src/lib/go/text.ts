@@ -1,6 +1,4 @@
-/**
- * Go's ways of writing values, where error texts show them: `%q` and `%#v`.
- */
+/** Go's formats for values in error messages: `%q`, `%v` and `%#v`. */
 import type { Json, JsonObject } from '../json.ts';
 import { keysOf } from './json.ts';
 
@@ -16,7 +14,7 @@ const short: Readonly<Record<string, string>> = {
   '"': '\\"',
 };
 
-// Nothing here needs an escape: the usual case costs one test.
+// Fast path: strings that match need no escaping.
 const plain = /^[ !#-[\]-~]*$/;
 
 /** `%q`: a double-quoted Go string literal (strconv.Quote). */
@@ -36,7 +34,7 @@ function quoteChar(char: string): string {
   return code > 0xffff ? `\\U${hex(code, 8)}` : `\\u${hex(code, 4)}`;
 }
 
-// What unicode.IsPrint takes: letters, marks, numbers, punctuation, symbols.
+// The characters that unicode.IsPrint accepts: letters, marks, numbers, punctuation, symbols.
 const printable = /^[\p{L}\p{M}\p{N}\p{P}\p{S}]$/u;
 
 const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0');
@@ -83,24 +81,24 @@ export function goSyntax(value: Json | undefined): string {
   return `map[string]interface {}{${fields.join(', ')}}`;
 }
 
-/** The `String()` of a time, out of RFC 3339: `2025-01-01 00:00:00 +0000 UTC`. */
+/** Converts RFC 3339 to the format of Go's `Time.String()`: `2025-01-01 00:00:00 +0000 UTC`. */
 export const goTimeText = (time: string): string =>
   time.replace('T', ' ').replace('Z', ' +0000 UTC');
 
-/** Text that goes into a message as it is: what Go's `%#v` makes of a struct, for one. */
+/** Text that is put into a message without quoting, such as the `%#v` of a struct. */
 export interface GoText {
   readonly goText: string;
 }
 export const goText = (text: string): GoText => ({ goText: text });
 
-export type Shown = Json | undefined | GoText;
+export type FieldErrorValue = Json | undefined | GoText;
 
 /**
- * A value as `field.Error` shows it: strings quoted, numbers and booleans plain, nil as `null`
- * (which is a string there, hence the quotes).
- * Lists of strings are shown as Go shows them; other structures as JSON, for want of Go's types.
+ * Formats a value as `field.Error` does: strings quoted, numbers and booleans plain, nil as
+ * `"null"` (upstream treats it as a string). Lists of strings use Go syntax. Other structures use
+ * JSON, because their Go types are unknown here.
  */
-export function showValue(value: Shown): string {
+export function showValue(value: FieldErrorValue): string {
   if (value === null || value === undefined) return '"null"';
   if (typeof value === 'string') return goQuote(value);
   if (typeof value !== 'object') return String(value);
@@ -111,5 +109,5 @@ export function showValue(value: Shown): string {
   return JSON.stringify(value);
 }
 
-const isGoText = (value: Shown & object): value is GoText =>
+const isGoText = (value: FieldErrorValue & object): value is GoText =>
   typeof (value as JsonObject | GoText)['goText'] === 'string';

@@ -4,7 +4,7 @@
  */
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { cmdError } from './errors.ts';
-import { parseProblem } from '../../lib/go/strconv.ts';
+import { strconvError } from '../../lib/go/strconv.ts';
 
 /** A local port and the Pod's port. `local` is 0 until a free port is chosen. */
 export interface ForwardedPort {
@@ -116,7 +116,7 @@ export function parseForwardedPort(word: string): ForwardedPort {
 function number16(side: string, text: string): number {
   const isNumber = /^\d+$/.test(text);
   if (isNumber && Number(text) <= 65_535) return Number(text);
-  const problem = parseProblem('ParseUint', text, isNumber ? 'value out of range' : undefined);
+  const problem = strconvError('ParseUint', text, isNumber ? 'value out of range' : undefined);
   throw cmdError(`error parsing ${side} port '${text}': ${problem}`);
 }
 

@@ -5,11 +5,11 @@
  */
 import { isDeepEqual } from '../../equal.ts';
 import type { Json } from '../../../lib/json.ts';
-import type { Named, Value } from '../value.ts';
+import type { NamedValue, GoValue } from '../value.ts';
 
 export interface DiffNode {
-  readonly x: Value | undefined;
-  readonly y: Value | undefined;
+  readonly x: GoValue | undefined;
+  readonly y: GoValue | undefined;
   readonly same: number;
   readonly different: number;
   /** The number of descendants, and the maximum depth below this node. */
@@ -23,10 +23,10 @@ export interface DiffRecord {
   readonly node: DiffNode;
 }
 
-const equal = (x: Value, y: Value): boolean =>
+const equal = (x: GoValue, y: GoValue): boolean =>
   isDeepEqual(x as unknown as Json, y as unknown as Json);
 
-const leaf = (x: Value | undefined, y: Value | undefined): DiffNode => {
+const leaf = (x: GoValue | undefined, y: GoValue | undefined): DiffNode => {
   const isSame = x !== undefined && y !== undefined && equal(x, y);
   return {
     x,
@@ -39,14 +39,14 @@ const leaf = (x: Value | undefined, y: Value | undefined): DiffNode => {
   };
 };
 
-export function compare(x: Value, y: Value): DiffNode {
+export function compare(x: GoValue, y: GoValue): DiffNode {
   if (x.is === 'struct' && y.is === 'struct') {
     return branch(
       x,
       y,
       x.fields.map(({ name, value }, i) => ({
         key: name,
-        node: compare(value, (y.fields[i] as Named).value),
+        node: compare(value, (y.fields[i] as NamedValue).value),
       })),
     );
   }
@@ -66,7 +66,7 @@ export function compare(x: Value, y: Value): DiffNode {
   return leaf(x, y);
 }
 
-function branch(x: Value, y: Value, records: readonly DiffRecord[]): DiffNode {
+function branch(x: GoValue, y: GoValue, records: readonly DiffRecord[]): DiffNode {
   let [same, different, children, depth] = [0, 0, 0, 0];
   for (const { node } of records) {
     same += node.same;
@@ -80,7 +80,11 @@ function branch(x: Value, y: Value, records: readonly DiffRecord[]): DiffNode {
 /** Returns the prefix that go-cmp puts on map keys that are not plain strings. */
 export const keyMark = (type: string): string => (type === 'ResourceList' ? 's' : '');
 
-function entries(x: readonly Named[], y: readonly Named[], mark: string): readonly DiffRecord[] {
+function entries(
+  x: readonly NamedValue[],
+  y: readonly NamedValue[],
+  mark: string,
+): readonly DiffRecord[] {
   const names = [...new Set([...x, ...y].map(({ name }) => name))].sort();
   return names.map((name) => {
     const before = x.find((one) => one.name === name)?.value;
@@ -97,7 +101,7 @@ function entries(x: readonly Named[], y: readonly Named[], mark: string): readon
  * Matches two lists with the fewest edits. A modification costs as much as an insertion or a
  * deletion.
  */
-function matchElements(x: readonly Value[], y: readonly Value[]): readonly DiffNode[] {
+function matchElements(x: readonly GoValue[], y: readonly GoValue[]): readonly DiffNode[] {
   const nodes = x.map((one) => y.map((other) => compare(one, other)));
   const costs: number[][] = [];
   for (let i = x.length; i >= 0; i--) {
@@ -128,8 +132,8 @@ const isSimilar = ({ same, different }: DiffNode): boolean => same + 1 >= differ
 
 // oxlint-disable-next-line max-params -- two lists and their comparison and cost tables
 function walk(
-  x: readonly Value[],
-  y: readonly Value[],
+  x: readonly GoValue[],
+  y: readonly GoValue[],
   nodes: readonly (readonly DiffNode[])[],
   costs: number[][],
 ): readonly DiffNode[] {

@@ -3,8 +3,8 @@
  * cmp/report_compare.go, report_reflect.go and, for long single-line strings, report_slices.go.
  */
 import { goQuote } from '../../../lib/go/text.ts';
-import { insideOf } from '../quantity.ts';
-import { type Named, type Value, isZero, typeName } from '../value.ts';
+import { quantityFieldsOf } from '../quantity.ts';
+import { type NamedValue, type GoValue, isZero, typeName } from '../value.ts';
 import { type DiffNode, type DiffRecord, compare, keyMark } from './compare.ts';
 import { type Line, type Mode, type Text, ellipsis, renderText, wrap } from './text.ts';
 
@@ -16,7 +16,7 @@ interface Options {
 }
 
 /** Returns the multi-line diff of two values. */
-export const diff = (x: Value, y: Value): string =>
+export const diff = (x: GoValue, y: GoValue): string =>
   renderText(diffText(compare(x, y), { mode: '', level: undefined, types: 'auto' }));
 
 const clamp = (level: number): number => Math.min(16, Math.max(0, level));
@@ -30,7 +30,7 @@ function diffText(node: DiffNode, given: Options): Text {
   const options: Options = { ...given, level };
   if (isLongText(node, options)) return longText(node, options);
   if (node.depth === 0) return leafText(node, options);
-  const { x } = node as { x: Value };
+  const { x } = node as { x: GoValue };
   if (x.is === 'pointer') return wrap('&', diffText((node.records[0] as DiffRecord).node, options));
   return typed(x, listText(node, x, options), options);
 }
@@ -39,18 +39,18 @@ function leafText(node: DiffNode, options: Options): Text {
   const { x, y } = node;
   if (options.mode === '-') return x === undefined ? '' : valueText(x, options);
   if (options.mode === '+') return y === undefined ? '' : valueText(y, options);
-  if (node.different === 0) return valueText(x as Value, options);
+  if (node.different === 0) return valueText(x as GoValue, options);
   const bare: Options = { ...options, types: 'elide' };
   const lines: Line[] = [];
   if (x !== undefined) lines.push({ mode: '-', value: valueText(x, { ...bare, mode: '-' }) });
   if (y !== undefined) lines.push({ mode: '+', value: valueText(y, { ...bare, mode: '+' }) });
-  return wrap(`${typeName((x ?? (y as Value)).type, 'core')}(`, lines, ')');
+  return wrap(`${typeName((x ?? (y as GoValue)).type, 'core')}(`, lines, ')');
 }
 
 const nouns = { struct: 'fields', list: 'elements', map: 'entries' } as const;
 const context = 2;
 
-function listText({ records }: DiffNode, x: Value, given: Options): Text {
+function listText({ records }: DiffNode, x: GoValue, given: Options): Text {
   const options: Options = less({ ...given, types: x.is === 'struct' ? 'auto' : 'elide' });
   const noun = nouns[x.is as keyof typeof nouns];
   return options.mode === ''
@@ -61,7 +61,7 @@ function listText({ records }: DiffNode, x: Value, given: Options): Text {
 /** Formats records of which only one side is shown. */
 function oneSidedLines(
   records: readonly DiffRecord[],
-  x: Value,
+  x: GoValue,
   given: Options,
   options: Options,
 ): readonly Line[] {
@@ -146,14 +146,14 @@ function changedRecordLines({ key, node }: DiffRecord, options: Options): readon
   return lines;
 }
 
-function typed(value: Value, text: Text, { types, mode }: Options): Text {
+function typed(value: GoValue, text: Text, { types, mode }: Options): Text {
   const isPlain = value.is === 'plain' || value.is === 'pointer';
   if (types === 'elide' || text === 'nil') return text;
   if (types === 'auto' && (isPlain || mode === '=')) return text;
   return wrap(typeName(value.type, 'core'), text);
 }
 
-function valueText(value: Value, options: Options): Text {
+function valueText(value: GoValue, options: Options): Text {
   switch (value.is) {
     case 'plain':
       return typeof value.json === 'string' ? stringText(value.json, options) : String(value.json);
@@ -180,13 +180,13 @@ function valueText(value: Value, options: Options): Text {
   }
 }
 
-const structText = (fields: readonly Named[], options: Options): Text =>
+const structText = (fields: readonly NamedValue[], options: Options): Text =>
   membersText(
     fields.filter((one) => !isZero(one.value)),
     { ...options, types: 'auto' },
   );
 
-function membersText(members: readonly Named[], options: Options): Text {
+function membersText(members: readonly NamedValue[], options: Options): Text {
   const most = limitOf(options.level);
   const inner = less(options);
   const lines = members.slice(0, most).map(({ name, value }): Line => ({
@@ -198,9 +198,9 @@ function membersText(members: readonly Named[], options: Options): Text {
 
 /** Formats a resource.Quantity with its unexported fields. */
 function quantityText(text: string, options: Options): Text {
-  const { value, scale, text: kept, format } = insideOf(text);
-  const plain = (type: string, json: string | number): Value => ({ is: 'plain', type, json });
-  const amount: Named[] = [
+  const { value, scale, text: kept, format } = quantityFieldsOf(text);
+  const plain = (type: string, json: string | number): GoValue => ({ is: 'plain', type, json });
+  const amount: NamedValue[] = [
     { name: 'value', value: plain('int64', Number(value)) },
     { name: 'scale', value: plain('int32', scale) },
   ];
@@ -222,7 +222,7 @@ function stringText(text: string, { level }: Options): string {
 const longFrom = 32;
 
 function isLongText({ x, y, different }: DiffNode, { mode }: Options): boolean {
-  const long = (value: Value | undefined) =>
+  const long = (value: GoValue | undefined) =>
     value?.is === 'plain' && typeof value.json === 'string' && value.json.length >= longFrom;
   return mode === '' && different > 0 && long(x) && long(y);
 }
@@ -248,5 +248,5 @@ function longText({ x, y }: DiffNode, _options: Options): Text {
   return wrap('strings.Join({', lines, '}, "")');
 }
 
-const textOf = (value: Value | undefined): string =>
+const textOf = (value: GoValue | undefined): string =>
   value?.is === 'plain' ? String(value.json) : '';

@@ -2,7 +2,7 @@
  * The API server's internal structs, where they differ from the versioned ones. Diffs are printed
  * in these types. Follows pkg/apis/core/types.go of 1.33.
  */
-import { type FieldsOf, fieldsOf as clientFieldsOf, readStructs } from '../structs.ts';
+import { type FieldsOf, fieldsOf as clientFieldsOf, parseStructs } from '../structs.ts';
 
 const structs = (): string => `
 PodSpec: Volumes []Volume, InitContainers []Container, Containers []Container, EphemeralContainers []EphemeralContainer, RestartPolicy, TerminationGracePeriodSeconds *int64, ActiveDeadlineSeconds *int64, DNSPolicy, NodeSelector map[string]string, ServiceAccountName, AutomountServiceAccountToken *bool, NodeName, SecurityContext *PodSecurityContext, ImagePullSecrets []LocalObjectReference, Hostname, Subdomain, SetHostnameAsFQDN *bool, Affinity *Affinity, SchedulerName, Tolerations []Toleration, HostAliases []HostAlias, PriorityClassName, Priority *int32, PreemptionPolicy *PreemptionPolicy, DNSConfig *PodDNSConfig, ReadinessGates []PodReadinessGate, RuntimeClassName *string, Overhead ResourceList, EnableServiceLinks *bool, TopologySpreadConstraints []TopologySpreadConstraint, OS *PodOS, SchedulingGates []PodSchedulingGate, ResourceClaims []PodResourceClaim, Resources *ResourceRequirements
@@ -24,9 +24,9 @@ batch.PodFailurePolicyRule: Action, OnExitCodes *batch.PodFailurePolicyOnExitCod
 batch.PodFailurePolicyOnPodConditionsPattern: Type, Status
 `;
 
-let table: ReturnType<typeof readStructs> | undefined;
+let table: ReturnType<typeof parseStructs> | undefined;
 
 export const fieldsOf: FieldsOf = (type) => {
-  table ??= readStructs(structs());
+  table ??= parseStructs(structs());
   return table.get(type) ?? clientFieldsOf(type);
 };

@@ -1,7 +1,6 @@
 /**
- * What the server fills into a claim's spec, wherever one stands (claims, StatefulSets' templates,
- * ephemeral volumes). Follows SetDefaults_PersistentVolumeClaimSpec and the conversions in
- * pkg/apis/core/v1.
+ * Defaults of a claim spec, in claims, StatefulSet templates and ephemeral volumes. Follows
+ * SetDefaults_PersistentVolumeClaimSpec and the conversions in pkg/apis/core/v1.
  */
 import type { PersistentVolumeClaimSpec } from '../../types.gen.ts';
 import { fillAbsent, mapField } from '../path-copy.ts';
@@ -12,7 +11,7 @@ export function claimSpecDefaults(spec: PersistentVolumeClaimSpec): PersistentVo
   const mapped = mapField(next, 'resources', (resources) =>
     mapField(mapField(resources, 'limits', canonicalResources), 'requests', canonicalResources),
   );
-  // Either says where the data comes from; the newer one takes what the older one says.
+  // The newer `dataSourceRef` defaults to the older `dataSource`.
   return mapped.dataSource === undefined
     ? mapped
     : fillAbsent(mapped, {

@@ -1,6 +1,6 @@
 /**
- * What the server fills into containers.
- * Follows pkg/apis/core/v1/defaults.go (SetDefaults_Container, _Probe, _HTTPGetAction, …).
+ * Defaults of containers. Follows pkg/apis/core/v1/defaults.go (SetDefaults_Container, _Probe,
+ * _HTTPGetAction, …).
  */
 import type {
   Container,
@@ -15,7 +15,7 @@ import type {
 import { fill, fillAbsent, mapField, mapItems, without } from '../path-copy.ts';
 import { canonicalResources } from '../resource-list.ts';
 
-/** Defaults of one container, as in a Pod template. */
+/** Applies the defaults that Pods and Pod templates share. */
 export function containerDefaults(container: Container): Container {
   let next = fill(container, {
     imagePullPolicy: imagePullPolicyOf(container.image ?? ''),
@@ -39,7 +39,7 @@ function probeFieldDefaults(container: Container): Container {
   return next;
 }
 
-/** Requests follow limits in a Pod (not in a template): SetDefaults_Pod. */
+/** In a Pod, but not in a template, requests default to limits (SetDefaults_Pod). */
 export function requestsFromLimits(container: Container): Container {
   const limits = container.resources?.limits;
   if (limits === undefined) return container;
@@ -54,7 +54,7 @@ export function requestsFromLimits(container: Container): Container {
   return container;
 }
 
-/** Host ports follow container ports on the host's network. */
+/** On the host network, host ports default to the container ports. */
 export const hostPortDefaults = (container: Container): Container =>
   container.ports === undefined
     ? container
@@ -105,7 +105,7 @@ const handlerDefaults = (handler: LifecycleHandler): LifecycleHandler =>
 const lifecycleDefaults = (lifecycle: Lifecycle): Lifecycle =>
   mapField(mapField(lifecycle, 'postStart', handlerDefaults), 'preStop', handlerDefaults);
 
-// docker/distribution's reference grammar, as far as it decides what is an image name at all.
+// The part of docker/distribution's reference grammar that decides whether a name is valid.
 const reference = new RegExp(
   '^(?:(?:[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*(?::[0-9]+)?)/)?' +
     '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*' +
@@ -114,7 +114,7 @@ const reference = new RegExp(
 
 const policies = new Map<string, 'Always' | 'IfNotPresent'>();
 
-/** `Always` for `:latest` and for no tag at all; a digest pins, and so does a malformed name. */
+/** Returns `Always` for `:latest` and for a valid name with neither tag nor digest. */
 export function imagePullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
   const known = policies.get(image);
   if (known !== undefined) return known;

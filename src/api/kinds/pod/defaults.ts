@@ -1,6 +1,6 @@
 /**
- * What the server fills into Pods and Pod templates.
- * Follows pkg/apis/core/v1/defaults.go (SetDefaults_Pod, SetDefaults_PodSpec) and conversion.go.
+ * Defaults of Pods and Pod templates. Follows pkg/apis/core/v1/defaults.go (SetDefaults_Pod,
+ * SetDefaults_PodSpec) and conversion.go.
  */
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '../../types.gen.ts';
 import { fill, fillAbsent, mapField, mapItems, withField } from '../path-copy.ts';
@@ -52,7 +52,7 @@ const ephemeralDefaults = (spec: PodSpec): PodSpec =>
     mapItems(list, (one) => containerDefaults(one as Container) as typeof one),
   );
 
-/** The deprecated field and its successor say the same. */
+/** Keeps the deprecated `serviceAccount` equal to `serviceAccountName`. */
 function serviceAccountAlias(spec: PodSpec): PodSpec {
   const name = spec.serviceAccountName || spec.serviceAccount;
   if (!name) return spec;

@@ -32,10 +32,10 @@ const both = { cpu: '1', memory: '1Gi' };
 
 describe('quality of service', () => {
   const cases: readonly (readonly [string, Partial<Pod['spec']>, string])[] = [
-    ['nothing asked', {}, 'BestEffort'],
-    ['limits are requests', { containers: [container(both, both)] }, 'Guaranteed'],
+    ['no requests or limits', {}, 'BestEffort'],
+    ['limits equal requests', { containers: [container(both, both)] }, 'Guaranteed'],
     [
-      'the same amounts in other words',
+      'equal amounts in different units',
       {
         containers: [container({ cpu: '1000m', memory: '1024Mi' }, both)],
       },
@@ -46,17 +46,21 @@ describe('quality of service', () => {
       { containers: [container({ cpu: '500m', memory: '1Gi' }, both)] },
       'Burstable',
     ],
-    ['no limit of memory', { containers: [container({ cpu: '1' }, { cpu: '1' })] }, 'Burstable'],
-    ['one container without', { containers: [container(both, both), container()] }, 'Burstable'],
+    ['no memory limit', { containers: [container({ cpu: '1' }, { cpu: '1' })] }, 'Burstable'],
     [
-      'an init container without',
+      'one container without resources',
+      { containers: [container(both, both), container()] },
+      'Burstable',
+    ],
+    [
+      'an init container without resources',
       {
         containers: [container(both, both)],
         initContainers: [container()],
       },
       'Burstable',
     ],
-    ['zero is nothing', { containers: [container({ cpu: '0' })] }, 'BestEffort'],
+    ['a zero request counts as none', { containers: [container({ cpu: '0' })] }, 'BestEffort'],
     [
       'other resources do not count',
       {
@@ -72,20 +76,20 @@ describe('quality of service', () => {
 });
 
 describe('requests', () => {
-  test('containers add up', () => {
+  test('the requests of containers are summed', () => {
     const pod = podOf({
       containers: [container({ cpu: '100m', memory: '64Mi' }), container({ cpu: '1' })],
     });
     expect(podRequests(pod)).toEqual({ cpu: 1100, memory: 64 * 1024 * 1024 });
   });
-  test('the greatest init container, if it needs more', () => {
+  test('the largest init container counts if it requests more', () => {
     const pod = podOf({
       containers: [container({ cpu: '100m', memory: '1Gi' })],
       initContainers: [container({ cpu: '300m' }), container({ cpu: '2', memory: '1Mi' })],
     });
     expect(podRequests(pod)).toEqual({ cpu: 2000, memory: 1024 ** 3 });
   });
-  test('sidecars run beside the others, and beside later init containers', () => {
+  test('sidecars are added to the containers and to later init containers', () => {
     const sidecar = container({ cpu: '200m' }, undefined, { restartPolicy: 'Always' });
     const pod = podOf({
       containers: [container({ cpu: '100m' })],
@@ -115,7 +119,7 @@ describe('states', () => {
         conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: since }],
       },
     );
-  test('ready for long enough is available', () => {
+  test('a Pod is available after it has been ready for minReadySeconds', () => {
     const pod = ready('2026-01-01T00:00:10Z');
     const at = Date.parse('2026-01-01T00:00:40Z');
     expect(isPodReady(pod)).toBe(true);
@@ -124,7 +128,7 @@ describe('states', () => {
     expect(isPodAvailable(pod, 31, at)).toBe(false);
     expect(isPodAvailable(podOf({}), 0, at)).toBe(false);
   });
-  test('finished or leaving Pods are no replicas', () => {
+  test('finished and terminating Pods are not active', () => {
     expect(isPodActive(podOf({}))).toBe(true);
     expect(isPodActive(podOf({}, { phase: 'Failed' }))).toBe(false);
     const pod = podOf({});

@@ -14,7 +14,7 @@ import type {
   TopologySpreadConstraint,
   Volume,
 } from '../../types.gen.ts';
-import { fractionalBytes } from '../byte-warnings.ts';
+import { fractionalByteWarnings } from '../byte-warnings.ts';
 
 type Annotations = Readonly<Record<string, string>> | undefined;
 
@@ -147,8 +147,9 @@ function collect(
     for (const [index, container] of (spec[list] ?? []).entries()) {
       const path = `${prefix}spec.${list}[${index}]`;
       const { limits, requests } = container.resources ?? {};
-      if (limits) warnings.push(...fractionalBytes(limits, `${path}.resources.limits`));
-      if (requests) warnings.push(...fractionalBytes(requests, `${path}.resources.requests`));
+      if (limits) warnings.push(...fractionalByteWarnings(limits, `${path}.resources.limits`));
+      if (requests)
+        warnings.push(...fractionalByteWarnings(requests, `${path}.resources.requests`));
       collectEnv(warnings, path, container);
     }
   }

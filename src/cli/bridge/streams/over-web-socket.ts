@@ -5,7 +5,7 @@
  */
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
-import { parseProblem } from '../../../lib/go/strconv.ts';
+import { strconvError } from '../../../lib/go/strconv.ts';
 import {
   type Negotiation,
   offeredProtocols,
@@ -105,11 +105,11 @@ function portsProblem(ports: readonly string[]): string | undefined {
   for (const port of ports) {
     const quoted = JSON.stringify(port);
     if (!/^\d+$/.test(port)) {
-      return `unable to parse ${quoted} as a port: ${parseProblem('ParseUint', port)}`;
+      return `unable to parse ${quoted} as a port: ${strconvError('ParseUint', port)}`;
     }
     if (Number(port) < 1) return `port ${quoted} must be > 0`;
     if (Number(port) > 65_535) {
-      const problem = parseProblem('ParseUint', port, 'value out of range');
+      const problem = strconvError('ParseUint', port, 'value out of range');
       return `unable to parse ${quoted} as a port: ${problem}`;
     }
   }

@@ -8,7 +8,7 @@ import { configHelp } from '../help/config.gen.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
 import { type ListName, entryFields, saveConfig } from '../kubeconfig-file.ts';
 import { helpError, loadLenient } from './config-shared.ts';
-import { parseBool, parseProblem } from '../../../lib/go/strconv.ts';
+import { parseBool, strconvError } from '../../../lib/go/strconv.ts';
 
 const { children } = configHelp;
 
@@ -72,7 +72,7 @@ function valueOf(
     case 'boolean': {
       const value = parseBool(text);
       if (value !== undefined) return value;
-      throw cmdError(parseProblem('ParseBool', text));
+      throw cmdError(strconvError('ParseBool', text));
     }
     case 'bytes': {
       if (isRaw) return encodeBase64(text);

@@ -14,7 +14,7 @@ import {
 } from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { nameFromArgs, requireFlags } from '../pairs.ts';
-import { parseProblem } from '../../../lib/go/strconv.ts';
+import { strconvError } from '../../../lib/go/strconv.ts';
 
 const help = createHelp.children.service;
 
@@ -68,7 +68,7 @@ function portOf(spec: string, nodePort: number): Json {
       ? 'value out of range'
       : undefined;
   if (problem !== undefined) {
-    throw cmdError(parseProblem('ParseUint', port, problem));
+    throw cmdError(strconvError('ParseUint', port, problem));
   }
   const problems =
     target === undefined
