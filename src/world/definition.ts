@@ -141,5 +141,5 @@ export function suggestWorldNames(name: string): readonly string[] {
 
 export const defaultWorld = 'three-nodes';
 
-/** The moment at which the clock of a world that nobody dates begins: its page opens at noon. */
+/** The default start time of a world's clock, chosen so that its page opens at noon. */
 export const defaultEpoch = 1_767_268_680_000;

@@ -29,7 +29,7 @@ async function check(id: string): Promise<TimedVerdict> {
   // A thread that has crashed or is still busy must not answer the next test.
   thread = undefined;
   onTestFinished(async () => void (thread === worker || (await worker.terminate())));
-  const options = { seeds: 0, hasMutants: true, isKept: true };
+  const options = { seeds: 0, hasMutants: true, usesCache: true };
   worker.postMessage({ folder: 'lessons', id, options } satisfies CheckTask);
   const [verdict] = (await once(worker, 'message')) as [TimedVerdict];
   thread = worker;

@@ -19,8 +19,8 @@ test('chaos breaks no invariant, and history has each write once', { timeout }, 
     if (record.type === 'raft') terms.add(record['term']);
   };
   const options = { definition, epoch, sink, forMs: 60_000, everyMs: 4_000, calmMs: 20_000 };
-  const { violations: breaches, unsettled } = runChaos({ ...options, seed: 1 });
-  expect([...breaches, ...unsettled]).toEqual([]);
+  const { violations, unsettled } = runChaos({ ...options, seed: 1 });
+  expect([...violations, ...unsettled]).toEqual([]);
   expect(terms.size).toBeGreaterThan(2);
   expect(revisions.filter((revision, i) => revision <= (revisions[i - 1] ?? 0))).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { readLesson } from '../../lesson/read/index.ts';
 import { type Measurement, median } from './measure.ts';
 
 const folder = 'lessons';
-const options = { seeds: 0, hasMutants: true, isKept: false };
+const options = { seeds: 0, hasMutants: true, usesCache: false };
 
 /** Checks all lessons in sequence, on one core and without the cache. */
 export function measureLessonChecks(bareMs: number): readonly Measurement[] {

@@ -54,7 +54,7 @@ export async function serveApp(options: AppOptions): Promise<string> {
 }
 
 /** Creates the server for the built page in `root` and for the served world. */
-export function appServer(root: string, { live: live, token, host, tls }: AppOptions): Server {
+export function appServer(root: string, { live, token, host, tls }: AppOptions): Server {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes });
   const isAllowed = (message: IncomingMessage): boolean =>
     (token !== undefined || isOwnHost(message, host)) &&

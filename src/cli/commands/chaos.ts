@@ -19,13 +19,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
   if (textFlag(args, 'seeds') !== undefined) return sweep(args, options);
   const calmAt = definition.openAt + forMs;
-  const {
-    violations: violations,
-    hash,
-    session,
-    unsettled,
-    world,
-  } = runChaos({
+  const { violations, hash, session, unsettled, world } = runChaos({
     ...options,
     sink: ({ at, record }) => {
       if (record.type === 'fault' && at < calmAt) logAt(at, String(record['what']));
@@ -69,7 +63,7 @@ function sweep(args: ParsedArguments, options: ChaosOptions): number {
 /** Returns the failures of one run. An exception counts as one, so that later seeds still run. */
 function findFailures(options: ChaosOptions): string[] {
   try {
-    const { violations: violations, unsettled } = runChaos(options);
+    const { violations, unsettled } = runChaos(options);
     return [...violations.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
   } catch (problem) {
     return [`the simulation stopped: ${String(problem)}`];

@@ -52,7 +52,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   const app = await serveApp({
     host,
     port: numberFlag(args, 'port', 8080),
-    live: live,
+    live,
     ...guard,
   });
   paced.start();

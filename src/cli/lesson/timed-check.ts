@@ -21,12 +21,12 @@ export interface TimedVerdict extends Verdict {
 export function timedCheck(
   folder: string,
   id: string,
-  { usesCache: isKept, ...options }: FolderCheckOptions,
+  { usesCache, ...options }: FolderCheckOptions,
 ): TimedVerdict {
   const startedAt = performance.now();
   const read = readerOf(folder);
   const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
-  const cache = isKept ? new FilePlayCache(id) : noCache;
+  const cache = usesCache ? new FilePlayCache(id) : noCache;
   const verdict = checkLesson(read, id, { ...options, isBuiltIn, cache });
   return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
 }

@@ -133,14 +133,14 @@ export class LiveDirector implements Director {
   }
 
   async stuck(): Promise<StuckObject | undefined> {
-    const { past, live: live } = this;
+    const { past, live } = this;
     if (past !== undefined) return past.director.stuck();
     const { observer, epoch, now } = live.world.engine;
     return findStuckObject(observer.cluster, epoch + now);
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
-    const { past, live: live } = this;
+    const { past, live } = this;
     return past === undefined
       ? await inspect(live.world.engine, subject)
       : await past.director.inspect(subject);

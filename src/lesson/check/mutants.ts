@@ -50,7 +50,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     const { value, what } = change;
     let id = `${step}/${change.id}`;
     for (let number = 2; found.has(id); number++) id = `${step}/${change.id}-${number}`;
-    found.set(id, { attempt: attempt, id, place, what, ...(value === undefined ? {} : { value }) });
+    found.set(id, { attempt, id, place, what, ...(value === undefined ? {} : { value }) });
   };
   for (const { id: step, goals } of compileLesson(lesson).steps) {
     for (const solution of Object.values(proofs.solutions)) {

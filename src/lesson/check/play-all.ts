@@ -81,7 +81,7 @@ class LessonRun {
       const name = names[number % names.length] as string;
       const isFurther = number >= names.length;
       const played = isFurther ? `${name}${seedSeparator}${number}` : name;
-      const { results: results, hashes } = this.solution(number, name, number < seeds);
+      const { results, hashes } = this.solution(number, name, number < seeds);
       solutions.set(played, results);
       if (results.has(setupCheckpoint)) return { solutions, attempts: new Map(), twins };
       if (hashes !== undefined) twins.set(played, hashes);
@@ -97,7 +97,7 @@ class LessonRun {
   }
 
   private solution(number: number, name: string, isTwice: boolean): SolutionRun {
-    const { source, cache, lessonHash: lessonHash } = this;
+    const { source, cache, lessonHash } = this;
     const { lesson, proofs } = source;
     const pace = { number, isCurious: number === 0 };
     const steps = lesson.steps.map(({ id }) => [
@@ -110,33 +110,31 @@ class LessonRun {
     if (cached !== undefined) {
       const results = replayRecording(cached.recording, lesson);
       if (cached.lessonHash === lessonHash || isComplete(source, results))
-        return { results: results, hashes: cached.hashes };
+        return { results, hashes: cached.hashes };
     }
     const learner = new Learner(lesson, number);
     if (learner.setUp()) {
       const before = takeSnapshot(learner);
       playSolution(source, name, learner, pace);
       const hashes = isTwice ? ([learner.world.hash, this.hashOf(name, pace)] as const) : undefined;
-      cache.store(key, [
-        { lessonHash: lessonHash, recording: learner.recording, ...(hashes && { hashes: hashes }) },
-      ]);
+      cache.store(key, [{ lessonHash, recording: learner.recording, ...(hashes && { hashes }) }]);
       const results = replayRecording(learner.recording, lesson);
       if (number === 0 && restoreSnapshot(learner, before)) {
         this.learner = learner;
         learner.restart();
       }
-      return { results: results, hashes };
+      return { results, hashes };
     }
     learner.checkpoint(setupCheckpoint);
     return { results: replayRecording(learner.recording, lesson), hashes: undefined };
   }
 
   private attempts(attempts: readonly Attempt[]): StepResults {
-    const { source, cache, lessonHash: lessonHash } = this;
+    const { source, cache, lessonHash } = this;
     const first = Object.values(firstSolution(source)).map((actions) => actions.map(formatAction));
     const key = digest('ways', cacheKeyOf(source.lesson), first, source.proofs.waits);
     const cached = cache.find(key);
-    const replayed = cached.map(({ recording: recording, lessonHash: before }) => ({
+    const replayed = cached.map(({ recording, lessonHash: before }) => ({
       sights: replayRecording(recording, source.lesson),
       isFinal: before === lessonHash,
     }));

@@ -39,7 +39,7 @@ export function playLesson(
   const mutants = hasMutants ? mutantsOf(source) : [];
   const attempts = [
     ...namedAttempts(source).values(),
-    ...mutants.map(({ attempt: attempt }) => attempt),
+    ...mutants.map(({ attempt }) => attempt),
     ...(options.isBuiltIn === true ? clickOnlyAttempts(source) : []),
   ];
   // A challenge has only a command or two, so lessons test determinism better.

@@ -38,10 +38,7 @@ const named = (view: InvariantView, kind: string): readonly ApiObject[] =>
   [...view.of(kind).values()].filter(({ metadata }) => metadata.namespace === 'default');
 
 /** Returns the name of a random object of a kind in the default namespace, if there is one. */
-export function randomObjectName(
-  { random: random, view }: ChaosContext,
-  kind: string,
-): string | undefined {
+export function randomObjectName({ random, view }: ChaosContext, kind: string): string | undefined {
   const names = named(view, kind).map(({ metadata }) => metadata.name);
   return names.length === 0 ? undefined : random.pick(names.toSorted());
 }
@@ -54,7 +51,7 @@ const onRandom =
     return name === undefined ? [] : script(context, command(name, context));
   };
 
-function manifest({ random: random }: ChaosContext): string {
+function manifest({ random }: ChaosContext): string {
   const app = random.pick(apps);
   const cpu = random.pick(['10m', '100m', '250m']);
   const probe =
@@ -97,8 +94,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Deployment',
-      (name, { random: random }) =>
-        `kubectl scale deployment ${name} --replicas=${random.below(8)}`,
+      (name, { random }) => `kubectl scale deployment ${name} --replicas=${random.below(8)}`,
     ),
   },
   {
@@ -106,8 +102,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 4,
     steps: onRandom(
       'Pod',
-      (name, { random: random }) =>
-        `kubectl delete pod ${name} --wait=false${random.pick(deleteFlags)}`,
+      (name, { random }) => `kubectl delete pod ${name} --wait=false${random.pick(deleteFlags)}`,
     ),
   },
   {
@@ -115,8 +110,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Deployment',
-      (name, { random: random }) =>
-        `kubectl set image deployment ${name} main=${random.pick(images)}`,
+      (name, { random }) => `kubectl set image deployment ${name} main=${random.pick(images)}`,
     ),
   },
   {
@@ -134,7 +128,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 1,
     steps: onRandom(
       'Deployment',
-      (name, { random: random }) =>
+      (name, { random }) =>
         `kubectl rollout pause deployment ${name}; sleep ${random.below(20)}; ` +
         `kubectl rollout resume deployment ${name}`,
     ),
@@ -144,7 +138,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 3,
     steps: onRandom(
       'Pod',
-      (name, { random: random }) =>
+      (name, { random }) =>
         `kubectl label pod ${name} --overwrite app=${random.pick([...apps, 'orphan'])}`,
     ),
   },
@@ -153,7 +147,7 @@ export const actions: readonly ChaosAction[] = [
     weight: 2,
     steps: onRandom(
       'Deployment',
-      (name, { random: random }) =>
+      (name, { random }) =>
         `kubectl delete deployment ${name} --wait=false ` +
         `--cascade=${random.pick(['background', 'background', 'foreground', 'orphan'])}`,
     ),
@@ -196,7 +190,7 @@ export const actions: readonly ChaosAction[] = [
   },
 ];
 
-export function randomWorker({ random: random, view }: ChaosContext): string | undefined {
+export function randomWorker({ random, view }: ChaosContext): string | undefined {
   const names = [...view.machines.values()]
     .filter(({ description }) => description.role === 'worker')
     .map(({ name }) => name);

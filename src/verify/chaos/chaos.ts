@@ -105,7 +105,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     if (input.input.type === 'script') scripts.begin(input.input.run);
   };
   let lastRun = 0;
-  const context: ChaosContext = { random: random, view, script: () => (lastRun += 1) };
+  const context: ChaosContext = { random, view, script: () => (lastRun += 1) };
   const enter = (steps: readonly ChaosStep[]) =>
     pending.push(...steps.map((step) => timed(world, step)));
   let pending: TimedInput[] = [];

@@ -40,7 +40,7 @@ interface Running {
 }
 
 /** Returns a random running container. */
-function randomContainer({ random: random, view }: ChaosContext): Running | undefined {
+function randomContainer({ random, view }: ChaosContext): Running | undefined {
   const running: Running[] = [];
   for (const machine of view.machines.values()) {
     for (const { config, sandbox, process } of runtimeOf(machine)?.containers.values() ?? []) {

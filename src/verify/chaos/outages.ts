@@ -27,9 +27,9 @@ const daemons: ReadonlySet<string> = new Set([
 const manifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const manifestFolder = '/etc/kubernetes/manifests';
 
-const seconds = ({ random: random }: ChaosContext): number => random.pick([5, 20, 90]);
+const seconds = ({ random }: ChaosContext): number => random.pick([5, 20, 90]);
 
-function killDaemon({ random: random, view }: ChaosContext): readonly ChaosStep[] {
+function killDaemon({ random, view }: ChaosContext): readonly ChaosStep[] {
   const found: (readonly [machine: string, process: Process])[] = [];
   for (const machine of view.machines.values()) {
     for (const process of machine.processes.values()) {
@@ -42,7 +42,7 @@ function killDaemon({ random: random, view }: ChaosContext): readonly ChaosStep[
 }
 
 /** Powers off every machine but the laptop, and powers them on again at different times. */
-function blackout({ random: random, view }: ChaosContext): readonly ChaosStep[] {
+function blackout({ random, view }: ChaosContext): readonly ChaosStep[] {
   const backMs = random.pick([1_000, 30_000, 400_000]);
   return [...view.machines.values()]
     .filter(({ description }) => description.role !== 'workstation')

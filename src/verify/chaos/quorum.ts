@@ -10,7 +10,7 @@ import {
 import { fault } from './faults.ts';
 
 /** Returns a random duration, from below an election timeout to above the scheduler's Lease. */
-const randomDuration = ({ random: random }: ChaosContext): Ms =>
+const randomDuration = ({ random }: ChaosContext): Ms =>
   random.pick([700, 1_500, 4_000, 12_000, 30_000]);
 
 /** Returns a control plane: half of the time the leader, whose loss matters most. */

@@ -10,7 +10,7 @@ import {
 const apply = (manifest: (context: ChaosContext) => string) => (context: ChaosContext) =>
   script(context, 'kubectl apply -f -', manifest(context));
 
-const statefulSet = ({ random: random }: ChaosContext): string => {
+const statefulSet = ({ random }: ChaosContext): string => {
   const name = random.pick(['db', 'queue']);
   return `apiVersion: v1
 kind: Service
@@ -33,7 +33,7 @@ spec:
 `;
 };
 
-const daemonSet = ({ random: random }: ChaosContext): string => `apiVersion: apps/v1
+const daemonSet = ({ random }: ChaosContext): string => `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent}
 spec:

@@ -42,7 +42,7 @@ export function findPlaythrough(source: LessonSource, asked?: string): Playthrou
   }
   const others = new Map<string | undefined, Attempt>([
     ...namedAttempts(source),
-    ...mutantsOf(source).map(({ id, attempt: attempt }) => [`mutants/${id}`, attempt] as const),
+    ...mutantsOf(source).map(({ id, attempt }) => [`mutants/${id}`, attempt] as const),
   ]);
   const attempt = others.get(asked);
   if (attempt !== undefined)

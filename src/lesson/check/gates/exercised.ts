@@ -10,7 +10,7 @@ import { rejectAttempt } from './rejects.ts';
 export function checkExercised(
   source: LessonSource,
   mutants: readonly Mutant[],
-  { attempts: attempts, solutions }: PlayResults,
+  { attempts, solutions }: PlayResults,
   findings: Findings,
 ): void {
   const { lesson, proofs, places } = source;
@@ -25,11 +25,7 @@ export function checkExercised(
     const atStart = [...solutions.values()].flatMap(
       (checkpoints) => checkpoints.get(checkpointName(id, 'begun')) ?? [],
     );
-    const all = [
-      ...rejected,
-      ...results(mutants.map(({ attempt: attempt }) => attempt)),
-      ...atStart,
-    ];
+    const all = [...rejected, ...results(mutants.map(({ attempt }) => attempt)), ...atStart];
     for (const { id: goal } of goals) {
       if (all.some(({ missed }) => missed.includes(goal))) continue;
       const place = places.get(`${id}/goal/${goal}`) as SourceLocation;

@@ -15,10 +15,10 @@ const languages = ['en', 'zh'] as const;
 export function checkMutants(
   source: LessonSource,
   mutants: readonly Mutant[],
-  { attempts: attempts }: PlayResults,
+  { attempts }: PlayResults,
   findings: Findings,
 ): void {
-  for (const { id, attempt: attempt, place, value, what } of mutants) {
+  for (const { id, attempt, place, value, what } of mutants) {
     const result = attempts.get(attemptKey(attempt));
     if (result === undefined) continue;
     const { step } = attempt;

@@ -69,7 +69,7 @@ export function clickOnlyAttempts(source: LessonSource): Attempt[] {
 
 export function checkClicking(
   source: LessonSource,
-  { attempts: attempts }: PlayResults,
+  { attempts }: PlayResults,
   findings: Findings,
 ): void {
   for (const attempt of clickOnlyAttempts(source)) {

@@ -50,7 +50,7 @@ export const namedAttempts = (source: LessonSource): ReadonlyMap<string, Attempt
 
 export function checkRejects(
   source: LessonSource,
-  { attempts: attempts }: PlayResults,
+  { attempts }: PlayResults,
   findings: Findings,
 ): void {
   for (const [name, reject] of Object.entries(source.proofs.rejects)) {
