@@ -54,7 +54,7 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
       overlay?.placeMachines(machines, machineArea) ?? placeMachines(machines, machineArea);
     return {
       top: MARGIN + cardsHeight,
-      field: machineArea,
+      machineArea,
       machineBoxes,
       workers: spanOfWorkers(machineBoxes, machineArea),
     };
@@ -68,12 +68,8 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
     widthNeeded(ownerItems, related.selectedBy) <= usual.workers.width;
   const isOpen = viewState.expanded.has('cards');
   const rows = isOpen ? Math.ceil(((model.cards.size + 1) * 118) / viewport.width) : 1;
-  const {
-    top,
-    field: machineArea,
-    machineBoxes,
-    workers,
-  } = cardArea === undefined || isAside ? usual : layoutBelow(CARD_ROW_HEIGHT * rows);
+  const { top, machineArea, machineBoxes, workers } =
+    cardArea === undefined || isAside ? usual : layoutBelow(CARD_ROW_HEIGHT * rows);
   const inside = placeMachineContents(model, machineBoxes, viewport, viewState);
   const idle = idleNodeCount(model);
   const over = { ...workers, y: top, height: above };

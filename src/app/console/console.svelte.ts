@@ -164,14 +164,14 @@ class Console {
 
   async complete(): Promise<void> {
     const { line } = this.editor;
-    const [found, { applyCompletion: completed, formatColumns: inColumns }] = await Promise.all([
+    const [found, { applyCompletion, formatColumns }] = await Promise.all([
       world.director?.complete(world.terminal, line.text, line.cursor),
       import('./completion.ts'),
     ]);
     if (found === undefined || this.editor.line.text !== line.text) return;
-    const { line: next, choices } = completed(line, found);
+    const { line: next, choices } = applyCompletion(line, found);
     this.editor.set(next.text, next.cursor);
-    if (choices.length > 0) this.view?.note(inColumns(choices, this.view.columns));
+    if (choices.length > 0) this.view?.note(formatColumns(choices, this.view.columns));
     this.view?.redraw();
   }
 

@@ -70,14 +70,14 @@
     async function start(): Promise<void> {
       // Monaco's menus use the language pack that is loaded before it.
       if (settings.language === 'zh') await import('monaco-editor/nls/lang/zh-cn');
-      const [{ configure, createManifestEditor: createSheet }, schema] = await Promise.all([
+      const [{ configure, createManifestEditor }, schema] = await Promise.all([
         import('./monaco.ts'),
         world.director?.schema(),
         world.opened,
       ]);
       if (isGone) return;
       configure(schema);
-      editor = createSheet(host, compareHost, typed, (first) => (diagnostic = first));
+      editor = createManifestEditor(host, compareHost, typed, (first) => (diagnostic = first));
     }
     // In a lesson, `kubectl apply -f` typed in the console uses what the editor shows.
     shell.beforeLine = (line) => {

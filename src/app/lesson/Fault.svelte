@@ -23,16 +23,16 @@
   /** The fault's label, as in the context menu, and its target. */
   const text = $derived.by(() => {
     const [what, first = '', second = ''] = filled.split(' ');
-    const { current: now } = i18n;
+    const messages = i18n.current;
     const names: Readonly<Record<string, string>> = {
-      'power-off': now.powerOff,
-      'power-on': now.powerOn,
-      'cut-cable': now.cutCable,
-      'mend-cable': now.mendCable,
-      'kill-pause': now.killPause,
-      'kill-container': now.killContainer(second),
-      'stop-unit': now.stopUnit(second),
-      'start-unit': now.startUnit(second),
+      'power-off': messages.powerOff,
+      'power-on': messages.powerOn,
+      'cut-cable': messages.cutCable,
+      'mend-cable': messages.mendCable,
+      'kill-pause': messages.killPause,
+      'kill-container': messages.killContainer(second),
+      'stop-unit': messages.stopUnit(second),
+      'start-unit': messages.startUnit(second),
     };
     // A container often has its Pod's name, which is then shown only once.
     return { name: names[what ?? ''] ?? filled, to: first === second ? '' : first };

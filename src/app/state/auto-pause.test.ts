@@ -21,11 +21,11 @@ function pageWith({ isPlaying = true, isShown = false, isShownElsewhere = false 
     page.visibilityState = visibilityState;
     page.dispatchEvent(new Event('visibilitychange'));
   };
-  return { page, told: calls, look: setVisibility };
+  return { page, calls, setVisibility };
 }
 
 test('pauses after a minute in a hidden tab, and resumes at once when shown', () => {
-  const { told: calls, look: setVisibility } = pageWith();
+  const { calls, setVisibility } = pageWith();
   setVisibility('hidden');
   vi.advanceTimersByTime(0.9 * minute);
   expect(calls).toEqual([]);
@@ -36,7 +36,7 @@ test('pauses after a minute in a hidden tab, and resumes at once when shown', ()
 });
 
 test('pauses after 15 minutes without input', () => {
-  const { page, told: calls } = pageWith();
+  const { page, calls } = pageWith();
   vi.advanceTimersByTime(10 * minute);
   page.dispatchEvent(new Event('pointermove'));
   vi.advanceTimersByTime(14 * minute);
@@ -48,7 +48,7 @@ test('pauses after 15 minutes without input', () => {
 });
 
 test('keeps playing without input in presentation mode', () => {
-  const { told: calls, look: setVisibility } = pageWith({ isShown: true });
+  const { calls, setVisibility } = pageWith({ isShown: true });
   vi.advanceTimersByTime(45 * minute);
   expect(calls).toEqual([]);
   setVisibility('hidden');
@@ -57,14 +57,14 @@ test('keeps playing without input in presentation mode', () => {
 });
 
 test('keeps playing while an audience window is open', () => {
-  const { told: calls, look: setVisibility } = pageWith({ isShownElsewhere: true });
+  const { calls, setVisibility } = pageWith({ isShownElsewhere: true });
   setVisibility('hidden');
   vi.advanceTimersByTime(45 * minute);
   expect(calls).toEqual([]);
 });
 
 test('does not resume a simulation that was already paused', () => {
-  const { told: calls, look: setVisibility } = pageWith({ isPlaying: false });
+  const { calls, setVisibility } = pageWith({ isPlaying: false });
   setVisibility('hidden');
   vi.advanceTimersByTime(60 * minute);
   setVisibility('visible');

@@ -24,7 +24,7 @@ export interface AutoPauseOptions {
 /** @param page the document. */
 export function pauseWhenAway(
   page: EventTarget & Pick<Document, 'visibilityState'>,
-  { isPlaying, isShown, isShownElsewhere, stop, resume: goOn }: AutoPauseOptions,
+  { isPlaying, isShown, isShownElsewhere, stop, resume }: AutoPauseOptions,
 ): void {
   let waiting: ReturnType<typeof setTimeout> | undefined;
   let isStopped = false;
@@ -41,7 +41,7 @@ export function pauseWhenAway(
     waiting = setTimeout(leave, isHidden() ? HIDDEN_MS : INACTIVE_MS);
     if (!isStopped || isHidden()) return;
     isStopped = false;
-    goOn();
+    resume();
   };
 
   page.addEventListener('visibilitychange', watch);

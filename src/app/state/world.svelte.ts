@@ -117,8 +117,8 @@ class World {
 
   /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
-    const onChunk = (isThere: boolean) => (this.notice = noticeAfterLoad(isThere, this.notice));
-    this.director = director ?? (await connect((isThere) => this.#onConnection(isThere), onChunk));
+    const onChunk = (isUp: boolean) => (this.notice = noticeAfterLoad(isUp, this.notice));
+    this.director = director ?? (await connect((isUp) => this.#onConnection(isUp), onChunk));
     // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
       (update, playback) => beforeNextDraw(update.reset, () => this.#onUpdate(update, playback)),
@@ -149,8 +149,8 @@ class World {
     });
   }
 
-  #onConnection(isThere: boolean): void {
-    if (isThere) this.notify(i18n.current.servedBack, 'good');
+  #onConnection(isUp: boolean): void {
+    if (isUp) this.notify(i18n.current.servedBack, 'good');
     else this.notify(i18n.current.servedLost, 'bad');
   }
 
@@ -164,9 +164,9 @@ class World {
   async #openFirst(): Promise<void> {
     const found = await this.#keeper.find().catch(() => this.#keeper.startEmpty());
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
-    const request = lessonInAddress();
-    const isOpen = request === undefined || request === lessonOf(found.session);
-    if (!isOpen && (await this.#openLesson(request))) return;
+    const id = lessonInAddress();
+    const isOpen = id === undefined || id === lessonOf(found.session);
+    if (!isOpen && (await this.#openLesson(id))) return;
     if (await this.#resume(found)) return;
     await this.#openNew();
   }
@@ -203,28 +203,24 @@ class World {
   }
 
   async #openNew(): Promise<void> {
-    const request = new URLSearchParams(location.search).get('world') ?? DEFAULT_WORLD;
+    const name = new URLSearchParams(location.search).get('world') ?? DEFAULT_WORLD;
     // Show the recorded first update until the world itself has started.
-    if (request === DEFAULT_WORLD && opening !== undefined) {
+    if (name === DEFAULT_WORLD && opening !== undefined) {
       this.#onUpdate(opening.update, opening.playback);
     }
-    const refusal = await this.#open({ world: request });
+    const refusal = await this.#open({ world: name });
     if (refusal === undefined) return;
-    this.notify(refusalText(refusal, 'file', request), 'bad');
+    this.notify(refusalText(refusal, 'file', name), 'bad');
     await this.#open({ world: DEFAULT_WORLD });
   }
 
-  /**
-   * Opens a lesson in its own session. The previous session stays stored.
-   * @param isAnew whether to start again even if the lesson was started before.
-   * @param taken a session to use instead of the stored one.
-   */
-  async openLesson(id: string, isAnew = false, taken?: SessionFile): Promise<void> {
+  /** Opens a lesson: from the start if `isAnew`, else from `saved` or its stored session. */
+  async openLesson(id: string, isAnew = false, saved?: SessionFile): Promise<void> {
     await this.#opened;
-    await this.#openLesson(id, isAnew, taken);
+    await this.#openLesson(id, isAnew, saved);
   }
 
-  async #openLesson(id: string, isAnew = false, taken?: SessionFile): Promise<boolean> {
+  async #openLesson(id: string, isAnew = false, saved?: SessionFile): Promise<boolean> {
     const found = await fetchLesson(id);
     if (found === undefined) {
       this.notice = await missingLessonNotice(id);
@@ -232,11 +228,11 @@ class World {
     }
     const { lesson } = found;
     await this.#saver.saveNow();
-    const kept = await this.#keeper.switchToLesson(id).catch(() => undefined);
-    const session = isAnew ? undefined : checkSession(taken ?? kept);
-    const isKept = session !== undefined && !isRefusal(session);
-    const refusal = isKept ? await this.#open({ session, lesson }) : undefined;
-    if (!isKept || refusal !== undefined) {
+    const stored = await this.#keeper.switchToLesson(id).catch(() => undefined);
+    const session = isAnew ? undefined : checkSession(saved ?? stored);
+    const isStored = session !== undefined && !isRefusal(session);
+    const refusal = isStored ? await this.#open({ session, lesson }) : undefined;
+    if (!isStored || refusal !== undefined) {
       await this.#open({ lesson, world: lesson.world.name, seed: lesson.world.seed });
     }
     this.selected = undefined;
@@ -248,8 +244,8 @@ class World {
   async openSandbox(): Promise<void> {
     await this.#opened;
     await this.#saver.saveNow();
-    const kept = await this.#keeper.switchToSandbox().catch(() => undefined);
-    const session = checkSession(kept);
+    const stored = await this.#keeper.switchToSandbox().catch(() => undefined);
+    const session = checkSession(stored);
     const refusal = isRefusal(session) ? session : await this.#openSaved(session);
     if (refusal !== undefined) {
       await this.#keeper.startNew();
@@ -387,10 +383,7 @@ class World {
     if (session !== undefined) download('kubarium-session.json', JSON.stringify(session));
   }
 
-  /**
-   * Saves the playback position.
-   * @param isLeaving whether the page may be about to close.
-   */
+  /** Saves the playback position and, if the page may be about to close, a snapshot. */
   #savePosition(isLeaving = document.hidden): void {
     if (!this.isOpen) return;
     const { playback, breakpoints, terminal, transcript, isAtPrompt } = this;
@@ -424,16 +417,16 @@ class World {
   undo = async (): Promise<void> => {
     const { playback, now } = this;
     if (!playback.canUndo) return;
-    const taken = await this.director?.undo();
+    const undone = await this.director?.undo();
     this.#saveSoon();
-    if (taken === undefined) return;
-    const isEnd = taken.branch === playback.branch && playback.until - now <= PRESENT_MS;
+    if (undone === undefined) return;
+    const isEnd = undone.branch === playback.branch && playback.until - now <= PRESENT_MS;
     const go = async (): Promise<void> => {
-      await this.switchBranch(taken.branch, isEnd ? undefined : Math.max(now, taken.at));
+      await this.switchBranch(undone.branch, isEnd ? undefined : Math.max(now, undone.at));
       if (playback.isPlaying) this.play();
     };
     const way = { text: i18n.current.redo, go: () => void go() };
-    this.notice = { text: i18n.current.undone(taken.what), kind: 'good', way, isOfLast: true };
+    this.notice = { text: i18n.current.undone(undone.what), kind: 'good', way, isOfLast: true };
   };
 
   switchBranch = async (id: string, at?: number): Promise<void> => {

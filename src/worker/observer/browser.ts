@@ -56,12 +56,12 @@ export class BrowserObserver {
     const shouldSend = this.isChanged || (reset && (this.loading ?? this.page) !== undefined);
     this.isChanged = false;
     if (!shouldSend) return {};
-    const { loading, page, history: seen } = this;
+    const { loading, page, history } = this;
     return {
       browser: {
         ...(loading === undefined ? {} : { loading }),
         ...(page === undefined ? {} : { page }),
-        ...seen.neighbors,
+        ...history.neighbors,
       },
     };
   }

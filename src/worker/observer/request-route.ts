@@ -41,9 +41,9 @@ export class RequestRoute {
   }
 
   /** Starts following the request sent from this address. */
-  follow(asked: { readonly from: string; readonly note: string }): void {
+  follow(request: { readonly from: string; readonly note: string }): void {
     this.reset();
-    this.request = asked;
+    this.request = request;
   }
 
   /** Stops following once there is a response. Later requests are unrelated. */
@@ -67,12 +67,12 @@ export class RequestRoute {
   }
 
   private isNext({ src, note, machine, device }: PacketHop): boolean {
-    const { request: asked, holder } = this;
-    if (holder === undefined) return src === asked?.from;
+    const { request, holder } = this;
+    if (holder === undefined) return src === request?.from;
     if (!isRequest(note)) return false;
     // With port-forward, the request continues on the Pod's loopback interface.
     if (holder.device === 'host' && isLoopback(holder.src))
-      return device !== 'host' && isLoopback(src) && note === asked?.note;
+      return device !== 'host' && isLoopback(src) && note === request?.note;
     return machine === holder.machine && device === holder.device;
   }
 

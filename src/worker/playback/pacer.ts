@@ -67,9 +67,10 @@ export class Pacer {
 
   /** The speed to display: the measured one if the computer cannot keep up. */
   get displayedFactor(): number {
-    const { factor, measuredFactor: kept, measure, pace } = this;
-    const isBehind = pace !== 'explain' && measure.pace === pace && (kept ?? factor) < 0.8 * factor;
-    return isBehind ? (kept ?? factor) : factor;
+    const { factor, measuredFactor, measure, pace } = this;
+    const isBehind =
+      pace !== 'explain' && measure.pace === pace && (measuredFactor ?? factor) < 0.8 * factor;
+    return isBehind ? (measuredFactor ?? factor) : factor;
   }
 
   /** Records that playback has reached a time, to measure the actual speed. */

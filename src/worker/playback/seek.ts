@@ -23,8 +23,8 @@ export class Seek {
 
   /** Returns a function that checks that no other seek has started since this call. */
   currentCheck(): () => boolean {
-    const { generation: turn } = this;
-    return () => this.generation === turn;
+    const { generation } = this;
+    return () => this.generation === generation;
   }
 
   /** Starts a seek. `task` should poll `isCurrent` and stop when it returns false. */

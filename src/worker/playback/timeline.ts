@@ -235,8 +235,8 @@ export class Timeline {
 
   /** The views of all branches, relative to the current one. */
   get views(): readonly Branch[] {
-    const { branches, current, createdCount: made } = this;
-    const key = `${made} ${branches.size} ${current.id} ${current.inputs.length}`;
+    const { branches, current, createdCount } = this;
+    const key = `${createdCount} ${branches.size} ${current.id} ${current.inputs.length}`;
     if (this.cachedViews?.key !== key) {
       this.cachedViews = { key, views: branchViews(branches.values(), current) };
     }

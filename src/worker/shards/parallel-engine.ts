@@ -200,10 +200,10 @@ export class ParallelEngine implements Engine {
 
   /** Shows the entries that all machines have passed. Returns true if a limit stopped it. */
   private show(until: Ms, { stopsAtInterest }: AdvanceLimits): boolean {
-    const { pending: coming, recorder, before } = this;
+    const { pending, recorder, before } = this;
     let shown = 0;
     let isStopped = recorder.isStopped(stopsAtInterest);
-    for (const entry of coming) {
+    for (const entry of pending) {
       if (isStopped || entry.at > before || entry.at > until) break;
       shown += 1;
       this.now = Math.max(this.now, entry.at);
@@ -211,7 +211,7 @@ export class ParallelEngine implements Engine {
       else recorder.take(entry);
       isStopped = recorder.isStopped(stopsAtInterest);
     }
-    if (shown > 0) this.pending = coming.slice(shown);
+    if (shown > 0) this.pending = pending.slice(shown);
     return isStopped;
   }
 }

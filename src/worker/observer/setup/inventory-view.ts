@@ -45,7 +45,7 @@ export function inventoryView(inventory: InventoryRecord, facts: SystemFacts): I
 function packageView(
   name: PackageView['name'],
   { packages, hasCri }: InventoryRecord,
-  { units, downloads, lastLogLines: lastWords }: SystemFacts,
+  { units, downloads, lastLogLines }: SystemFacts,
 ): PackageView {
   const installed = packages.find((each) => nodePackageOf(each.name) === name);
   const known = { name, version: installed?.version ?? '', isHeld: installed?.isHeld ?? false };
@@ -55,7 +55,7 @@ function packageView(
   if (name === 'kubeadm' || name === 'kubectl') return { ...known, state: 'installed' };
   const unit = units.get(name);
   if (unit?.dueAt !== undefined) {
-    const problem = lastWords.get(name) ?? '';
+    const problem = lastLogLines.get(name) ?? '';
     return { ...known, state: 'restarting', wait: { since: unit.at, until: unit.dueAt }, problem };
   }
   if (unit?.state !== 'active') return { ...known, state: 'stopped' };
