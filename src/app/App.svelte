@@ -66,7 +66,7 @@
 
   function act(action: Action): void {
     menu = undefined;
-    if (action.isForAll === true) return void (isPresenting = true);
+    if (action.startsPresenting === true) return void (isPresenting = true);
     if (action.fault !== undefined) return void world.act({ type: 'fault', fault: action.fault });
     if (action.look !== undefined) return stage.lookAt(action.look);
     if (action.visit !== undefined) {

@@ -152,11 +152,11 @@ export interface PodGlyph {
   readonly size: PodSize;
   readonly pod: PodView;
   /** The Pod's version, while its Deployment runs several. */
-  readonly version?: Version | undefined;
+  readonly version?: PodVersion | undefined;
 }
 
 /** A version of a Deployment: its image's tag, or its revision where the image is the same. */
-export interface Version {
+export interface PodVersion {
   readonly text: string;
   readonly isNew: boolean;
 }

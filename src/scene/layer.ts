@@ -2,11 +2,11 @@
 import type { BaseType, Selection } from 'd3-selection';
 import type { Frame } from './frame.ts';
 
-export type Root = Selection<SVGGElement, unknown, BaseType, unknown>;
+export type LayerRoot = Selection<SVGGElement, unknown, BaseType, unknown>;
 
 export interface Layer {
   readonly name: string;
-  draw(root: Root, frame: Frame): void;
+  draw(root: LayerRoot, frame: Frame): void;
 }
 
 interface DrawnElement {
@@ -101,7 +101,7 @@ export function setText(element: Element, text: string): void {
 
 /** Joins glyphs to SVG groups by key, in a stable order, and draws those that changed. */
 export function joinGlyphs<G extends Keyed>(
-  root: Root,
+  root: LayerRoot,
   name: string,
   glyphs: readonly G[],
   draw: (element: SVGGElement, glyph: G) => void,

@@ -8,7 +8,7 @@ import type {
   NoteGlyph,
   OwnerGlyph,
   ServiceGlyph,
-  Version,
+  PodVersion,
 } from './frame.ts';
 import { type Box, centreOf } from './geometry.ts';
 import type { SceneModel } from './model.ts';
@@ -90,8 +90,8 @@ export function ownerAreaItemsOf(model: SceneModel): OwnerAreaItems {
 }
 
 /** Returns each ReplicaSet's version by uid, for Deployments that run several versions. */
-export function versionsOf({ lower }: OwnerAreaItems): ReadonlyMap<string, Version> {
-  const versions = new Map<string, Version>();
+export function versionsOf({ lower }: OwnerAreaItems): ReadonlyMap<string, PodVersion> {
+  const versions = new Map<string, PodVersion>();
   for (const { uid, owner, note, revision } of lower) {
     const all = lower.filter((each) => each.owner === owner && each.revision !== undefined);
     if (owner === undefined || all.length < 2) continue;

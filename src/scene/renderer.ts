@@ -9,7 +9,7 @@ import type { Frame } from './frame.ts';
 import type { Point } from './geometry.ts';
 import { layers } from './layers/index.ts';
 import { updateRings } from './layers/rings.ts';
-import type { Layer, Root } from './layer.ts';
+import type { Layer, LayerRoot } from './layer.ts';
 import { drawWithBudget, setAttrs } from './layer.ts';
 
 export interface Surfaces {
@@ -48,10 +48,10 @@ export interface SceneRenderer {
 }
 
 export function createRenderer(surfaces: Surfaces): SceneRenderer {
-  const root = select(surfaces.svg).append('g').attr('class', 'camera') as unknown as Root;
+  const root = select(surfaces.svg).append('g').attr('class', 'camera') as unknown as LayerRoot;
   const planeOf = (layer: Layer) => ({
     layer,
-    plane: root.append('g').attr('class', `layer ${layer.name}`) as unknown as Root,
+    plane: root.append('g').attr('class', `layer ${layer.name}`) as unknown as LayerRoot,
   });
   const planes = layers.map(planeOf);
   const dotsContext = surfaces.dots.getContext('2d') as CanvasRenderingContext2D;

@@ -50,7 +50,7 @@ class Console {
    * Whether the console has the focus only because nothing else needed it. Until something is
    * typed, keys other than characters still go to the page and the browser.
    */
-  isLent = false;
+  hasBorrowedFocus = false;
   /** Lines that were sent but not echoed yet. They stay visible until they are. */
   sent: readonly string[] = [];
   /** Finishes the typing animation at once, so that the user's next key need not wait for it. */
@@ -89,7 +89,7 @@ class Console {
   /** Handles input in the form that a terminal sends. */
   handleInput(data: string): void {
     this.#finishTyping();
-    this.isLent = false;
+    this.hasBorrowedFocus = false;
     if (data.length > PASTE_MAX) return this.refusePaste(data);
     const isPaste = data.startsWith('\x1b[200~');
     this.#apply(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
@@ -97,7 +97,7 @@ class Console {
 
   borrowFocus(): void {
     this.view?.focus();
-    this.isLent = this.editor.line.text === '';
+    this.hasBorrowedFocus = this.editor.line.text === '';
   }
 
   /** Whether a key should go to the page instead of the terminal. */
@@ -105,7 +105,7 @@ class Console {
     const { key, ctrlKey, metaKey, altKey } = event;
     if (/^F\d/.test(key)) return true;
     if (key === 'Escape') return this.editor.searchPrompt === undefined;
-    if (!this.isLent || event.getModifierState('AltGraph')) return false;
+    if (!this.hasBorrowedFocus || event.getModifierState('AltGraph')) return false;
     // Ctrl+C always interrupts the running command.
     if (ctrlKey && key === 'c') return false;
     return key === 'Tab' || ctrlKey || metaKey || (altKey && key.length > 1);
@@ -151,7 +151,7 @@ class Console {
     if (world.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
-    world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', isOfLast: true };
+    world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
   }
 
   #saveHistory(): void {
@@ -213,7 +213,7 @@ class Console {
     this.#typing = job;
     this.typed = new Set(this.typed).add(command);
     if (takesFocus) this.view?.focus();
-    this.isLent = !isDraft && before.text === '';
+    this.hasBorrowedFocus = !isDraft && before.text === '';
     const start = performance.now();
     const step = (time: number): void => {
       const share = Math.min(1, Math.max(0, (time - start) / TYPING_MS));

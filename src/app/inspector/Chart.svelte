@@ -60,11 +60,12 @@
   </svg>
   {#if transitions.length > 0}
     <ul>
-      {#each transitions as way (way.to)}
+      {#each transitions as transition (transition.to)}
         <li>
-          <span>{way.on.join(', ')}</span>
-          → <b>{way.to}</b>
-          {#if way.dueAt !== undefined}<span class="number">{left(way.dueAt)}</span>{/if}
+          <span>{transition.on.join(', ')}</span>
+          → <b>{transition.to}</b>
+          {#if transition.dueAt !== undefined}<span class="number">{left(transition.dueAt)}</span
+            >{/if}
         </li>
       {/each}
     </ul>

@@ -25,15 +25,15 @@
 {#each sections as { id, title, items } (id)}
   <h3>{title}</h3>
   {#each items as item, index (index)}
-    {@const isOpen = item.isAmiss === true || item.key === key}
+    {@const isOpen = item.isProblem === true || item.key === key}
     {#if item.note || item.quotes?.length}
       <details open={isOpen}>
-        <summary class:amiss={item.isAmiss}>{item.text}</summary>
+        <summary class:amiss={item.isProblem}>{item.text}</summary>
         {#if item.note}<p>{item.note}</p>{/if}
         {#each item.quotes ?? [] as quote (quote)}<code>{quote}</code>{/each}
       </details>
     {:else}
-      <p class:amiss={item.isAmiss}>{item.text}</p>
+      <p class:amiss={item.isProblem}>{item.text}</p>
     {/if}
   {/each}
 {/each}

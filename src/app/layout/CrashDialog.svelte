@@ -17,10 +17,10 @@
     else dialog.close();
   });
 
-  function recover(way: RecoveryOption): void {
+  function recover(option: RecoveryOption): void {
     // The line that caused the crash will never be echoed.
     shell.sent = [];
-    void world.recover(way);
+    void world.recover(option);
   }
 </script>
 
@@ -31,7 +31,7 @@
 >
   {#if world.crash}
     {@const crash = world.crash}
-    {@const way = recoveryOf(crash, world.recovered)}
+    {@const option = recoveryOf(crash, world.recovered)}
     <h2 id="crash-title">{crashMessages.current.crashTitle}</h2>
     <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>
@@ -44,10 +44,10 @@
             JSON.stringify({ ...crash.session, crash: crash.message }),
           )}>{crashMessages.current.crashDownload}</button
       >
-      <button class="button strong" onclick={() => recover(way)}>
-        {way.without === undefined
+      <button class="button strong" onclick={() => recover(option)}>
+        {option.without === undefined
           ? crashMessages.current.crashGoOn
-          : crashMessages.current.crashGoBack} · {formatClock(way.at)}
+          : crashMessages.current.crashGoBack} · {formatClock(option.at)}
       </button>
     </div>
   {/if}

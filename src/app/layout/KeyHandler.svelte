@@ -47,7 +47,7 @@
     }
     // Escape also closes dialogs and menus, so it is not prevented.
     if (event.key === 'Escape') return onescape();
-    const isForField = keys.takesText(target) && !shell.isLent;
+    const isForField = keys.takesText(target) && !shell.hasBorrowedFocus;
     if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
     else if (keys.isUndo(event) && !isForField) void world.undo();
     else if (isInClusterView) {
@@ -86,7 +86,7 @@
 <svelte:window
   onpointerdowncapture={(event) => {
     isByMouse = event.pointerType === 'mouse';
-    shell.isLent = false;
+    shell.hasBorrowedFocus = false;
   }}
   onkeydowncapture={(event) => {
     if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;

@@ -17,8 +17,8 @@ export async function fetchLesson(id: string): Promise<LessonModule | undefined>
 export async function missingLessonNotice(id: string): Promise<Notice> {
   const list = await import('../state/lessons.ts').catch(() => undefined);
   if (list?.hasLesson(id) !== false) return { text: i18n.current.noLesson, kind: 'bad' };
-  const way = { text: i18n.current.browseLessons, go: () => void (location.hash = 'lessons') };
-  return { text: i18n.current.unknownLesson(id.slice(0, 60)), kind: 'bad', way };
+  const action = { text: i18n.current.browseLessons, run: () => void (location.hash = 'lessons') };
+  return { text: i18n.current.unknownLesson(id.slice(0, 60)), kind: 'bad', action };
 }
 
 /** Returns the id of the first lesson of the path. */

@@ -63,7 +63,7 @@
   }
 
   function onKey(event: KeyboardEvent): void {
-    const press = remoteCommandOf(event, { hasText: false, isLent: true });
+    const press = remoteCommandOf(event, { hasText: false, hasBorrowedFocus: true });
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
     // Block typing here, but keep the browser's own shortcuts.
     if (isPlain && [...event.key].length === 1) event.preventDefault();

@@ -46,7 +46,7 @@
     }[phase],
   );
 
-  const present = (): void => onact({ id: 'present', text: '', isForAll: true });
+  const present = (): void => onact({ id: 'present', text: '', startsPresenting: true });
 
   function press(what: RemoteCommand): void {
     if (what === 'forward') void demo.forward(onact);

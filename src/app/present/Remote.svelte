@@ -9,10 +9,10 @@
   function onKey(event: KeyboardEvent): void {
     if (isInputMethodKey(event)) return;
     const { line, searchPrompt } = shell.editor;
-    const { isLent } = shell;
+    const { hasBorrowedFocus } = shell;
     // A command that the demo types does not count as the user's typing.
-    const hasText = !isLent && (line.text !== '' || searchPrompt !== undefined);
-    const press = remoteCommandOf(event, { hasText, isLent });
+    const hasText = !hasBorrowedFocus && (line.text !== '' || searchPrompt !== undefined);
+    const press = remoteCommandOf(event, { hasText, hasBorrowedFocus });
     if (press === undefined) return;
     // Stop the key before the terminal or a list gets it, and before F5 reloads the page.
     event.preventDefault();

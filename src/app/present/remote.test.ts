@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { remoteCommandOf, type ConsoleState } from './remote.ts';
 
-const notTyping: ConsoleState = { hasText: false, isLent: true };
+const notTyping: ConsoleState = { hasText: false, hasBorrowedFocus: true };
 
 /** Simulates a key press inside elements that match the selectors in `inside`. */
 const press = (key: string, inside: readonly string[] = [], typing = notTyping, held = {}) =>
@@ -35,13 +35,13 @@ it('recognizes the keys that presentation remotes send', () => {
 });
 
 it('ignores keys while the user is typing', () => {
-  const isTyping = { hasText: true, isLent: false };
+  const isTyping = { hasText: true, hasBorrowedFocus: false };
   for (const key of ['PageDown', 'ArrowLeft', ' ', 'b', '.']) {
     expect(press(key, ['#pane-console', 'textarea'], isTyping)).toBeUndefined();
     expect(press(key, ['.monaco-editor'])).toBeUndefined();
   }
   // The user has clicked into the console and starts typing `bash`.
-  const begins = { hasText: false, isLent: false };
+  const begins = { hasText: false, hasBorrowedFocus: false };
   expect(press('b', ['#pane-console', 'textarea'], begins)).toBeUndefined();
   expect(press('PageDown', ['#pane-console', 'textarea'], begins)).toBe('forward');
 });

@@ -24,7 +24,7 @@ export interface ConsoleState {
   /** Whether its line has text. */
   readonly hasText: boolean;
   /** Whether it has the focus only because nothing else needed it. */
-  readonly isLent: boolean;
+  readonly hasBorrowedFocus: boolean;
 }
 
 /** Returns a key's command, or undefined if the key belongs to the focused element. */
@@ -41,7 +41,7 @@ export function remoteCommandOf(
   if (target.closest('#pane-console') !== null) {
     if (console.hasText) return key === 'F5' ? press : undefined;
     const isLetter = key.length === 1 && key !== '.';
-    return isLetter && !console.isLent ? undefined : press;
+    return isLetter && !console.hasBorrowedFocus ? undefined : press;
   }
   if (takesText(target)) return undefined;
   if (isRemote) return press;

@@ -50,12 +50,12 @@ export async function verifyCertificate(session: SessionFile): Promise<void> {
     return world.notify(messages.current.certificateFalse(...counts), 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
-  const go = (): void =>
+  const run = (): void =>
     void showCertificate({ module, steps, reached, date: new Date(result.at), name });
   world.notify(
     messages.current.certificateTrue(...counts) +
       (gained > 0 ? messages.current.certificateOlder(gained) : ''),
     'good',
-    reached.length > 0 ? { text: messages.current.viewCertificate, go } : undefined,
+    reached.length > 0 ? { text: messages.current.viewCertificate, run } : undefined,
   );
 }

@@ -7,8 +7,8 @@ import { progress } from './progress.svelte.ts';
 import { messages } from '../lesson/words/index.ts';
 
 function notifyWithUndo(text: string, restore: () => Promise<void>): void {
-  const way = { text: i18n.current.undo, go: () => void restore() };
-  world.notice = { text, kind: 'good', way, isOfLast: true };
+  const action = { text: i18n.current.undo, run: () => void restore() };
+  world.notice = { text, kind: 'good', action, closesOnInput: true };
 }
 
 export async function resetStep(): Promise<void> {

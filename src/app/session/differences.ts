@@ -34,8 +34,8 @@ export function showDifferences(
   differences: readonly SessionDifference[],
   session: SessionFile,
 ): void {
-  const go = (): void => download('kubarium-session.json', JSON.stringify(session));
-  world.notify(describeAll(differences), 'bad', { text: i18n.current.download, go });
+  const run = (): void => download('kubarium-session.json', JSON.stringify(session));
+  world.notify(describeAll(differences), 'bad', { text: i18n.current.download, run });
 }
 
 /** Describes the first difference and counts the others. */

@@ -10,7 +10,7 @@ export interface SetupItem {
   /** Its key in the cluster view. */
   readonly key?: string;
   readonly text: string;
-  readonly isAmiss?: boolean;
+  readonly isProblem?: boolean;
   /** An explanation. */
   readonly note?: string;
   /** Verbatim text from the machine: paths, objects, messages. */
@@ -35,7 +35,11 @@ export function sectionsOf(
       id: 'not-ready',
       title: `NotReady: ${words.notReady[notReady.cause]}`,
       items: [
-        { text: words.notReadyReasons[notReady.cause], isAmiss: true, quotes: [notReady.message] },
+        {
+          text: words.notReadyReasons[notReady.cause],
+          isProblem: true,
+          quotes: [notReady.message],
+        },
       ],
     },
     raft && raftSection(name, all, words),
@@ -59,7 +63,7 @@ function raftSection(
     id: 'raft',
     title: `etcd: ${words.roles[role]}, ${words.term(raft.term)}`,
     items: [
-      { key: memberKey(name), text: variants[0] ?? '', isAmiss: status !== 'good' },
+      { key: memberKey(name), text: variants[0] ?? '', isProblem: status !== 'good' },
       { text: words.log(raft.lastIndex, raft.commitIndex) },
       ...chosen.map((each) => ({ text: words.votedFor(each.name) })),
       ...raft.leases.map((component) => ({ text: words.holdsLease(component) })),
@@ -73,7 +77,7 @@ const runSection = (machine: string, run: KubeadmRun, words: SetupMessages): Set
   items: run.steps.map((step) => ({
     key: stepKey(machine, step.name),
     text: `${stepTitle(run, step.name, words)}: ${words.stepStates[step.state]}`,
-    isAmiss: step.state === 'failed',
+    isProblem: step.state === 'failed',
     note: describeStep(run, step, words),
     quotes: [...step.images, ...step.files, ...step.objects],
   })),
@@ -88,12 +92,12 @@ const inventorySection = (
   items: [
     ...settings.map((setting) => ({
       text: words.setting(setting),
-      isAmiss: !setting.isFit,
+      isProblem: !setting.isFit,
       note: words.settingReasons[setting.name],
     })),
     ...packages.map(({ name, version, state, isHeld, problem }) => ({
       text: `${`${name} ${version}`.trim()}: ${words.packageStates[state]}${isHeld ? `, ${words.held}` : ''}`,
-      isAmiss: /stopped|restarting|no-cri/.test(state),
+      isProblem: /stopped|restarting|no-cri/.test(state),
       note: words.packageMeanings[name],
       quotes: problem ? [problem] : [],
     })),

@@ -22,7 +22,7 @@ export interface Action {
   readonly look?: readonly string[];
   readonly isBreaking?: boolean;
   /** Whether it enters presentation mode. */
-  readonly isForAll?: boolean;
+  readonly startsPresenting?: boolean;
 }
 
 export function actionsFor(key: string, model: SceneModel, words: PageMessages): Action[] {

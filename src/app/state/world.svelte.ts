@@ -184,8 +184,8 @@ class World {
     }
     // Keep the damaged session, and save further work under a new key.
     await this.#keeper.startNew();
-    const go = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
-    this.notify(i18n.current.saveDamaged, 'bad', { text: i18n.current.download, go });
+    const run = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
+    this.notify(i18n.current.saveDamaged, 'bad', { text: i18n.current.download, run });
     return false;
   }
 
@@ -356,7 +356,7 @@ class World {
 
   /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
-    if (this.notice?.isOfLast === true) this.notice = undefined;
+    if (this.notice?.closesOnInput === true) this.notice = undefined;
     await this.#opened;
     // Remove a share link from the address, since it is now out of date.
     showInAddress(this.lessonId);
@@ -372,8 +372,8 @@ class World {
   }
 
   /** The notice action that exports the session, for when it cannot be stored or shared. */
-  get exportAction(): Notice['way'] {
-    return { text: i18n.current.exportFile, go: () => void this.exportSession() };
+  get exportAction(): Notice['action'] {
+    return { text: i18n.current.exportFile, run: () => void this.exportSession() };
   }
 
   async exportSession(): Promise<void> {
@@ -421,12 +421,17 @@ class World {
     this.#saveSoon();
     if (undone === undefined) return;
     const isEnd = undone.branch === playback.branch && playback.until - now <= PRESENT_MS;
-    const go = async (): Promise<void> => {
+    const redo = async (): Promise<void> => {
       await this.switchBranch(undone.branch, isEnd ? undefined : Math.max(now, undone.at));
       if (playback.isPlaying) this.play();
     };
-    const way = { text: i18n.current.redo, go: () => void go() };
-    this.notice = { text: i18n.current.undone(undone.what), kind: 'good', way, isOfLast: true };
+    const action = { text: i18n.current.redo, run: () => void redo() };
+    this.notice = {
+      text: i18n.current.undone(undone.what),
+      kind: 'good',
+      action,
+      closesOnInput: true,
+    };
   };
 
   switchBranch = async (id: string, at?: number): Promise<void> => {
@@ -445,8 +450,8 @@ class World {
     this.expanded = next;
   }
 
-  notify(text: string, kind: Notice['kind'], way?: Notice['way']): void {
-    this.notice = { text, kind, ...(way === undefined ? {} : { way }) };
+  notify(text: string, kind: Notice['kind'], action?: Notice['action']): void {
+    this.notice = { text, kind, ...(action === undefined ? {} : { action }) };
   }
 
   /** Opens an imported session. The previous one stays stored. */

@@ -7,30 +7,30 @@
   let {
     at,
     ticks,
-    glimpse,
-  }: { at: number; ticks: readonly Tick[]; glimpse: ClusterPreview | undefined } = $props();
+    preview,
+  }: { at: number; ticks: readonly Tick[]; preview: ClusterPreview | undefined } = $props();
 
   const TICKS = 4;
 </script>
 
 <div class="head">
   <b class="number">{formatClock(at, 1)}</b>
-  {#each glimpse?.owners ?? [] as owner (owner.kind + owner.name)}
+  {#each preview?.owners ?? [] as owner (owner.kind + owner.name)}
     <span class="owner" class:whole={owner.ready === owner.wanted}
       >{owner.name} <span class="number">{owner.ready}/{owner.wanted}</span></span
     >
   {/each}
 </div>
-{#if glimpse}
+{#if preview}
   <div class="tanks">
-    {#each glimpse.machines as machine (machine.name)}
+    {#each preview.machines as machine (machine.name)}
       <div class="tank" class:off={!machine.isOn}>
         {#each machine.pods as look, index (index)}<i data-look={look}></i>{/each}
       </div>
     {/each}
-    {#if glimpse.waiting.length > 0}
+    {#if preview.waiting.length > 0}
       <div class="tank waiting">
-        {#each glimpse.waiting as look, index (index)}<i data-look={look}></i>{/each}
+        {#each preview.waiting as look, index (index)}<i data-look={look}></i>{/each}
       </div>
     {/if}
   </div>

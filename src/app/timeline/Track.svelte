@@ -16,7 +16,7 @@
   let width = $state(600);
   let peekX = $state<number | undefined>();
   let peekedBranch = $state.raw<Branch | undefined>();
-  let glimpse = $state.raw<ClusterPreview | undefined>();
+  let preview = $state.raw<ClusterPreview | undefined>();
   let isDragging = $state(false);
   /** The time under the pointer while dragging. The simulation follows as fast as it can. */
   let draggedTo = $state(0);
@@ -44,7 +44,7 @@
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
       // The scale changes under a resting pointer as the timeline grows.
-      const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (glimpse?.at ?? 0);
+      const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
       if (Math.abs(moved) > 500) requestPreview(peekX);
     });
   });
@@ -100,12 +100,12 @@
   function requestPreview(x: number | undefined): void {
     peekX = x;
     clearTimeout(previewTimer);
-    if (x === undefined || isDragging) return void (glimpse = undefined);
+    if (x === undefined || isDragging) return void (preview = undefined);
     const at = Math.min(until, scale.toTime(x));
     previewTimer = setTimeout(() => {
       void world.director?.glimpse(at).then(
         (found) => {
-          if (peekX !== undefined && found !== undefined) glimpse = found;
+          if (peekX !== undefined && found !== undefined) preview = found;
         },
         () => undefined,
       );
@@ -212,7 +212,7 @@
   {#if peeked}
     <div class="peek" style:left="{Math.min(Math.max(peekX ?? 0, 90), width - 260)}px">
       {#await import('./Preview.svelte') then { default: Preview }}
-        <Preview at={peeked.at} ticks={peeked.ticks} {glimpse} />
+        <Preview at={peeked.at} ticks={peeked.ticks} {preview} />
       {/await}
     </div>
   {:else if peekedBranch}

@@ -10,7 +10,7 @@
   $effect(() => {
     const { notice } = world;
     // A notice with an action stays until the user responds.
-    if (notice === undefined || notice.way !== undefined || shell.refusedPaste !== undefined)
+    if (notice === undefined || notice.action !== undefined || shell.refusedPaste !== undefined)
       return;
     const timer = setTimeout(close, notice.kind === 'good' ? 6_000 : 20_000);
     return () => clearTimeout(timer);
@@ -34,14 +34,14 @@
       <span>{world.notice.text}</span>
       {#if shell.refusedPaste !== undefined}
         <button class="button strong" onclick={open}>{i18n.current.pasteToEditor}</button>
-      {:else if world.notice.way}
-        {@const way = world.notice.way}
+      {:else if world.notice.action}
+        {@const action = world.notice.action}
         <button
           class="button strong"
           onclick={() => {
-            way.go();
+            action.run();
             close();
-          }}>{way.text}</button
+          }}>{action.text}</button
         >
       {/if}
       <button class="button" aria-label={i18n.current.dismiss} onclick={close}

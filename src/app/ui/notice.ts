@@ -5,16 +5,16 @@ export interface Notice {
   readonly text: string;
   readonly kind: 'good' | 'bad';
   /** The notice's action button. */
-  readonly way?: { readonly text: string; readonly go: () => void };
+  readonly action?: { readonly text: string; readonly run: () => void };
   /** Whether the user's next input dismisses it. */
-  readonly isOfLast?: boolean;
+  readonly closesOnInput?: boolean;
 }
 
 /** Returns the notice for a part of the page that failed to load. */
 export const missingFileNotice = (): Notice => ({
   text: i18n.current.fileMissing,
   kind: 'bad',
-  way: { text: i18n.current.reload, go: () => location.reload() },
+  action: { text: i18n.current.reload, run: () => location.reload() },
 });
 
 /**

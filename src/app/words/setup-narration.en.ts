@@ -13,7 +13,7 @@ import {
   isUnconfigured,
   otherMachine,
   packagesOf,
-  problemOf,
+  errorTextOf,
   type SetupSentences,
   settingsOf,
 } from './setup-narration.ts';
@@ -55,7 +55,7 @@ export const setupSentences: SetupSentences = {
     why: [
       isUnconfigured(activity)
         ? 'it has no configuration until kubeadm writes one'
-        : problemOf(activity),
+        : errorTextOf(activity),
     ],
   }),
 
@@ -110,7 +110,7 @@ export const setupSentences: SetupSentences = {
   }),
   'kubeadm-failed': (activity) => ({
     what: say`${who(activity)} stopped at ${code(activity.facts['step'])}`,
-    why: [fact(activity, 'problem') === '' ? 'it was interrupted' : problemOf(activity)],
+    why: [fact(activity, 'problem') === '' ? 'it was interrupted' : errorTextOf(activity)],
   }),
 
   'pre-voting': (activity) => ({

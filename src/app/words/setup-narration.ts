@@ -21,7 +21,7 @@ export const fact = <T extends string = string>({ facts }: Activity, name: strin
   String(facts[name] ?? '') as T;
 
 /** Returns the start of a program's error. The console and the inspector have all of it. */
-export const problemOf = (activity: Activity): Mark =>
+export const errorTextOf = (activity: Activity): Mark =>
   code(truncateEnd(fact(activity, 'problem'), 140, 1));
 
 export const packagesOf = (activity: Activity, comma: string): Phrase =>

@@ -13,7 +13,7 @@ import {
   isUnconfigured,
   otherMachine,
   packagesOf,
-  problemOf,
+  errorTextOf,
   type SetupSentences,
   settingsOf,
 } from './setup-narration.ts';
@@ -52,7 +52,7 @@ export const setupSentences: SetupSentences = {
   }),
   'crash-looping': (activity) => ({
     what: say`${activityMachine(activity)} 上的 ${actor(fact(activity, 'unit'))} 退出了，systemd 会一再重启它`,
-    why: [isUnconfigured(activity) ? '它还没有配置文件，要等 kubeadm 来写' : problemOf(activity)],
+    why: [isUnconfigured(activity) ? '它还没有配置文件，要等 kubeadm 来写' : errorTextOf(activity)],
   }),
 
   phase: (activity) => {
@@ -105,7 +105,7 @@ export const setupSentences: SetupSentences = {
   }),
   'kubeadm-failed': (activity) => ({
     what: say`${who(activity)} 停在了 ${code(activity.facts['step'])}`,
-    why: [fact(activity, 'problem') === '' ? '它被中断了' : problemOf(activity)],
+    why: [fact(activity, 'problem') === '' ? '它被中断了' : errorTextOf(activity)],
   }),
 
   'pre-voting': (activity) => ({

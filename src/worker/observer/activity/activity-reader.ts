@@ -11,7 +11,7 @@ import { faultActivity, powerActivity } from './faults.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
 import { podActivity } from './pods.ts';
-import { leaseActivity, raftActivity, strandedActivity } from './raft.ts';
+import { leaseActivity, raftActivity, leaderlessExitActivity } from './raft.ts';
 import { csrActivity, setupActivity } from './setup.ts';
 import { RuntimeActivities } from './runtimes.ts';
 import { sliceActivity } from './services.ts';
@@ -74,7 +74,7 @@ export class ActivityReader {
       case 'daemon': {
         const machine = this.machines.get(record.machine);
         if (record.type === 'daemon' && machine?.raft?.role === 'pre-candidate') {
-          return strandedActivity(at, record);
+          return leaderlessExitActivity(at, record);
         }
         const isSetUp = record.type === 'kubeadm' || machine?.kubeadm || machine?.system.inventory;
         return machine && isSetUp ? setupActivity(at, record, machine) : undefined;

@@ -82,7 +82,7 @@ export function leaseActivity(
 }
 
 /** Narrates that a component exited on a machine whose etcd member cannot find a leader. */
-export function strandedActivity(
+export function leaderlessExitActivity(
   at: number,
   { machine, name, isRunning }: DaemonRecord,
 ): ActivityDraft | undefined {
