@@ -11,7 +11,7 @@ export const usages = {
     usage: "replay FILE [--until MS] [--console] [--then 'COMMAND'] [--workers N]",
     about:
       'Run a saved session again. Prints the hash of its history, or the text of its console, or what a command says there afterwards.',
-    // oxlint-disable-next-line unicorn/no-thenable -- a flag's name; nobody awaits the list of them
+    // oxlint-disable-next-line unicorn/no-thenable -- a flag's name; this object is never awaited
     flags: { workers: 'how many', until: 'simulated ms', console: true, then: 'a command' },
   },
   serve: {

@@ -1,6 +1,6 @@
 /** Checks the commands used in a step against the rule of a `history` goal. */
 import { type CommandMeaning, normalizeCommand } from './command-meaning.ts';
-import type { CommandRule, Permissions, Shortfall } from './lesson.ts';
+import type { CommandRule, Permissions, UnmetReason } from './lesson.ts';
 import type { GoalContext } from './goal-context.ts';
 import { noValue } from './format-value.ts';
 import { UsedCommands, splitArguments } from './used-commands.ts';
@@ -63,10 +63,10 @@ const forbiddenAmong = (commands: UsedCommands, { notUsed, only }: CompiledRule)
   notUsed.find(({ meaning }) => commands.wasTried(meaning))?.text ?? commands.findUnlisted(only);
 
 /** Returns why the used commands do not satisfy the rule, or undefined if they do. */
-export function commandShortfall(
+export function explainCommandRule(
   rule: CompiledRule,
   { commands, effort }: GoalContext,
-): Shortfall | undefined {
+): UnmetReason | undefined {
   const { used, max } = rule;
   const forbidden = forbiddenAmong(commands, rule);
   if (forbidden !== undefined) return { is: 'used', actual: forbidden, want: noValue };

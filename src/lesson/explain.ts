@@ -1,9 +1,9 @@
 /** Explains why an expression has the wrong value, by finding the first subexpression at fault. */
-import type { Shortfall } from './lesson.ts';
+import type { UnmetReason } from './lesson.ts';
 import type { CompiledExpression, LookUp } from './scope.ts';
 import { noValue, formatValue } from './format-value.ts';
 
-type Untrue = Shortfall & { readonly is: 'untrue' };
+type Untrue = UnmetReason & { readonly is: 'untrue' };
 
 /** The negation of each comparison operator. */
 const opposite: Readonly<Record<string, string>> = {

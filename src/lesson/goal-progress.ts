@@ -1,9 +1,9 @@
 /** Tracks one goal of a step, from the time when it becomes active. */
 import type { Ms } from '../kernel/index.ts';
-import { commandShortfall } from './command-goal.ts';
+import { explainCommandRule } from './command-goal.ts';
 import type { CompiledGoal } from './compiled-goal.ts';
 import { explain } from './explain.ts';
-import type { GoalView, PartialObject, Shortfall } from './lesson.ts';
+import type { GoalView, PartialObject, UnmetReason } from './lesson.ts';
 import { matches, findClosest } from './match.ts';
 import type { CompiledExpression, LookUp } from './scope.ts';
 import { noValue, formatValue } from './format-value.ts';
@@ -18,7 +18,7 @@ export class GoalProgress {
   /** The time since which the goal has been met; undefined while it is not. */
   private metAt: Ms | undefined;
   /** When and why the goal failed permanently. */
-  private broken: { readonly at: Ms; readonly why: Shortfall } | undefined;
+  private broken: { readonly at: Ms; readonly why: UnmetReason } | undefined;
   /** The time since which its condition has been true without interruption. */
   private heldSince: Ms | undefined;
   /** Whether `until` has become true, which ends an `always` or `never` goal. */
@@ -95,7 +95,7 @@ export class GoalProgress {
       case 'answer':
         return this.answer !== undefined && this.isTrue(test.expr);
       case 'history':
-        return commandShortfall(test.rule, context) === undefined;
+        return explainCommandRule(test.rule, context) === undefined;
       case 'traffic':
         return (
           context.calls !== undefined && count?.evaluate(context.calls, context.objectsOf) === true
@@ -117,7 +117,7 @@ export class GoalProgress {
     return false;
   }
 
-  private get why(): Shortfall {
+  private get why(): UnmetReason {
     const { goal, context, count, broken } = this;
     const { test, until } = goal;
     if (broken !== undefined) return broken.why;
@@ -137,7 +137,7 @@ export class GoalProgress {
       }
       case 'history':
         return (
-          commandShortfall(test.rule, context) ?? { is: 'unused', actual: noValue, want: noValue }
+          explainCommandRule(test.rule, context) ?? { is: 'unused', actual: noValue, want: noValue }
         );
       case 'answer': {
         const { answer } = this;
@@ -149,7 +149,7 @@ export class GoalProgress {
     }
   }
 
-  private explain(expr: CompiledExpression, wanted: boolean): Shortfall {
+  private explain(expr: CompiledExpression, wanted: boolean): UnmetReason {
     return explain(expr, wanted, this.lookUp, this.context.names);
   }
 
@@ -174,7 +174,7 @@ export class GoalProgress {
 const percent = (share: number): string => `${Math.round(share * 1000) / 10}%`;
 
 /** Explains how the closest object differs from the expected one. */
-function explainMismatch(part: PartialObject, { objectsOf }: GoalContext): Shortfall {
+function explainMismatch(part: PartialObject, { objectsOf }: GoalContext): UnmetReason {
   const { kind } = part;
   const nearest = findClosest(part, objectsOf(kind));
   const [first] = nearest?.differences ?? [];

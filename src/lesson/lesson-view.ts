@@ -51,14 +51,14 @@ export interface GoalView {
    * Why the goal is not met; for a violated goal, the reason at that time. Absent if the goal only
    * has to keep holding.
    */
-  readonly why?: Shortfall;
+  readonly why?: UnmetReason;
 }
 
 /**
  * The reason why a goal is not met. `actual` and `want` are always set, and are not translated.
  * They replace `{actual}` and `{want}` in the author's own message (`### fail ID`).
  */
-export type Shortfall = { readonly actual: string; readonly want: string } & (
+export type UnmetReason = { readonly actual: string; readonly want: string } & (
   | {
       /** No object of this kind (and name) exists. */
       readonly is: 'missing';

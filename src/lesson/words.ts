@@ -64,7 +64,7 @@ export interface StepWords {
   };
   readonly goals: Readonly<Record<string, readonly Span[]>>;
   /**
-   * The author's message for each unmet goal. `{actual}` and `{want}` come from its `Shortfall`.
+   * The author's message for each unmet goal. `{actual}` and `{want}` come from its `UnmetReason`.
    */
   readonly fails: Readonly<Record<string, readonly Span[]>>;
   readonly hints: Readonly<Record<string, readonly Block[]>>;

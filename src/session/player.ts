@@ -19,7 +19,7 @@ const prompt =
 export interface PlayerOptions {
   readonly world: string;
   readonly seed: number;
-  /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
+  /** Milliseconds between 1970-01-01 UTC and the world's time 0. */
   readonly epoch: number;
   /** Also receives the trace. */
   readonly sink?: TraceSink;

@@ -68,7 +68,7 @@ export interface SessionFile {
   readonly version: 1;
   readonly world: string;
   readonly seed: number;
-  /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
+  /** Milliseconds between 1970-01-01 UTC and the world's time 0. */
   readonly epoch: number;
   /** When its world opened; see session-clock.ts. */
   readonly openAt?: number;

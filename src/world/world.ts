@@ -21,7 +21,7 @@ import { WriteNormalizer } from '../trace/write-normalizer.ts';
 export interface WorldOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
-  /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
+  /** Milliseconds between 1970-01-01 UTC and the world's time 0. */
   readonly epoch: number;
   /** Receives the trace. The history hash is computed even without it. */
   readonly sink?: TraceSink;

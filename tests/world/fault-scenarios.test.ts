@@ -1,7 +1,7 @@
 /** Scripted faults in whole clusters. Each test provokes a bug that a chaos run once found. */
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../src/api/types.gen.ts';
-import { Chance, minute } from '../../src/kernel/index.ts';
+import { minute, SeededRandom } from '../../src/kernel/index.ts';
 import { cleanUpOutages } from '../../src/verify/chaos/outages.ts';
 import { ScriptTracker } from '../../src/verify/chaos/script-tracker.ts';
 import { type Input, World, worldByName } from '../../src/world/index.ts';
@@ -85,7 +85,7 @@ test('two re-created Nodes that swap their Pod ranges break no invariant, and ar
 
   for (const { input } of cleanUpOutages({
     view,
-    random: new Chance(1, 'test'),
+    random: new SeededRandom(1, 'test'),
     script: () => 0,
   })) {
     if (input.type === 'script') run(input.script);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { justOpened, midRollout, nodeLost } from '../../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { hueOf } from '../../scene/text.ts';
-import type { GoalView, Shortfall, ViewUpdate, Tick } from '../../worker/protocol.ts';
+import type { GoalView, UnmetReason, ViewUpdate, Tick } from '../../worker/protocol.ts';
 import { en as page } from '../words/en.ts';
 import { splitAtLabels, splitIntoWords } from '../lesson/command-labels.ts';
 import { suggestionFor } from './suggestions.ts';
@@ -115,7 +115,7 @@ describe('messages', () => {
 });
 
 describe('why a goal is not met', () => {
-  const view = (why: Shortfall): GoalView => ({ id: 'three', isMet: false, why });
+  const view = (why: UnmetReason): GoalView => ({ id: 'three', isMet: false, why });
   const different = {
     ...{ is: 'different', kind: 'Deployment', name: 'web', field: 'status.readyReplicas' },
     ...{ actual: '–', want: '3' },

@@ -1,5 +1,5 @@
 /** Explains why a goal is not met, with the author's sentence or a generic one. */
-import type { GoalView, Shortfall, Span, StepWords } from '../../worker/protocol.ts';
+import type { GoalView, UnmetReason, Span, StepWords } from '../../worker/protocol.ts';
 import type { LessonMessages } from './words/en.ts';
 
 /** Returns the explanation, or undefined if there is nothing helpful to say. */
@@ -16,7 +16,7 @@ export function explainGoal(
   return text === undefined ? undefined : [text];
 }
 
-function sentence(why: Shortfall, words: LessonMessages, isPast: boolean): string | undefined {
+function sentence(why: UnmetReason, words: LessonMessages, isPast: boolean): string | undefined {
   const { actual, want } = why;
   switch (why.is) {
     case 'missing':
@@ -58,7 +58,7 @@ const withSymbols = (want: string): string =>
 /** `status.readyReplicas` → `readyReplicas`. */
 const lastOf = (field: string): string => field.split('.').at(-1) ?? field;
 
-function fillValues(span: Span, { actual, want }: Shortfall): Span {
+function fillValues(span: Span, { actual, want }: UnmetReason): Span {
   const put = (text: string): string =>
     text.replaceAll('{actual}', actual).replaceAll('{want}', want);
   if (typeof span === 'string') return put(span);

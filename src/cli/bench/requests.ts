@@ -6,7 +6,7 @@ import type { ApiRequest, ServerMessage } from '../../k8s/client/wire.ts';
 import { timeResolution } from '../../kernel/index.ts';
 import { World, worldByName } from '../../world/index.ts';
 import { createBridge } from '../bridge/bridge.ts';
-import { admin } from '../bridge/authenticator.ts';
+import { adminCredential } from '../bridge/authenticator.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { type Measurement, median } from './measure.ts';
@@ -67,7 +67,7 @@ class InProcessClient {
   }
 
   send(client: number, request: ApiRequest): void {
-    const whole = { credential: admin, ...request };
+    const whole = { credential: adminCredential, ...request };
     const message = { type: 'request', id: (this.lastId += 1), request: whole };
     this.world.enter({
       at: this.world.now + timeResolution,

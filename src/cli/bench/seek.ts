@@ -7,17 +7,17 @@ import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
-import { definitionOf, deployment, deployments, request } from './worlds.ts';
+import { definitionOf, deployment, deployments, requestInput } from './worlds.ts';
 
 function tenMinutes(): SessionFile {
   const { name, openAt } = definitionOf('three-nodes');
   const at = (seconds: number) => openAt + seconds * 1_000;
   const inputs = [
-    request(at(5), 1, 'POST', deployments, deployment('web', 3)),
-    request(at(120), 2, 'PATCH', `${deployments}/web/scale`, { spec: { replicas: 6 } }),
+    requestInput(at(5), 1, 'POST', deployments, deployment('web', 3)),
+    requestInput(at(120), 2, 'PATCH', `${deployments}/web/scale`, { spec: { replicas: 6 } }),
     { at: at(240), input: { type: 'fault', fault: { do: 'power-off', machine: 'worker-2' } } },
     { at: at(420), input: { type: 'fault', fault: { do: 'power-on', machine: 'worker-2' } } },
-    request(at(500), 3, 'DELETE', `${deployments}/web`, {}),
+    requestInput(at(500), 3, 'DELETE', `${deployments}/web`, {}),
   ] as const satisfies readonly TimedInput[];
   const format = { format: 'kubarium-session', version: 1 } as const;
   return { ...format, world: name, seed: 1, epoch: defaultEpoch, inputs, until: at(600) };

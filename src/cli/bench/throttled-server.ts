@@ -4,7 +4,7 @@ import http, { type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { typeOf } from '../bridge/static-files.ts';
+import { contentTypeOf } from '../bridge/static-files.ts';
 
 export interface NetworkSpeed {
   readonly bytesPerSecond: number;
@@ -48,7 +48,7 @@ export class ThrottledServer {
     if (!existsSync(file) || !statSync(file).isFile()) return void out.writeHead(404).end();
     const body = this.bodyOf(file);
     out.writeHead(200, {
-      'content-type': typeOf(file),
+      'content-type': contentTypeOf(file),
       'content-length': body.length,
       'cache-control': file.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
       ...(isCompressed(file) ? {} : { 'content-encoding': 'gzip' }),

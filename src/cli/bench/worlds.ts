@@ -58,7 +58,7 @@ export const deployment = (name: string, replicas: number): JsonObject => ({
   },
 });
 
-export function request(
+export function requestInput(
   at: number,
   id: number,
   method: 'POST' | 'PATCH' | 'DELETE',
@@ -101,7 +101,9 @@ export function measureThousandPods(
       }
     });
     const start = world.now;
-    world.enter(request(start + timeResolution, 1, 'POST', deployments, deployment('web', pods)));
+    world.enter(
+      requestInput(start + timeResolution, 1, 'POST', deployments, deployment('web', pods)),
+    );
     real.push(
       timed(() => {
         while (ready < pods) {

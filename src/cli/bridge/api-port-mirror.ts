@@ -5,7 +5,7 @@
 import type { Server } from 'node:http';
 import type { ServerMessage } from '../../k8s/client/wire.ts';
 import type { ApiConnection, ApiLink } from './api-link.ts';
-import { admin } from './authenticator.ts';
+import { adminCredential } from './authenticator.ts';
 import { listenBacklog } from './listen.ts';
 
 /** Real ms between attempts to reach the API server. */
@@ -39,7 +39,7 @@ export class ApiPortMirror {
   private probe(): void {
     const connection = this.link.open((message) => this.onMessage(connection, message));
     this.connection = connection;
-    const request = { method: 'GET', path: '/livez', credential: admin } as const;
+    const request = { method: 'GET', path: '/livez', credential: adminCredential } as const;
     connection.send({ type: 'request', id: 1, request });
   }
 

@@ -15,10 +15,9 @@ import { servePage } from '../live/page-socket.ts';
 import type { LivePlayback } from '../live/live-playback.ts';
 import type { KeyPair } from './certificates.ts';
 import { answerClientErrors } from './client-errors.ts';
-import { targetOf } from './http-head.ts';
+import { parseRequestTarget } from './http-head.ts';
 import { listen } from './listen.ts';
-import { isOwnHost } from './origin.ts';
-import { hostInUrl } from './host-names.ts';
+import { isOwnHost, hostInUrl } from './host-names.ts';
 import { sendFile } from './static-files.ts';
 
 export interface AppOptions {
@@ -63,7 +62,7 @@ export function appServer(root: string, { live, token, host, tls }: AppOptions):
   answerClientErrors(server);
   server.on('request', (message, out) => {
     if (message.method !== 'GET' && message.method !== 'HEAD') return plain(out, 405, 'GET only');
-    const url = targetOf(message.url);
+    const url = parseRequestTarget(message.url);
     if (url === undefined) return plain(out, 400, 'this address cannot be read');
     const shown = url.searchParams.get('token');
     if (token !== undefined && shown !== null && isSameToken(shown, token)) {
@@ -77,7 +76,7 @@ export function appServer(root: string, { live, token, host, tls }: AppOptions):
   });
   server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy());
-    const isHere = targetOf(message.url)?.pathname === '/live';
+    const isHere = parseRequestTarget(message.url)?.pathname === '/live';
     if (!isHere || !isAllowed(message) || !isSameOrigin(message)) {
       return void socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n');
     }

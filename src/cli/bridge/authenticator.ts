@@ -7,7 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import type { Credential } from '../../k8s/client/wire.ts';
-import { failure, RequestError } from './status.ts';
+import { failureResponse, RequestError } from './status.ts';
 
 export interface AuthenticatorOptions {
   /**
@@ -23,7 +23,7 @@ export interface AuthenticatorOptions {
 }
 
 /** The administrator, as in kubeadm's admin.conf. */
-export const admin: Credential = {
+export const adminCredential: Credential = {
   type: 'certificate',
   commonName: 'kubernetes-admin',
   organizations: ['kubeadm:cluster-admins'],
@@ -87,7 +87,7 @@ export class Authenticator {
     const { origin } = headers;
     if (origin === undefined) return true;
     const asking = origin.replace(/^https?:\/\//, '');
-    return asking === host || isNamed(loopback, asking);
+    return asking === host || isNamed(loopbackNames, asking);
   }
 }
 
@@ -99,7 +99,7 @@ export const isAdmin = (credential: Credential | undefined): boolean =>
 const administrators = new Set(['kubeadm:cluster-admins', 'system:masters']);
 
 /** The host names of the loopback interface. */
-export const loopback = ['localhost', '127.0.0.1', '[::1]'];
+export const loopbackNames = ['localhost', '127.0.0.1', '[::1]'];
 
 const isNamed = (names: readonly string[], host: string): boolean => {
   const name = host.replace(/:\d+$/, '').toLowerCase();
@@ -116,5 +116,9 @@ function tokenOf(authorization: string | undefined): string | undefined {
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
-const unauthorized = failure(401, 'Unauthorized', 'Unauthorized');
-const foreign = failure(403, 'Forbidden', 'only pages and programs of this machine may ask');
+const unauthorized = failureResponse(401, 'Unauthorized', 'Unauthorized');
+const foreign = failureResponse(
+  403,
+  'Forbidden',
+  'only pages and programs of this machine may ask',
+);

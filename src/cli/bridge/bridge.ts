@@ -11,7 +11,7 @@ import type { Duplex } from 'node:stream';
 import type { ApiRequest, Credential } from '../../k8s/client/wire.ts';
 import { type ApiLink, BridgeClient } from './api-link.ts';
 import type { KeyPair } from './certificates.ts';
-import { admin, Authenticator, loopback } from './authenticator.ts';
+import { adminCredential, Authenticator, loopbackNames } from './authenticator.ts';
 import { answerClientErrors } from './client-errors.ts';
 import { ResponseWriter, sendResponse } from './response-writer.ts';
 import { pathOf } from './http-head.ts';
@@ -75,7 +75,8 @@ export function createBridge(
 ): Server {
   const limits = { ...defaultLimits, ...options.limits };
   const authenticator =
-    options.authenticator ?? new Authenticator({ otherwise: admin, names: loopback });
+    options.authenticator ??
+    new Authenticator({ otherwise: adminCredential, names: loopbackNames });
   const clientOf = clients(link);
   const inFlight = new InFlightLimiter(limits);
   const server = newServer(options.tls, limits);

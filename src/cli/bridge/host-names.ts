@@ -1,6 +1,7 @@
 /** The host names and addresses of a served world. */
 import { networkInterfaces, hostname } from 'node:os';
 import { isIP } from 'node:net';
+import type { IncomingMessage } from 'node:http';
 
 const wildcards = new Set(['0.0.0.0', '::']);
 
@@ -27,3 +28,9 @@ const addresses = (): readonly string[] =>
     .flatMap((each) => each ?? [])
     .filter(({ internal, family }) => !internal && family === 'IPv4')
     .map(({ address }) => address);
+
+/** Returns whether the Host header is an IP address, `localhost`, or the bound host. */
+export function isOwnHost({ headers }: IncomingMessage, bound: string): boolean {
+  const name = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+  return isIP(name) !== 0 || name === 'localhost' || name === bound;
+}

@@ -32,14 +32,14 @@ export function decodeHeader(value: string): string {
 }
 
 /** Returns a valid HTTP status, or 502. A proxied server may send any number. */
-export const statusOf = (status: number): number =>
+export const validStatus = (status: number): number =>
   Number.isInteger(status) && status >= 100 && status <= 999 ? status : 502;
 
 /**
  * Parses a request target: a path with any number of leading slashes, or an absolute URL (RFC 9112,
  * 3.2.2). Returns undefined if it is invalid.
  */
-export function targetOf(url = '/'): URL | undefined {
+export function parseRequestTarget(url = '/'): URL | undefined {
   const whole = url.startsWith('/') ? `http://localhost${url.replace(/^\/+/, '/')}` : url;
   return URL.canParse(whole) ? new URL(whole) : undefined;
 }

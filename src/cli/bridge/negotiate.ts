@@ -4,7 +4,7 @@
  * rejects clients that accept nothing else.
  */
 import type { IncomingMessage } from 'node:http';
-import { failure, RequestError } from './status.ts';
+import { failureResponse, RequestError } from './status.ts';
 
 export interface ResponseFormat {
   readonly isYaml: boolean;
@@ -30,7 +30,7 @@ export function negotiateFormat(message: IncomingMessage): ResponseFormat {
   }
   const form = preferredFormat(accept);
   if (form === undefined && isResourcePath(path)) {
-    throw new RequestError(failure(406, 'NotAcceptable', notAcceptable(method, path)));
+    throw new RequestError(failureResponse(406, 'NotAcceptable', notAcceptable(method, path)));
   }
   return { isYaml: form === 'yaml', isPretty, isGzip };
 }

@@ -7,7 +7,7 @@ import type { ApiRequest, Credential, Method } from '../../k8s/client/wire.ts';
 import { decodeHeader } from './http-head.ts';
 import { jsonProblem } from './json-problem.ts';
 import { decodeProtobuf, ProtobufError } from './protobuf.ts';
-import { failure, RequestError } from './status.ts';
+import { failureResponse, RequestError } from './status.ts';
 
 /** apiserver pkg/server/config.go MaxRequestBodyBytes. */
 export const maxBodyBytes = 3 * 1024 * 1024;
@@ -22,7 +22,7 @@ export function readHead(message: IncomingMessage, credential: Credential | unde
   const method = message.method ?? 'GET';
   if (!methods.includes(method)) {
     throw new RequestError(
-      failure(
+      failureResponse(
         405,
         'MethodNotAllowed',
         'the server does not allow this method on the requested resource',
@@ -94,7 +94,7 @@ export interface BodyBudget {
   bodyBytes: number;
 }
 
-const tooLarge = failure(
+const tooLarge = failureResponse(
   413,
   'RequestEntityTooLarge',
   `Request entity too large: limit is ${maxBodyBytes}`,
@@ -115,7 +115,7 @@ export function readBody(request: ApiRequest, bytes: Buffer): Json | undefined {
   try {
     const data = JSON.parse(text) as Json;
     if (isTooDeep(data)) {
-      throw new RequestError(failure(400, 'BadRequest', jsonProblem(request, type, text)));
+      throw new RequestError(failureResponse(400, 'BadRequest', jsonProblem(request, type, text)));
     }
     // The API server reports duplicate fields, which parsing would hide.
     const isObject = request.method === 'POST' || request.method === 'PUT';
@@ -123,7 +123,7 @@ export function readBody(request: ApiRequest, bytes: Buffer): Json | undefined {
   } catch (problem) {
     if (problem instanceof RequestError) throw problem;
     if (!isJson) return text;
-    throw new RequestError(failure(400, 'BadRequest', jsonProblem(request, type, text)));
+    throw new RequestError(failureResponse(400, 'BadRequest', jsonProblem(request, type, text)));
   }
 }
 
@@ -138,6 +138,6 @@ function readProtobuf(bytes: Buffer): Json {
     const isKnown = problem instanceof ProtobufError || problem instanceof SyntaxError;
     if (!isKnown && !isOverflow) throw problem;
     const message = isOverflow ? 'proto: nesting too deep' : problem.message;
-    throw new RequestError(failure(400, 'BadRequest', message));
+    throw new RequestError(failureResponse(400, 'BadRequest', message));
   }
 }

@@ -6,7 +6,7 @@ import type { ApiResponse, WatchEvent } from '../../k8s/client/wire.ts';
 import { bytesOf as bytesOfText } from '../../kernel/bytes.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import type { ResponseListener } from './api-link.ts';
-import { statusOf, encodeHeaders } from './http-head.ts';
+import { validStatus, encodeHeaders } from './http-head.ts';
 import { type ResponseFormat, negotiateFormat } from './negotiate.ts';
 import { RequestError } from './status.ts';
 import { eventFrame, eventText, jsonText, prettyText, shapeOf } from './serialize-json.ts';
@@ -35,7 +35,7 @@ export class ResponseWriter implements ResponseListener {
     if (out.headersSent || out.destroyed) return;
     if (!isStream) return sendResponse(out, response);
     this.isStream = true;
-    out.writeHead(statusOf(response.status), { ...headersOf(response), ...auditOf(out.req) });
+    out.writeHead(validStatus(response.status), { ...headersOf(response), ...auditOf(out.req) });
     // Node encodes headers as UTF-8 if they are flushed alone, but keeps them as they are before a
     // Buffer.
     out.write(Buffer.alloc(0));
@@ -112,7 +112,7 @@ function finish(
   bytes: Buffer,
 ): void {
   if (out.destroyed || out.headersSent) return;
-  out.writeHead(statusOf(status), { ...headers, 'content-length': bytes.length });
+  out.writeHead(validStatus(status), { ...headers, 'content-length': bytes.length });
   out.end(out.req.method === 'HEAD' ? undefined : bytes);
 }
 

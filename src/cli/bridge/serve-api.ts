@@ -2,7 +2,7 @@
 import type { ApiLink } from './api-link.ts';
 import { createBridge, type ExtraPathHandler } from './bridge.ts';
 import type { Authority, KeyPair, Subject } from './certificates.ts';
-import { admin, Authenticator, loopback } from './authenticator.ts';
+import { adminCredential, Authenticator, loopbackNames } from './authenticator.ts';
 import { saveKubeconfig } from './kubeconfig.ts';
 import { listen } from './listen.ts';
 import { ApiPortMirror } from './api-port-mirror.ts';
@@ -53,10 +53,11 @@ export async function serveApi(
   const users = await makeUsers([adminSubject, ...options.users], authority);
   const token = isGuarded ? newToken() : undefined;
   const authenticator = new Authenticator({
-    otherwise: isHttp ? admin : undefined,
+    otherwise: isHttp ? adminCredential : undefined,
     isGuarded,
-    tokens: token === undefined ? users.tokens : new Map([...users.tokens, [token, admin]]),
-    ...(isGuarded ? {} : { names: [...loopback, ...certificateNames(host)] }),
+    tokens:
+      token === undefined ? users.tokens : new Map([...users.tokens, [token, adminCredential]]),
+    ...(isGuarded ? {} : { names: [...loopbackNames, ...certificateNames(host)] }),
   });
   const tls = await authority?.server(certificateNames(host));
   const trust = authority === undefined ? {} : { ca: authority.cert };

@@ -5,7 +5,7 @@ import type { ExtraPathHandler } from './bridge.ts';
 import { isAdmin } from './authenticator.ts';
 import { sendResponse } from './response-writer.ts';
 import { readBytes } from './request.ts';
-import { failure, RequestError } from './status.ts';
+import { failureResponse, RequestError } from './status.ts';
 
 import { type ExecBody, type ExecLine, execPath } from './exec-path.ts';
 
@@ -14,7 +14,7 @@ export const execPaths =
   (message, out, credential) => {
     if (message.url !== execPath) return false;
     // Console commands run as the console's user, the administrator.
-    if (!isAdmin(credential)) throw new RequestError(failure(403, 'Forbidden', onlyAdmin));
+    if (!isAdmin(credential)) throw new RequestError(failureResponse(403, 'Forbidden', onlyAdmin));
     void run(scripts, message, out);
     return true;
   };
@@ -47,18 +47,19 @@ async function run(
 }
 
 function readExec({ method, headers }: IncomingMessage, bytes: Buffer): ExecBody {
-  if (method !== 'POST') throw new RequestError(failure(405, 'MethodNotAllowed', 'POST it'));
+  if (method !== 'POST')
+    throw new RequestError(failureResponse(405, 'MethodNotAllowed', 'POST it'));
   // Browsers cannot send this type across origins without a CORS preflight.
   if (headers['content-type'] !== 'application/json') {
     throw new RequestError(
-      failure(415, 'UnsupportedMediaType', 'the body must be application/json'),
+      failureResponse(415, 'UnsupportedMediaType', 'the body must be application/json'),
     );
   }
   const body = parsed(bytes.toString('utf8'));
   const { script, stdin } = body;
   if (typeof script !== 'string' || !['string', 'undefined'].includes(typeof stdin)) {
     throw new RequestError(
-      failure(400, 'BadRequest', 'the body must be {"script": TEXT, "stdin"?: TEXT}'),
+      failureResponse(400, 'BadRequest', 'the body must be {"script": TEXT, "stdin"?: TEXT}'),
     );
   }
   return { script, ...(stdin === undefined ? {} : { stdin: stdin as string }) };

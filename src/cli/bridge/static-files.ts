@@ -16,7 +16,7 @@ const types: Readonly<Record<string, string>> = {
   '.map': 'application/json',
 };
 
-export const typeOf = (file: string): string =>
+export const contentTypeOf = (file: string): string =>
   types[path.extname(file)] ?? 'application/octet-stream';
 
 /** Responds with a file from a folder, or with 404. */
@@ -28,7 +28,7 @@ export async function sendFile(root: string, url: string, out: ServerResponse): 
   }
   const isHashed = /-[\w-]{8,}\.\w+$/.test(file);
   out.writeHead(200, {
-    'content-type': typeOf(file),
+    'content-type': contentTypeOf(file),
     'content-length': found.size,
     'cache-control': isHashed ? 'max-age=31536000, immutable' : 'no-cache',
   });

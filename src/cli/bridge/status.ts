@@ -3,7 +3,7 @@ import type { JsonObject } from '../../lib/json.ts';
 import type { ApiResponse } from '../../k8s/client/wire.ts';
 
 /** Returns a response with a failed Status. */
-export function failure(code: number, reason: string, message: string): ApiResponse {
+export function failureResponse(code: number, reason: string, message: string): ApiResponse {
   const body: JsonObject = {
     kind: 'Status',
     apiVersion: 'v1',

@@ -9,7 +9,7 @@ import { isTrue } from '../../k8s/apiserver/paths.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/wire.ts';
 import type { BridgeClient } from './api-link.ts';
 import { encodeBody, headersOf } from './response-writer.ts';
-import { statusOf } from './http-head.ts';
+import { validStatus } from './http-head.ts';
 import type { Negotiation, UpgradeRequest } from './streams/negotiation.ts';
 import { OneWayCall } from './streams/one-way.ts';
 import { negotiateSpdy } from './streams/over-spdy.ts';
@@ -125,7 +125,7 @@ export function rejectUpgrade(socket: Duplex, response: ApiResponse): void {
   const bytes = encodeBody(response);
   const headers = { ...headersOf(response), 'content-length': String(bytes.length) };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
-  const status = statusOf(response.status);
+  const status = validStatus(response.status);
   socket.write(`HTTP/1.1 ${status} ${status}\r\n${lines.join('')}`, 'latin1');
   socket.end(Buffer.concat([Buffer.from('connection: close\r\n\r\n'), bytes]));
 }

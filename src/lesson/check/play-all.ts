@@ -153,7 +153,7 @@ class LessonRun {
     }
     if (open.size === 0) return new Map([...known, ...final]);
     const recordings = playAttempts(source, [...open.values()], this.learner);
-    const played = recordings.map((recording) => ({ judged: lessonHash, tape: recording }));
+    const played = recordings.map((recording) => ({ lessonHash, recording }));
     cache.store(key, [...cached, ...played]);
     const result = merged(recordings.map((recording) => replayRecording(recording, source.lesson)));
     return new Map([...known, ...final, ...result]);

@@ -11,7 +11,7 @@ import { firstSolution, isFirstSolution, attemptKey, type Attempt } from './atte
 /** The time for which a learner reads before acting. */
 export const readingMs = 5_000;
 /** Extra time after a deadline, so that it has been evaluated. */
-export const lateMs = 1_000;
+export const deadlineMarginMs = 1_000;
 
 /** Matches commands that depend on earlier history, and so need a new world. */
 const dependsOnHistory = /rollout (undo|history)|--to-revision|kubectl (get )?ev/;
@@ -99,7 +99,7 @@ class AttemptPlayer {
     while (this.passed < number) this.solveStep(learner, lesson.steps[this.passed] as Step);
     if (this.snapshot === undefined && step.setup !== undefined) {
       learner.prepare(step.id);
-      learner.settle(quietMs, lateMs);
+      learner.settle(quietMs, deadlineMarginMs);
     }
     this.snapshot ??= takeSnapshot(learner);
     return learner;
@@ -117,7 +117,8 @@ class AttemptPlayer {
   private finishStep(learner: Learner, { id, predict }: Step): void {
     const limitMs = this.source.proofs.waits[id] ?? 0;
     learner.until(() => learner.isSolved, limitMs);
-    if (predict !== undefined && !learner.isAnswered) learner.wait(predict.afterMs + lateMs);
+    if (predict !== undefined && !learner.isAnswered)
+      learner.wait(predict.afterMs + deadlineMarginMs);
     learner.settle(limitMs);
     this.passed += 1;
     this.snapshot = undefined;
@@ -156,6 +157,6 @@ class AttemptPlayer {
 const minQuietMs = ({ goals, faults = [] }: Step): number =>
   Math.max(
     quietMs,
-    ...goals.map(({ holdForMs = 0 }) => holdForMs + lateMs),
+    ...goals.map(({ holdForMs = 0 }) => holdForMs + deadlineMarginMs),
     ...faults.map(({ afterMs = 0 }) => afterMs + quietMs),
   );

@@ -3,7 +3,7 @@ import type { Step } from '../lesson.ts';
 import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { clicksIn, clickButton } from './click.ts';
 import type { Learner } from './learner.ts';
-import { lateMs, readingMs } from './play-attempts.ts';
+import { deadlineMarginMs, readingMs } from './play-attempts.ts';
 import type { StepResult } from './recording.ts';
 
 /** The checkpoints of a step, in order. */
@@ -80,7 +80,7 @@ function awaitPrediction(
   if (predict === undefined) return true;
   learner.until(() => !learner.isOpen, proofs.waits[id] ?? 0);
   if (learner.checkpoint(checkpointName(id, 'guessed')).isOpen) return false;
-  learner.until(() => learner.isAnswered, predict.afterMs + lateMs);
+  learner.until(() => learner.isAnswered, predict.afterMs + deadlineMarginMs);
   const { outcomes }: StepResult = learner.checkpoint(checkpointName(id, 'foreseen'));
   return outcomes.length > 0;
 }

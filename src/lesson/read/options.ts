@@ -3,12 +3,12 @@ import type { Span } from '../words.ts';
 import { type Line, readParagraph } from './blocks.ts';
 import type { Problems } from './problems.ts';
 
-export interface Options {
+export interface QuestionOptions {
   readonly question: readonly Line[];
-  readonly options: readonly Option[];
+  readonly options: readonly QuestionOption[];
 }
 
-export interface Option {
+export interface QuestionOption {
   readonly id: string;
   readonly line: Line;
   readonly spans: readonly Span[];
@@ -16,7 +16,7 @@ export interface Option {
   readonly feedback?: { readonly line: Line; readonly spans: readonly Span[] };
 }
 
-export function readOptions(lines: readonly Line[], problems: Problems): Options {
+export function readOptions(lines: readonly Line[], problems: Problems): QuestionOptions {
   const question: Line[] = [];
   const found: { id: string; line: Line; text: string; feedback: Line[] }[] = [];
   for (const line of lines) {

@@ -14,7 +14,7 @@ import { randomCertificateKey } from './commands/certificates-secret.ts';
 import { findCommand, isGroup } from './commands/command-tree.ts';
 import {
   listImages,
-  migrate,
+  migrateConfig,
   printDefaults,
   pullAllImages,
   validateFile,
@@ -27,7 +27,7 @@ import { join } from './commands/join.ts';
 import { reset } from './commands/reset.ts';
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './commands/certs.ts';
 import { createToken, deleteTokens, listTokens, randomToken } from './commands/token.ts';
-import { plan } from './commands/upgrade-plan.ts';
+import { upgradePlan } from './commands/upgrade-plan.ts';
 import { upgradeApply, upgradeDiff, upgradeNode } from './commands/upgrade.ts';
 import { printVersion } from './commands/version.ts';
 
@@ -42,7 +42,7 @@ const handlers = (): Readonly<Record<string, Run>> => ({
   completion: printCompletion,
   'config images list': listImages,
   'config images pull': pullAllImages,
-  'config migrate': migrate,
+  'config migrate': migrateConfig,
   'config print': printDefaults,
   'config validate': validateFile,
   init,
@@ -56,7 +56,7 @@ const handlers = (): Readonly<Record<string, Run>> => ({
   'upgrade apply': upgradeApply,
   'upgrade diff': upgradeDiff,
   'upgrade node': upgradeNode,
-  'upgrade plan': plan,
+  'upgrade plan': upgradePlan,
   version: printVersion,
 });
 

@@ -16,7 +16,7 @@ const maxChoices = 400;
 const maxFileChars = 200_000;
 
 /** Returns the record of an engine's current state. */
-export function recordOf(
+export function buildSessionRecord(
   engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
   mark: HistoryMark,
@@ -115,7 +115,7 @@ export function differencesFrom(
   engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
 ): SessionDifference[] {
-  const now = recordOf(engine, inputs, kept.mark);
+  const now = buildSessionRecord(engine, inputs, kept.mark);
   const failedBefore = new Set(kept.failed);
   const failed = now.failed.filter((at) => !failedBefore.has(at));
   const fails = inputsOf(inputs)

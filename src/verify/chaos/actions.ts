@@ -30,7 +30,7 @@ const deleteFlags = ['', ' --grace-period=1', ' --force --grace-period=0'] as co
 const images = ['nginx:1.27', 'nginx:1.28', 'httpd:2.4'] as const;
 
 /** Returns a step that runs a shell script on the console's machine. */
-export const script = (context: ChaosContext, text: string, stdin = ''): ChaosStep[] => [
+export const scriptSteps = (context: ChaosContext, text: string, stdin = ''): ChaosStep[] => [
   { afterMs: 0, input: { type: 'script', run: context.script(), script: text, stdin } },
 ];
 
@@ -48,7 +48,7 @@ const onRandom =
   (kind: string, command: (name: string, context: ChaosContext) => string) =>
   (context: ChaosContext) => {
     const name = randomObjectName(context, kind);
-    return name === undefined ? [] : script(context, command(name, context));
+    return name === undefined ? [] : scriptSteps(context, command(name, context));
   };
 
 function manifest({ random }: ChaosContext): string {
@@ -83,11 +83,11 @@ spec:
 `;
 }
 
-export const actions: readonly ChaosAction[] = [
+export const userActions: readonly ChaosAction[] = [
   {
     name: 'apply',
     weight: 5,
-    steps: (context) => script(context, 'kubectl apply -f -', manifest(context)),
+    steps: (context) => scriptSteps(context, 'kubectl apply -f -', manifest(context)),
   },
   {
     name: 'scale',
@@ -171,7 +171,7 @@ export const actions: readonly ChaosAction[] = [
       const node = randomWorker(context);
       return node === undefined
         ? []
-        : script(context, `kubectl cordon ${node}; sleep 30; kubectl uncordon ${node}`);
+        : scriptSteps(context, `kubectl cordon ${node}; sleep 30; kubectl uncordon ${node}`);
     },
   },
   {
@@ -181,7 +181,7 @@ export const actions: readonly ChaosAction[] = [
       const node = randomWorker(context);
       return node === undefined
         ? []
-        : script(
+        : scriptSteps(
             context,
             `kubectl drain ${node} --ignore-daemonsets --force --timeout=30s; sleep 10; ` +
               `kubectl uncordon ${node}`,

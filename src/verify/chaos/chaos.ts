@@ -28,16 +28,16 @@ import {
   type ChaosAction,
   type ChaosContext,
   type ChaosStep,
-  actions,
+  userActions,
   controlPlanes,
-  script,
+  scriptSteps,
 } from './actions.ts';
-import { faults, repairSteps } from './faults.ts';
-import { outages, cleanUpOutages } from './outages.ts';
+import { faultActions, repairSteps } from './faults.ts';
+import { outageActions, cleanUpOutages } from './outages.ts';
 import { quorumFaults, quorumRepairSteps } from './quorum.ts';
 import { reachScript } from './reach.ts';
 import { ScriptTracker } from './script-tracker.ts';
-import { workloads } from './workloads.ts';
+import { workloadActions } from './workloads.ts';
 
 export interface ChaosOptions {
   readonly definition: WorldDefinition;
@@ -129,7 +129,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   }
   const unsettled = unsettledIn(view);
   pending = [];
-  enter(script(context, reachScript(view)));
+  enter(scriptSteps(context, reachScript(view)));
   play(world, pending, world.now + reachMs, note);
   return {
     violations: watchdog.violations,
@@ -184,12 +184,12 @@ function enabledActions(
   { isSwarm, withFaults }: ChaosOptions,
   random: SeededRandom,
 ): readonly ChaosAction[] {
-  const broken = withFaults === false ? [] : faults;
-  if (isSwarm !== true) return [...actions, ...broken];
+  const broken = withFaults === false ? [] : faultActions;
+  if (isSwarm !== true) return [...userActions, ...broken];
   const [first, ...rest] = [
-    ...actions,
-    ...workloads,
-    ...(withFaults === false ? [] : [...broken, ...outages]),
+    ...userActions,
+    ...workloadActions,
+    ...(withFaults === false ? [] : [...broken, ...outageActions]),
   ];
   return [first as ChaosAction, ...rest.filter(() => random.below(2) === 0)];
 }

@@ -12,7 +12,7 @@ import {
 } from './actions.ts';
 
 /** Returns a step that injects or repairs a fault. */
-export const fault = (what: Fault, afterMs: Ms = 0): ChaosStep => ({
+export const faultStep = (what: Fault, afterMs: Ms = 0): ChaosStep => ({
   afterMs,
   input: { type: 'fault', fault: what },
 });
@@ -28,8 +28,8 @@ const temporaryFault =
       context.random.below(5) === 0 ? randomControlPlane(context) : randomWorker(context);
     if (machine === undefined) return [];
     return [
-      fault({ do: broken, machine }),
-      fault({ do: repair, machine }, randomDuration(context.random)),
+      faultStep({ do: broken, machine }),
+      faultStep({ do: repair, machine }, randomDuration(context.random)),
     ];
   };
 
@@ -52,13 +52,13 @@ function randomContainer({ random, view }: ChaosContext): Running | undefined {
   return running.length === 0 ? undefined : random.pick(running);
 }
 
-export const faults: readonly ChaosAction[] = [
+export const faultActions: readonly ChaosAction[] = [
   {
     name: 'kill container',
     weight: 5,
     steps: (context) => {
       const found = randomContainer(context);
-      return found === undefined ? [] : [fault({ do: 'kill-container', ...found })];
+      return found === undefined ? [] : [faultStep({ do: 'kill-container', ...found })];
     },
   },
   {
@@ -67,7 +67,7 @@ export const faults: readonly ChaosAction[] = [
     steps: (context) => {
       const found = randomContainer(context);
       if (found === undefined) return [];
-      return [fault({ do: 'kill-pause', namespace: found.namespace, pod: found.pod })];
+      return [faultStep({ do: 'kill-pause', namespace: found.namespace, pod: found.pod })];
     },
   },
   { name: 'power', weight: 2, steps: temporaryFault('power-off', 'power-on') },
@@ -80,8 +80,8 @@ export const faults: readonly ChaosAction[] = [
       if (machine === undefined) return [];
       const unit = context.random.pick(['kubelet', 'containerd']);
       return [
-        fault({ do: 'stop-unit', machine, unit }),
-        fault({ do: 'start-unit', machine, unit }, randomDuration(context.random)),
+        faultStep({ do: 'stop-unit', machine, unit }),
+        faultStep({ do: 'start-unit', machine, unit }, randomDuration(context.random)),
       ];
     },
   },
@@ -90,10 +90,15 @@ export const faults: readonly ChaosAction[] = [
 /** Returns the steps that repair everything that these faults can break. */
 export const repairSteps = ({ view }: ChaosContext): readonly ChaosStep[] =>
   [...view.machines.values()].flatMap(({ name: machine, description }) => {
-    const repair = [fault({ do: 'power-on', machine }), fault({ do: 'mend-cable', machine })];
+    const repair = [
+      faultStep({ do: 'power-on', machine }),
+      faultStep({ do: 'mend-cable', machine }),
+    ];
     if (!isNode(description)) return repair;
     return [
       ...repair,
-      ...['containerd', 'kubelet'].map((unit) => fault({ do: 'start-unit', machine, unit }, 1_000)),
+      ...['containerd', 'kubelet'].map((unit) =>
+        faultStep({ do: 'start-unit', machine, unit }, 1_000),
+      ),
     ];
   });

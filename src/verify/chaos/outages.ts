@@ -7,7 +7,7 @@ import {
   type ChaosStep,
   randomControlPlane,
   controlPlanes,
-  script,
+  scriptSteps,
   randomWorker,
 } from './actions.ts';
 
@@ -59,10 +59,10 @@ function blackout({ random, view }: ChaosContext): readonly ChaosStep[] {
 const onWorker =
   (text: (node: string, context: ChaosContext) => string) => (context: ChaosContext) => {
     const node = randomWorker(context);
-    return node === undefined ? [] : script(context, text(node, context));
+    return node === undefined ? [] : scriptSteps(context, text(node, context));
   };
 
-export const outages: readonly ChaosAction[] = [
+export const outageActions: readonly ChaosAction[] = [
   { name: 'kill a daemon', weight: 5, steps: killDaemon },
   { name: 'blackout', weight: 1, steps: blackout },
   { name: 'reboot', weight: 2, steps: onWorker((node) => `ssh ${node} reboot`) },
@@ -73,7 +73,7 @@ export const outages: readonly ChaosAction[] = [
       const file = `${context.random.pick(manifests)}.yaml`;
       const there = `${manifestFolder}/${file}`;
       const gone = `mv ${there} /root/; sleep ${seconds(context)}; mv /root/${file} ${there}`;
-      return script(context, `ssh ${randomControlPlane(context)} '${gone}'`);
+      return scriptSteps(context, `ssh ${randomControlPlane(context)} '${gone}'`);
     },
   },
   {
@@ -89,7 +89,7 @@ export const outages: readonly ChaosAction[] = [
     weight: 2,
     steps: (context) => {
       const namespace = context.random.pick(['kube-system', 'kube-flannel']);
-      return script(context, `kubectl delete pods --all -n ${namespace} --wait=false`);
+      return scriptSteps(context, `kubectl delete pods --all -n ${namespace} --wait=false`);
     },
   },
   {
@@ -128,5 +128,5 @@ for node in ${nodes}; do
   ip -4 addr show cni0 | grep inet | grep -qv "$FLANNEL_SUBNET" && reboot
   ip route | grep -q "^\${FLANNEL_SUBNET%1/24}0/24 via" && reboot'
 done`;
-  return script(context, text);
+  return scriptSteps(context, text);
 };

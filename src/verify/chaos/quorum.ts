@@ -7,7 +7,7 @@ import {
   randomControlPlane,
   controlPlanes,
 } from './actions.ts';
-import { fault } from './faults.ts';
+import { faultStep } from './faults.ts';
 
 /** Returns a random duration, from below an election timeout to above the scheduler's Lease. */
 const randomDuration = ({ random }: ChaosContext): Ms =>
@@ -25,14 +25,14 @@ function killMember(context: ChaosContext): readonly ChaosStep[] {
   const machine = victim(context);
   return [...(context.view.machines.get(machine)?.processes.values() ?? [])]
     .filter(({ program }) => program.name === 'etcd')
-    .map(({ pid }) => fault({ do: 'kill-process', machine, pid }));
+    .map(({ pid }) => faultStep({ do: 'kill-process', machine, pid }));
 }
 
 function powerCut(context: ChaosContext): readonly ChaosStep[] {
   const machine = victim(context);
   return [
-    fault({ do: 'power-off', machine }),
-    fault({ do: 'power-on', machine }, randomDuration(context)),
+    faultStep({ do: 'power-off', machine }),
+    faultStep({ do: 'power-on', machine }, randomDuration(context)),
   ];
 }
 
@@ -42,16 +42,16 @@ function partition(context: ChaosContext): readonly ChaosStep[] {
   const peers = controlPlanes(context).filter((name) => name !== machine);
   const ms = randomDuration(context);
   return (context.random.below(2) === 0 ? peers : [context.random.pick(peers)]).flatMap((other) => [
-    fault({ do: 'partition', machine, other }),
-    fault({ do: 'reunite', machine, other }, ms),
+    faultStep({ do: 'partition', machine, other }),
+    faultStep({ do: 'reunite', machine, other }, ms),
   ]);
 }
 
 function slowDisk(context: ChaosContext): readonly ChaosStep[] {
   const machine = victim(context);
   return [
-    fault({ do: 'slow-disk', machine, fsyncMs: context.random.pick([30, 400, 2_500]) }),
-    fault({ do: 'mend-disk', machine }, randomDuration(context)),
+    faultStep({ do: 'slow-disk', machine, fsyncMs: context.random.pick([30, 400, 2_500]) }),
+    faultStep({ do: 'mend-disk', machine }, randomDuration(context)),
   ];
 }
 
@@ -65,8 +65,8 @@ export const quorumFaults: readonly ChaosAction[] = [
 /** Returns the steps that repair disks and partitions. */
 export const quorumRepairSteps = (context: ChaosContext): readonly ChaosStep[] =>
   controlPlanes(context).flatMap((machine, _, all) => [
-    fault({ do: 'mend-disk', machine }),
+    faultStep({ do: 'mend-disk', machine }),
     ...all
       .filter((other) => other !== machine)
-      .map((other) => fault({ do: 'reunite', machine, other })),
+      .map((other) => faultStep({ do: 'reunite', machine, other })),
   ]);

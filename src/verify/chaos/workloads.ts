@@ -2,13 +2,13 @@
 import {
   type ChaosAction,
   type ChaosContext,
-  script,
+  scriptSteps,
   randomObjectName,
   randomWorker,
 } from './actions.ts';
 
 const apply = (manifest: (context: ChaosContext) => string) => (context: ChaosContext) =>
-  script(context, 'kubectl apply -f -', manifest(context));
+  scriptSteps(context, 'kubectl apply -f -', manifest(context));
 
 const statefulSet = ({ random }: ChaosContext): string => {
   const name = random.pick(['db', 'queue']);
@@ -58,7 +58,7 @@ spec:
       containers: [{name: main, image: 'busybox:1.36', command: [sleep, '${context.random.below(60)}']}]
 `;
 
-export const workloads: readonly ChaosAction[] = [
+export const workloadActions: readonly ChaosAction[] = [
   { name: 'apply a StatefulSet', weight: 3, steps: apply(statefulSet) },
   { name: 'apply a DaemonSet', weight: 2, steps: apply(daemonSet) },
   { name: 'apply a Job', weight: 2, steps: apply(job) },
@@ -69,7 +69,7 @@ export const workloads: readonly ChaosAction[] = [
       const name = randomObjectName(context, 'StatefulSet');
       return name === undefined
         ? []
-        : script(context, `kubectl rollout restart statefulset ${name}`);
+        : scriptSteps(context, `kubectl rollout restart statefulset ${name}`);
     },
   },
   {
@@ -79,7 +79,7 @@ export const workloads: readonly ChaosAction[] = [
       const node = randomWorker(context);
       if (node === undefined) return [];
       const taint = `kubectl taint nodes ${node} chaos`;
-      return script(
+      return scriptSteps(
         context,
         `${taint}=1:NoExecute; sleep ${10 + context.random.below(60)}; ${taint}-`,
       );

@@ -4,7 +4,7 @@ import { type LivenessInvariant, nameOf } from './invariant.ts';
 import type { InvariantView } from './view.ts';
 
 /** A Service's endpoints are exactly the ready Pods that its selector matches. */
-export const endpoints: LivenessInvariant = {
+export const endpointsMatchPods: LivenessInvariant = {
   holds: 'settles',
   name: 'endpoints are the ready Pods',
   withinMs: 30_000,

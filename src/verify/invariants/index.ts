@@ -1,6 +1,6 @@
 /** The list of invariants that hold in every world, and the watchdog that checks them. */
 import { deletionsComplete, finalizersHold } from './deletions.ts';
-import { endpoints } from './endpoints.ts';
+import { endpointsMatchPods } from './endpoints.ts';
 import { podsFitNodes } from './fits.ts';
 import type { Invariant } from './invariant.ts';
 import { leasesFresh, nodesReady } from './leases.ts';
@@ -54,7 +54,7 @@ export const invariants: readonly Invariant[] = [
   statefulSetsReady,
   daemonSetsReady,
   podsFitNodes,
-  endpoints,
+  endpointsMatchPods,
   finalizersHold,
   deletionsComplete,
   noProcessesWhenOff,

@@ -23,7 +23,8 @@ export async function updateRecord(
   if (!isOld && engine.now > last + refreshWindowMs) return;
   const mark = await markOf(engine);
   if (mark !== undefined && branch.inputs.at(-1)?.at === last) {
-    const { recordOf } = await import('../../session/migration/session-record.ts');
+    const { buildSessionRecord: recordOf } =
+      await import('../../session/migration/session-record.ts');
     branch.record = recordOf(engine, inputs, mark);
   }
 }

@@ -2,7 +2,7 @@
 import { worldByName } from '../../world/bare.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
-import { recordOf } from '../../session/migration/session-record.ts';
+import { buildSessionRecord } from '../../session/migration/session-record.ts';
 
 /** @param engine an engine that has played the session to its end. Without one, it is replayed. */
 export async function withRecord(
@@ -12,7 +12,7 @@ export async function withRecord(
 ): Promise<SessionFile> {
   const mark = await engine?.mark();
   if (engine === undefined || mark === undefined || session.inputs.length === 0) return session;
-  return { ...session, record: recordOf(engine, session.inputs, mark) };
+  return { ...session, record: buildSessionRecord(engine, session.inputs, mark) };
 }
 
 function played(session: SessionFile, descriptions: EngineOptions['descriptions']) {

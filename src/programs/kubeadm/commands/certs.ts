@@ -14,7 +14,7 @@ import { withClusterDefaults, readConfigurationFile } from './configuration-file
 import { issueKeyAndValidity } from './init-context.ts';
 import { warnOfPorts } from './init-files.ts';
 import { initContextOf } from './init.ts';
-import { printObjects, table, wantsObjects } from './output.ts';
+import { printObjects, formatTable, wantsObjects } from './output.ts';
 import { certificateIn, isExternalCa, renew, renewables } from './renewal.ts';
 import { fetchClusterConfiguration, printReadingConfig } from './stored-configuration.ts';
 
@@ -78,14 +78,14 @@ export function* checkExpiration(call: KubeadmCall): Coroutine {
       : [one.name, ...cells].join('\t');
   };
   call.println(
-    table([
+    formatTable([
       'CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED',
       ...certificates.map(row),
     ]),
   );
   call.println('');
   call.println(
-    table([
+    formatTable([
       'CERTIFICATE AUTHORITY\tEXPIRES\tRESIDUAL TIME\tEXTERNALLY MANAGED',
       ...certificateAuthorities.map(row),
     ]),

@@ -164,7 +164,7 @@ export function validateFile(call: KubeadmCall): void {
 }
 
 /** `kubeadm config migrate`: converts an older file to v1beta4. */
-export function migrate(call: KubeadmCall): void {
+export function migrateConfig(call: KubeadmCall): void {
   const text = withDefaults(call, 'old-config');
   const target = call.stringFlag('new-config');
   if (target === undefined) call.process.print(text);

@@ -31,7 +31,7 @@ import { joinCommand } from './join-command.ts';
 import { nodeNameOf } from './node-name.ts';
 import { controlPlaneChecks, runChecks, pullControlPlane } from './preflight.ts';
 import { randomToken } from './token.ts';
-import { parseToken, validate, validateFeatureGates } from './validation.ts';
+import { parseToken, validateInitContext, validateFeatureGates } from './validation.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand } from './workflow.ts';
 
@@ -156,7 +156,7 @@ export function initContextOf(call: KubeadmCall, file = readConfigurationFile(ca
     certificateKey: call.stringFlag('certificate-key') ?? file?.init?.certificateKey,
   };
   checkCriSocket(call);
-  validate(context);
+  validateInitContext(context);
   return context;
 }
 

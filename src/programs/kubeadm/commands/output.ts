@@ -7,7 +7,7 @@ import { TabWriter } from '../../../lib/go/tab-writer.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 
 /** Formats tab-separated rows as kubeadm does. */
-export function table(rows: readonly string[]): string {
+export function formatTable(rows: readonly string[]): string {
   const writer = new TabWriter({ minWidth: 10, padding: 3 });
   writer.write(rows.join('\n'));
   return writer.flush();

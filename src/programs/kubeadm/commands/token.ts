@@ -18,7 +18,7 @@ import {
   KubeadmError,
 } from './call.ts';
 import { joinCommand } from './join-command.ts';
-import { printObjects, table, wantsObjects } from './output.ts';
+import { printObjects, formatTable, wantsObjects } from './output.ts';
 import { fetchClusterConfiguration } from './stored-configuration.ts';
 import { parseToken } from './validation.ts';
 
@@ -93,7 +93,7 @@ export function* listTokens(call: KubeadmCall): Coroutine {
     ].join('\t'),
   );
   if (rows.length > 0)
-    call.println(table(['TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS', ...rows]));
+    call.println(formatTable(['TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS', ...rows]));
 }
 
 function tokenIn({ data = {} }: Secret) {

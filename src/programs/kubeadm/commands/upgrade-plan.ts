@@ -16,7 +16,7 @@ import {
   KubeadmError,
 } from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
-import { table, wantsObjects } from './output.ts';
+import { formatTable, wantsObjects } from './output.ts';
 import { runChecks } from './preflight.ts';
 import { fetchClusterConfiguration, printReadingConfig } from './stored-configuration.ts';
 import { minorOf, resolveVersion } from './version.ts';
@@ -106,7 +106,7 @@ export function enforcePolicy(call: KubeadmCall, from: string, to: string): void
   );
 }
 
-export function* plan(call: KubeadmCall): Coroutine {
+export function* upgradePlan(call: KubeadmCall): Coroutine {
   if (wantsObjects(call)) throw new KubeadmError('kubarium: the plan is printed as text only');
   readOptionsFile(call);
   const config = loadAdminKubeconfig(call);
@@ -147,11 +147,11 @@ export function* plan(call: KubeadmCall): Coroutine {
   const note = `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`;
   const rule = '_'.repeat(69);
   call.println(`Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
-${table([head, ...kubelets])}
+${formatTable([head, ...kubelets])}
 
 Upgrade to the latest ${series}:
 
-${table([head, ...components])}
+${formatTable([head, ...components])}
 
 You can now apply the upgrade by executing the following command:
 

@@ -150,7 +150,12 @@ function checkCluster(problems: ErrorList, cluster: ClusterConfiguration): void 
 }
 
 /** Validates the configuration of `init`. Throws with all errors. */
-export function validate({ call, cluster, machine, certificateKey: key }: InitContext): void {
+export function validateInitContext({
+  call,
+  cluster,
+  machine,
+  certificateKey: key,
+}: InitContext): void {
   const { advertiseAddress, bindPort } = machine;
   if ('external' in cluster.etcd)
     throw new KubeadmError('kubarium: an external etcd is not simulated');
