@@ -1,10 +1,10 @@
-/** The annotation in which `kubectl apply` keeps what was applied. */
+/** The annotation in which `kubectl apply` stores the applied manifest. */
 import { compactJson } from '../lib/go/json.ts';
 import type { JsonObject } from '../lib/json.ts';
 
 export const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** The object with itself in its own annotation. */
+/** Returns the object with its own JSON in the last-applied annotation. */
 export function withLastApplied(object: JsonObject): JsonObject {
   const metadata = (object['metadata'] ?? {}) as JsonObject;
   const { [lastAppliedKey]: _, ...annotations } = (metadata['annotations'] ?? {}) as JsonObject;

@@ -53,7 +53,7 @@ const statusOf = (act: () => unknown): StatusError['status'] => {
   return expect.unreachable('there was no conflict');
 };
 
-it('a create by kubectl owns what a real cluster says it owns', () => {
+it('a create by kubectl owns the same fields as on a real cluster', () => {
   const object = deployment(
     {
       ...spec(3),
@@ -108,7 +108,7 @@ it('a create by kubectl owns what a real cluster says it owns', () => {
   ]);
 });
 
-it('an applier owns what its configuration says', () => {
+it('an applier owns the fields in its configuration', () => {
   const set = fieldSetOf(
     schemaOf('apps.v1.Deployment'),
     deployment(
@@ -138,9 +138,9 @@ it('an applier owns what its configuration says', () => {
   });
 });
 
-describe('conflicts, worded as the API server words them', () => {
+describe('conflicts have the messages of the real API server', () => {
   const live = created('kubectl-client-side-apply', deployment(spec(3)));
-  it('one', () => {
+  it('one conflict', () => {
     const status = statusOf(() =>
       applyManaged(live, deployment({ replicas: 5 }), apply('kubectl')),
     );
@@ -161,7 +161,7 @@ describe('conflicts, worded as the API server words them', () => {
       },
     });
   });
-  it('several', () => {
+  it('several conflicts', () => {
     const status = statusOf(() =>
       applyManaged(live, deployment({ replicas: 5, template: pods('nginx:2') }), apply('kubectl')),
     );
@@ -171,7 +171,7 @@ describe('conflicts, worded as the API server words them', () => {
         '- .spec.template.spec.containers[name="nginx"].image',
     );
   });
-  it('with an applier of a subresource', () => {
+  it('a conflict with the applier of a subresource', () => {
     const scaled = applyManaged(live, deployment({ replicas: 4 }), {
       ...apply('scaler', true),
       subresource: 'scale',
@@ -184,14 +184,14 @@ describe('conflicts, worded as the API server words them', () => {
         'conflict with "scaler" with subresource "scale": .spec.replicas',
     );
   });
-  it('none where both want the same', () => {
+  it('no conflict if both managers set the same value', () => {
     const shared = applyManaged(live, deployment({ replicas: 3 }), apply('kubectl'));
     expect(entries(shared).map(({ manager }) => manager)).toEqual([
       'kubectl',
       'kubectl-client-side-apply',
     ]);
   });
-  it('none by force: the others lose the field', () => {
+  it('a forced apply takes the field from other managers', () => {
     const forced = applyManaged(live, deployment({ replicas: 5 }), apply('kubectl', true));
     expect((forced['spec'] as JsonObject)['replicas']).toBe(5);
     const [mine, theirs] = entries(forced);
@@ -200,7 +200,7 @@ describe('conflicts, worded as the API server words them', () => {
   });
 });
 
-it('an applied list has each item once, as its keys have it', () => {
+it('an applied list with duplicate keys is rejected', () => {
   const port = { name: 'a', port: 80 };
   const config = {
     ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 's', namespace: 'n' } },
@@ -219,7 +219,7 @@ it('an applied list has each item once, as its keys have it', () => {
   );
 });
 
-describe('what an applier drops', () => {
+describe('a field that an applier omits', () => {
   const first = deployment(
     {
       replicas: 2,
@@ -240,7 +240,7 @@ describe('what an applier drops', () => {
     { replicas: 2, template: { spec: { containers: [{ name: 'a', image: 'a' }] } } },
     { labels: { keep: '1' } },
   );
-  it('goes', () => {
+  it('is removed', () => {
     const next = applyManaged(live, second, apply('me'));
     expect(next['spec']).toMatchObject({
       replicas: 2,
@@ -250,7 +250,7 @@ describe('what an applier drops', () => {
     expect(next['metadata']).toMatchObject({ labels: { keep: '1' } });
     expect((next['metadata'] as JsonObject)['labels']).not.toHaveProperty('drop');
   });
-  it('stays if another applies it too', () => {
+  it('stays if another manager also applies it', () => {
     const shared = applyManaged(live, deployment({ paused: true }), apply('other'));
     const next = applyManaged(shared, second, apply('me'));
     expect((next['spec'] as JsonObject)['paused']).toBe(true);
@@ -263,7 +263,7 @@ it('applying the same again changes nothing, not even the time', () => {
   expect(applyManaged(live, config, apply('me', false, '2025-01-02T00:00:00Z'))).toBe(live);
 });
 
-it('applied items keep the applied order, and others their place', () => {
+it('list items follow the applied order, and other managers’ items are kept', () => {
   const containers = (...names: string[]): JsonObject =>
     deployment({ template: { spec: { containers: names.map((name) => ({ name })) } } });
   const live = created('x', containers('a', 'other', 'b'));
@@ -275,7 +275,7 @@ it('applied items keep the applied order, and others their place', () => {
   expect(names).toContain('other');
 });
 
-it('an update takes over what it changes, and leaves the rest', () => {
+it('an update takes ownership of only the fields that it changes', () => {
   const before = created('creator', deployment(spec(3), { uid: 'u' })) as unknown as ApiObject;
   const changed = {
     ...before,
@@ -294,7 +294,7 @@ it('an update takes over what it changes, and leaves the rest', () => {
   expect(entries(after)[0]?.fieldsV1?.['f:spec']).not.toHaveProperty('f:replicas');
 });
 
-it('an update that changes nothing keeps the very entries', () => {
+it('an update that changes nothing keeps the same entries', () => {
   const before = created('creator', deployment(spec(3), { uid: 'u' })) as unknown as ApiObject;
   const { managedFields: _, ...metadata } = before.metadata;
   const after = updateManagedFields(
@@ -305,7 +305,7 @@ it('an update that changes nothing keeps the very entries', () => {
   expect(entries(after)).toBe(entries(before));
 });
 
-it('sets obey set algebra', () => {
+it('union, difference and intersection of field sets', () => {
   const a = { 'f:x': { '.': {}, 'f:y': {} }, 'f:z': {} };
   const b = { 'f:x': { 'f:y': {} } };
   expect(union(a, b)).toEqual(a);
@@ -316,7 +316,7 @@ it('sets obey set algebra', () => {
 
 const recorded = '../shared/golden';
 
-// Objects of a real control plane, each made by one write (and status written apart from that).
+// Objects from a real control plane, each created by one write, with status written separately.
 describe.runIf(existsSync(recorded))('the managedFields of a real API server', () => {
   const lists = !existsSync(recorded)
     ? []
@@ -340,7 +340,7 @@ describe.runIf(existsSync(recorded))('the managedFields of a real API server', (
     const first = all.find(({ fieldsV1 }) => fieldsV1?.['f:spec'] !== undefined) ?? all[0];
     const others = all.filter((one) => one !== first);
     if (first?.manager === undefined || first.operation !== 'Update') return;
-    // What later writers own was not there at first.
+    // Annotations that later managers own did not exist at creation.
     const text = JSON.stringify(others.map(({ fieldsV1 }) => fieldsV1));
     const { managedFields: __, annotations, ...metadata } = object.metadata;
     const early = Object.entries(annotations ?? {}).filter(([key]) => !text.includes(`f:${key}`));

@@ -1,9 +1,9 @@
 /**
- * metadata.managedFields: who set which fields. Server-side apply with its conflicts, and the
- * bookkeeping of ordinary writes.
- * Follows apimachinery pkg/util/managedfields and structured-merge-diff merge/update.go.
+ * metadata.managedFields, which records which manager set which fields. Implements server-side
+ * apply with its conflicts, and the bookkeeping of ordinary writes. Follows apimachinery
+ * pkg/util/managedfields and structured-merge-diff merge/update.go.
  *
- * Left out: an object of one version only is known (no conversion).
+ * Left out: conversion between API versions.
  */
 import {
   difference,
@@ -24,7 +24,7 @@ import { repeatedItems } from './repeated-items.ts';
 import { badRequest, StatusError, unknownError } from './status.ts';
 import { zeroOf } from './go/zero-values.ts';
 
-/** A write, as far as managedFields care. */
+/** The details of a write that managedFields record. */
 export interface ManagedWrite {
   /** A schema or the name of a definition. */
   readonly schema: Schema | string;
@@ -39,7 +39,7 @@ export interface ManagedWrite {
 }
 
 export interface ApplyWrite extends ManagedWrite {
-  /** Takes what others own. */
+  /** Whether to take over fields that other managers own. */
   readonly force: boolean;
 }
 
@@ -60,14 +60,14 @@ const stripped: FieldSet = Object.freeze({
   }),
 });
 
-/** Update entries beyond this number are folded into one. */
+/** The maximum number of Update entries. Above it, the oldest are merged. */
 const updateManagersMax = 10;
 
 /**
- * `next` with its managedFields brought up to date after an ordinary write (create: `previous` is
- * undefined). Costs what differs between the two by reference. A client that sends no
- * managedFields keeps the old ones; one that sends an empty list resets them, after which nothing
- * is tracked until the next apply.
+ * Returns `next` with its managedFields updated after an ordinary write. `previous` is undefined on
+ * create. The cost depends only on the parts that differ by reference. If the client sends no
+ * managedFields, the old ones are kept. An empty list resets them, and nothing is tracked until the
+ * next apply.
  */
 export function updateManagedFields<T extends ApiObject>(
   previous: T | undefined,
@@ -117,11 +117,11 @@ function recordUpdate(
     const left = difference(setOf(entry), lost);
     if (isSameManager(entry, own)) {
       mine = { ...own, fieldsV1: union(left, setOf(own)) };
-      // Only taking fields away from others leaves one's own time as it was.
+      // A write that only removes fields keeps the manager's previous time.
       if (isEmptySet(setOf(own)) && entry.time !== undefined) mine = { ...mine, time: entry.time };
     } else if (!isEmptySet(left)) others.push({ ...entry, fieldsV1: left });
   }
-  return sortEntries(capped(isEmptySet(setOf(mine)) ? others : [...others, mine]));
+  return sortEntries(capUpdateEntries(isEmptySet(setOf(mine)) ? others : [...others, mine]));
 }
 
 const setOf = (entry: ManagedFieldsEntry): FieldSet => entry.fieldsV1 ?? noFields;
@@ -142,15 +142,15 @@ function entryOf(
   };
 }
 
-/** Appliers are one whatever the version they apply with. */
+/** Apply entries match across API versions. Update entries must have the same version. */
 const isSameManager = (a: ManagedFieldsEntry, b: ManagedFieldsEntry): boolean =>
   a.manager === b.manager &&
   a.operation === b.operation &&
   (a.subresource ?? '') === (b.subresource ?? '') &&
   (a.operation === 'Apply' || a.apiVersion === b.apiVersion);
 
-/** The oldest updates of each version are folded into `ancient-changes`. */
-function capped(entries: readonly ManagedFieldsEntry[]): readonly ManagedFieldsEntry[] {
+/** Merges the two oldest Update entries into `ancient-changes` when there are too many. */
+function capUpdateEntries(entries: readonly ManagedFieldsEntry[]): readonly ManagedFieldsEntry[] {
   const updates = entries.filter(({ operation }) => operation === 'Update');
   if (updates.length <= updateManagersMax) return entries;
   const [first, second] = sortEntries(updates);
@@ -181,9 +181,9 @@ function sortEntries(entries: readonly ManagedFieldsEntry[]): readonly ManagedFi
 const compareText = (a = '', b = ''): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /**
- * Server-side apply: the live object (undefined: there is none yet) with the configuration merged
- * in, what the applier dropped taken out, and managedFields up to date. Returns the live object
- * itself if nothing changes. Throws a StatusError with the conflicts, unless forced.
+ * Server-side apply. Merges the configuration into the live object (undefined if it does not exist
+ * yet), removes fields that the applier dropped, and updates managedFields. Returns `live` itself
+ * if nothing changes. Throws a StatusError on conflicts, unless forced.
  */
 export function applyManaged(
   live: JsonObject | undefined,
@@ -206,7 +206,7 @@ export function applyManaged(
     last === undefined ? merged : removeDropped(schema, merged, setOf(last), owned)
   ) as JsonObject;
   const { added, modified, removed } = compareObjects(schema, before, next);
-  const remaining = settleConflicts(others, union(added, modified), removed, {
+  const remaining = resolveConflicts(others, union(added, modified), removed, {
     isForced: write.force,
     allowed: () => allowedByLastApplied(live, write),
   });
@@ -245,7 +245,7 @@ function finishApply(
   return { ...next, metadata };
 }
 
-/** An object that nobody has applied to yet: what it has was there before. */
+/** Returns the object's entries. If it has none, `before-first-apply` owns all its fields. */
 function entriesOf(live: JsonObject, write: ManagedWrite): readonly ManagedFieldsEntry[] {
   const entries = metadataOf(live)['managedFields'] as unknown as
     readonly ManagedFieldsEntry[] | undefined;
@@ -255,17 +255,17 @@ function entriesOf(live: JsonObject, write: ManagedWrite): readonly ManagedField
   return [entryOf(first, 'Update', difference(set, stripped))];
 }
 
-/** Which conflicts do not count. */
-interface Leniency {
+/** Which conflicts to ignore. */
+interface ConflictExemptions {
   readonly isForced: boolean;
   readonly allowed: () => FieldSet;
 }
 
-function settleConflicts(
+function resolveConflicts(
   entries: readonly ManagedFieldsEntry[],
   set: FieldSet,
   removed: FieldSet,
-  { isForced, allowed }: Leniency,
+  { isForced, allowed }: ConflictExemptions,
 ): readonly ManagedFieldsEntry[] {
   if (!isForced) {
     let conflicts = conflictsOf(entries, set);
@@ -289,8 +289,8 @@ const conflictsOf = (
 const lastAppliedName = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * kubectl's own apply takes over what its client-side apply had set and nobody changed since:
- * that is what the annotation and the live object agree on (internal/lastappliedmanager.go).
+ * Returns the fields that kubectl can take over from its client-side apply without a conflict:
+ * those on which the annotation and the live object agree (internal/lastappliedmanager.go).
  */
 function allowedByLastApplied(live: JsonObject | undefined, write: ApplyWrite): FieldSet {
   if (write.manager !== 'kubectl' || live === undefined) return noFields;
@@ -305,8 +305,8 @@ function allowedByLastApplied(live: JsonObject | undefined, write: ApplyWrite): 
 }
 
 /**
- * Where kubectl's client-side apply has left its annotation, its server-side apply keeps it true:
- * the two can be used in turn (internal/lastappliedupdater.go).
+ * Keeps an existing last-applied annotation up to date, so that users can switch between kubectl's
+ * client-side and server-side apply (internal/lastappliedupdater.go).
  */
 function withLastApplied(object: JsonObject, config: JsonObject, write: ApplyWrite): JsonObject {
   if (write.manager !== 'kubectl') return object;
@@ -353,7 +353,7 @@ function withManagedFields<T extends ApiObject>(
   return { ...object, metadata: { ...metadata, managedFields } };
 }
 
-/** What Go's zero struct of the kind shows: against it a new object's fields count as added. */
+/** Returns the kind's Go zero value. A new object's fields count as added relative to it. */
 function emptyObject({ schema }: ManagedWrite): JsonObject {
   return zeroStruct(toSchema(schema));
 }

@@ -4,7 +4,7 @@ import type { CSIDriver } from '../types.gen.ts';
 import { ageColumn, boolean, describeColumns, nameColumn, text } from './columns.ts';
 import { validateMetadata } from './metadata.ts';
 import { fillAbsent, mapField } from './path-copy.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 
 export const csiDriver = defineKind<CSIDriver>({
   group: 'storage.k8s.io',
@@ -30,7 +30,7 @@ export const csiDriver = defineKind<CSIDriver>({
         seLinuxMount: false,
       }),
     ),
-  prepare: prepareCounted<CSIDriver>(({ spec }) => spec),
+  prepare: prepareWithGeneration<CSIDriver>(({ spec }) => spec),
   validate: validateMetadata({ namespaced: false, name: nameIsDnsSubdomain }),
   columns: describeColumns<CSIDriver>('csidrivers.storage.k8s.io', [
     nameColumn,

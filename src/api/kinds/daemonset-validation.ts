@@ -18,9 +18,9 @@ import {
 import {
   amountValue,
   checkAmount,
-  checkAtMostAll,
+  checkAtMost100Percent,
   checkCollisions,
-  checkSelectorKept,
+  checkSelectorUnchanged,
   goAmount,
 } from './replicas-validation.ts';
 
@@ -48,7 +48,7 @@ export const validateDaemonSet = validateMetadata<DaemonSet>(
     if (previous !== undefined && next.spec === previous.spec) return errors;
     checkSpec(errors, next.spec);
     if (previous !== undefined)
-      checkSelectorKept(errors, next.spec.selector, previous.spec.selector);
+      checkSelectorUnchanged(errors, next.spec.selector, previous.spec.selector);
     return errors;
   },
 );
@@ -98,8 +98,8 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: DaemonSetSpec): 
   ];
   checkAmount(errors, unavailablePath, maxUnavailable);
   checkAmount(errors, surgePath, maxSurge);
-  checkAtMostAll(errors, unavailablePath, maxUnavailable);
-  checkAtMostAll(errors, surgePath, maxSurge);
+  checkAtMost100Percent(errors, unavailablePath, maxUnavailable);
+  checkAtMost100Percent(errors, surgePath, maxSurge);
   const [hasUnavailable, hasSurge] = [
     amountValue(maxUnavailable) !== 0,
     amountValue(maxSurge) !== 0,

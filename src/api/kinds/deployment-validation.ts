@@ -11,10 +11,10 @@ import { checkReplicated } from './pod/validate-template.ts';
 import {
   amountValue,
   checkAmount,
-  checkAtMostAll,
+  checkAtMost100Percent,
   checkCollisions,
   checkCounts,
-  checkSelectorKept,
+  checkSelectorUnchanged,
   goAmount,
 } from './replicas-validation.ts';
 
@@ -39,7 +39,7 @@ export const validateDeployment = validateMetadata<Deployment>(
     if (previous !== undefined && next.spec === previous.spec) return errors;
     checkSpec(errors, next.spec);
     if (previous !== undefined)
-      checkSelectorKept(errors, next.spec.selector, previous.spec.selector);
+      checkSelectorUnchanged(errors, next.spec.selector, previous.spec.selector);
     return errors;
   },
 );
@@ -88,6 +88,6 @@ function checkStrategy(errors: Errors, { strategy = {} }: DeploymentSpec): void 
         ),
       );
     }
-    checkAtMostAll(errors, `${path}.maxUnavailable`, maxUnavailable);
+    checkAtMost100Percent(errors, `${path}.maxUnavailable`, maxUnavailable);
   }
 }

@@ -3,7 +3,7 @@ import type { IngressClass } from '../types.gen.ts';
 import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
 import { validateIngressClass } from './ingress-validation.ts';
 import { fillAbsent, mapField } from './path-copy.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 
 export const ingressClass = defineKind<IngressClass>({
   group: 'networking.k8s.io',
@@ -21,7 +21,7 @@ export const ingressClass = defineKind<IngressClass>({
     mapField(object, 'spec', (spec) =>
       mapField(spec, 'parameters', (parameters) => fillAbsent(parameters, { scope: 'Cluster' })),
     ),
-  prepare: prepareCounted<IngressClass>(({ spec }) => spec),
+  prepare: prepareWithGeneration<IngressClass>(({ spec }) => spec),
   validate: validateIngressClass,
   columns: describeColumns<IngressClass>('ingressclasses.networking.k8s.io', [
     nameColumn,

@@ -6,7 +6,7 @@ import type { LimitRange, LimitRangeItem } from '../types.gen.ts';
 import { checkRule, type Errors } from './checks.ts';
 import { goQuantity } from './go-quantity.ts';
 import { validateMetadata } from './metadata.ts';
-import { checkContainerName, checkResourceName, isOvercommitted } from './resource-names.ts';
+import { checkContainerName, checkResourceName, isOvercommitAllowed } from './resource-names.ts';
 
 type List = Readonly<Record<string, string>>;
 
@@ -95,7 +95,7 @@ function checkAmounts(errors: Errors, path: string, item: LimitRangeItem, name: 
   order('default', min, [min, 'min'], [limit, 'default']);
   order('default', max, [limit, 'default'], [max, 'max']);
   if (ratio !== undefined) checkRatio(errors, path, name, ratio, min, max);
-  if (isOvercommitted(name) || limit === undefined || request === undefined) return;
+  if (isOvercommitAllowed(name) || limit === undefined || request === undefined) return;
   if (compareQuantities(parseQuantity(limit), parseQuantity(request)) === 0) return;
   const text = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`;
   errors.push(invalid(at(`${path}.defaultRequest`, name), goQuantity(request), text));

@@ -3,7 +3,7 @@ import { nameIsDnsSubdomain } from '../names.ts';
 import type { MutatingWebhookConfiguration } from '../types.gen.ts';
 import { ageColumn, describeColumns, integer, nameColumn } from './columns.ts';
 import { validateMetadata } from './metadata.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 import { mutatingDefaults } from './webhook-defaults.ts';
 import { webhookErrors } from './webhook-validation.ts';
 
@@ -20,7 +20,7 @@ export const mutatingWebhookConfiguration = defineKind<MutatingWebhookConfigurat
   subresources: [],
   schema: 'io.k8s.api.admissionregistration.v1.MutatingWebhookConfiguration',
   defaults: mutatingDefaults,
-  prepare: prepareCounted<MutatingWebhookConfiguration>(({ webhooks }) => webhooks),
+  prepare: prepareWithGeneration<MutatingWebhookConfiguration>(({ webhooks }) => webhooks),
   validate: validateMetadata<MutatingWebhookConfiguration>(
     { namespaced: false, name: nameIsDnsSubdomain },
     webhookErrors,

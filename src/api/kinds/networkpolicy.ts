@@ -2,7 +2,7 @@ import { defineKind } from '../kind.ts';
 import type { NetworkPolicy } from '../types.gen.ts';
 import { ageColumn, describeColumns, formatSelector, nameColumn, text } from './columns.ts';
 import { networkPolicyDefaults, validateNetworkPolicy } from './networkpolicy-rules.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 
 export const networkPolicy = defineKind<NetworkPolicy>({
   group: 'networking.k8s.io',
@@ -17,7 +17,7 @@ export const networkPolicy = defineKind<NetworkPolicy>({
   subresources: [],
   schema: 'io.k8s.api.networking.v1.NetworkPolicy',
   defaults: networkPolicyDefaults,
-  prepare: prepareCounted<NetworkPolicy>(({ spec }) => spec),
+  prepare: prepareWithGeneration<NetworkPolicy>(({ spec }) => spec),
   validate: validateNetworkPolicy,
   columns: describeColumns<NetworkPolicy>('networkpolicies.networking.k8s.io', [
     nameColumn,

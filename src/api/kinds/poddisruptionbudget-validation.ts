@@ -8,7 +8,7 @@ import type { PodDisruptionBudget } from '../types.gen.ts';
 import type { Errors } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
-import { checkAmount, checkAtMostAll } from './replicas-validation.ts';
+import { checkAmount, checkAtMost100Percent } from './replicas-validation.ts';
 
 export const validateBudget = validateMetadata<PodDisruptionBudget>(
   { namespaced: true, name: nameIsPathSegment },
@@ -27,11 +27,11 @@ export const validateBudget = validateMetadata<PodDisruptionBudget>(
     }
     if (minAvailable !== undefined) {
       checkAmount(errors, 'spec.minAvailable', minAvailable);
-      checkAtMostAll(errors, 'spec.minAvailable', minAvailable);
+      checkAtMost100Percent(errors, 'spec.minAvailable', minAvailable);
     }
     if (maxUnavailable !== undefined) {
       checkAmount(errors, 'spec.maxUnavailable', maxUnavailable);
-      checkAtMostAll(errors, 'spec.maxUnavailable', maxUnavailable);
+      checkAtMost100Percent(errors, 'spec.maxUnavailable', maxUnavailable);
     }
     checkLabelSelector(errors, selector, 'spec.selector');
     if (policy !== undefined && policy !== 'IfHealthyBudget' && policy !== 'AlwaysAllow') {

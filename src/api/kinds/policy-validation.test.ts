@@ -58,7 +58,7 @@ it.each([
         '"RequestEntityTooLarge"',
     ],
   ],
-])('policy %# ', (spec, expected) => {
+])('validates policy %#', (spec, expected) => {
   expect(policy(spec)).toEqual(expected);
 });
 
@@ -81,6 +81,6 @@ it.each([
     { policyName: 'p', paramRef: { name: 'x' }, validationActions: ['Deny'] },
     ['spec.paramRef.parameterNotFoundAction: Required value'],
   ],
-])('binding %#', (spec, expected) => {
+])('validates binding %#', (spec, expected) => {
   expect(binding(spec)).toEqual(expected);
 });

@@ -25,7 +25,7 @@ const declared = (all: readonly string[]): CelScope =>
 let plain: CelScope | undefined;
 let parametrized: CelScope | undefined;
 
-/** Only a policy with parameters knows their name. */
+/** Returns the CEL scope. `params` is declared only if the policy has a `paramKind`. */
 const scopeOf = (hasParams: boolean): CelScope =>
   hasParams ? (parametrized ??= declared([...names, 'params'])) : (plain ??= declared(names));
 
@@ -51,8 +51,8 @@ export const validatePolicy = validateMetadata<ValidatingAdmissionPolicy>(
       errors.push(...expressionErrors(scope, expression, at('spec.variables', i)));
     });
     if (validations.length === 0 && auditAnnotations.length === 0) {
-      const words = 'validations or auditAnnotations must contain at least one item';
-      errors.push(required('spec.validations', words), required('spec.auditAnnotations', words));
+      const detail = 'validations or auditAnnotations must contain at least one item';
+      errors.push(required('spec.validations', detail), required('spec.auditAnnotations', detail));
     }
     validations.forEach((validation, i) => {
       errors.push(...validationErrors(scope, validation, at('spec.validations', i)));
@@ -64,7 +64,7 @@ export const validatePolicy = validateMetadata<ValidatingAdmissionPolicy>(
   },
 );
 
-/** @param type what it has to come to */
+/** @param type the type that the expression must evaluate to */
 function expressionErrors(
   scope: CelScope,
   expression: string,
@@ -110,7 +110,7 @@ export const validatePolicyBinding = validateMetadata<ValidatingAdmissionPolicyB
     if (policyName === '') errors.push(required('spec.policyName'));
     else {
       const problems = nameIsDnsSubdomain(policyName, false);
-      errors.push(...problems.map((words) => invalid('spec.policyName', policyName, words)));
+      errors.push(...problems.map((detail) => invalid('spec.policyName', policyName, detail)));
     }
     if (paramRef !== undefined) errors.push(...referenceErrors(paramRef));
     if (spec.matchResources) checkMatching(errors, spec.matchResources, 'spec.matchResources');
@@ -123,8 +123,8 @@ type Reference = NonNullable<NonNullable<ValidatingAdmissionPolicyBinding['spec'
 function referenceErrors({ name, selector, parameterNotFoundAction }: Reference): FieldError[] {
   const errors: FieldError[] = [];
   if ((name ?? '') === '' && selector === undefined) {
-    const words = 'one of name or selector must be specified';
-    errors.push(required('spec.paramRef', words));
+    const detail = 'one of name or selector must be specified';
+    errors.push(required('spec.paramRef', detail));
   }
   if (parameterNotFoundAction === undefined) {
     errors.push(required('spec.paramRef.parameterNotFoundAction'));
@@ -139,10 +139,10 @@ function actionErrors(given: readonly string[]): FieldError[] {
     actions.includes(action) ? [] : [notSupported(at(path, i), action, actions)],
   );
   if (given.includes('Deny') && given.includes('Warn')) {
-    const words =
+    const detail =
       'must not contain both Deny and Warn (repeating the same validation failure information ' +
       'in the API response and headers serves no purpose)';
-    errors.push(invalid(path, given as string[], words));
+    errors.push(invalid(path, given as string[], detail));
   }
   return errors;
 }

@@ -8,7 +8,7 @@ import { validateMetadata } from './metadata.ts';
 import { fillAbsent } from './path-copy.ts';
 import { storedVerbs, withGeneration } from './strategy.ts';
 
-/** Above this only the system's own classes. */
+/** Higher values are reserved for system classes. */
 const highestUserValue = 1_000_000_000;
 const systemClasses: Readonly<Record<string, number>> = {
   'system-node-critical': 2_000_001_000,

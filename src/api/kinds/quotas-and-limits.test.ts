@@ -6,7 +6,7 @@ import { goQuantity } from './go-quantity.ts';
 import { limitRange } from './limitrange.ts';
 import { resourceQuota } from './resourcequota.ts';
 
-function wrongs(kind: Kind, spec: object, previous?: object): readonly string[] {
+function errorsOf(kind: Kind, spec: object, previous?: object): readonly string[] {
   const make = (given: object) => {
     const object = {
       apiVersion: 'v1',
@@ -30,11 +30,11 @@ it.each([
   ['2Gi', 2147483648, 0, '2Gi', 'BinarySI'],
   ['8Gi', 8589934592, 0, '', 'BinarySI'],
   ['1k', 1, 3, '1k', 'DecimalSI'],
-])('Go shows %s', (text, value, scale, kept, format) => {
+])('formats %s in Go syntax', (text, value, scale, kept, format) => {
   expect(goQuantity(text)).toEqual({ goText: quantity(value, scale, kept, format) });
 });
 
-describe('a quota', () => {
+describe('ResourceQuota validation', () => {
   it.each([
     [{ hard: { pods: '4', 'requests.cpu': '1', 'count/jobs.batch': '2', 'x.io/y': '1' } }, []],
     [
@@ -80,17 +80,17 @@ describe('a quota', () => {
           "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
       ],
     ],
-  ])('%j', (spec, expected) => expect(wrongs(resourceQuota, spec)).toEqual(expected));
+  ])('%j', (spec, expected) => expect(errorsOf(resourceQuota, spec)).toEqual(expected));
 
-  it('keeps its scopes', () => {
+  it('scopes are immutable', () => {
     const hard = { pods: '1' };
-    expect(wrongs(resourceQuota, { hard }, { hard, scopes: ['BestEffort'] })).toEqual([
+    expect(errorsOf(resourceQuota, { hard }, { hard, scopes: ['BestEffort'] })).toEqual([
       'spec.scopes: Invalid value: []core.ResourceQuotaScope(nil): field is immutable',
     ]);
   });
 });
 
-describe('a limit range', () => {
+describe('LimitRange validation', () => {
   it.each([
     [{ type: 'Container', min: { cpu: '1' }, max: { cpu: '2' } }, []],
     [
@@ -138,12 +138,12 @@ describe('a limit range', () => {
       ],
     ],
   ])('%j', (item, expected) => {
-    expect(wrongs(limitRange, { limits: [item] })).toEqual(expected);
+    expect(errorsOf(limitRange, { limits: [item] })).toEqual(expected);
   });
 
-  it('has each type once', () => {
+  it('rejects a duplicate type', () => {
     const item = { type: 'Pod', max: { cpu: '1' } };
-    expect(wrongs(limitRange, { limits: [item, item] })).toEqual([
+    expect(errorsOf(limitRange, { limits: [item, item] })).toEqual([
       'spec.limits[1].type: Duplicate value: "Pod"',
     ]);
   });

@@ -1,6 +1,6 @@
 /**
- * What both kinds of role binding share: defaults and columns.
- * Follows pkg/apis/rbac/v1/defaults.go and printers.go (printRoleBinding).
+ * Defaults and columns of RoleBindings and ClusterRoleBindings. Follows
+ * pkg/apis/rbac/v1/defaults.go and printers.go (printRoleBinding).
  */
 import type { ClusterRoleBinding, RbacSubject, RoleBinding } from '../types.gen.ts';
 import { ageColumn, describeColumns, nameColumn, text, wide } from './columns.ts';

@@ -18,7 +18,7 @@ import { checkRule, type Errors } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
 
-/** The group of roles and of the subjects that are users and groups. */
+/** The API group of roles, and of User and Group subjects. */
 export const rbacGroup = 'rbac.authorization.k8s.io';
 
 export const validateRole = validateMetadata<Role>(

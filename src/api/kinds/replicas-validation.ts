@@ -1,6 +1,6 @@
 /**
- * Rules that the replicated workloads share: counts in a status, amounts in a rolling update.
- * Follows pkg/apis/apps/validation/validation.go.
+ * Validation that replicated workloads share: status counts and rolling update amounts. Follows
+ * pkg/apis/apps/validation/validation.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import { child, invalid } from '../field.ts';
@@ -16,7 +16,7 @@ type Counts = Readonly<Record<string, unknown>>;
 
 const countOf = (status: Counts, name: string): number => (status[name] as number | undefined) ?? 0;
 
-/** Counts in a status: none negative, none of `parts` above `replicas`. */
+/** Requires that no count in `names` is negative and none in `parts` exceeds `replicas`. */
 export function checkCounts(
   errors: Errors,
   status: object,
@@ -43,7 +43,7 @@ export function checkCounts(
   }
 }
 
-/** `status.collisionCount` only grows. */
+/** Rejects a decrease of `status.collisionCount`. */
 export function checkCollisions(
   errors: Errors,
   next: number | undefined,
@@ -53,7 +53,7 @@ export function checkCollisions(
   errors.push(invalid('status.collisionCount', next ?? 0, 'cannot be decremented'));
 }
 
-/** A count or a percentage that is not negative. */
+/** Requires a non-negative count or a percentage. */
 export function checkAmount(
   errors: Errors,
   path: string,
@@ -65,7 +65,7 @@ export function checkAmount(
       errors.push(invalid(path, goAmount(amount ?? ''), message));
 }
 
-export function checkAtMostAll(
+export function checkAtMost100Percent(
   errors: Errors,
   path: string,
   amount: number | string | undefined,
@@ -75,7 +75,7 @@ export function checkAtMostAll(
   }
 }
 
-/** A count or a percentage as a field error shows it. */
+/** Formats a count or a percentage for a field error. */
 export const goAmount = (amount: number | string = 0): GoText =>
   goValue('intstr.IntOrString', amount);
 
@@ -83,7 +83,7 @@ export const goAmount = (amount: number | string = 0): GoText =>
 export const amountValue = (amount: number | string | undefined): number =>
   typeof amount === 'number' ? amount : Number.parseInt(amount ?? '0', 10) || 0;
 
-export function checkSelectorKept(
+export function checkSelectorUnchanged(
   errors: Errors,
   next: LabelSelector | undefined,
   previous: LabelSelector | undefined,

@@ -6,7 +6,7 @@ import type { ReplicaSet } from '../types.gen.ts';
 import { checkNotNegative, type Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { checkReplicated } from './pod/validate-template.ts';
-import { checkCounts, checkSelectorKept } from './replicas-validation.ts';
+import { checkCounts, checkSelectorUnchanged } from './replicas-validation.ts';
 
 const parts = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'];
 const counts = ['replicas', ...parts, 'observedGeneration'];
@@ -19,13 +19,14 @@ export const validateReplicaSet = validateMetadata<ReplicaSet>(
       checkCounts(errors, next.status ?? {}, counts, parts);
       return errors;
     }
-    // Valid before and not touched: valid still.
+    // An unchanged spec is still valid.
     if (previous !== undefined && next.spec === previous.spec) return errors;
     const { spec } = next;
     checkNotNegative(errors, 'spec.replicas', spec.replicas);
     checkNotNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
     checkReplicated(errors, spec);
-    if (previous !== undefined) checkSelectorKept(errors, spec.selector, previous.spec.selector);
+    if (previous !== undefined)
+      checkSelectorUnchanged(errors, spec.selector, previous.spec.selector);
     return errors;
   },
 );

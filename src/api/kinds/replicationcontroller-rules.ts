@@ -19,7 +19,7 @@ import {
 } from './pod/validate-template.ts';
 import { checkCounts } from './replicas-validation.ts';
 
-/** Selector and labels follow the template's labels where they are not given. */
+/** The selector and the labels default to the template's labels. */
 export function controllerDefaults(object: ReplicationController): ReplicationController {
   const labels = object.spec.template?.metadata?.labels;
   const spec = mapField(fillAbsent(object.spec, { replicas: 1 }), 'template', podTemplateDefaults);

@@ -1,5 +1,5 @@
 /**
- * Lists of resources in canonical form, as the server writes them back: `1000m` is `1`.
+ * Converts resource lists to the canonical form that the server returns: `1000m` becomes `1`.
  * Follows apimachinery pkg/api/resource (Quantity) and SetDefaults_ResourceList.
  */
 import { formatQuantity, parseQuantity, quantityProblem } from '../quantity.ts';
@@ -9,7 +9,7 @@ export type ResourceList = Readonly<Record<string, string>>;
 
 const canonicalTexts = new Map<string, string>();
 
-/** Pure, so remembering answers changes nothing but the time it takes. */
+/** Returns the canonical form. The function is pure, so its cache cannot affect determinism. */
 export function canonicalQuantity(text: string): string {
   const known = canonicalTexts.get(text);
   if (known !== undefined) return known;
@@ -20,7 +20,7 @@ export function canonicalQuantity(text: string): string {
 
 const milli = 1_000_000n;
 
-/** Resources have thousandths and nothing finer: the rest is rounded up. */
+/** Rounds up to thousandths, the finest precision that resources have. */
 function rewrite(text: string): string {
   const quantity = parseQuantity(text);
   const rest = quantity.nanos % milli;
@@ -29,7 +29,7 @@ function rewrite(text: string): string {
   return formatQuantity({ ...quantity, nanos });
 }
 
-/** The same list, when every quantity is canonical already. */
+/** Returns the same list if every quantity is already canonical. */
 export function canonicalResources<T extends ResourceList>(list: T): T {
   for (const name in list) {
     if (canonicalQuantity(list[name] ?? '0') !== list[name]) return rewritten(list);
@@ -48,6 +48,6 @@ interface Requirements {
   readonly requests?: ResourceList;
 }
 
-/** Both sides of a container's or claim's resources. */
+/** Canonicalizes the limits and requests of a container or claim. */
 export const canonicalRequirements = <T extends Requirements>(resources: T): T =>
   mapField(mapField(resources, 'limits', canonicalResources), 'requests', canonicalResources);

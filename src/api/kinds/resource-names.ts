@@ -1,6 +1,6 @@
 /**
- * Which resources there are by name, for quotas and limits.
- * Follows pkg/apis/core/helper/helpers.go and validation.go (validateResourceName and its kin).
+ * The standard resource names in quotas and limits. Follows pkg/apis/core/helper/helpers.go and
+ * validation.go (validateResourceName and related functions).
  */
 import { invalid } from '../field.ts';
 import { goText } from '../../lib/go/text.ts';
@@ -8,7 +8,7 @@ import { isQualifiedName } from '../names.ts';
 import { checkRule, type Errors } from './checks.ts';
 
 const container = ['cpu', 'memory', 'ephemeral-storage'];
-/** Counted in whole pieces. */
+/** Resources that count objects. */
 const objects = [
   'pods',
   'resourcequotas',
@@ -36,11 +36,12 @@ const isNative = (name: string): boolean => !name.includes('/') || name.includes
 
 const isExtended = (name: string): boolean => !isNative(name) && !name.startsWith('requests.');
 
-/** No halves of it. */
-export const isWhole = (name: string): boolean => objects.includes(name) || isExtended(name);
+/** Whether amounts of this resource must be integers. */
+export const isIntegerResource = (name: string): boolean =>
+  objects.includes(name) || isExtended(name);
 
-/** Requests may be less than limits. */
-export const isOvercommitted = (name: string): boolean =>
+/** Whether requests for this resource may be less than limits. */
+export const isOvercommitAllowed = (name: string): boolean =>
   isNative(name) && !name.startsWith('hugepages-');
 
 export function checkResourceName(errors: Errors, path: string, name: string): void {

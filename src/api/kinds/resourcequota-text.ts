@@ -8,7 +8,7 @@ import { canonicalResources } from './resource-list.ts';
 export const quotaDefaults = (object: ResourceQuota): ResourceQuota =>
   mapField(object, 'spec', (spec) => mapField(spec, 'hard', canonicalResources));
 
-/** `pods: 1/4, requests.cpu: 100m/2`: of limits or of all else. */
+/** Formats `pods: 1/4, requests.cpu: 100m/2` for the `limits.*` resources, or for all others. */
 export const quotaText = ({ status }: ResourceQuota, isLimit: boolean): string =>
   Object.keys(status?.hard ?? {})
     .sort()

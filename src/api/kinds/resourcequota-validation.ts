@@ -1,4 +1,4 @@
-/** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and its kin). */
+/** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and related functions). */
 import { at, invalid, required } from '../field.ts';
 import { type GoText, goQuote, goText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
@@ -7,7 +7,7 @@ import type { ResourceQuota, ScopedResourceSelectorRequirement } from '../types.
 import { type Errors, negativeMessage } from './checks.ts';
 import { goQuantity } from './go-quantity.ts';
 import { validateMetadata } from './metadata.ts';
-import { checkQuotaName, isQuotaName, isWhole } from './resource-names.ts';
+import { checkQuotaName, isQuotaName, isIntegerResource } from './resource-names.ts';
 
 type Spec = NonNullable<ResourceQuota['spec']>;
 type List = Readonly<Record<string, string>>;
@@ -49,20 +49,20 @@ const goScopes = (values: readonly string[] | undefined): GoText =>
 
 function checkAmounts(errors: Errors, path: string, list: List = {}): void {
   for (const name of Object.keys(list).sort()) {
-    const place = at(path, name);
-    checkQuotaName(errors, place, name);
+    const fieldPath = at(path, name);
+    checkQuotaName(errors, fieldPath, name);
     const text = list[name] ?? '0';
     if (quantityProblem(text) !== undefined) continue;
     const { nanos } = parseQuantity(text);
-    if (nanos < 0n) errors.push(invalid(place, text, negativeMessage));
-    if (isWhole(name) && nanos % 1_000_000_000n !== 0n) {
-      errors.push(invalid(place, goQuantity(text), 'must be an integer'));
+    if (nanos < 0n) errors.push(invalid(fieldPath, text, negativeMessage));
+    if (isIntegerResource(name) && nanos % 1_000_000_000n !== 0n) {
+      errors.push(invalid(fieldPath, goQuantity(text), 'must be an integer'));
     }
   }
 }
 
-/** Whether quotas with this scope can bound this resource at all. */
-function isBounded(scope: string, name: string): boolean {
+/** Whether a quota with this scope can limit this resource. */
+function isScopeValidFor(scope: string, name: string): boolean {
   if (!isQuotaName(name) || !scopes.includes(scope)) return true;
   return name === 'pods' || (scope !== 'BestEffort' && compute.includes(name));
 }
@@ -73,7 +73,7 @@ function checkScopes(errors: Errors, { scopes: given = [], hard = {} }: Spec): v
   for (const scope of given) {
     if (!scopes.includes(scope)) errors.push(invalid(path, shown, 'unsupported scope'));
     for (const name of Object.keys(hard).sort()) {
-      if (isBounded(scope, name)) continue;
+      if (isScopeValidFor(scope, name)) continue;
       errors.push(invalid(path, shown, 'unsupported scope applied to resource'));
     }
   }
@@ -103,7 +103,7 @@ function checkSelector(errors: Errors, { scopeSelector, hard = {}, scopes: own }
       errors.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
     }
     for (const name of Object.keys(hard).sort()) {
-      if (isBounded(scopeName, name)) continue;
+      if (isScopeValidFor(scopeName, name)) continue;
       errors.push(invalid(path, scopeSelector as never, 'unsupported scope applied to resource'));
     }
     checkExpression(errors, path, expression);

@@ -17,7 +17,7 @@ export const role = defineKind<Role>({
   subresources: [],
   schema: 'io.k8s.api.rbac.v1.Role',
   validate: validateRole,
-  // No printer of its own: the default one, which shows the time itself.
+  // Upstream has no printer for this kind. The default printer shows the creation time.
   columns: describeColumns<Role>('roles.rbac.authorization.k8s.io', [
     nameColumn,
     creationTimeColumn,

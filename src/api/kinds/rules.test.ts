@@ -6,7 +6,7 @@ import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk, kindByResource, kindByName, kinds } from './index.ts';
 
-/** Objects as the registry sees them, made from a few words; `patch` is laid over the spec. */
+/** Builds a frozen, defaulted object from a spec and optional other top-level fields. */
 function make(apiVersion: string, kind: string, spec: object, rest: object = {}): ApiObject {
   const known = kindOf(apiVersion, kind);
   const metadata = {
@@ -34,7 +34,7 @@ function kindOf(apiVersion: string, kind: string): Kind {
   return known;
 }
 
-const wrongs = (next: ApiObject, previous?: ApiObject, subresource: '' | 'status' = '') =>
+const errorsOf = (next: ApiObject, previous?: ApiObject, subresource: '' | 'status' = '') =>
   (kindOf(next.apiVersion, next.kind).validate?.(next, previous, subresource) ?? []).map(
     fieldErrorText,
   );
@@ -57,9 +57,9 @@ const service = (spec: object = {}) =>
     ...spec,
   });
 
-describe('what is wrong is said in the server’s words', () => {
+describe('validation errors match the real server', () => {
   const cases: readonly (readonly [string, ApiObject, readonly string[]])[] = [
-    ['a sound Pod', pod(), []],
+    ['a valid Pod', pod(), []],
     ['no containers', pod({ containers: [] }), ['spec.containers: Required value']],
     [
       'a bad container',
@@ -75,7 +75,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'two containers of one name',
+      'two containers with the same name',
       pod({ containers: [nginx, nginx] }),
       ['spec.containers[1].name: Duplicate value: "nginx"'],
     ],
@@ -103,7 +103,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'a restart policy that is none',
+      'an unknown restart policy',
       pod({ restartPolicy: 'Sometimes' }),
       [
         'spec.restartPolicy: Unsupported value: "Sometimes": supported values: "Always", ' +
@@ -120,7 +120,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'a toleration with a value for Exists',
+      'a toleration with an unknown effect',
       pod({ tolerations: [{ operator: 'Exists', effect: 'Never' }] }),
       [
         'spec.tolerations[0].effect: Unsupported value: "Never": supported values: "NoSchedule", ' +
@@ -128,7 +128,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'a selector that misses its template',
+      'a selector that does not match its template',
       deployment({ selector: { matchLabels: { app: 'other' } } }),
       [
         'spec.template.metadata.labels: Invalid value: map[string]string{"app":"nginx"}: ' +
@@ -141,7 +141,7 @@ describe('what is wrong is said in the server’s words', () => {
       ['spec.replicas: Invalid value: -1: must be greater than or equal to 0'],
     ],
     [
-      'a rolling update that cannot move',
+      'a rolling update with both limits at 0',
       deployment({ strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 0 } } }),
       [
         'spec.strategy.rollingUpdate.maxUnavailable: Invalid value: intstr.IntOrString{Type:0, IntVal:0, StrVal:""}: may not be 0 when ' +
@@ -149,7 +149,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'a template that ends',
+      'a template with restartPolicy Never',
       deployment({ template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } } }),
       ['spec.template.spec.restartPolicy: Unsupported value: "Never": supported values: "Always"'],
     ],
@@ -161,7 +161,7 @@ describe('what is wrong is said in the server’s words', () => {
           'MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for deployment',
       ],
     ],
-    ['a sound Service', service(), []],
+    ['a valid Service', service(), []],
     ['a Service without ports', service({ ports: [] }), ['spec.ports: Required value']],
     [
       'two ports without names',
@@ -183,7 +183,7 @@ describe('what is wrong is said in the server’s words', () => {
       ],
     ],
     [
-      'a TLS secret without its parts',
+      'a TLS secret without certificate and key',
       make('v1', 'Secret', undefined as never, { type: 'kubernetes.io/tls' }),
       ['data[tls.crt]: Required value', 'data[tls.key]: Required value'],
     ],
@@ -195,7 +195,7 @@ describe('what is wrong is said in the server’s words', () => {
       ['rules[0].verbs: Required value: verbs must contain at least one value'],
     ],
     [
-      'a CronJob that never comes',
+      'a CronJob with an invalid schedule',
       make('batch/v1', 'CronJob', {
         schedule: '61 * * * *',
         jobTemplate: {
@@ -226,7 +226,7 @@ describe('what is wrong is said in the server’s words', () => {
     ],
   ];
   test.each(cases)('%s', (_, object, expected) => {
-    expect(wrongs(object)).toEqual(expected);
+    expect(errorsOf(object)).toEqual(expected);
   });
 });
 
@@ -250,17 +250,17 @@ const commandDiff = `  core.PodSpec{
   }
 `;
 
-describe('what may not change', () => {
+describe('immutable fields', () => {
   const cases: readonly (readonly [string, ApiObject, ApiObject, readonly string[]])[] = [
-    ['nothing', pod(), pod(), []],
+    ['an unchanged Pod', pod(), pod(), []],
     [
-      'a Pod’s image may',
+      'a Pod’s image can change',
       pod(),
       pod({ containers: [{ ...nginx, image: 'nginx:1.16.1', imagePullPolicy: 'IfNotPresent' }] }),
       [],
     ],
     [
-      'a Pod’s command may not',
+      'a Pod’s command',
       pod(),
       pod({ containers: [{ ...nginx, command: ['sh'] }] }),
       [
@@ -272,7 +272,7 @@ describe('what may not change', () => {
       ],
     ],
     [
-      'nor its containers',
+      'a Pod’s number of containers',
       pod(),
       pod({ containers: [nginx, { ...nginx, name: 'b' }] }),
       ['spec.containers: Forbidden: pod updates may not add or remove containers'],
@@ -326,10 +326,10 @@ describe('what may not change', () => {
     ],
   ];
   test.each(cases)('%s', (_, previous, next, expected) => {
-    expect(wrongs(next, previous)).toEqual(expected);
+    expect(errorsOf(next, previous)).toEqual(expected);
   });
 
-  test('a container that has failed for good stays so', () => {
+  test('a container that has terminated for good cannot become running', () => {
     const status = (state: object) =>
       pod(
         { restartPolicy: 'Never' },
@@ -341,7 +341,7 @@ describe('what may not change', () => {
         },
       );
     expect(
-      wrongs(status({ running: {} }), status({ terminated: { exitCode: 1 } }), 'status'),
+      errorsOf(status({ running: {} }), status({ terminated: { exitCode: 1 } }), 'status'),
     ).toEqual([
       'status.containerStatuses[0].state: Forbidden: may not be transitioned to non-terminated state',
     ]);
@@ -360,7 +360,7 @@ describe('strategies', () => {
     expect(prepare(pod())['status']).toEqual({ phase: 'Pending', qosClass: 'BestEffort' });
   });
 
-  test('a changed wish bumps the generation, the status stays', () => {
+  test('a spec change bumps the generation and keeps the status', () => {
     const before = freeze(prepare(deployment()));
     const scaled = { ...deployment({ replicas: 3 }), status: { replicas: 9 } } as ApiObject;
     const after = prepare(scaled, before);
@@ -369,7 +369,7 @@ describe('strategies', () => {
     expect(prepare(before, before)).toBe(before);
   });
 
-  test('annotations of a Deployment count, those of a ReplicaSet do not', () => {
+  test('an annotation change bumps the generation of a Deployment, not of a ReplicaSet', () => {
     const annotated = (object: ApiObject) => ({
       ...object,
       metadata: { ...object.metadata, annotations: { a: 'b' } },
@@ -382,7 +382,7 @@ describe('strategies', () => {
     expect(prepare(annotated(set), set).metadata.generation).toBe(1);
   });
 
-  test('a status write leaves the wish and the generation alone', () => {
+  test('a status write keeps the spec and the generation', () => {
     const before = freeze(prepare(deployment()));
     const reported = {
       ...deployment({ replicas: 7 }),
@@ -395,7 +395,7 @@ describe('strategies', () => {
     expect(after.metadata.generation).toBe(1);
   });
 
-  test('a Service that gives up its node ports loses them', () => {
+  test('changing a Service from NodePort to ClusterIP drops its node ports', () => {
     const before = freeze(
       prepare(service({ type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] })),
     );
@@ -431,18 +431,18 @@ describe('warnings', () => {
   const env = (...values: string[]) => values.map((value) => ({ name: 'A', value }));
   const port = (more: object) => ({ containerPort: 80, protocol: 'TCP', ...more });
 
-  test('nothing to say of a plain Pod', () => {
+  test('a plain Pod has no warnings', () => {
     expect(warnings(pod())).toEqual([]);
     expect(warnings(deployment())).toEqual([]);
   });
-  test('variables that hide others', () => {
+  test('warns about variables that hide earlier ones', () => {
     const containers = [{ ...nginx, env: env('a', 'b', '$(A)', '$(A)1') }];
     const text = (index: number) =>
       `spec.containers[0].env[${index}]: hides previous definition of "A", ` +
       'which may be dropped when using apply';
     expect(warnings(pod({ containers }))).toEqual([text(1), text(2)]);
   });
-  test('ports twice, in the words of how much they collide', () => {
+  test('warns about duplicate, overlapping and ambiguous ports', () => {
     const ports = [
       port({}),
       port({}),
@@ -462,7 +462,7 @@ describe('warnings', () => {
       text(3, 'dangerously ambiguous', 2),
     ]);
   });
-  test('what is deprecated', () => {
+  test('warns about deprecated labels and kinds', () => {
     expect(warnings(pod({ nodeSelector: { 'beta.kubernetes.io/os': 'linux' } }))).toEqual([
       'spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "kubernetes.io/os" instead',
     ]);
@@ -470,9 +470,9 @@ describe('warnings', () => {
   });
 });
 
-describe('what a delete waits for', () => {
+describe('the default grace period', () => {
   const grace = kindOf('v1', 'Pod').gracePeriodSeconds;
-  test('nothing, before a Pod has a node and after it has finished', () => {
+  test('is 0 for unscheduled and finished Pods', () => {
     expect(grace?.(pod())).toBe(0);
     expect(grace?.(pod({ nodeName: 'w1' }))).toBe(30);
     expect(grace?.(pod({ nodeName: 'w1' }, { status: { phase: 'Succeeded' } }))).toBe(0);

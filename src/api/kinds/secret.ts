@@ -31,7 +31,7 @@ export const secret = defineKind<Secret>({
   ]),
 });
 
-/** `stringData` is for writing only: it goes into `data` (pkg/apis/core/v1/conversion.go). */
+/** Moves the write-only `stringData` into `data` (pkg/apis/core/v1/conversion.go). */
 function withStringData(object: Secret): Secret {
   const { stringData } = object;
   if (stringData === undefined) return object;

@@ -1,6 +1,6 @@
 /**
- * What the server fills into Services; addresses and node ports are given out elsewhere.
- * Follows pkg/apis/core/v1/defaults.go (SetDefaults_Service).
+ * Defaults of Services. Addresses and node ports are allocated elsewhere. Follows
+ * pkg/apis/core/v1/defaults.go (SetDefaults_Service).
  */
 import type { Service, ServicePort, ServiceSpec } from '../types.gen.ts';
 import { fill, fillAbsent, isUnset, mapField, mapItems, without, withField } from './path-copy.ts';
@@ -33,7 +33,7 @@ function trafficDefaults(spec: ServiceSpec): ServiceSpec {
   return type === 'LoadBalancer' ? fillAbsent(next, { allocateLoadBalancerNodePorts: true }) : next;
 }
 
-/** Whether traffic from outside the cluster can come to it. */
+/** Whether the Service can receive traffic from outside the cluster. */
 export const isExternallyAccessible = ({ type, externalIPs = [] }: ServiceSpec): boolean =>
   type === 'NodePort' ||
   type === 'LoadBalancer' ||

@@ -1,7 +1,7 @@
 /**
- * What happens to a Service before it is written: the status is the controllers', and a change of
- * type takes along what only the old type needs.
- * Follows pkg/registry/core/service/strategy.go (dropTypeDependentFields).
+ * Prepares a Service for a write: a spec update keeps the status, and a change of type drops the
+ * fields that only the old type uses. Follows pkg/registry/core/service/strategy.go
+ * (dropTypeDependentFields).
  */
 import { isDeepEqual } from '../equal.ts';
 import type { Service, ServiceSpec } from '../types.gen.ts';
@@ -27,7 +27,7 @@ const opensNodePorts = ({ type }: ServiceSpec): boolean =>
 const checksHealth = ({ type, externalTrafficPolicy }: ServiceSpec): boolean =>
   type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
 
-/** Wipes only what the client left as it was: a change of its own must fail in validation. */
+/** Drops only fields that the client did not change. Changed ones must fail validation. */
 function dropTypeDependent(next: ServiceSpec, previous: ServiceSpec): ServiceSpec {
   let spec = next;
   if (previous.type !== 'ExternalName' && spec.type === 'ExternalName') {

@@ -35,7 +35,7 @@ export const validateService = validateMetadata<Service>(
     const errors: Errors = [];
     if (subresource === 'status') return errors;
     if (previous !== undefined && next.spec === previous.spec) return errors;
-    if (previous !== undefined) checkChange(errors, next.spec, previous.spec);
+    if (previous !== undefined) checkUpdate(errors, next.spec, previous.spec);
     checkSpec(errors, next.spec);
     return errors;
   },
@@ -44,8 +44,8 @@ export const validateService = validateMetadata<Service>(
 const isHeadless = ({ clusterIPs, clusterIP }: ServiceSpec): boolean =>
   clusterIPs?.length === 1 ? clusterIPs[0] === 'None' : clusterIP === 'None';
 
-/** The address that a Service got stays its own, unless it stops or starts having one. */
-function checkChange(errors: Errors, next: ServiceSpec, previous: ServiceSpec): void {
+/** Rejects changes to the cluster IP, except when the type changes to or from ExternalName. */
+function checkUpdate(errors: Errors, next: ServiceSpec, previous: ServiceSpec): void {
   if (next.type !== 'ExternalName' && previous.type !== 'ExternalName') {
     const [before, after] = [previous.clusterIPs ?? [], next.clusterIPs ?? []];
     if (before[0] !== undefined && after[0] !== before[0]) {

@@ -17,7 +17,7 @@ export const serviceAccount = defineKind<ServiceAccount>({
   verbs: storedVerbs,
   subresources: ['token'],
   schema: 'io.k8s.api.core.v1.ServiceAccount',
-  // Of a secret's reference only the name is kept.
+  // Keeps only the name of each Secret reference.
   prepare: (next) =>
     next.secrets?.some((one) => Object.keys(one).length > 1)
       ? { ...next, secrets: next.secrets.map(({ name }) => (name === undefined ? {} : { name })) }

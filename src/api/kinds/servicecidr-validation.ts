@@ -1,4 +1,4 @@
-/** Ranges of Services' addresses. Follows pkg/apis/networking/validation/validation.go. */
+/** Validates ServiceCIDRs and IPAddresses. Follows pkg/apis/networking/validation/validation.go. */
 import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid, required } from '../field.ts';
 import { goText } from '../../lib/go/text.ts';
@@ -45,7 +45,7 @@ export const validateServiceCidr = validateMetadata<ServiceCIDR>(
 const nameIsIp = (name: string): readonly string[] =>
   isIp(name) ? [] : ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
 
-/** No path of the API may be read from it (pkg/api/validation/path). */
+/** Returns errors if the name is not safe as one URL path segment (pkg/api/validation/path). */
 function segment(name: string): readonly string[] {
   if (name === '.' || name === '..') return [`may not be '${name}'`];
   return ['/', '%'].filter((one) => name.includes(one)).map((one) => `may not contain '${one}'`);

@@ -1,6 +1,6 @@
 /**
- * What the server fills into sources that Pods' volumes and PersistentVolumes have in common.
- * Follows pkg/apis/core/v1/defaults.go (SetDefaults_*VolumeSource).
+ * Defaults of the volume sources that Pods and PersistentVolumes share. Follows
+ * pkg/apis/core/v1/defaults.go (SetDefaults_*VolumeSource).
  */
 import type { PersistentVolume, Volume } from '../types.gen.ts';
 import { fill, fillAbsent, mapField } from './path-copy.ts';
@@ -16,7 +16,7 @@ export function sourceDefaults<
   return rareDefaults(next) as T;
 }
 
-/** Sources that hardly anybody uses any more. */
+/** Defaults of rarely used legacy sources. */
 function rareDefaults(volume: Pick<Volume, Shared>): Pick<Volume, Shared> {
   let next = mapField(volume, 'iscsi', (source) => fill(source, { iscsiInterface: 'default' }));
   next = mapField(next, 'rbd', (source) =>

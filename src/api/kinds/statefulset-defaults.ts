@@ -36,6 +36,6 @@ function strategyDefaults(strategy: Strategy): Strategy {
   return mapField(next, 'rollingUpdate', (rolling) => fillAbsent(rolling, { partition: 0 }));
 }
 
-/** Written as whole claims, kind and all. */
+/** Claim templates are serialized as complete claims, with apiVersion and kind. */
 const claimTemplateDefaults = (claim: PersistentVolumeClaim): PersistentVolumeClaim =>
   fill(claimDefaults(claim), { apiVersion: 'v1', kind: 'PersistentVolumeClaim' });

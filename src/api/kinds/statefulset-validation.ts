@@ -30,7 +30,7 @@ export const validateStatefulSet = validateMetadata<StatefulSet>(
     }
     if (previous !== undefined && next.spec === previous.spec) return errors;
     checkSpec(errors, next.spec);
-    if (previous !== undefined) checkChange(errors, next.spec, previous.spec);
+    if (previous !== undefined) checkUpdate(errors, next.spec, previous.spec);
     return errors;
   },
 );
@@ -53,7 +53,7 @@ function checkSpec(errors: Errors, spec: StatefulSetSpec): void {
   if (spec.serviceName) checkRule(errors, 'spec.serviceName', spec.serviceName, isDnsLabel);
   checkWorkloadSelector(errors, spec.selector, 'spec.selector', 'statefulset');
   checkSelects(errors, spec.selector, spec.template, 'spec.template');
-  // Its volumes are not all there yet, so upstream leaves the Pods' spec to the Pods.
+  // Like upstream, skip the Pod spec: it lacks the volumes from the claim templates.
   checkTemplateMetadata(errors, spec.template, 'spec.template');
   checkRunningTemplate(errors, spec.template, 'spec.template', 'StatefulSet');
 }
@@ -67,7 +67,7 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec)
       errors.push(
         invalid(
           `${path}.rollingUpdate`,
-          // Go's own words for it; its other field is behind a gate that is closed.
+          // The struct in Go syntax. MaxUnavailable is nil because its feature gate is off.
           goText(
             `apps.RollingUpdateStatefulSetStrategy{Partition:${rollingUpdate.partition ?? 0}, ` +
               'MaxUnavailable:(*intstr.IntOrString)(nil)}',
@@ -89,8 +89,7 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec)
   }
 }
 
-/** What may change. */
-const open = [
+const mutableFields = [
   'replicas',
   'ordinals',
   'template',
@@ -100,9 +99,9 @@ const open = [
   'minReadySeconds',
 ] as const;
 
-function checkChange(errors: Errors, next: StatefulSetSpec, previous: StatefulSetSpec): void {
+function checkUpdate(errors: Errors, next: StatefulSetSpec, previous: StatefulSetSpec): void {
   const munged: Record<string, unknown> = { ...next };
-  for (const name of open) munged[name] = previous[name];
+  for (const name of mutableFields) munged[name] = previous[name];
   if (isDeepEqual(munged, previous)) return;
   errors.push(
     forbidden(

@@ -1,6 +1,4 @@
-/**
- * What the server fills into PersistentVolumes and claims. Follows pkg/apis/core/v1/defaults.go.
- */
+/** Defaults of PersistentVolumes and claims. Follows pkg/apis/core/v1/defaults.go. */
 import type { PersistentVolume, PersistentVolumeClaim } from '../types.gen.ts';
 import { fill, fillAbsent, mapField, withField } from './path-copy.ts';
 import { claimSpecDefaults } from './pod/claim-defaults.ts';
@@ -23,7 +21,7 @@ export function volumeDefaults(object: PersistentVolume): PersistentVolume {
   );
 }
 
-/** Go writes this one pointer even when it is nil. */
+/** Go serializes this pointer even when it is nil. */
 const secretNamespace = (spec: PersistentVolume['spec']): PersistentVolume['spec'] =>
   mapField(spec, 'azureFile', (source) =>
     'secretNamespace' in source ? source : { ...source, secretNamespace: null as never },

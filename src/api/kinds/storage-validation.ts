@@ -109,7 +109,7 @@ function checkStorage(errors: Errors, { hostPath, nfs, local, csi }: PersistentV
   }
 }
 
-/** A volume stays where it is. */
+/** Rejects changes to a volume's source, mode and node affinity. */
 function checkVolumeChange(
   errors: Errors,
   next: PersistentVolumeSpec,
@@ -146,7 +146,7 @@ export const validateClaim = validateMetadata<PersistentVolumeClaim>(
   },
 );
 
-/** Once made, a claim can only be bound, grow, or get the class that it did not have. */
+/** An update can only bind the claim, resize it, or set a class that it did not have. */
 function checkClaimChange(
   errors: Errors,
   { spec }: PersistentVolumeClaim,

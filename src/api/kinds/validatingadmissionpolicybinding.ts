@@ -2,7 +2,7 @@ import { defineKind } from '../kind.ts';
 import type { ValidatingAdmissionPolicyBinding } from '../types.gen.ts';
 import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
 import { validatePolicyBinding } from './policy-validation.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 import { policyBindingDefaults } from './webhook-defaults.ts';
 
 export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPolicyBinding>({
@@ -18,7 +18,7 @@ export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPo
   subresources: [],
   schema: 'io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding',
   defaults: policyBindingDefaults,
-  prepare: prepareCounted<ValidatingAdmissionPolicyBinding>(({ spec }) => spec),
+  prepare: prepareWithGeneration<ValidatingAdmissionPolicyBinding>(({ spec }) => spec),
   validate: validatePolicyBinding,
   columns: describeColumns<ValidatingAdmissionPolicyBinding>(
     'validatingadmissionpolicybindings.admissionregistration.k8s.io',

@@ -3,7 +3,7 @@ import { nameIsDnsSubdomain } from '../names.ts';
 import type { ValidatingWebhookConfiguration } from '../types.gen.ts';
 import { ageColumn, describeColumns, integer, nameColumn } from './columns.ts';
 import { validateMetadata } from './metadata.ts';
-import { prepareCounted, storedVerbs } from './strategy.ts';
+import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 import { validatingDefaults } from './webhook-defaults.ts';
 import { webhookErrors } from './webhook-validation.ts';
 
@@ -20,7 +20,7 @@ export const validatingWebhookConfiguration = defineKind<ValidatingWebhookConfig
   subresources: [],
   schema: 'io.k8s.api.admissionregistration.v1.ValidatingWebhookConfiguration',
   defaults: validatingDefaults,
-  prepare: prepareCounted<ValidatingWebhookConfiguration>(({ webhooks }) => webhooks),
+  prepare: prepareWithGeneration<ValidatingWebhookConfiguration>(({ webhooks }) => webhooks),
   validate: validateMetadata<ValidatingWebhookConfiguration>(
     { namespaced: false, name: nameIsDnsSubdomain },
     webhookErrors,

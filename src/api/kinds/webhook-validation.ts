@@ -1,5 +1,5 @@
 /**
- * Admission webhooks, and the rules by which they and policies pick requests.
+ * Validates admission webhooks, and the rules by which webhooks and policies match requests.
  * Follows pkg/apis/admissionregistration/validation/validation.go.
  */
 import { at, child, duplicate, invalid, required } from '../field.ts';
@@ -8,7 +8,7 @@ import type { MatchResources, MutatingWebhook, RuleWithOperations } from '../typ
 import { checkAmong, checkRequired, checkRule, type Errors } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 
-/** Of both kinds of configuration. */
+/** Validates a mutating or validating webhook configuration. */
 export function webhookErrors({
   webhooks = [],
 }: {
@@ -77,8 +77,8 @@ function checkClient(
       if (!service[field])
         errors.push(required(`${path}.service.${field}`, `service ${field} is required`));
     }
-    for (const words of isPortNumber(service.port ?? 443))
-      errors.push(invalid(`${path}.service.port`, service.port, `port is not valid: ${words}`));
+    for (const detail of isPortNumber(service.port ?? 443))
+      errors.push(invalid(`${path}.service.port`, service.port, `port is not valid: ${detail}`));
     if (service.path) checkRule(errors, `${path}.service.path`, service.path, isServicePath);
   } else if (!url?.startsWith('https://')) {
     const scheme = /^\w+(?=:)/.exec(url ?? '')?.[0] ?? '';
@@ -100,7 +100,7 @@ function isServicePath(path: string): readonly string[] {
     ...segments.flatMap((segment, i) =>
       segment === ''
         ? [`segment[${i}] may not be empty`]
-        : isDnsSubdomain(segment).map((words) => `segment[${i}]: ${words}`),
+        : isDnsSubdomain(segment).map((detail) => `segment[${i}]: ${detail}`),
     ),
   ];
 }
@@ -116,7 +116,7 @@ function checkReviewVersions(errors: Errors, versions: readonly string[] = [], p
     errors.push(invalid(path, versions, 'must include at least one of v1, v1beta1'));
 }
 
-/** Which requests a webhook, a policy or its binding is for. */
+/** Validates the request matching rules of a webhook, a policy or a policy binding. */
 export function checkMatching(errors: Errors, match: MatchResources, path: string): void {
   checkAmong(errors, child(path, 'matchPolicy'), match.matchPolicy, ['Equivalent', 'Exact']);
   checkLabelSelector(errors, match.namespaceSelector, child(path, 'namespaceSelector'));
@@ -135,9 +135,9 @@ function checkRequestRules(
     for (const list of ['operations', 'apiGroups', 'apiVersions', 'resources'] as const) {
       const where = child(at(path, index), list);
       if (!rule[list]?.length) errors.push(required(where));
-      rule[list]?.forEach((word, i) => {
-        if (list === 'operations') checkAmong(errors, at(where, i), word, operations);
-        else if (list !== 'apiGroups') checkRequired(errors, at(where, i), word);
+      rule[list]?.forEach((value, i) => {
+        if (list === 'operations') checkAmong(errors, at(where, i), value, operations);
+        else if (list !== 'apiGroups') checkRequired(errors, at(where, i), value);
       });
     }
     checkAmong(errors, child(at(path, index), 'scope'), rule.scope, ['*', 'Cluster', 'Namespaced']);

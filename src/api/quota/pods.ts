@@ -3,7 +3,7 @@
  * needs in all, component-helpers resource (PodRequests, PodLimits).
  */
 import { computeQos } from '../kinds/pod/qos.ts';
-import { isPodFinished, isSidecar } from '../kinds/pod/facts.ts';
+import { isPodFinished, isSidecar } from '../kinds/pod/utils.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { type Quantity, quantityOf } from '../quantity.ts';
 import type { Container, Pod, PodAffinityTerm } from '../types.gen.ts';

@@ -1,5 +1,5 @@
 /**
- * A Pod's quality of service, from its containers' requests and limits of CPU and memory.
+ * A Pod's quality of service class, from its containers' CPU and memory requests and limits.
  * Follows pkg/apis/core/v1/helper/qos/qos.go.
  */
 import { compareQuantities, addQuantities, parseQuantity, type Quantity } from '../../quantity.ts';
@@ -7,21 +7,21 @@ import type { Container, Pod } from '../../types.gen.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
-const computed = ['cpu', 'memory'] as const;
+const qosResources = ['cpu', 'memory'] as const;
 
-/** The class that the status says, or else the one that the spec implies. */
+/** Returns the class in the status, or else computes it from the spec. */
 export const qosOf = (pod: Pod): QosClass =>
   (pod.status?.qosClass as QosClass | undefined) ?? computeQos(pod);
 
-/** The class that the spec implies. */
+/** Computes the class from the spec. */
 export function computeQos({ spec }: Pod): QosClass {
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
-  if (containers.every(isModest)) return 'BestEffort';
+  if (containers.every(hasNoResources)) return 'BestEffort';
   const requests: Record<string, Quantity> = {};
   const limits: Record<string, Quantity> = {};
   let isGuaranteed = true;
   for (const { resources } of containers) {
-    for (const name of computed) {
+    for (const name of qosResources) {
       sum(requests, name, resources?.requests?.[name]);
       if (!sum(limits, name, resources?.limits?.[name])) isGuaranteed = false;
     }
@@ -30,10 +30,10 @@ export function computeQos({ spec }: Pod): QosClass {
   return isGuaranteed && sameAmounts(requests, limits) ? 'Guaranteed' : 'Burstable';
 }
 
-const isModest = ({ resources }: Container): boolean =>
+const hasNoResources = ({ resources }: Container): boolean =>
   resources?.requests === undefined && resources?.limits === undefined;
 
-/** Adds a positive amount; false if there is none. */
+/** Adds the amount to `total` if it is positive. Returns whether it was added. */
 function sum(total: Record<string, Quantity>, name: string, text: string | undefined): boolean {
   if (text === undefined) return false;
   const quantity = parseQuantity(text);
@@ -44,7 +44,7 @@ function sum(total: Record<string, Quantity>, name: string, text: string | undef
 }
 
 function sameAmounts(a: Record<string, Quantity>, b: Record<string, Quantity>): boolean {
-  return computed.every((name) => {
+  return qosResources.every((name) => {
     const [one, other] = [a[name], b[name]];
     if (one === undefined || other === undefined) return one === other;
     return compareQuantities(one, other) === 0;

@@ -1,5 +1,5 @@
 /**
- * What a Pod refers to by name in its namespace. Follows pkg/api/v1/pod/util.go
+ * Finds a Pod's references to other objects in its namespace. Follows pkg/api/v1/pod/util.go
  * (VisitPodSecretNames, VisitPodConfigmapNames).
  */
 import type { Container, Pod, Volume } from '../../types.gen.ts';

@@ -5,20 +5,20 @@
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { ContainerStatus, Pod } from '../../types.gen.ts';
 import { since } from '../columns.ts';
-import { isPodFinished, isPodReady, isSidecar, podCondition } from './facts.ts';
+import { isPodFinished, isPodReady, isSidecar, podCondition } from './utils.ts';
 
-/** What a row says of a Pod. */
+/** The values of a Pod's row in `kubectl get pods`. */
 export interface PodSummary {
   readonly ready: number;
   readonly total: number;
-  /** What the STATUS column shows. */
+  /** The text of the STATUS column. */
   readonly reason: string;
   readonly restarts: number;
   /** RFC 3339; absent when nothing restarted. */
   readonly lastRestart: string | undefined;
 }
 
-// Three columns ask for the same summary of the same frozen Pod.
+// A cache, because three columns need the summary of the same frozen Pod.
 const summaries = new WeakMap<Pod, PodSummary>();
 
 export function podSummary(pod: Pod): PodSummary {
@@ -29,7 +29,7 @@ export function podSummary(pod: Pod): PodSummary {
   return summary;
 }
 
-/** `3 (2m6s ago)`. */
+/** Formats the RESTARTS column: `3 (2m6s ago)`. */
 export function restartsText(pod: Pod, nowMs: number): string {
   const { restarts, lastRestart } = podSummary(pod);
   if (restarts === 0 || lastRestart === undefined) return `${restarts}`;
@@ -72,7 +72,7 @@ function endReason(pod: Pod, reason: string): string {
   return isPodFinished(pod) ? reason : 'Terminating';
 }
 
-/** Walks init containers up to the first that is not done; true if there is one. */
+/** Counts init containers up to the first unfinished one. Returns whether there is one. */
 function tallyInit(pod: Pod, sidecars: Set<string>, tally: Tally, side: Tally): boolean {
   const statuses = pod.status?.initContainerStatuses ?? [];
   for (const [index, status] of statuses.entries()) {
@@ -101,7 +101,7 @@ function initReason({ state }: ContainerStatus): string | undefined {
 const exitText = ({ signal, exitCode }: { signal?: number; exitCode: number }): string =>
   signal ? `Signal:${signal}` : `ExitCode:${exitCode}`;
 
-/** Backwards, so that the first container's trouble is the one that is shown. */
+/** Iterates backwards, so that the first container's reason is the one shown. */
 function tallyContainers(pod: Pod, tally: Tally): void {
   let hasRunning = false;
   const statuses = pod.status?.containerStatuses ?? [];

@@ -1,7 +1,4 @@
-/**
- * What happens to a Pod before it is written.
- * Follows pkg/registry/core/pod/strategy.go.
- */
+/** Prepares a Pod for a write. Follows pkg/registry/core/pod/strategy.go. */
 import { isDeepEqual } from '../../equal.ts';
 import type { WriteContext } from '../../kind.ts';
 import type { Pod, PodStatus } from '../../types.gen.ts';
@@ -29,7 +26,7 @@ export function preparePod(
   return withGeneration(kept, isChanged ? generation + 1 : generation);
 }
 
-/** Through its subresource, nothing but the ephemeral containers changes. */
+/** A write to `ephemeralcontainers` changes only the ephemeral containers. */
 function onlyEphemeral({ metadata, spec }: Pod, previous: Pod): Pod {
   const { resourceVersion, managedFields } = metadata;
   const kept = { ...previous.metadata, resourceVersion, managedFields };
@@ -41,7 +38,7 @@ function onlyEphemeral({ metadata, spec }: Pod, previous: Pod): Pod {
   };
 }
 
-/** Through `resize`, nothing but the resources of containers changes. */
+/** A write to `resize` changes only the resources of containers. */
 function onlyResources({ metadata, spec }: Pod, previous: Pod): Pod {
   const { resourceVersion, managedFields } = metadata;
   const kept = { ...previous.metadata, resourceVersion, managedFields };
@@ -71,7 +68,7 @@ const gated = {
   message: 'Scheduling is blocked due to non-empty scheduling gates',
 } as unknown as NonNullable<PodStatus['conditions']>[number];
 
-/** Status writes leave the wish alone, and who owns the Pod; its class of service is settled. */
+/** A status write keeps the spec, the owner references, the deletion time and the QoS class. */
 function prepareStatus(next: Pod, previous: Pod): Pod {
   const { ownerReferences, deletionTimestamp } = previous.metadata;
   let metadata = next.metadata;

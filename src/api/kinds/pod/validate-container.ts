@@ -1,6 +1,6 @@
 /**
- * What a container must look like.
- * Follows pkg/apis/core/validation/validation.go (validateContainerCommon and what it calls).
+ * Validates a container. Follows pkg/apis/core/validation/validation.go (validateContainerCommon
+ * and its callees).
  */
 import { at, child, duplicate, invalid, notSupported, required } from '../../field.ts';
 import { goText } from '../../../lib/go/text.ts';
@@ -37,7 +37,7 @@ import type { VolumeTable } from './validate-volume.ts';
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const messagePolicies = ['File', 'FallbackToLogsOnError'];
 
-/** What is common to regular, init and ephemeral containers. */
+/** Runs the checks that apply to regular, init and ephemeral containers. */
 export function checkContainer(
   errors: Errors,
   container: Container,

@@ -7,7 +7,7 @@ import { isDnsSubdomainWithUnderscore } from '../../names.ts';
 import type { PodDNSConfig, PodSpec } from '../../types.gen.ts';
 import { checkRule, type Errors, ipMessage, isIp } from '../checks.ts';
 
-/** A Pod's own resolver settings; `dnsPolicy: None` needs them. */
+/** Validates `dnsConfig`, which is required with `dnsPolicy: None`. */
 export function checkDns(errors: Errors, { dnsConfig, dnsPolicy }: PodSpec, path: string): void {
   if (dnsPolicy === 'None') {
     if (dnsConfig === undefined) {

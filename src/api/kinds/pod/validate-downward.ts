@@ -1,6 +1,6 @@
 /**
- * References from a Pod to its own fields and resources (the downward API).
- * Follows pkg/apis/core/validation/validation.go (validateObjectFieldSelector and its neighbours).
+ * Validates a Pod's references to its own fields and resources (the downward API). Follows
+ * pkg/apis/core/validation/validation.go (validateObjectFieldSelector and related functions).
  */
 import { child, invalid, notSupported, required } from '../../field.ts';
 import { isQualifiedName } from '../../names.ts';
@@ -8,7 +8,7 @@ import type { ObjectFieldSelector, ResourceFieldSelector } from '../../types.gen
 import { checkRequired, checkRule, type Errors } from '../checks.ts';
 import { canonicalQuantity } from '../resource-list.ts';
 
-/** What environment variables may refer to. */
+/** The fields that environment variables can refer to. */
 export const envFieldPaths = [
   'metadata.name',
   'metadata.namespace',
@@ -20,7 +20,7 @@ export const envFieldPaths = [
   'status.podIP',
   'status.podIPs',
 ];
-/** What files of a downwardAPI volume may refer to. */
+/** The fields that files in a downwardAPI volume can refer to. */
 export const volumeFieldPaths = [
   'metadata.annotations',
   'metadata.labels',

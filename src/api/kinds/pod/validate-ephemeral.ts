@@ -1,6 +1,6 @@
 /**
- * Ephemeral containers: for looking into a Pod, not for running it.
- * Follows pkg/apis/core/validation/validation.go (validateEphemeralContainers).
+ * Validates ephemeral containers, which are added to a running Pod for debugging. Follows
+ * pkg/apis/core/validation/validation.go (validateEphemeralContainers).
  */
 import { at, child, duplicate, forbidden, notFoundValue } from '../../field.ts';
 import type { Container, EphemeralContainer, PodSpec } from '../../types.gen.ts';
@@ -28,7 +28,6 @@ const ephemeralFields = new Set([
   'targetContainerName',
 ]);
 
-/** Containers that were added to a running Pod. */
 export function checkEphemeralContainers(
   errors: Errors,
   spec: PodSpec,
@@ -56,7 +55,7 @@ function checkEphemeralFields(errors: Errors, container: EphemeralContainer, pat
   const message = 'cannot be set for an Ephemeral Container';
   for (const [name, value] of Object.entries(container)) {
     if (ephemeralFields.has(name) || value === undefined) continue;
-    // `resources: {}` is what the server itself fills in.
+    // Allow the `resources: {}` that defaulting adds.
     if (typeof value === 'object' && Object.keys(value as object).length === 0) continue;
     errors.push(forbidden(child(path, name), message));
   }

@@ -1,6 +1,6 @@
 /**
- * Files that volumes make of keys and fields, and paths inside volumes.
- * Follows pkg/apis/core/validation/validation.go (validateKeyToPath, validateDownwardAPIVolumeFile,
+ * Validates the files that volumes create from keys and fields, and paths inside volumes. Follows
+ * pkg/apis/core/validation/validation.go (validateKeyToPath, validateDownwardAPIVolumeFile,
  * validateLocalDescendingPath, …).
  */
 import { at, child, invalid, required } from '../../field.ts';
@@ -30,7 +30,7 @@ export function checkItems(
   }
 }
 
-/** Upstream names the volume, not the item. */
+/** Like upstream, reports errors at the volume's path, not the item's. */
 export function checkDownwardFile(errors: Errors, file: DownwardAPIVolumeFile, path: string): void {
   checkRequired(errors, child(path, 'path'), file.path);
   checkUnreservedPath(errors, child(path, 'path'), file.path);
@@ -52,7 +52,7 @@ export function checkDownwardFile(errors: Errors, file: DownwardAPIVolumeFile, p
   checkMode(errors, child(path, 'mode'), file.mode);
 }
 
-/** A relative path that stays below where it starts. */
+/** Requires a relative path without `..`. */
 export function checkDescendingPath(errors: Errors, path: string, target: string): void {
   if (target.startsWith('/')) errors.push(invalid(path, target, 'must be a relative path'));
   checkNoBacksteps(errors, path, target);

@@ -1,6 +1,7 @@
 /**
- * Where a Pod may run can still be narrowed while it has scheduling gates.
- * Follows pkg/apis/core/validation/validation.go (validateNodeSelectorMutation, validateNodeAffinityMutation).
+ * Validates updates to a Pod with scheduling gates, which may only narrow its choice of nodes.
+ * Follows pkg/apis/core/validation/validation.go (validateNodeSelectorMutation,
+ * validateNodeAffinityMutation).
  */
 import { isDeepEqual } from '../../equal.ts';
 import { at, invalid } from '../../field.ts';
@@ -11,7 +12,7 @@ import type { PodSpec } from '../../types.gen.ts';
 import type { Errors } from '../checks.ts';
 import { without } from '../path-copy.ts';
 
-/** Pushes what is more than narrowing, and gives `next` with the nodes of `before`. */
+/** Reports every change that is not a narrowing. Returns `withNodesOf(next, before)`. */
 export function checkNarrowed(errors: Errors, next: PodSpec, before: PodSpec): PodSpec {
   if (!matchesPairs(before.nodeSelector ?? {}, next.nodeSelector)) {
     errors.push(

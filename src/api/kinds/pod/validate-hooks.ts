@@ -1,6 +1,6 @@
 /**
- * Probes and life-cycle hooks.
- * Follows pkg/apis/core/validation/validation.go (validateProbe, validateLifecycle, …).
+ * Validates probes and lifecycle hooks. Follows pkg/apis/core/validation/validation.go
+ * (validateProbe, validateLifecycle, …).
  */
 import { child, forbidden, invalid, required } from '../../field.ts';
 import { isHttpHeaderName } from '../../names.ts';
@@ -20,7 +20,7 @@ import {
   type Errors,
 } from '../checks.ts';
 
-/** Life-cycle hooks and probes of a container that stays. */
+/** Validates the lifecycle hooks and probes of a regular or sidecar container. */
 export function checkHooks(
   errors: Errors,
   container: Container,
@@ -29,7 +29,7 @@ export function checkHooks(
 ): void {
   const { lifecycle, livenessProbe, readinessProbe, startupProbe } = container;
   if (lifecycle) checkLifecycle(errors, lifecycle, child(path, 'lifecycle'), graceSeconds);
-  if (livenessProbe) checkOnceProbe(errors, livenessProbe, child(path, 'livenessProbe'));
+  if (livenessProbe) checkSingleSuccessProbe(errors, livenessProbe, child(path, 'livenessProbe'));
   if (readinessProbe) {
     const probePath = child(path, 'readinessProbe');
     checkProbe(errors, readinessProbe, probePath);
@@ -43,7 +43,7 @@ export function checkHooks(
       );
     }
   }
-  if (startupProbe) checkOnceProbe(errors, startupProbe, child(path, 'startupProbe'));
+  if (startupProbe) checkSingleSuccessProbe(errors, startupProbe, child(path, 'startupProbe'));
 }
 
 function checkLifecycle(errors: Errors, lifecycle: Lifecycle, path: string, grace: number): void {
@@ -58,8 +58,8 @@ function checkLifecycle(errors: Errors, lifecycle: Lifecycle, path: string, grac
   }
 }
 
-/** Liveness and start-up are settled by one success. */
-function checkOnceProbe(errors: Errors, probe: Probe, path: string): void {
+/** Liveness and startup probes must have a `successThreshold` of 1. */
+function checkSingleSuccessProbe(errors: Errors, probe: Probe, path: string): void {
   checkProbe(errors, probe, path);
   if (probe.successThreshold !== 1) {
     errors.push(invalid(child(path, 'successThreshold'), probe.successThreshold ?? 0, 'must be 1'));

@@ -1,6 +1,6 @@
 /**
- * Where a container mounts volumes and block devices.
- * Follows pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices).
+ * Validates a container's volume mounts and block devices. Follows
+ * pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices).
  */
 import {
   at,
@@ -68,7 +68,7 @@ function checkMount(
   }
 }
 
-/** Upstream names the list, not the item, for what is wrong inside a sub-path. */
+/** Like upstream, reports an invalid sub-path at the list's path, not the item's. */
 function checkSubPaths(
   errors: Errors,
   { subPath, subPathExpr }: VolumeMount,

@@ -1,6 +1,6 @@
 /**
- * Volumes that join several sources.
- * Follows pkg/apis/core/validation/validation.go (validateProjectionSources).
+ * Validates projected volumes. Follows pkg/apis/core/validation/validation.go
+ * (validateProjectionSources).
  */
 import { at, child, forbidden, invalid } from '../../field.ts';
 import type { Volume, VolumeProjection } from '../../types.gen.ts';

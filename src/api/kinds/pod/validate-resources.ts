@@ -39,7 +39,7 @@ export function checkResources(
   }
 }
 
-// Go walks maps in any order; ours is by name.
+// Go iterates over maps in random order. Sorting by name keeps the errors deterministic.
 function sortedNames(list: List | undefined): readonly string[] {
   if (list === undefined) return [];
   const names = Object.keys(list);
@@ -58,7 +58,7 @@ function checkWholePages(errors: Errors, name: string, text: string, path: strin
   errors.push(invalid(path, text, `${text} is not positive integer multiple of ${name}`));
 }
 
-/** A quantity that may not be negative; whole where the resource comes in pieces. */
+/** Requires a non-negative quantity, and an integer for an extended resource. */
 export function checkQuantity(errors: Errors, name: string, text: string, path: string): void {
   if (quantityProblem(text) !== undefined) return;
   const { nanos } = parseQuantity(text);
@@ -68,7 +68,7 @@ export function checkQuantity(errors: Errors, name: string, text: string, path: 
   }
 }
 
-/** `vendor.example/thing`: counted in whole pieces, never shared. */
+/** Whether this is an extended resource, such as `vendor.example/thing`. */
 const isExtended = (name: string): boolean =>
   name.includes('/') && !name.includes('kubernetes.io/');
 
@@ -79,9 +79,9 @@ function checkAgainstLimit(
   path: string,
 ): void {
   const [limit, request = '0'] = [limits?.[name], requests?.[name]];
-  const isShared = !isExtended(name) && !name.startsWith('hugepages-');
+  const canOvercommit = !isExtended(name) && !name.startsWith('hugepages-');
   if (limit === undefined) {
-    if (!isShared) {
+    if (!canOvercommit) {
       errors.push(
         required(child(path, 'limits'), 'Limit must be set for non overcommitable resources'),
       );
@@ -90,8 +90,8 @@ function checkAgainstLimit(
   }
   if (limit === request || quantityProblem(limit) || quantityProblem(request)) return;
   const order = compareQuantities(parseQuantity(request), parseQuantity(limit));
-  if (order === 0 || (isShared && order < 0)) return;
-  const rule = isShared ? 'less than or equal to' : 'equal to';
+  if (order === 0 || (canOvercommit && order < 0)) return;
+  const rule = canOvercommit ? 'less than or equal to' : 'equal to';
   errors.push(
     invalid(child(path, 'requests'), request, `must be ${rule} ${name} limit of ${limit}`),
   );

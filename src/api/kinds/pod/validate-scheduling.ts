@@ -1,6 +1,6 @@
 /**
- * Where a Pod may run: affinity, tolerations, spreading.
- * Follows pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
+ * Validates affinity, tolerations and topology spread. Follows
+ * pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
  * validateTopologySpreadConstraints).
  */
 import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../../field.ts';
@@ -51,7 +51,7 @@ export function checkNodeSelector(errors: Errors, selector: NodeSelector, path: 
   }
   for (const [index, term] of terms.entries()) {
     checkNodeTerm(errors, term, at(termsPath, index));
-    // Only what is required must be a value that a label can have.
+    // Only required terms, not preferred ones, must use valid label values.
     for (const [i, { values = [] }] of (term.matchExpressions ?? []).entries()) {
       const where = `${at(termsPath, index)}.matchExpressions[${i}].values`;
       values.forEach((value, j) => checkRule(errors, at(where, j), value, isLabelValue));

@@ -16,17 +16,18 @@ import type {
 import { checkAmong, checkShared, type Errors } from '../checks.ts';
 import { checkNoBacksteps } from './validate-files.ts';
 
-/** A container's. */
+/** Validates a container's security context. */
 export function checkSecurityContext(errors: Errors, context: SecurityContext, path: string): void {
   checkId(errors, child(path, 'runAsUser'), context.runAsUser);
   checkId(errors, child(path, 'runAsGroup'), context.runAsGroup);
   checkAmong(errors, child(path, 'procMount'), context.procMount, ['Default', 'Unmasked']);
   checkProfiles(errors, context, path);
-  const isMighty = context.privileged || context.capabilities?.add?.includes('CAP_SYS_ADMIN');
-  if (isMighty && context.allowPrivilegeEscalation === false) refuseMight(errors, context, path);
+  const isPrivileged = context.privileged || context.capabilities?.add?.includes('CAP_SYS_ADMIN');
+  if (isPrivileged && context.allowPrivilegeEscalation === false)
+    reportEscalationConflict(errors, context, path);
 }
 
-function refuseMight(errors: Errors, context: SecurityContext, path: string): void {
+function reportEscalationConflict(errors: Errors, context: SecurityContext, path: string): void {
   const refuse = (what: string) =>
     errors.push(
       invalid(
@@ -40,7 +41,7 @@ function refuseMight(errors: Errors, context: SecurityContext, path: string): vo
     refuse('`capabilities.Add` CAP_SYS_ADMIN');
 }
 
-/** A Pod's, with what it shares with its node. */
+/** Validates a Pod's security context and its use of the host's PID namespace. */
 export function checkPodSecurityContext(errors: Errors, spec: PodSpec, path: string): void {
   const context = spec.securityContext;
   if (context === undefined) return;
@@ -74,7 +75,7 @@ function checkPodContext(errors: Errors, context: PodSecurityContext, path: stri
   checkAmong(errors, child(path, 'seLinuxChangePolicy'), labels, ['Recursive']);
 }
 
-/** A user or group. */
+/** Validates a user or group ID. */
 function checkId(errors: Errors, path: string, id: number | undefined): void {
   if (id === undefined) return;
   for (const message of isUserId(id)) errors.push(invalid(path, id, message));

@@ -1,6 +1,6 @@
 /**
- * What the spec of a Pod or of a Pod template must look like.
- * Follows pkg/apis/core/validation/validation.go (ValidatePodSpec).
+ * Validates the spec of a Pod or Pod template. Follows pkg/apis/core/validation/validation.go
+ * (ValidatePodSpec).
  */
 import { at, child, duplicate, forbidden, invalid, required } from '../../field.ts';
 import { isDnsLabel, isDnsSubdomain, isQualifiedName, rangeMessage } from '../../names.ts';

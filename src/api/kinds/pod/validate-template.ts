@@ -1,7 +1,6 @@
 /**
- * What a workload's selector and Pod template must look like.
- * Follows pkg/apis/core/validation (ValidatePodTemplateSpec) and pkg/apis/apps/validation
- * (ValidatePodTemplateSpecForReplicaSet).
+ * Validates a workload's selector and Pod template. Follows pkg/apis/core/validation
+ * (ValidatePodTemplateSpec) and pkg/apis/apps/validation (ValidatePodTemplateSpecForReplicaSet).
  */
 import { at, child, forbidden, invalid, notSupported, required } from '../../field.ts';
 import { goQuote, goStringMap, goStrings, goText } from '../../../lib/go/text.ts';
@@ -12,7 +11,7 @@ import type { Errors } from '../checks.ts';
 import { checkLabelSelector, isEmptySelector, selectsLabels } from '../label-selector.ts';
 import { checkPodSpec } from './validate-spec.ts';
 
-/** Labels and annotations only: all that is checked of a StatefulSet's template. */
+/** Validates a template's labels and annotations. StatefulSets skip the template's Pod spec. */
 export function checkTemplateMetadata(
   errors: Errors,
   { metadata }: PodTemplateSpec,
@@ -38,7 +37,7 @@ export function checkPodTemplate(errors: Errors, template: PodTemplateSpec, path
 
 const mismatch = '`selector` does not match template `labels`';
 
-/** The labels of a template that its own workload would not select. */
+/** Requires the workload's selector to match its template's labels. */
 export function checkSelects(
   errors: Errors,
   selector: LabelSelector | undefined,
@@ -50,7 +49,7 @@ export function checkSelects(
   errors.push(invalid(child(path, 'metadata.labels'), goText(goStringMap(labels)), mismatch));
 }
 
-/** A selector that must be there and must select something in particular. */
+/** Requires a valid, non-empty selector. */
 export function checkWorkloadSelector(
   errors: Errors,
   selector: LabelSelector | undefined,
@@ -82,7 +81,7 @@ export function goLabelSelector({ matchLabels, matchExpressions }: LabelSelector
   );
 }
 
-/** Template of a workload that keeps its Pods running. `owner` as the text says it. */
+/** Validates the template of a long-running workload. `owner` is the kind's name in the error. */
 export function checkRunningTemplate(
   errors: Errors,
   template: PodTemplateSpec,
@@ -119,7 +118,7 @@ export function checkSharedDisks(errors: Errors, template: PodTemplateSpec, path
   }
 }
 
-/** Selector and template of ReplicaSets and Deployments. */
+/** Validates the selector and template of a ReplicaSet or Deployment. */
 export function checkReplicated(
   errors: Errors,
   spec: { selector?: LabelSelector; template?: PodTemplateSpec; replicas?: number },

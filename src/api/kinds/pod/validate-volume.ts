@@ -1,6 +1,6 @@
 /**
- * What a Pod's volumes must look like.
- * Follows pkg/apis/core/validation/validation.go (ValidateVolumes, validateVolumeSource).
+ * Validates a Pod's volumes. Follows pkg/apis/core/validation/validation.go (ValidateVolumes,
+ * validateVolumeSource).
  */
 import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../../field.ts';
 import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
@@ -10,12 +10,12 @@ import { checkClaimSpec } from '../claim-spec-validation.ts';
 import { checkDownwardFile, checkItems, checkMode, checkNoBacksteps } from './validate-files.ts';
 import { checkProjected } from './validate-projected.ts';
 
-/** The volumes that are well-formed, by name: what mounts may refer to. */
+/** The valid volumes by name. Mounts can refer only to these. */
 export type VolumeTable = ReadonlyMap<string, Volume>;
 
 const noVolumes: VolumeTable = new Map();
 
-/** Pushes what is wrong and returns the volumes that are right. */
+/** Appends errors for invalid volumes and returns the valid ones. */
 export function checkVolumes(
   errors: Errors,
   volumes: readonly Volume[] | undefined,
@@ -40,7 +40,7 @@ export function checkVolumes(
 type SourceCheck = (errors: Errors, source: never, path: string) => void;
 type SourceName = Exclude<keyof Volume, 'name'>;
 
-/** In the order in which upstream looks at them: later ones of two are the forbidden ones. */
+/** In upstream's order. If a volume has several sources, all but the first are forbidden. */
 const sources: readonly (readonly [SourceName, SourceCheck])[] = [
   ['emptyDir', checkEmptyDir],
   ['hostPath', checkHostPath as SourceCheck],
@@ -123,13 +123,13 @@ function checkEmptyDir(errors: Errors, { sizeLimit }: EmptyDirVolumeSource, path
   );
 }
 
-/** The driver's name, of a Pod's volume or a PersistentVolume. */
+/** Validates the CSI driver name of a Pod's volume or a PersistentVolume. */
 export function checkCsiDriver(errors: Errors, { driver }: { driver: string }, path: string): void {
   checkRequired(errors, child(path, 'driver'), driver);
   checkRule(errors, child(path, 'driver'), driver, (name) => isDnsSubdomain(name.toLowerCase()));
 }
 
-/** A path on the node, of a Pod's volume or a PersistentVolume. */
+/** Validates the host path of a Pod's volume or a PersistentVolume. */
 export function checkHostPath(
   errors: Errors,
   { path: hostPath, type = '' }: NonNullable<Volume['hostPath']>,
@@ -162,7 +162,7 @@ function checkConfigMap(
   checkItems(errors, items, child(path, 'items'));
 }
 
-/** An export of a server, of a Pod's volume or a PersistentVolume. */
+/** Validates the NFS source of a Pod's volume or a PersistentVolume. */
 export function checkNfs(
   errors: Errors,
   { server, path: exported }: NonNullable<Volume['nfs']>,

@@ -1,7 +1,6 @@
 /**
- * What a Pod must look like, and what of it may change.
- * Follows pkg/apis/core/validation/validation.go (ValidatePodCreate, ValidatePodUpdate,
- * ValidatePodStatusUpdate).
+ * Validates new Pods and Pod updates. Follows pkg/apis/core/validation/validation.go
+ * (ValidatePodCreate, ValidatePodUpdate, ValidatePodStatusUpdate).
  */
 import { isDeepEqual } from '../../equal.ts';
 import { at, child, forbidden, invalid, required, type FieldError } from '../../field.ts';
@@ -12,7 +11,7 @@ import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.gen.t
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkFinalizerNames } from '../metadata.ts';
-import { amountOf } from './facts.ts';
+import { amountOf } from './utils.ts';
 import { computeQos, qosOf } from './qos.ts';
 import { checkNarrowed } from './validate-gated.ts';
 import { checkPodSpec } from './validate-spec.ts';
@@ -79,7 +78,7 @@ function checkNoTokens(errors: Errors, { volumes }: PodSpec): void {
 
 function checkUpdate(errors: Errors, next: Pod, previous: Pod): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
-  // What was valid and has not changed is valid still.
+  // An unchanged spec is still valid.
   if (next.spec === previous.spec) return;
   checkMetadataAndSpec(errors, next);
   for (const list of ['containers', 'initContainers'] as const) {
@@ -91,7 +90,7 @@ function checkUpdate(errors: Errors, next: Pod, previous: Pod): void {
   const placed = previous.spec.schedulingGates?.length
     ? checkNarrowed(errors, next.spec, previous.spec)
     : next.spec;
-  const wanted = munged(placed, previous.spec);
+  const wanted = withMutableFieldsReset(placed, previous.spec);
   if (isDeepEqual(wanted, previous.spec)) return;
   const text = `pod updates may not change fields other than ${updatable}`;
   errors.push(forbidden('spec', `${text}\n${podSpecDiff(previous.spec, wanted)}`));
@@ -137,7 +136,7 @@ function checkResize(errors: Errors, next: Pod, previous: Pod): void {
     errors.push(invalid('spec', qos, 'Pod QOS Class may not change as a result of resizing'));
 }
 
-/** Ephemeral containers only come. Follows ValidatePodEphemeralContainersUpdate. */
+/** Ephemeral containers can only be added. Follows ValidatePodEphemeralContainersUpdate. */
 function checkEphemeralUpdate(errors: Errors, next: Pod, previous: Pod): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
   if (previous.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
@@ -229,10 +228,10 @@ function checkGatesOnlyRemoved(errors: Errors, next: PodSpec, previous: PodSpec)
   }
 }
 
-/** `next` with all that may change put back: what still differs must not. */
-function munged(next: PodSpec, previous: PodSpec): PodSpec {
+/** Returns `next` with its mutable fields reset to `previous`. Any remaining diff is forbidden. */
+function withMutableFieldsReset(next: PodSpec, previous: PodSpec): PodSpec {
   const { activeDeadlineSeconds, tolerations, schedulingGates } = previous;
-  const isHealed =
+  const isGracePeriodFixed =
     (previous.terminationGracePeriodSeconds ?? 0) < 0 && next.terminationGracePeriodSeconds === 1;
   return {
     ...next,
@@ -240,7 +239,9 @@ function munged(next: PodSpec, previous: PodSpec): PodSpec {
     activeDeadlineSeconds,
     tolerations,
     schedulingGates,
-    ...(isHealed ? { terminationGracePeriodSeconds: previous.terminationGracePeriodSeconds } : {}),
+    ...(isGracePeriodFixed
+      ? { terminationGracePeriodSeconds: previous.terminationGracePeriodSeconds }
+      : {}),
   } as PodSpec;
 }
 
@@ -268,7 +269,7 @@ function checkStatusUpdate(errors: Errors, next: Pod, previous: Pod): void {
   }
 }
 
-/** A container that has finished for good does not come back to life. */
+/** Rejects a status update that restarts a container which has terminated for good. */
 function checkTransitions(
   errors: Errors,
   after: readonly ContainerStatus[],

@@ -1,6 +1,6 @@
 /**
- * What the server fills into a Pod's volumes, by source.
- * Follows pkg/apis/core/v1/defaults.go (SetDefaults_*VolumeSource).
+ * Defaults of a Pod's volumes, by source. Follows pkg/apis/core/v1/defaults.go
+ * (SetDefaults_*VolumeSource).
  */
 import type { PersistentVolumeClaimTemplate, Volume } from '../../types.gen.ts';
 import { fill, fillAbsent, mapField, mapItems } from '../path-copy.ts';
@@ -8,7 +8,7 @@ import { claimSpecDefaults } from './claim-defaults.ts';
 import { canonicalQuantity } from '../resource-list.ts';
 import { sourceDefaults } from '../source-defaults.ts';
 
-/** 0644, in decimal as JSON has it. */
+/** JSON shows this mode in decimal, as 420. */
 const fileMode = { defaultMode: 0o644 };
 const fieldRef = { apiVersion: 'v1' };
 

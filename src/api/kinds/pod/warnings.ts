@@ -1,6 +1,6 @@
 /**
- * What the server warns of in Pods and templates: deprecated, doubled, without effect.
- * Follows pkg/api/pod/warnings.go.
+ * Warnings about deprecated, duplicate or ineffective fields in Pods and Pod templates. Follows
+ * pkg/api/pod/warnings.go.
  */
 import { goQuote } from '../../../lib/go/text.ts';
 import { isDnsLabel } from '../../names.ts';
@@ -20,7 +20,7 @@ type Annotations = Readonly<Record<string, string>> | undefined;
 
 const none: readonly string[] = Object.freeze([]);
 
-/** Warnings on creating a Pod. */
+/** Returns the warnings for a new Pod. */
 export function podWarnings(pod: Pod): readonly string[] {
   const warnings: string[] = [];
   const wrong = isDnsLabel(pod.metadata.name);
@@ -38,12 +38,12 @@ interface Templated extends ApiObject {
   readonly spec?: { readonly template?: PodTemplateSpec };
 }
 
-/** Warnings on workloads whose name goes into their Pods' names. */
+/** Returns the warnings for a workload whose name becomes part of its Pods' names. */
 export function templateWarnings(object: Templated): readonly string[] {
   return [...podNameWarnings(object.metadata.name), ...templateOnlyWarnings(object)];
 }
 
-/** Of a name that Pods' names begin with. */
+/** Warns if a name that becomes the prefix of Pod names is not a DNS label. */
 export function podNameWarnings(name: string): readonly string[] {
   const wrong = isDnsLabel(name);
   if (wrong.length === 0) return none;
@@ -53,7 +53,7 @@ export function podNameWarnings(name: string): readonly string[] {
   ];
 }
 
-/** Warnings on what a template holds. */
+/** Returns the warnings for a workload's Pod template only. */
 export function templateOnlyWarnings(object: Templated): readonly string[] {
   return warningsOfTemplate(object.spec?.template, 'spec.template.');
 }
@@ -130,8 +130,8 @@ function collect(
     }
   }
   if (spec.volumes !== undefined) collectVolumes(warnings, prefix, spec.volumes);
-  collectDoubles(warnings, `${prefix}spec.hostAliases`, 'ip', spec.hostAliases, ({ ip }) => ip);
-  collectDoubles(
+  collectDuplicates(warnings, `${prefix}spec.hostAliases`, 'ip', spec.hostAliases, ({ ip }) => ip);
+  collectDuplicates(
     warnings,
     `${prefix}spec.imagePullSecrets`,
     'name',
@@ -142,7 +142,7 @@ function collect(
     if (name) continue;
     warnings.push(`${prefix}spec.imagePullSecrets[${index}].name: invalid empty name ""`);
   }
-  collectDoubles(warnings, `${prefix}spec.volumes`, 'name', spec.volumes, ({ name }) => name);
+  collectDuplicates(warnings, `${prefix}spec.volumes`, 'name', spec.volumes, ({ name }) => name);
   for (const list of ['initContainers', 'containers'] as const) {
     for (const [index, container] of (spec[list] ?? []).entries()) {
       const path = `${prefix}spec.${list}[${index}]`;
@@ -169,12 +169,12 @@ function collectAffinity(warnings: string[], prefix: string, spec: PodSpec): voi
   const terms = affinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const mandatory = `${base}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms`;
   const found = terms.map((term, index) => [`${mandatory}[${index}]`, term] as const);
-  const wishes = affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+  const preferredTerms = affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   const preferred = `${base}.preferredDuringSchedulingIgnoredDuringExecution`;
-  const wished = wishes.map(
+  const preferredByPath = preferredTerms.map(
     ({ preference }, index) => [`${preferred}[${index}].preference`, preference] as const,
   );
-  for (const [path, term] of [...found, ...wished]) {
+  for (const [path, term] of [...found, ...preferredByPath]) {
     for (const [index, { key }] of (term.matchExpressions ?? []).entries()) {
       const message = nodeLabels[key];
       if (message) warnings.push(`${path}.matchExpressions[${index}].key: ${key} is ${message}`);
@@ -189,21 +189,26 @@ function collectAffinity(warnings: string[], prefix: string, spec: PodSpec): voi
 }
 
 function collectNullSelectors(warnings: string[], prefix: string, spec: PodSpec): void {
-  const look = (path: string, { labelSelector }: PodAffinityTerm | TopologySpreadConstraint) => {
+  const warnIfNull = (
+    path: string,
+    { labelSelector }: PodAffinityTerm | TopologySpreadConstraint,
+  ) => {
     if (labelSelector) return;
     warnings.push(
       `${prefix}spec.${path}.labelSelector: a null labelSelector results in matching no pod`,
     );
   };
-  spec.topologySpreadConstraints?.forEach((one, i) => look(`topologySpreadConstraints[${i}]`, one));
+  spec.topologySpreadConstraints?.forEach((one, i) =>
+    warnIfNull(`topologySpreadConstraints[${i}]`, one),
+  );
   const when = 'DuringSchedulingIgnoredDuringExecution';
   for (const name of ['podAffinity', 'podAntiAffinity'] as const) {
     const terms = spec.affinity?.[name];
     terms?.[`required${when}`]?.forEach((term, i) =>
-      look(`affinity.${name}.required${when}[${i}]`, term),
+      warnIfNull(`affinity.${name}.required${when}[${i}]`, term),
     );
     terms?.[`preferred${when}`]?.forEach(({ podAffinityTerm }, i) =>
-      look(`affinity.${name}.preferred${when}[${i}].podAffinityTerm`, podAffinityTerm),
+      warnIfNull(`affinity.${name}.preferred${when}[${i}].podAffinityTerm`, podAffinityTerm),
     );
   }
 }
@@ -218,7 +223,7 @@ function collectVolumes(warnings: string[], prefix: string, volumes: readonly Vo
   }
 }
 
-function collectDoubles<T>(
+function collectDuplicates<T>(
   warnings: string[],
   path: string,
   field: string,
@@ -241,9 +246,10 @@ function collectEnv(warnings: string[], path: string, { env }: Container): void 
   const seen = new Set<string>();
   for (const [index, { name, value = '', valueFrom }] of env.entries()) {
     const reference = `$(${name})`;
-    // `$(X)123` builds on the earlier X, so that one is not lost.
-    const isBuiltOn = valueFrom === undefined && value !== reference && value.includes(reference);
-    if (seen.has(name) && !isBuiltOn) {
+    // A value like `$(X)123` uses the earlier X, so it does not hide it.
+    const usesPrevious =
+      valueFrom === undefined && value !== reference && value.includes(reference);
+    if (seen.has(name) && !usesPrevious) {
       warnings.push(
         `${path}.env[${index}]: hides previous definition of ${goQuote(name)}, ` +
           'which may be dropped when using apply',
@@ -255,7 +261,7 @@ function collectEnv(warnings: string[], path: string, { env }: Container): void 
 
 type Port = NonNullable<Container['ports']>[number];
 
-/** Ports are one Pod's, whichever container names them. */
+/** Compares the ports of all containers, because they share the Pod's network. */
 function collectPorts(warnings: string[], prefix: string, spec: PodSpec): void {
   const all: { readonly path: string; readonly port: Port }[] = [];
   for (const list of ['initContainers', 'containers'] as const) {

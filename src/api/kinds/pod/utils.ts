@@ -1,7 +1,7 @@
 /**
- * Questions that controllers, the scheduler and the kubelet ask of a Pod.
- * Follows pkg/api/v1/pod/util.go, pkg/controller/controller_utils.go and
- * component-helpers resource (PodRequests).
+ * Pod predicates and resource totals for controllers, the scheduler and the kubelet. Follows
+ * pkg/api/v1/pod/util.go, pkg/controller/controller_utils.go and component-helpers resource
+ * (PodRequests).
  */
 import { parseTime } from '../../../kernel/calendar.ts';
 import { quantityMillis, quantityValue } from '../../quantity.ts';
@@ -9,7 +9,7 @@ import type { Container, Pod, PodCondition, PodSpec } from '../../types.gen.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
 
-/** A Pod without a phase has not been seen by its strategy yet: it is pending. */
+/** Returns the phase. A Pod that has none yet counts as Pending. */
 export const podPhase = (pod: Pod): PodPhase => (pod.status?.phase ?? 'Pending') as PodPhase;
 
 /** Succeeded or Failed: no container will run again. */
@@ -20,7 +20,7 @@ export const isPodFinished = (pod: Pod): boolean => {
 
 export const isPodTerminating = (pod: Pod): boolean => pod.metadata.deletionTimestamp !== undefined;
 
-/** Counts as a replica: neither finished nor on its way out. */
+/** Whether the Pod counts as a replica: neither finished nor terminating. */
 export const isPodActive = (pod: Pod): boolean => !isPodFinished(pod) && !isPodTerminating(pod);
 
 export const podCondition = (pod: Pod, type: string): PodCondition | undefined =>
@@ -30,7 +30,7 @@ export const isPodReady = (pod: Pod): boolean => podCondition(pod, 'Ready')?.sta
 
 export const isPodScheduled = (pod: Pod): boolean => !!pod.spec?.nodeName;
 
-/** Ready for at least so long at `nowMs`. */
+/** Whether the Pod has been ready for at least `minReadySeconds` at `nowMs`. */
 export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number): boolean {
   const ready = podCondition(pod, 'Ready');
   if (ready?.status !== 'True') return false;
@@ -39,23 +39,24 @@ export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number)
   return since !== undefined && since + minReadySeconds * 1000 <= nowMs;
 }
 
-/** An init container that keeps running beside the others: a sidecar. */
+/** Whether an init container keeps running next to the regular containers. */
 export const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
 
-/** How the restarts of a container are decided: a sidecar's own policy, else its Pod's. */
+/** Returns a sidecar's own restart policy, or else the Pod's. */
 export const restartPolicyOf = (container: Container, spec: PodSpec): string =>
   container.restartPolicy ?? spec.restartPolicy ?? 'Always';
 
-/** Amounts by resource name: CPU in thousandths of a core, all else in whole units (bytes). */
+/** Amounts by resource name: CPU in millicores, everything else in whole units such as bytes. */
 export type Amounts = Readonly<Record<string, number>>;
 
 /**
- * What the scheduler reserves for a Pod: the sum over its containers and sidecars, or the greatest
- * need of an init container (with the sidecars started before it), whichever is more; and overhead.
+ * Returns the resources that the scheduler reserves for a Pod: overhead plus the larger of the sum
+ * over containers and sidecars, and the peak of any init container together with the sidecars
+ * started before it.
  */
 export const podRequests = (pod: Pod): Amounts => podAmounts(pod, 'requests');
 
-/** As `podRequests`, of limits. */
+/** Like `podRequests`, for limits. */
 export const podLimits = (pod: Pod): Amounts => podAmounts(pod, 'limits');
 
 function podAmounts({ spec }: Pod, side: 'requests' | 'limits'): Amounts {
@@ -77,7 +78,7 @@ function podAmounts({ spec }: Pod, side: 'requests' | 'limits'): Amounts {
   return total;
 }
 
-/** Overhead counts as a request always, as a limit only where there is a limit. */
+/** Adds overhead to every request, but only to limits that are set. */
 function addOverhead(
   total: Record<string, number>,
   spec: PodSpec | undefined,
@@ -91,7 +92,7 @@ function addOverhead(
   }
 }
 
-/** A quantity in the units of `Amounts`. */
+/** Converts a quantity to the units of `Amounts`. */
 export const amountOf = (resource: string, quantity: string): number =>
   resource === 'cpu' ? quantityMillis(quantity) : quantityValue(quantity);
 
