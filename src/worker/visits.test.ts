@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { DirectorHarness } from './testing.ts';
 
 test('a browser visit can be rewound, undone and saved like any other input', async () => {
-  const bench = new DirectorHarness();
-  const { director } = bench;
+  const harness = new DirectorHarness();
+  const { director } = harness;
   await director.open({});
   await director.setPace(10);
   const shown = async (): Promise<string | undefined> =>
-    (await bench.snapshot()).browser?.page?.url;
+    (await harness.snapshot()).browser?.page?.url;
   const visit = async (url: string): Promise<number> => {
     await director.act({ type: 'visit', url });
-    await bench.playTo(bench.now + 2_000);
-    return bench.now;
+    await harness.playTo(harness.now + 2_000);
+    return harness.now;
   };
   const first = await visit('192.168.56.11:30080');
   expect(await shown()).toBe('192.168.56.11:30080');

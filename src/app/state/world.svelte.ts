@@ -426,12 +426,8 @@ class World {
       if (playback.isPlaying) this.play();
     };
     const action = { text: i18n.current.redo, run: () => void redo() };
-    this.notice = {
-      text: i18n.current.undone(undone.what),
-      kind: 'good',
-      action,
-      closesOnInput: true,
-    };
+    const text = i18n.current.undone(undone.what);
+    this.notice = { text, kind: 'good', action, closesOnInput: true };
   };
 
   switchBranch = async (id: string, at?: number): Promise<void> => {

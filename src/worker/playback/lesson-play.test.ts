@@ -45,11 +45,11 @@ const lesson: Lesson = {
 const line = (typed: string): Input => ({ type: 'line', terminal: 'console', text: typed });
 
 async function opened(session?: SessionFile, shards = 0): Promise<DirectorHarness> {
-  const bench = new DirectorHarness(shards);
-  await bench.director.open(session === undefined ? { lesson } : { lesson, session });
-  await bench.director.setPace(10);
-  await bench.pass(32);
-  return bench;
+  const harness = new DirectorHarness(shards);
+  await harness.director.open(session === undefined ? { lesson } : { lesson, session });
+  await harness.director.setPace(10);
+  await harness.pass(32);
+  return harness;
 }
 const viewOf = ({ updates }: DirectorHarness): LessonView =>
   updates.findLast((update) => update.lesson !== undefined)?.lesson as LessonView;
@@ -62,32 +62,32 @@ describe('a lesson in the director', () => {
   });
 
   it('runs the setup, advances by steps, and is restored from a saved session', async () => {
-    const bench = await opened();
-    const { director } = bench;
-    const begun = viewOf(bench);
+    const harness = await opened();
+    const { director } = harness;
+    const begun = viewOf(harness);
     expect(begun).toMatchObject({ id: 'count', step: 'scale', goals: [{ isMet: false }] });
     expect(begun.names['web']).toMatch(/^web-/);
-    expect(bench.playback).toMatchObject({ canUndo: false, isPlaying: true });
+    expect(harness.playback).toMatchObject({ canUndo: false, isPlaying: true });
     expect(await director.readFile('start/web.yaml')).toBe(text);
 
     await director.pause();
     await director.move({ do: 'answer', prediction: 'how-many', option: 'two' });
-    await bench.pass(32);
-    expect(viewOf(bench).prediction).toMatchObject({ isOpen: true, answer: 'two' });
-    expect(bench.playback).toMatchObject({ canUndo: false, isPlaying: false });
+    await harness.pass(32);
+    expect(viewOf(harness).prediction).toMatchObject({ isOpen: true, answer: 'two' });
+    expect(harness.playback).toMatchObject({ canUndo: false, isPlaying: false });
 
     await director.act(line('kubectl scale deployment web --replicas 3'));
-    await bench.playTo(bench.now + 20_000);
-    const solved = viewOf(bench);
+    await harness.playTo(harness.now + 20_000);
+    const solved = viewOf(harness);
     expect(solved.prediction).toMatchObject({ answer: 'two', outcome: 'three' });
     expect(solved.steps[0]?.solvedAt).toBeGreaterThan(begun.steps[0]?.begunAt ?? Infinity);
 
     await director.move({ do: 'begin', step: 'none' });
-    await bench.pass(32);
-    const next = viewOf(bench);
+    await harness.pass(32);
+    const next = viewOf(harness);
     expect(next.step).toBe('none');
-    await bench.playTo(bench.now + 5_000);
-    const shown = viewOf(bench);
+    await harness.playTo(harness.now + 5_000);
+    const shown = viewOf(harness);
 
     const session = await director.export();
     // The lesson's fault is recorded like a learner's, exactly once.
@@ -105,59 +105,59 @@ describe('a lesson in the director', () => {
   });
 
   it("restarting a step undoes the learner's inputs but keeps the setup", async () => {
-    const bench = await opened();
-    const { director } = bench;
-    const begun = viewOf(bench);
+    const harness = await opened();
+    const { director } = harness;
+    const begun = viewOf(harness);
     await director.act(line('kubectl delete deployment web'));
-    await bench.playTo(bench.now + 10_000);
-    expect(viewOf(bench).names).toEqual({});
+    await harness.playTo(harness.now + 10_000);
+    expect(viewOf(harness).names).toEqual({});
     await director.beginStepAgain();
-    await bench.pass(32);
-    expect(viewOf(bench)).toEqual(begun);
-    expect(bench.playback).toMatchObject({ isPlaying: true, canUndo: false });
-    expect(bench.playback.branches).toHaveLength(2);
+    await harness.pass(32);
+    expect(viewOf(harness)).toEqual(begun);
+    expect(harness.playback).toMatchObject({ isPlaying: true, canUndo: false });
+    expect(harness.playback.branches).toHaveLength(2);
 
     await director.act(line('kubectl delete deployment web'));
-    await bench.playTo(bench.now + 10_000);
-    expect(bench.playback.canUndo).toBe(true);
+    await harness.playTo(harness.now + 10_000);
+    expect(harness.playback.canUndo).toBe(true);
     await director.undo();
-    await bench.pass(32);
-    expect(viewOf(bench)).toEqual(begun);
-    expect(bench.playback.canUndo).toBe(false);
+    await harness.pass(32);
+    expect(viewOf(harness)).toEqual(begun);
+    expect(harness.playback.canUndo).toBe(false);
   });
 
   it('demonstrates a step on a separate branch without marking it solved', async () => {
-    const bench = await opened();
-    const { director } = bench;
-    const begun = viewOf(bench);
-    const { branch } = bench.playback;
+    const harness = await opened();
+    const { director } = harness;
+    const begun = viewOf(harness);
+    const { branch } = harness.playback;
     await director.move({ do: 'show' });
-    await bench.pass(32);
-    expect(viewOf(bench)).toEqual({ ...begun, isShown: true });
+    await harness.pass(32);
+    expect(viewOf(harness)).toEqual({ ...begun, isShown: true });
     await director.act(line('kubectl scale deployment web --replicas 3'));
-    await bench.playTo(bench.now + 20_000);
-    expect(viewOf(bench)).toMatchObject({ isShown: true, goals: [{ isMet: true }] });
-    expect(bench.playback.branches).toHaveLength(2);
+    await harness.playTo(harness.now + 20_000);
+    expect(viewOf(harness)).toMatchObject({ isShown: true, goals: [{ isMet: true }] });
+    expect(harness.playback.branches).toHaveLength(2);
     // The saved session records that this branch is a demonstration.
     expect((await director.export()).lesson?.moves.at(-1)?.move).toEqual({ do: 'show' });
 
     await director.switchBranch(branch);
-    await bench.pass(32);
-    expect(viewOf(bench)).toEqual(begun);
-    expect(bench.playback.branches).toHaveLength(1);
+    await harness.pass(32);
+    expect(viewOf(harness)).toEqual(begun);
+    expect(harness.playback.branches).toHaveLength(1);
   });
 
   it('starts from an existing checkpoint with the same result as from scratch', async () => {
-    const bench = new DirectorHarness();
-    const { director } = bench;
+    const harness = new DirectorHarness();
+    const { director } = harness;
     await director.open({ world: 'three-nodes', seed: 3 });
-    await bench.pass(500);
+    await harness.pass(500);
     expect((await director.figures())['checkpoints']).toBeGreaterThan(0);
     await director.act(line('kubectl create deployment other --image nginx'));
-    await bench.playTo(bench.now + 10_000);
+    await harness.playTo(harness.now + 10_000);
     await director.open({ lesson });
-    await bench.pass(32);
-    expect(viewOf(bench)).toEqual(viewOf(await opened()));
+    await harness.pass(32);
+    expect(viewOf(harness)).toEqual(viewOf(await opened()));
     expect(await director.export()).toMatchObject({ inputs: [{}, {}], lesson: { moves: [{}] } });
   });
 
@@ -170,31 +170,31 @@ describe('a lesson in the director', () => {
     };
     const goals = [{ id: 'saved', cel: 'machines["worker-2"].files["/tmp/answer"] == "db\\n"' }];
     const longer = { ...lesson, steps: [...lesson.steps, { id: 'own', setup, goals, hints: [] }] };
-    const bench = new DirectorHarness(2);
-    const { director } = bench;
+    const harness = new DirectorHarness(2);
+    const { director } = harness;
     await director.open({ lesson: longer });
     await director.setPace(10);
     await director.move({ do: 'begin', step: 'own' });
     await director.move({ do: 'begin', step: 'own' });
-    await bench.pass(32);
-    expect(viewOf(bench)).toMatchObject({ step: 'own', names: { web: expect.any(String) } });
-    expect(bench.playback.canUndo).toBe(false);
+    await harness.pass(32);
+    expect(viewOf(harness)).toMatchObject({ step: 'own', names: { web: expect.any(String) } });
+    expect(harness.playback.canUndo).toBe(false);
     expect(await director.readFile('start/web.yaml')).toBe('starter');
     expect(await director.readFile('start/web.yaml.bak')).toBe(text);
 
     // The file is on a machine that another thread runs.
-    await bench.pass(3_000);
+    await harness.pass(3_000);
     expect((await director.figures())['shards']).toBe(3);
     const names = 'kubectl get pods -l run --field-selector status.phase=Running -o name';
     await director.act(line(`${names} | cut -d/ -f2 | ssh worker-2 tee /tmp/answer`));
-    await bench.playTo(bench.now + 5_000);
-    expect(viewOf(bench).goals).toEqual([{ id: 'saved', isMet: true }]);
+    await harness.playTo(harness.now + 5_000);
+    expect(viewOf(harness).goals).toEqual([{ id: 'saved', isMet: true }]);
 
     const session = JSON.parse(JSON.stringify(await director.export())) as SessionFile;
     const again = new DirectorHarness();
     await again.director.open({ lesson: longer, session });
     await again.pass(32);
-    expect(viewOf(again)).toEqual(viewOf(bench));
+    expect(viewOf(again)).toEqual(viewOf(harness));
     await again.director.beginStepAgain();
     await again.pass(32);
     expect(viewOf(again).goals).toMatchObject([{ isMet: false }]);
@@ -206,24 +206,24 @@ describe('a lesson in the director', () => {
     const goals = [{ id: 'held', cel: 'true', holdForMs: 2_000 }];
     const world = { name: 'bare', seed: 1 };
     const steps = [{ id: 'wait', goals, hints: [] }];
-    const bench = new DirectorHarness();
-    await bench.director.open({ lesson: { ...lesson, world, setup: { apply: [] }, steps } });
-    await bench.director.setPace(10);
-    await bench.pass(32);
-    expect(viewOf(bench).goals).toMatchObject([{ isMet: false }]);
-    await bench.playTo(bench.now + 2_500);
-    expect(viewOf(bench).goals).toMatchObject([{ isMet: true }]);
+    const harness = new DirectorHarness();
+    await harness.director.open({ lesson: { ...lesson, world, setup: { apply: [] }, steps } });
+    await harness.director.setPace(10);
+    await harness.pass(32);
+    expect(viewOf(harness).goals).toMatchObject([{ isMet: false }]);
+    await harness.playTo(harness.now + 2_500);
+    expect(viewOf(harness).goals).toMatchObject([{ isMet: true }]);
   });
 
   it('evaluates goals for machines in other threads', async () => {
-    const bench = await opened(undefined, 2);
-    const { director } = bench;
-    await bench.pass(3_000);
+    const harness = await opened(undefined, 2);
+    const { director } = harness;
+    await harness.pass(3_000);
     expect((await director.figures())['shards']).toBe(3);
     await director.move({ do: 'answer', prediction: 'how-many', option: 'three' });
     await director.act(line('kubectl scale deployment web --replicas 3'));
-    await bench.playTo(bench.now + 20_000);
-    expect(viewOf(bench)).toMatchObject({
+    await harness.playTo(harness.now + 20_000);
+    expect(viewOf(harness)).toMatchObject({
       goals: [{ isMet: true }],
       prediction: { answer: 'three', outcome: 'three' },
     });

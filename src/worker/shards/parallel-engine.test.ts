@@ -97,75 +97,75 @@ describe('the director with shards', () => {
   const line = (text: string, terminal = 'console'): Input => ({ type: 'line', terminal, text });
 
   it('keeps the same history through handover, inputs, queries and undo', async () => {
-    const bench = new DirectorHarness(2);
-    const { director } = bench;
+    const harness = new DirectorHarness(2);
+    const { director } = harness;
     await director.open({});
     await director.setPace(5);
-    await bench.pass(2_500);
+    await harness.pass(2_500);
     expect((await director.figures())['shards']).toBe(3);
     await director.act(line('kubectl apply -f nginx-deployment.yaml'));
-    await bench.playTo(bench.now + 5_000);
+    await harness.playTo(harness.now + 5_000);
     await director.act(line('cd /var/lib && ls', 'worker-1/1'));
-    await bench.playTo(bench.now + 2_000);
+    await harness.playTo(harness.now + 2_000);
     await director.act({ type: 'fault', fault: { do: 'power-off', machine: 'worker-2' } });
     await director.setPace('explain');
-    await bench.pass(4_000);
+    await harness.pass(4_000);
     await director.setPace(5);
-    await bench.playTo(bench.now + 10_000);
+    await harness.playTo(harness.now + 10_000);
     expect((await director.figures())['shards']).toBe(3);
     await director.pause();
-    await bench.pass(100);
+    await harness.pass(100);
     const offered = await director.complete('worker-1/1', 'cd kube', 7);
     expect(offered.candidates).toContain('kubelet/');
     const machine = await director.inspect({ type: 'machine', name: 'worker-1' });
     expect(machine!.tables.map(({ title }) => title)).toContain('Processes');
     expect(await director.files()).toContain('nginx-deployment.yaml');
 
-    const picture = await bench.snapshot();
+    const picture = await harness.snapshot();
     const terminal = picture.terminals.find((each) => each.terminal === 'worker-1/1')!;
     expect(terminal.text).toContain('kubelet');
     const session = await director.export();
-    expect(pictureOf(picture)).toEqual(pictureOf(await pictureAlone(session, bench.now)));
+    expect(pictureOf(picture)).toEqual(pictureOf(await pictureAlone(session, harness.now)));
 
     await director.undo();
-    await bench.pass(16);
+    await harness.pass(16);
     expect((await director.figures())['shards']).toBe(1);
     await director.play();
-    await bench.pass(1_500);
+    await harness.pass(1_500);
     expect((await director.figures())['shards']).toBe(3);
     await director.setPace(1_000);
     expect((await director.figures())['shards']).toBe(1);
-    expect(bench.crashes).toEqual([]);
+    expect(harness.crashes).toEqual([]);
   }, 120_000);
 
   it("reports a shard's crash and continues without the input that caused it", async () => {
-    const bench = new DirectorHarness(1);
-    const { director } = bench;
+    const harness = new DirectorHarness(1);
+    const { director } = harness;
     await director.open({});
     await director.setPace(5);
-    await bench.pass(2_500);
+    await harness.pass(2_500);
     expect((await director.figures())['shards']).toBe(2);
     await director.act(line('', 'worker-1/1'));
-    await bench.pass(200);
+    await harness.pass(200);
     await director.act(line(undefined as unknown as string, 'worker-1/1'));
-    await bench.pass(200);
-    expect(bench.crashes).toHaveLength(1);
-    const { lastGood } = bench.crashes[0]!;
-    const { at: _, ...session } = bench.crashes[0]!.session;
+    await harness.pass(200);
+    expect(harness.crashes).toHaveLength(1);
+    const { lastGood } = harness.crashes[0]!;
+    const { at: _, ...session } = harness.crashes[0]!.session;
     const inputs = session.inputs.filter(({ at }) => at <= lastGood);
     await director.open({ session: { ...session, inputs } });
-    await bench.pass(3_000);
+    await harness.pass(3_000);
     expect((await director.figures())['shards']).toBe(2);
-    expect(bench.now).toBeGreaterThan(lastGood);
-    expect(bench.crashes).toHaveLength(1);
+    expect(harness.now).toBeGreaterThan(lastGood);
+    expect(harness.crashes).toHaveLength(1);
   }, 60_000);
 });
 
 async function pictureAlone(session: SessionFile, at: number) {
-  const bench = new DirectorHarness();
-  await bench.director.open({ session: { ...session, until: at } });
-  await bench.director.pause();
-  return bench.snapshot();
+  const harness = new DirectorHarness();
+  await harness.director.open({ session: { ...session, until: at } });
+  await harness.director.pause();
+  return harness.snapshot();
 }
 
 /** Sorts an update for comparison, since events on different machines have no fixed order. */
