@@ -20,7 +20,7 @@ import { conflictStatus, type ApplyConflict } from './apply-conflict.ts';
 import type { ApiObject, ManagedFieldsEntry } from './object.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { toSchema, type Schema } from './schema.ts';
-import { repeatedItems } from './repeated-items.ts';
+import { duplicateItemErrors } from './duplicate-items.ts';
 import { badRequest, StatusError, unknownError } from './status.ts';
 import { zeroOf } from './go/zero-values.ts';
 
@@ -215,7 +215,7 @@ export function applyManaged(
 }
 
 function checkItems(schema: Schema, config: JsonObject, { apiVersion }: ApplyWrite): void {
-  const problems = repeatedItems(schema, config);
+  const problems = duplicateItemErrors(schema, config);
   if (problems.length === 0) return;
   const { namespace = '', name = '' } = metadataOf(config);
   const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;

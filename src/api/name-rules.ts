@@ -1,13 +1,13 @@
 /**
- * What names, labels, ports and the like may look like, with the API server's sentences.
- * Each rule returns what is wrong, nothing when all is well.
- * Follows apimachinery pkg/util/validation/validation.go and pkg/api/validation/generic.go.
+ * Validation rules for names, labels, ports and similar values. Each rule returns the API server's
+ * error messages, or an empty list if the value is valid. Follows apimachinery
+ * pkg/util/validation/validation.go and pkg/api/validation/generic.go.
  */
 
-/** What is wrong with a text; `[]` (always the same one) when nothing is. */
+/** Returns the error messages for a value, or a shared empty list if it is valid. */
 export type Rule = (value: string) => readonly string[];
 
-/** As upstream's ValidateNameFunc: `prefix` says that a random suffix will follow. */
+/** Like upstream's ValidateNameFunc. `prefix` is true if a random suffix will be appended. */
 export type NameRule = (name: string, prefix: boolean) => readonly string[];
 
 const none: readonly string[] = Object.freeze([]);
@@ -40,15 +40,13 @@ const percent = whole(percentFormat);
 const header = whole(headerFormat);
 const wildcard = whole(wildcardFormat);
 
-/** `must be no more than 63 characters`. */
 export const maxLengthMessage = (length: number): string =>
   `must be no more than ${length} characters`;
 
-/** `must be between 1 and 65535, inclusive`. */
 export const rangeMessage = (low: number, high: number): string =>
   `must be between ${low} and ${high}, inclusive`;
 
-/** A sentence, its examples and the format, as upstream's RegexError joins them. */
+/** Joins a message, its examples and the regular expression, like upstream's RegexError. */
 export function formatMessage(
   message: string,
   format: string,
@@ -136,7 +134,7 @@ export const isDnsLabel: Rule = (value) => {
   return wrong;
 };
 
-export const isDnsSubdomain: Rule = limited(
+export const isDnsSubdomain: Rule = regexRule(
   253,
   subdomain,
   formatMessage(
@@ -147,8 +145,8 @@ export const isDnsSubdomain: Rule = limited(
   ),
 );
 
-/** For names in DNS records such as `_http._tcp`. The format shown is upstream's own slip. */
-export const isDnsSubdomainWithUnderscore: Rule = limited(
+/** For DNS names such as `_http._tcp`. Like upstream, the message shows the wrong regex. */
+export const isDnsSubdomainWithUnderscore: Rule = regexRule(
   253,
   underscoredSubdomain,
   formatMessage(
@@ -159,8 +157,8 @@ export const isDnsSubdomainWithUnderscore: Rule = limited(
   ),
 );
 
-/** Names of Services. */
-export const isDns1035Label: Rule = limited(
+/** The rule for Service names. */
+export const isDns1035Label: Rule = regexRule(
   63,
   dns1035,
   formatMessage(
@@ -172,7 +170,7 @@ export const isDns1035Label: Rule = limited(
   ),
 );
 
-export const isWildcardDnsSubdomain: Rule = limited(
+export const isWildcardDnsSubdomain: Rule = regexRule(
   253,
   wildcard,
   formatMessage(
@@ -184,7 +182,7 @@ export const isWildcardDnsSubdomain: Rule = limited(
   ),
 );
 
-export const isCIdentifier: Rule = limited(
+export const isCIdentifier: Rule = regexRule(
   Infinity,
   identifier,
   formatMessage(
@@ -197,7 +195,7 @@ export const isCIdentifier: Rule = limited(
   ),
 );
 
-export const isPercent: Rule = limited(
+export const isPercent: Rule = regexRule(
   Infinity,
   percent,
   formatMessage(
@@ -208,7 +206,7 @@ export const isPercent: Rule = limited(
   ),
 );
 
-export const isHttpHeaderName: Rule = limited(
+export const isHttpHeaderName: Rule = regexRule(
   Infinity,
   header,
   formatMessage(
@@ -218,7 +216,7 @@ export const isHttpHeaderName: Rule = limited(
   ),
 );
 
-const envNameShape: Rule = limited(
+const envNameShape: Rule = regexRule(
   Infinity,
   envName,
   formatMessage(
@@ -233,7 +231,7 @@ const envNameShape: Rule = limited(
 
 export const isEnvName: Rule = (value) => join(envNameShape(value), pathProblems(value));
 
-/** What container env names are held to since 1.32 (RelaxedEnvironmentVariableValidation). */
+/** The rule for container env names since 1.32 (RelaxedEnvironmentVariableValidation). */
 export const isRelaxedEnvName: Rule = (value) => {
   if (value === '') return ['environment variable name must be non-empty'];
   return /^[ -<>-~]+$/.test(value)
@@ -244,7 +242,7 @@ export const isRelaxedEnvName: Rule = (value) => {
       ];
 };
 
-const configKeyShape: Rule = limited(
+const configKeyShape: Rule = regexRule(
   253,
   configKey,
   formatMessage(
@@ -256,7 +254,7 @@ const configKeyShape: Rule = limited(
   ),
 );
 
-/** Keys of ConfigMaps and Secrets. */
+/** The rule for keys of ConfigMaps and Secrets. */
 export const isConfigMapKey: Rule = (value) => join(configKeyShape(value), pathProblems(value));
 
 function pathProblems(value: string): readonly string[] {
@@ -265,7 +263,7 @@ function pathProblems(value: string): readonly string[] {
   return value.startsWith('..') ? ["must not start with '..'"] : none;
 }
 
-/** Names of container ports (IANA service names). */
+/** The rule for container port names (IANA service names). */
 export const isPortName: Rule = (port) => {
   const wrong: string[] = [];
   if (port.length > 15) wrong.push(maxLengthMessage(15));
@@ -280,16 +278,15 @@ export const isPortName: Rule = (port) => {
   return wrong.length === 0 ? none : wrong;
 };
 
-/** 1 to 65535. */
 export const isPortNumber = (port: number): readonly string[] => isInRange(port, 1, 65535);
 
 export const isInRange = (value: number, low: number, high: number): readonly string[] =>
   value >= low && value <= high ? none : [rangeMessage(low, high)];
 
-/** Users and groups: 0 to 2147483647. */
+/** The rule for user and group IDs. */
 export const isUserId = (id: number): readonly string[] => isInRange(id, 0, 2147483647);
 
-/** A name that can be one segment of a path: what every name is held to in the end. */
+/** Requires a name to be safe as one URL path segment. Every object name must pass this. */
 export const nameIsPathSegment: NameRule = (name, prefix) => {
   if (!prefix && (name === '.' || name === '..')) return [`may not be '${name}'`];
   const wrong = ['/', '%'].filter((part) => name.includes(part));
@@ -303,11 +300,13 @@ export const nameIsDnsLabel: NameRule = (name, prefix) =>
 export const nameIsDns1035Label: NameRule = (name, prefix) =>
   isDns1035Label(prefix ? maskTrailingDash(name) : name);
 
-/** `web-` stands for `web-x…`: judged with a letter at its end. Cuts one more, as upstream does. */
+/**
+ * Replaces the trailing dash of a name prefix with a letter. Like upstream, drops two characters.
+ */
 const maskTrailingDash = (name: string): string =>
   name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 
-function limited(length: number, format: RegExp, message: string): Rule {
+function regexRule(length: number, format: RegExp, message: string): Rule {
   return (value) => {
     const fits = value.length <= length;
     const matches = format.test(value);

@@ -50,7 +50,7 @@ it.each([
   ['isRelaxedEnvName', 'a b!'],
   ['isPercent', '25%'],
   ['isWildcardDnsSubdomain', '*.a.b'],
-])('%s takes what is right', (rule, ...values) => {
+])('%s accepts valid values', (rule, ...values) => {
   for (const value of values) expect(rules[rule]?.(value)).toEqual([]);
 });
 
@@ -113,17 +113,17 @@ it.each<[string, string, readonly string[]]>([
   expect(rules[rule]?.(value)).toEqual(messages);
 });
 
-it('ports are in range', () => {
+it('port numbers must be in range', () => {
   expect(isPortNumber(80)).toEqual([]);
   expect(isPortNumber(0)).toEqual(['must be between 1 and 65535, inclusive']);
 });
 
-describe('names to be generated', () => {
-  it('may end in a dash', () => {
+describe('generated names', () => {
+  it('the prefix may end in a dash', () => {
     expect(nameIsDnsSubdomain('web-', true)).toEqual([]);
     expect(nameIsDnsLabel('web-', false)).not.toEqual([]);
   });
-  it('are cut, and end in five letters', () => {
+  it('the prefix is truncated and gets five random characters', () => {
     expect(generateName('web-', () => 0)).toBe('web-bbbbb');
     expect(generateName('x'.repeat(80), (bound) => bound - 1)).toBe(`${'x'.repeat(58)}99999`);
     expect(randomSuffix(() => 1, 3)).toBe('ccc');
@@ -139,7 +139,7 @@ describe('names to be generated', () => {
 });
 
 describe('hashes', () => {
-  // The published vectors of FNV.
+  // The published FNV test vectors.
   it.each([
     ['', 0x811c9dc5, 0x811c9dc5],
     ['a', 0xe40c292c, 0x050c5d7e],
@@ -148,13 +148,13 @@ describe('hashes', () => {
     expect(fnv32a(text)).toBe(a);
     expect(fnv32(text)).toBe(plain);
   });
-  it('become letters', () => {
+  it('are encoded in the safe alphabet', () => {
     expect(safeEncodeString('0123456789')).toBe('456789bcdf');
     expect(safeEncodeString('3482')).toMatch(/^[bcdfghjklmnpqrstvwxz2456789]{4}$/);
   });
 });
 
-it.each(['', 'abc', 'é', '中文', '😀a', 'é中😀'])('the hash of %j is that of its bytes', (text) => {
+it.each(['', 'abc', 'é', '中文', '😀a', 'é中😀'])('%j is hashed as UTF-8 bytes', (text) => {
   const bytes = [...new TextEncoder().encode(text)];
   const hash = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5);
   expect(fnv32a(text)).toBe(hash >>> 0);

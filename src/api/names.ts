@@ -1,5 +1,5 @@
 /**
- * Making names: random suffixes, hashes in names. What names may look like is in `name-rules.ts`.
+ * Generates names with random suffixes or hashes. The validation rules are in `name-rules.ts`.
  * Follows apimachinery pkg/util/rand and apiserver pkg/storage/names.
  */
 import { bytesOf } from '../kernel/bytes.ts';
@@ -7,24 +7,24 @@ import { fnv1a, fnv1aOfBytes, fnvOffsetBasis, fnvPrime } from '../kernel/fnv.ts'
 
 export * from './name-rules.ts';
 
-/** No vowels, nor what looks like one: no bad words, no mistaken digits. */
+/** Has no vowels or digits that look like vowels, so that suffixes cannot spell bad words. */
 export const suffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** A whole number from 0 to below `bound`: how chance is handed in. */
-export type Pick = (bound: number) => number;
+/** A source of randomness: returns an integer in [0, bound). */
+export type RandomInt = (bound: number) => number;
 
-/** `length` letters of the safe alphabet. */
-export function randomSuffix(pick: Pick, length = 5): string {
+/** Returns `length` random characters from `suffixAlphabet`. */
+export function randomSuffix(randomInt: RandomInt, length = 5): string {
   let text = '';
-  for (let i = 0; i < length; i++) text += suffixAlphabet[pick(suffixAlphabet.length)] ?? '';
+  for (let i = 0; i < length; i++) text += suffixAlphabet[randomInt(suffixAlphabet.length)] ?? '';
   return text;
 }
 
-/** `web-` → `web-x7k2p`; the base is cut so that the whole has 63 characters at most. */
-export const generateName = (base: string, pick: Pick): string =>
-  base.slice(0, 58) + randomSuffix(pick);
+/** `web-` → `web-x7k2p`. Truncates the base so that the name has at most 63 characters. */
+export const generateName = (base: string, randomInt: RandomInt): string =>
+  base.slice(0, 58) + randomSuffix(randomInt);
 
-/** Rewrites a text (a hash in decimal digits) in the safe alphabet, letter by letter. */
+/** Maps each character, usually of a decimal hash, to one in `suffixAlphabet`. */
 export function safeEncodeString(text: string): string {
   let encoded = '';
   for (let i = 0; i < text.length; i++) {
@@ -40,7 +40,7 @@ export function fnv32a(text: string, seed = fnvOffsetBasis): number {
   return (isAscii ? fnv1a(text, seed) : fnv1aOfBytes(bytesOf(text), seed)) >>> 0;
 }
 
-/** FNV-1, 32 bits (multiply first): what a few components hash with. Unsigned. */
+/** FNV-1, 32 bits (multiplies first), which a few components use. Unsigned. */
 export function fnv32(text: string): number {
   let hash = fnvOffsetBasis;
   for (const byte of bytesOf(text)) hash = Math.imul(hash, fnvPrime) ^ byte;

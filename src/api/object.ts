@@ -1,6 +1,6 @@
 import type { JsonObject } from '../lib/json.ts';
 
-/** metadata.ownerReferences[]: who owns this object; one owner at most is the controller. */
+/** An entry of metadata.ownerReferences. At most one owner is the controller. */
 export interface OwnerReference {
   readonly apiVersion: string;
   readonly kind: string;
@@ -21,7 +21,7 @@ export interface ManagedFieldsEntry {
   readonly subresource?: string;
 }
 
-/** What every object carries. Times are RFC 3339 in UTC, to the second. */
+/** The metadata of every object. Times are RFC 3339 in UTC, to the second. */
 export interface ObjectMeta {
   readonly name: string;
   readonly generateName?: string;
@@ -40,7 +40,7 @@ export interface ObjectMeta {
   readonly managedFields?: readonly ManagedFieldsEntry[];
 }
 
-/** An object as the API server stores and serves it. The typed ones are in `types.gen.ts`. */
+/** An object as the API server stores and serves it. Specific types are in `types.gen.ts`. */
 export interface ApiObject {
   readonly apiVersion: string;
   readonly kind: string;

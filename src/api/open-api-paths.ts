@@ -8,7 +8,7 @@ export const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 /** A reference to a component. */
 export const ref = (name: string): JsonObject => ({ $ref: `#/components/schemas/${name}` });
 
-/** The component that describes a kind: the upstream name, or one made of its group. */
+/** Returns a kind's component name: upstream's, or one built from the group of a custom kind. */
 export const componentOf = (kind: Kind): string =>
   kind.schema === ''
     ? `${kind.group.split('.').toReversed().join('.')}.${kind.version}.${kind.kind}`
@@ -78,8 +78,8 @@ export function pathsOfKind(kind: Kind): Record<string, JsonObject> {
   return paths;
 }
 
-/** A subresource: what may be done with it, and what it speaks where that is not its kind. */
-export interface Part {
+/** A subresource with its verbs, and its own kind if that differs from the parent's. */
+export interface SubresourceInfo {
   readonly name: string;
   readonly verbs: readonly string[];
   readonly kind?: string;
@@ -95,8 +95,11 @@ const methods: Readonly<Record<string, string>> = {
   delete: 'delete',
 };
 
-/** Paths of a kind's subresources; those that speak of another kind do not say how it looks. */
-export function pathsOfParts(kind: Kind, parts: readonly Part[]): Record<string, JsonObject> {
+/** Returns the paths of a kind's subresources. Those with a different kind have no schema. */
+export function subresourcePathsOf(
+  kind: Kind,
+  parts: readonly SubresourceInfo[],
+): Record<string, JsonObject> {
   const whole = componentOf(kind);
   const paths: Record<string, JsonObject> = {};
   for (const part of parts) {
@@ -117,7 +120,7 @@ export function pathsOfParts(kind: Kind, parts: readonly Part[]): Record<string,
           group,
           version,
           kind: own,
-          ...(part.kind === undefined ? {} : spokenBy(part)),
+          ...(part.kind === undefined ? {} : gvkOverridesOf(part)),
         };
         return [
           method,
@@ -139,13 +142,13 @@ export function pathsOfParts(kind: Kind, parts: readonly Part[]): Record<string,
   return paths;
 }
 
-const spokenBy = ({ kind, group, version }: Part): JsonObject => ({
+const gvkOverridesOf = ({ kind, group, version }: SubresourceInfo): JsonObject => ({
   ...(group === undefined ? {} : { group }),
   ...(version === undefined ? {} : { version }),
   ...(kind === undefined ? {} : { kind }),
 });
 
-/** The old way to watch, which old clients still go. */
+/** Returns the deprecated `/watch/` paths that old clients still use. */
 export function watchPathsOf(kind: Kind): Record<string, JsonObject> {
   if (!kind.verbs.includes('watch') || kind.custom !== undefined) return {};
   const paths: Record<string, JsonObject> = {};
@@ -177,12 +180,12 @@ function itemOperations(kind: Kind, has: (verb: string) => boolean, name: string
   };
 }
 
-// oxlint-disable-next-line max-params -- an operation, and what goes in and out
+// oxlint-disable-next-line max-params -- an operation has parameters, a response and a body
 function operation(
   kind: Kind,
   action: string,
   parameters: readonly JsonObject[],
-  answer: string | undefined,
+  response: string | undefined,
   body?: string,
 ): JsonObject {
   const { group, version } = kind;
@@ -195,9 +198,9 @@ function operation(
     responses: {
       200: {
         description: 'OK',
-        ...(answer === undefined
+        ...(response === undefined
           ? {}
-          : { content: { 'application/json': { schema: ref(answer) } } }),
+          : { content: { 'application/json': { schema: ref(response) } } }),
       },
       401: { description: 'Unauthorized' },
     },

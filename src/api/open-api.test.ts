@@ -47,7 +47,7 @@ describe('the document of apps/v1', () => {
   const property = (definition: string, name: string): JsonObject =>
     (schemas[definition]?.['properties'] as Record<string, JsonObject>)[name] ?? {};
 
-  it('describes what it refers to', () => {
+  it('defines every schema that it refers to', () => {
     const wanted = [...JSON.stringify(document).matchAll(/"#\/components\/schemas\/([^"]+)"/g)].map(
       ([, name]) => name ?? '',
     );
@@ -103,7 +103,7 @@ describe('the document of apps/v1', () => {
     expect(rest).toEqual(expected);
     expect(description).toBe(descriptions[definition.replace('io.k8s.api.', '')]?.[name]);
   });
-  it('names kinds where clients look for them', () => {
+  it('has group-version-kind extensions on schemas and operations', () => {
     const gvk = { group: 'apps', version: 'v1', kind: 'Deployment' };
     expect(schemas['io.k8s.api.apps.v1.Deployment']?.['x-kubernetes-group-version-kind']).toEqual([
       gvk,
@@ -124,11 +124,11 @@ describe('the document of apps/v1', () => {
       '/apis/apps/v1/namespaces/{namespace}/deployments/{name}',
     ]);
   });
-  it('has subresources and the old watches where the server has them', () => {
+  it('lists subresources and the deprecated watch paths', () => {
     const watched = { ...deployment, verbs: ['get', 'list', 'watch'] };
     const scale = { name: 'scale', verbs: ['get', 'update'], group: 'autoscaling', kind: 'Scale' };
     const { paths } = openApiV3([watched], {
-      partsOfKind: () => [scale, { name: 'status', verbs: ['get', 'patch'] }],
+      subresourcesOfKind: () => [scale, { name: 'status', verbs: ['get', 'patch'] }],
     }) as { paths: Record<string, Record<string, JsonObject>> };
     const item = '/apis/apps/v1/namespaces/{namespace}/deployments/{name}';
     expect(Object.keys(paths)).toEqual([
@@ -154,7 +154,7 @@ describe('the document of apps/v1', () => {
   });
 });
 
-it('the index says where the documents are', () => {
+it('the index has the URL of each document', () => {
   expect(openApiIndex(['v1', 'apps/v1'], () => 'H')).toEqual({
     paths: {
       'api/v1': { serverRelativeURL: '/openapi/v3/api/v1?hash=H' },
@@ -169,7 +169,7 @@ describe('Tables', () => {
     kind: 'Deployment',
     metadata: { name: 'web' },
   } as ApiObject;
-  it('have a cell for each column, and carry metadata', () => {
+  it('have a cell for each column and include metadata', () => {
     expect(
       buildTable(deployment, [object], { nowMs: 5, metadata: { resourceVersion: '7' } }),
     ).toEqual({
@@ -195,7 +195,7 @@ describe('Tables', () => {
   it.each([
     ['None', undefined],
     ['Object', object],
-  ] as const)('with %s', (includeObject, expected) => {
+  ] as const)('with includeObject=%s', (includeObject, expected) => {
     const { rows } = buildTable(deployment, [object], {
       nowMs: 5,
       includeObject,

@@ -1,31 +1,33 @@
 /**
- * The OpenAPI v3 document of a group-version, as `/openapi/v3/apis/apps/v1` serves it: what kubectl
- * validates, explains and computes patches with, and what the editor completes with.
- * Follows the documents that kube-apiserver makes (client-go openapi/openapitest/testdata).
+ * Builds the OpenAPI v3 document of a group-version, as `/openapi/v3/apis/apps/v1` serves it.
+ * kubectl uses it to validate, explain and compute patches, and the editor for completion. Follows
+ * the documents that kube-apiserver generates (client-go openapi/openapitest/testdata).
  */
 import type { Kind } from './kind.ts';
 import type { Json, JsonObject } from '../lib/json.ts';
 import {
   componentOf,
   meta,
-  type Part,
+  type SubresourceInfo,
   pathsOfKind,
-  pathsOfParts,
+  subresourcePathsOf,
   ref,
   watchPathsOf,
 } from './open-api-paths.ts';
 import { longName, schemaOf, shortName, type Schema } from './schema.ts';
 
-/** Definition (short name) → field → prose; `''` is the definition's own. */
+/**
+ * Definition (short name) → field → description. The field `''` describes the definition itself.
+ */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 export interface OpenApiOptions {
   /** `schema/descriptions.json`, if it is loaded. */
   readonly descriptions?: Descriptions;
-  /** Schemas of kinds that are not built in (out of CustomResourceDefinitions). */
+  /** Returns the schema of a kind that a CustomResourceDefinition defines. */
   readonly schemaOfKind?: (kind: Kind) => Schema;
   /** Subresources that have paths. */
-  readonly partsOfKind?: (kind: Kind) => readonly Part[];
+  readonly subresourcesOfKind?: (kind: Kind) => readonly SubresourceInfo[];
 }
 
 type Draft = Record<string, Json>;
@@ -33,7 +35,7 @@ type Draft = Record<string, Json>;
 const quantityName = 'io.k8s.apimachinery.pkg.api.resource.Quantity';
 const intOrStringName = 'io.k8s.apimachinery.pkg.util.intstr.IntOrString';
 
-/** What Kubernetes' scalars with a name of their own look like. */
+/** The component names and schemas of Kubernetes' named scalar types. */
 const namedScalars: Readonly<Partial<Record<Schema['type'], readonly [string, JsonObject]>>> = {
   quantity: [quantityName, { oneOf: [{ type: 'string' }, { type: 'number' }] }],
   'int-or-string': [
@@ -44,14 +46,14 @@ const namedScalars: Readonly<Partial<Record<Schema['type'], readonly [string, Js
   'micro-time': [`${meta}.MicroTime`, { type: 'string', format: 'date-time' }],
 };
 
-/** The document of one group-version's kinds; they all must be of that group-version. */
+/** Builds the document for `kinds`, which must all have the same group and version. */
 export function openApiV3(kinds: readonly Kind[], options: OpenApiOptions = {}): JsonObject {
   const writer = new SchemaWriter(options.descriptions ?? {});
   const paths: Record<string, JsonObject> = {};
   for (const kind of kinds) {
     const schema = options.schemaOfKind?.(kind) ?? kind.custom?.schema ?? schemaOf(kind.schema);
     writer.addKind(kind, schema);
-    const parts = pathsOfParts(kind, options.partsOfKind?.(kind) ?? []);
+    const parts = subresourcePathsOf(kind, options.subresourcesOfKind?.(kind) ?? []);
     Object.assign(paths, pathsOfKind(kind), parts, watchPathsOf(kind));
   }
   return {
@@ -73,7 +75,7 @@ export function openApiV3(kinds: readonly Kind[], options: OpenApiOptions = {}):
   };
 }
 
-/** The index at `/openapi/v3`; `hash` of a path makes clients cache its document. */
+/** Builds the index at `/openapi/v3`. The hash in each URL lets clients cache the document. */
 export const openApiIndex = (
   groupVersions: readonly string[],
   hash: (groupVersion: string) => string,
@@ -154,7 +156,7 @@ class SchemaWriter {
 
   private property(field: Schema, prose: string | undefined): JsonObject {
     const type = this.type(field);
-    // Beside a reference nothing counts in OpenAPI 3.0, hence the wrapping.
+    // OpenAPI 3.0 ignores the siblings of a `$ref`, so wrap it in `allOf`.
     const base = type['$ref'] === undefined ? type : { allOf: [type] };
     return { ...base, ...described(prose), ...defaultOf(field), ...extensions(field) };
   }
@@ -198,7 +200,7 @@ class SchemaWriter {
       this.addDefinition(longName(name), schema);
       return ref(longName(name));
     }
-    // Definitions of a CustomResourceDefinition have no names that others could refer to.
+    // Schemas from a CustomResourceDefinition have no names to refer to, so inline them.
     const holder = new SchemaWriter(this.descriptions);
     holder.addDefinition('it', schema);
     const { it = {}, ...others } = holder.schemas;

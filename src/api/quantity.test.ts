@@ -49,7 +49,7 @@ it.each([
   ['9999999999Ei', '9223372036854775807'],
   ['2Ki', '2Ki'],
   ['0.5Ki', '512'],
-])('%s is %s', (text, canonical) => {
+])('the canonical form of %s is %s', (text, canonical) => {
   expect(canonicalQuantity(text)).toBe(canonical);
 });
 
@@ -61,7 +61,7 @@ it.each([
   ['1Gb', quantityFormatMessage],
   ['1Mii', "unable to parse quantity's suffix"],
   ['1KM', "unable to parse quantity's suffix"],
-])('%j is refused', (text, message) => {
+])('%j is rejected', (text, message) => {
   expect(quantityProblem(text)).toBe(message);
   expect(() => parseQuantity(text)).toThrow(ParseError);
 });
@@ -81,7 +81,7 @@ describe('arithmetic is exact and keeps the first format', () => {
     ['1', '1000m', 0],
     ['1Gi', '1G', 1],
     ['1m', '1', -1],
-  ])('%s against %s', (a, b, sign) => {
+  ])('compares %s with %s', (a, b, sign) => {
     expect(compareQuantities(parseQuantity(a), parseQuantity(b))).toBe(sign);
   });
 });

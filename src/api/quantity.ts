@@ -1,6 +1,6 @@
 /**
- * Quantities: `500m`, `1.5Gi`, `1e3`. Exact: whole numbers of 10⁻⁹ in a BigInt.
- * Follows apimachinery pkg/api/resource/quantity.go.
+ * Quantities such as `500m`, `1.5Gi` and `1e3`, stored exactly as a BigInt count of 10⁻⁹. Follows
+ * apimachinery pkg/api/resource/quantity.go.
  */
 import { ParseError } from '../lib/parse-error.ts';
 
@@ -13,7 +13,7 @@ export interface Quantity {
   readonly format: QuantityFormat;
 }
 
-/** What the API server says of a text that is no quantity. */
+/** The API server's error message for a malformed quantity. */
 export const quantityFormatMessage =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const suffixMessage = "unable to parse quantity's suffix";
@@ -24,21 +24,21 @@ const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const shape = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[-+]?\d*)$/;
 
-// The same few texts are read over and over; they are pure, so they may be kept.
-const known = new Map<string, Quantity>();
-const knownMax = 4_096;
+// A cache, because the same few texts are parsed often. Parsing is pure.
+const cache = new Map<string, Quantity>();
+const maxCacheSize = 4_096;
 
-/** Reads a quantity. Throws a ParseError with the API server's words. */
+/** Parses a quantity. Throws a ParseError with the API server's message. */
 export function parseQuantity(text: string): Quantity {
-  const kept = known.get(text);
+  const kept = cache.get(text);
   if (kept !== undefined) return kept;
   const quantity = Object.freeze(parse(text));
-  if (known.size >= knownMax) known.clear();
-  known.set(text, quantity);
+  if (cache.size >= maxCacheSize) cache.clear();
+  cache.set(text, quantity);
   return quantity;
 }
 
-/** What is wrong with a text as a quantity, or undefined. */
+/** Returns the parse error message, or undefined if the text is a valid quantity. */
 export function quantityProblem(text: string): string | undefined {
   try {
     parseQuantity(text);
@@ -62,7 +62,7 @@ function parse(text: string): Quantity {
   return { nanos: sign === '-' ? -nanos : nanos, format };
 }
 
-/** Times a power of ten; what does not divide is rounded up: who asks for a little gets some. */
+/** Multiplies by a power of ten, rounding up so that a tiny request does not become zero. */
 function shift(value: bigint, power: number): bigint {
   if (power >= 0) return value * 10n ** BigInt(power);
   const divisor = 10n ** BigInt(-power);
@@ -74,12 +74,12 @@ function interpret(suffix: string): { base: 2 | 10; exponent: number; format: Qu
   if (decimal >= 0) return { base: 10, exponent: decimal * 3 - 9, format: 'DecimalSI' };
   const binary = binarySuffixes.indexOf(suffix);
   if (binary > 0) return { base: 2, exponent: binary * 10, format: 'BinarySI' };
-  // Three digits of exponent are more than enough; more would only make a huge number.
+  // Limit the exponent to three digits, to avoid computing huge numbers.
   if (!/^[eE][-+]?\d{1,3}$/.test(suffix)) throw new ParseError(suffixMessage);
   return { base: 10, exponent: Number(suffix.slice(1)), format: 'DecimalExponent' };
 }
 
-/** The canonical text: no fraction, the largest suffix that loses nothing. */
+/** Formats canonically: no fraction, and the largest suffix that loses no precision. */
 export function formatQuantity({ nanos, format }: Quantity): string {
   if (nanos === 0n) return '0';
   const small = nanos > -1024n * billion && nanos < 1024n * billion;
@@ -111,29 +111,29 @@ function formatDecimal(nanos: bigint, format: QuantityFormat): string {
 /** The canonical form of a text: `0.5` → `500m`, `1024Mi` → `1Gi`. Throws a ParseError. */
 export const canonicalQuantity = (text: string): string => formatQuantity(parseQuantity(text));
 
-/** Below, at or above zero as `a` is less than, equal to or more than `b`. */
+/** Returns -1, 0 or 1 if `a` is less than, equal to or greater than `b`. */
 export const compareQuantities = (a: Quantity, b: Quantity): number =>
   a.nanos < b.nanos ? -1 : a.nanos > b.nanos ? 1 : 0;
 
-/** The sum, written as `a` is (unless `a` is zero: then as `b`). */
+/** Returns the sum in the format of `a`, or of `b` if `a` is zero. */
 export const addQuantities = (a: Quantity, b: Quantity): Quantity => ({
   nanos: a.nanos + b.nanos,
   format: a.nanos === 0n ? b.format : a.format,
 });
 
-/** The difference, written as `a` is (unless `a` is zero: then as `b`). */
+/** Returns the difference in the format of `a`, or of `b` if `a` is zero. */
 export const subtractQuantities = (a: Quantity, b: Quantity): Quantity => ({
   nanos: a.nanos - b.nanos,
   format: a.nanos === 0n ? b.format : a.format,
 });
 
-/** A whole number as a quantity. */
+/** Converts an integer to a quantity. */
 export const quantityOf = (value: number, format: QuantityFormat = 'DecimalSI'): Quantity => ({
   nanos: BigInt(value) * billion,
   format,
 });
 
-/** So many thousandths as a quantity, e.g. of CPU. */
+/** Converts thousandths, such as millicores, to a quantity. */
 export const quantityOfMillis = (millis: number): Quantity => ({
   nanos: BigInt(millis) * 1_000_000n,
   format: 'DecimalSI',

@@ -15,7 +15,7 @@ import {
   shortName,
 } from './schema.ts';
 
-describe('schemas out of Kubernetes own OpenAPI', () => {
+describe('schemas from the Kubernetes OpenAPI', () => {
   it.each<[string, readonly string[], object]>([
     ['apps.v1.Deployment', ['spec', 'replicas'], { type: 'integer', bits: 32 }],
     [
@@ -57,7 +57,7 @@ describe('schemas out of Kubernetes own OpenAPI', () => {
   ])('%s %j', (name, path, expected) => {
     expect(schemaAt(schemaOf(name), path)).toMatchObject(expected);
   });
-  it('go by long and short names', () => {
+  it('are found by long and short names', () => {
     expect(schemaOf('io.k8s.api.apps.v1.ReplicaSet').definition?.()).toBe(
       definitionOf('apps.v1.ReplicaSet'),
     );
@@ -75,7 +75,7 @@ describe('schemas out of Kubernetes own OpenAPI', () => {
     expect(hasDefinition('core.v1.Nope')).toBe(false);
     expect(() => schemaOf('core.v1.Nope')).toThrow('no definition core.v1.Nope');
   });
-  it('refer only to what is there', () => {
+  it('refer only to definitions that exist', () => {
     const seen = new Set<string>();
     const visit = (name: string): void => {
       if (seen.has(name)) return;
@@ -101,13 +101,13 @@ describe('schemas out of Kubernetes own OpenAPI', () => {
     ['core.v1.Pod', ['metadata', 'labels'], 'map[string]string'],
     ['core.v1.ContainerPort', ['protocol'], 'v1.Protocol'],
     ['core.v1.ResourceRequirements', ['limits'], 'v1.ResourceList'],
-  ])('Go calls %s %j %s', (name, path, type) => {
+  ])('the Go type of %s %j is %s', (name, path, type) => {
     const found = schemaAt(schemaOf(name), path);
     expect(found && goTypeOf(found)).toBe(type);
   });
 });
 
-it('a CustomResourceDefinition brings its own', () => {
+it('a custom resource is decoded with the schema of its definition', () => {
   const schema = schemaFromOpenApi(
     {
       type: 'object',
@@ -155,12 +155,12 @@ it.each<[unknown, unknown, boolean]>([
   expect(isDeepEqual(b, a)).toBe(equal);
 });
 
-it('zero values', () => {
+it('isZero recognizes zero values', () => {
   expect([undefined, null, '', 0, false, [], {}].every(isZero)).toBe(true);
   expect([' ', 1, true, [0], { a: 0 }].some(isZero)).toBe(false);
 });
 
-it('freezing goes to the leaves and stops at what is frozen', () => {
+it('freeze is deep, but skips objects that are already frozen', () => {
   const open = { inner: [1] };
   const shut = Object.freeze({ open });
   const all = freeze({ deep: [{ a: {} }], shut });

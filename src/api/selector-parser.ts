@@ -1,6 +1,6 @@
 /**
- * The grammar of label selectors' texts, with upstream's errors.
- * Follows the Lexer and Parser of apimachinery pkg/labels/selector.go.
+ * Parses label selector strings, with upstream's errors. Follows the Lexer and Parser of
+ * apimachinery pkg/labels/selector.go.
  */
 import { fieldErrorText, invalid } from './field.ts';
 import { isQualifiedName } from './name-rules.ts';
@@ -18,7 +18,7 @@ interface Token {
 const symbols = new Set(['=', '!', '(', ')', ',', '>', '<', '==', '!=']);
 const tokenAt = /[ \t\r\n]*(?:([=!(),><]+)|([^=!(),><\s]+))?/y;
 
-/** A text's requirements in the order in which they stand. Throws a ParseError. */
+/** Returns the requirements in the order in which they are written. Throws a ParseError. */
 export function parseRequirements(text: string): readonly Requirement[] {
   const reader = new Reader(scan(text));
   const requirements: Requirement[] = [];
@@ -33,7 +33,7 @@ export function parseRequirements(text: string): readonly Requirement[] {
   }
 }
 
-/** After a requirement comes the end, or a comma and another requirement. */
+/** Consumes the comma or the end after a requirement. Returns whether it was the end. */
 function endsAfter(reader: Reader): boolean {
   const { type, text } = reader.take();
   if (type === 'end') return true;
@@ -76,7 +76,7 @@ class Reader {
   constructor(tokens: readonly Token[]) {
     this.tokens = tokens;
   }
-  /** The next token; `in` and `notin` count as words unless an operator is expected. */
+  /** Returns the next token. `in` and `notin` are identifiers here (see `takeOperator`). */
   peek(): Token {
     const token = this.tokens[this.at] ?? end;
     return token.type === 'in' || token.type === 'notin' ? { ...token, type: 'word' } : token;
@@ -103,7 +103,7 @@ function parseRequirement(reader: Reader): Requirement {
       throw new ParseError(fieldErrorText(invalid('<nil>', key, wrong.join('; '))));
     }
     const next = reader.peek().type;
-    // As upstream: what follows a negated key is left to the caller.
+    // Like upstream, leave whatever follows a negated key to the caller.
     if (isNegated) return { key, operator: '!', values: [] };
     if (next === 'end' || next === ',') return { key, operator: 'exists', values: [] };
     return parseComparison(reader, key);
@@ -158,7 +158,7 @@ function parseValues(reader: Reader): string[] {
   return values;
 }
 
-/** `a,b`, with empty places allowed: `(,a)`, `(a,)`, `(a,,b)`. */
+/** Parses `a,b`. Empty values are allowed: `(,a)`, `(a,)`, `(a,,b)`. */
 function parseList(reader: Reader): string[] {
   const values: string[] = [];
   for (;;) {

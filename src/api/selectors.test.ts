@@ -46,7 +46,7 @@ it.each([
   ['x in (a,,b)', 'x in (,a,b)'],
   ['x==a', 'x==a'],
   ['in=in', 'in=in'],
-])('%s is read and written as %s', (text, expected) => {
+])('%s is parsed and formatted as %s', (text, expected) => {
   expect(formatSelector(parseSelector(text))).toBe(expected);
 });
 
@@ -102,7 +102,7 @@ it.each([
       "end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used " +
       "for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
   ],
-])('%s is refused', (text, message) => {
+])('%s is rejected', (text, message) => {
   expect(messageOf(() => parseSelector(text))).toBe(message);
 });
 
@@ -114,11 +114,11 @@ describe('LabelSelector objects', () => {
       { key: 'c', operator: 'DoesNotExist' },
     ],
   };
-  it('select', () => {
+  it('match labels', () => {
     expect(matches(toSelector(object), { a: 'x', b: '1' })).toBe(true);
     expect(matches(toSelector(object), { a: 'x', b: '1', c: '' })).toBe(false);
   });
-  it('none at all selects nothing, an empty one everything', () => {
+  it('an absent selector matches nothing and an empty one matches everything', () => {
     expect(matches(toSelector(undefined), {})).toBe(false);
     expect(matches(toSelector({}), undefined)).toBe(true);
   });
@@ -130,7 +130,7 @@ describe('LabelSelector objects', () => {
   ])('%j is shown as %s', (selector, text) => {
     expect(formatLabelSelector(selector)).toBe(text);
   });
-  it('come out of text', () => {
+  it('are parsed from text', () => {
     expect(parseToLabelSelector('b=1,a in (x,y),!c')).toEqual({
       matchLabels: { b: '1' },
       matchExpressions: [
@@ -162,7 +162,7 @@ describe('LabelSelector objects', () => {
         'operator',
     ]);
   });
-  it('plain pairs', () => {
+  it('matchesPairs requires every pair', () => {
     expect(matchesPairs({ a: '1' }, { a: '1', b: '2' })).toBe(true);
     expect(matchesPairs({ a: '1' }, undefined)).toBe(false);
   });
@@ -175,17 +175,17 @@ describe('field selectors', () => {
     ['', ''],
     ['a=x\\,y\\=z', 'a=x\\,y\\=z'],
     ['spec.nodeName=', 'spec.nodeName='],
-  ])('%s is read and written as %s', (text, expected) => {
+  ])('%s is parsed and formatted as %s', (text, expected) => {
     expect(formatFieldSelector(parseFieldSelector(text))).toBe(expected);
   });
   it.each([
     ['a', "invalid selector: 'a'; can't understand 'a'"],
     ['a=b\\c', 'invalid field selector: invalid escape sequence: \\c'],
     ['a=b=c', 'invalid field selector: unescaped character in value: 61'],
-  ])('%s is refused', (text, message) => {
+  ])('%s is rejected', (text, message) => {
     expect(messageOf(() => parseFieldSelector(text))).toBe(message);
   });
-  it('match', () => {
+  it('match field values', () => {
     const selector = parseFieldSelector('status.phase!=Running,spec.nodeName=');
     expect(matchesFields(selector, { 'status.phase': 'Pending' })).toBe(true);
     expect(matchesFields(selector, { 'status.phase': 'Running' })).toBe(false);
@@ -200,7 +200,7 @@ describe('field selectors', () => {
     ],
     ['metadata.name=a', undefined, undefined],
     ['spec.nodeName=a', ['spec.nodeName'], undefined],
-  ])('%s on a kind that knows %j', (text, known, problem) => {
+  ])('%s on a kind that supports %j', (text, known, problem) => {
     expect(fieldSelectorProblem(parseFieldSelector(text), known)).toBe(problem);
   });
 });

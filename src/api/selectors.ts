@@ -25,7 +25,7 @@ export interface Requirement {
   readonly values: readonly string[];
 }
 
-/** All requirements must hold; none at all selects everything; undefined selects nothing. */
+/** Requirements that must all hold. An empty list matches everything, undefined nothing. */
 export type Selector = readonly Requirement[] | undefined;
 
 export interface LabelSelectorRequirement {
@@ -42,11 +42,11 @@ export interface LabelSelectorObject {
 
 export type Labels = Readonly<Record<string, string>> | undefined;
 
-/** A label's value. `constructor` is a key like any other, though every object of JavaScript has one. */
+/** Returns a label's value, ignoring inherited JavaScript properties such as `constructor`. */
 const labelOf = (labels: Labels, key: string): string | undefined =>
   typeof labels?.[key] === 'string' ? labels[key] : undefined;
 
-/** Reads a selector's text. Throws a ParseError with upstream's words. */
+/** Parses a selector string. Throws a ParseError with upstream's message. */
 export function parseSelector(text: string): readonly Requirement[] {
   const requirements = parseRequirements(text);
   for (const requirement of requirements) {
@@ -56,7 +56,7 @@ export function parseSelector(text: string): readonly Requirement[] {
   return sorted(requirements);
 }
 
-/** Do these labels satisfy the selector? */
+/** Whether the labels satisfy the selector. */
 export function matches(selector: Selector, labels: Labels): boolean {
   if (selector === undefined) return false;
   for (const { key, operator, values } of selector)
@@ -64,14 +64,14 @@ export function matches(selector: Selector, labels: Labels): boolean {
   return true;
 }
 
-/** The plain case (Services, ReplicationControllers): every pair is there. */
+/** Whether the labels contain every pair, as Services and ReplicationControllers select. */
 export function matchesPairs(pairs: Readonly<Record<string, string>>, labels: Labels): boolean {
   for (const key in pairs) if (labels?.[key] !== pairs[key]) return false;
   return true;
 }
 
-/** Do they meet one requirement of an object? Those of node selectors may also say Gt and Lt. */
-export function meets(
+/** Whether the labels satisfy one match expression. Also supports node selectors' Gt and Lt. */
+export function matchesExpression(
   { key, operator, values = [] }: LabelSelectorRequirement,
   labels: Labels,
 ): boolean {
@@ -110,12 +110,12 @@ function compares(
   return operator === 'gt' ? Number(value) > Number(bound) : Number(value) < Number(bound);
 }
 
-// LabelSelectors are frozen and shared, so each is read once.
+// A cache. LabelSelectors are frozen and shared, so each is compiled once.
 const compiled = new WeakMap<LabelSelectorObject, readonly Requirement[]>();
 
 /**
- * A LabelSelector as a Selector; absent selects nothing, empty everything. Throws a ParseError
- * where an operator, key or value is wrong.
+ * Compiles a LabelSelector. An absent one matches nothing and an empty one everything. Throws a
+ * ParseError if an operator, key or value is invalid.
  */
 export function toSelector(object: LabelSelectorObject | undefined): Selector {
   if (object === undefined) return undefined;
@@ -158,7 +158,7 @@ const operatorNames: Readonly<Partial<Record<Operator, string>>> = {
   '!': 'DoesNotExist',
 };
 
-/** A selector's text as a LabelSelector object (kubectl's `--selector`). Throws a ParseError. */
+/** Parses a selector string (kubectl's `--selector`) into a LabelSelector. Throws a ParseError. */
 export function parseToLabelSelector(text: string): LabelSelectorObject {
   const matchLabels: Record<string, string> = {};
   const matchExpressions: LabelSelectorRequirement[] = [];
@@ -174,7 +174,7 @@ export function parseToLabelSelector(text: string): LabelSelectorObject {
   };
 }
 
-/** Back to text: `app=web,tier in (a,b),!old`. */
+/** Formats a selector as a string: `app=web,tier in (a,b),!old`. */
 export const formatSelector = (selector: Selector): string =>
   (selector ?? []).map(formatRequirement).join(',');
 
@@ -198,7 +198,7 @@ function formatRequirement({ key, operator, values }: Requirement): string {
   return `${key}${signs[operator]}${isSet ? `(${text})` : text}`;
 }
 
-/** How tables and `describe` show a LabelSelector: `<none>` if it is empty or absent. */
+/** Formats a LabelSelector for tables and `describe`: `<none>` if it is empty or absent. */
 export function formatLabelSelector(object: LabelSelectorObject | undefined): string {
   try {
     const text = formatSelector(toSelector(object));
@@ -209,7 +209,7 @@ export function formatLabelSelector(object: LabelSelectorObject | undefined): st
   }
 }
 
-/** `a=b,c=d` of plain pairs, sorted by key (labels.Set's text). */
+/** Formats labels as `a=b,c=d`, sorted by key, like labels.Set. */
 export const formatLabels = (labels: Labels): string =>
   Object.keys(labels ?? {})
     .sort()
@@ -220,7 +220,7 @@ export const formatLabels = (labels: Labels): string =>
 export const selectorOfPairs = (pairs: Readonly<Record<string, string>>): readonly Requirement[] =>
   sorted(Object.entries(pairs).map(([key, value]) => ({ key, operator: '=', values: [value] })));
 
-/** What is wrong with a LabelSelector, in the words of apis/meta/v1/validation. */
+/** Validates a LabelSelector, with the messages of apis/meta/v1/validation. */
 export function validateLabelSelector(
   selector: LabelSelectorObject | undefined,
   path: string,
@@ -260,7 +260,7 @@ function validateExpression(
   return errors;
 }
 
-/** Upstream's NewRequirement: what keeps a requirement from making sense, or `''`. */
+/** Validates like upstream's NewRequirement. Returns the error message, or `''`. */
 function requirementProblem({ key, operator, values }: Requirement): string {
   const errors: FieldError[] = [];
   const wrongKey = isQualifiedName(key);

@@ -14,7 +14,7 @@ import {
 import { goQuote, goStringMap, goText } from '../lib/go/text.ts';
 import {
   alreadyExists,
-  attemptText,
+  deniedRequestText,
   badRequest,
   conflict,
   expired,
@@ -60,7 +60,7 @@ it.each<[Status, number, string, string]>([
     forbiddenAction(
       { group: '', plural: 'secrets' },
       '',
-      attemptText({
+      deniedRequestText({
         user: 'u',
         verb: 'list',
         resource: 'secrets',
@@ -78,7 +78,7 @@ it.each<[Status, number, string, string]>([
     forbiddenAction(
       { group: '', plural: '' },
       '',
-      attemptText({
+      deniedRequestText({
         user: 'u',
         verb: 'get',
         resource: '',
@@ -127,7 +127,7 @@ it.each<[Status, number, string, string]>([
   });
 });
 
-it('names what it is about, and leaves out what is empty', () => {
+it('details name the object and omit empty fields', () => {
   expect(notFound(deployments, 'web').details).toEqual({
     name: 'web',
     group: 'apps',
@@ -161,7 +161,7 @@ describe('Invalid', () => {
       },
     });
   });
-  it('with several, repeats said once', () => {
+  it('with several errors, the message omits duplicates', () => {
     const errors = [required('a'), invalid('b', 1, 'no'), required('a')];
     const { message, details } = invalidObject(kind, 'web', errors);
     expect(message).toBe(
@@ -188,7 +188,7 @@ it.each<[FieldError, string]>([
   expect(error).toMatchObject({ field: 'f', message });
 });
 
-it('paths', () => {
+it('child and at build field paths', () => {
   expect(at(child(child('', 'spec'), 'ports'), 0)).toBe('spec.ports[0]');
 });
 
@@ -202,7 +202,7 @@ it.each([
   expect(goQuote(text)).toBe(quoted);
 });
 
-it('Go prints maps in order', () => {
+it('Go prints maps with sorted keys', () => {
   expect(goStringMap({ b: '2', a: '1' })).toBe('map[string]string{"a":"1", "b":"2"}');
   expect(goStringMap(undefined)).toBe('map[string]string(nil)');
 });

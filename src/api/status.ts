@@ -1,6 +1,6 @@
 /**
- * Status objects: how the API server says no (and, of a delete, yes).
- * Follows apimachinery pkg/api/errors/errors.go and apiserver responsewriters/errors.go.
+ * Status objects, which the API server returns for errors and for a successful delete. Follows
+ * apimachinery pkg/api/errors/errors.go and apiserver responsewriters/errors.go.
  */
 import { aggregateText, fieldErrorText, type FieldError } from './field.ts';
 import { goQuote } from '../lib/go/text.ts';
@@ -40,7 +40,7 @@ export interface StatusDetails {
   readonly retryAfterSeconds?: number;
 }
 
-/** meta/v1 Status, as it goes over the wire. */
+/** meta/v1 Status, in its wire format. */
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
@@ -53,7 +53,7 @@ export interface Status {
   readonly code?: number;
 }
 
-/** Carries a Status up to the answer. */
+/** An error that becomes a Status response. */
 export class StatusError extends Error {
   readonly status: Status;
   constructor(status: Status) {
@@ -62,13 +62,13 @@ export class StatusError extends Error {
   }
 }
 
-/** A resource as errors name it: `pods`, `deployments.apps`. A Kind's literal will do. */
+/** The resource in an error message: `pods`, `deployments.apps`. A `Kind` fits this type. */
 export interface ResourceName {
   readonly group: string;
   readonly plural: string;
 }
 
-/** A kind as errors name it: `Pod`, `Deployment.apps`. A Kind's literal will do. */
+/** The kind in an error message: `Pod`, `Deployment.apps`. A `Kind` fits this type. */
 export interface KindName {
   readonly group: string;
   readonly kind: string;
@@ -103,7 +103,7 @@ const detailsOf = ({ group, plural }: ResourceName, name: string): StatusDetails
   ...(plural === '' ? {} : { kind: plural }),
 });
 
-/** What a delete answers when the object is gone at once. */
+/** The response to a delete that removed the object immediately. */
 export const success = (details: StatusDetails): Status => ({
   kind: 'Status',
   apiVersion: 'v1',
@@ -121,7 +121,7 @@ export const notFound = (resource: ResourceName, name: string): Status =>
     detailsOf(resource, name),
   );
 
-/** A path that leads nowhere: `the server could not find the requested resource`. */
+/** For an unknown URL path. */
 export const notFoundPath = (): Status =>
   failure(404, 'NotFound', 'the server could not find the requested resource', {});
 
@@ -134,7 +134,7 @@ export const alreadyExists = (resource: ResourceName, name: string): Status =>
     detailsOf(resource, name),
   );
 
-/** A generated name that was taken. */
+/** For a generated name that is already in use. */
 export const generateNameConflict = (resource: ResourceName, name: string): Status =>
   failure(
     409,
@@ -144,7 +144,7 @@ export const generateNameConflict = (resource: ResourceName, name: string): Stat
     { ...detailsOf(resource, name), retryAfterSeconds: 1 },
   );
 
-/** What `conflict` says of an update on an old resourceVersion. */
+/** The reason of a `conflict` for an update with a stale resourceVersion. */
 export const optimisticLockMessage =
   'the object has been modified; ' +
   'please apply your changes to the latest version and try again';
@@ -162,7 +162,7 @@ export const conflict = (
     detailsOf(resource, name),
   );
 
-/** Server-side apply against other managers' fields; the message comes with the conflicts. */
+/** For a server-side apply that conflicts with other managers' fields. */
 export const applyConflict = (message: string, causes: readonly StatusCause[]): Status =>
   failure(409, 'Conflict', message, { causes });
 
@@ -194,11 +194,11 @@ export function forbiddenAction(resource: ResourceName, name: string, reason: st
   return failure(403, 'Forbidden', `${head}: ${reason}`, detailsOf(resource, name));
 }
 
-/** Who wanted to do what: the parts of an authorization refusal. */
-export interface Attempt {
+/** The request attributes that an authorization error reports. */
+export interface DeniedRequest {
   readonly user: string;
   readonly verb: string;
-  /** `''` for paths that are no resource; then `path` is set. */
+  /** Empty for a non-resource request, which sets `path` instead. */
   readonly resource: string;
   readonly subresource?: string;
   readonly group: string;
@@ -207,8 +207,8 @@ export interface Attempt {
 }
 
 /** `User "u" cannot list resource "secrets" in API group "" in the namespace "n"`. */
-export function attemptText(attempt: Attempt): string {
-  const { user, verb, resource, subresource = '', group, namespace, path } = attempt;
+export function deniedRequestText(request: DeniedRequest): string {
+  const { user, verb, resource, subresource = '', group, namespace, path } = request;
   const who = `User ${goQuote(user)} cannot ${verb}`;
   if (path !== undefined) return `${who} path ${goQuote(path)}`;
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
@@ -230,7 +230,7 @@ export const methodNotSupported = (resource: ResourceName, action: string): Stat
     detailsOf(resource, ''),
   );
 
-/** A verb that the path does not take. */
+/** For a verb that the path does not support. */
 export const methodNotAllowed = (): Status =>
   failure(
     405,
@@ -239,16 +239,16 @@ export const methodNotAllowed = (): Status =>
     {},
   );
 
-/** A resourceVersion or continue token that is too old. */
+/** For a resourceVersion or continue token that is too old. */
 export const expired = (message: string): Status => failure(410, 'Expired', message);
 
-/** `too old resource version: 5 (100)`: the start of a watch that is no longer kept. */
+/** For a watch that starts before the retained history: `too old resource version: 5 (100)`. */
 export const tooOldResourceVersion = (asked: string, oldest: string): Status =>
   expired(`too old resource version: ${asked} (${oldest})`);
 
 export const gone = (message: string): Status => failure(410, 'Gone', message);
 
-/** E.g. an eviction that a disruption budget forbids now. */
+/** For example, for an eviction that a disruption budget currently forbids. */
 export const tooManyRequests = (
   message: string,
   retryAfterSeconds: number,
@@ -290,17 +290,17 @@ export const timeout = (message: string, retryAfterSeconds = 0): Status =>
 export const internalError = (message: string): Status =>
   failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes: [{ message }] });
 
-/** A mistake for which upstream has no Status of its own. */
+/** For an error that has no specific Status upstream. */
 export const unknownError = (message: string): Status => failure(500, undefined, message);
 
-/** A version comes of being stored. Upstream's storage says so, in no Status of its own. */
+/** For a create with a resourceVersion. Upstream's storage layer returns it with no reason. */
 export const versionOnCreate = (): Status =>
   failure(500, undefined, 'resourceVersion should not be set on objects to be created');
 
 export const requestEntityTooLarge = (message: string): Status =>
   failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`);
 
-/** A body in a language that is not taken; `accepted` are media types. */
+/** For a request body in an unsupported format. `accepted` lists the supported media types. */
 export const unsupportedMediaType = (accepted: readonly string[]): Status =>
   failure(
     415,
@@ -309,7 +309,7 @@ export const unsupportedMediaType = (accepted: readonly string[]): Status =>
       `accepted media types include: ${accepted.join(', ')}`,
   );
 
-/** An Accept header that nothing satisfies. */
+/** For an Accept header that the server cannot satisfy. */
 export const notAcceptable = (accepted: readonly string[]): Status =>
   failure(
     406,
@@ -317,8 +317,6 @@ export const notAcceptable = (accepted: readonly string[]): Status =>
     'only the following media types are accepted: ' + accepted.join(', '),
   );
 
-/**
- * A patch that does not fit (PatchError with code 422): the API server keeps its reasons to itself.
- */
+/** For a PatchError with code 422. The API server hides the details from the client. */
 export const unprocessable = (): Status =>
   failure(422, 'Invalid', 'the server rejected our request due to an error in our request', {});

@@ -1,13 +1,13 @@
 /**
- * What is read off volumes and claims by the server, the controllers and kubectl alike.
- * Follows pkg/apis/core/v1/helper/helpers.go.
+ * Accessors for volumes and claims, shared by the API server, the controllers and kubectl. Follows
+ * pkg/apis/core/v1/helper/helpers.go.
  */
 import type { PersistentVolume, PersistentVolumeClaim } from './types.gen.ts';
 
-/** Where the class stood before there was a field for it; it still counts first. */
+/** The legacy annotation for the storage class. It takes precedence over the field. */
 export const storageClassAnnotation = 'volume.beta.kubernetes.io/storage-class';
 
-/** `''`: no class. */
+/** Returns the storage class, or `''` if there is none. */
 export const storageClassOf = ({
   metadata,
   spec,
@@ -21,7 +21,7 @@ const shortModes = [
   ['ReadWriteOncePod', 'RWOP'],
 ] as const;
 
-/** `RWO,ROX`, in this order whatever the order in the object. */
+/** Formats access modes in a fixed order: `RWO,ROX`. */
 export const accessModesText = (modes: readonly string[] = []): string =>
   shortModes
     .filter(([mode]) => modes.includes(mode))
@@ -40,7 +40,7 @@ const notSources = new Set([
   'volumeMode',
 ]);
 
-/** What kinds of storage a volume names: one, `nfs`, unless somebody made a mistake. */
+/** Returns the volume sources that are set, such as `nfs`. A valid volume has exactly one. */
 export const volumeSourcesOf = (spec: PersistentVolume['spec']): readonly string[] =>
   Object.keys(spec).filter(
     (name) => !notSources.has(name) && spec[name as keyof typeof spec] !== undefined,

@@ -1,6 +1,6 @@
 /**
- * meta.k8s.io/v1 Tables: what `kubectl get` shows. Columns come from the kind's literal.
- * Follows apiserver pkg/endpoints/handlers/response.go and pkg/printers/tablegenerator.go.
+ * meta.k8s.io/v1 Tables, which `kubectl get` prints. The columns come from the `Kind`. Follows
+ * apiserver pkg/endpoints/handlers/response.go and pkg/printers/tablegenerator.go.
  */
 import type { Cell, ColumnContext, Kind } from './kind.ts';
 import type { ApiObject, ObjectMeta } from './object.ts';
@@ -27,18 +27,18 @@ export interface Table {
   readonly rows: readonly TableRow[];
 }
 
-/** How much of each object a row carries. */
+/** How much of each object a row includes. */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
 export interface TableOptions extends ColumnContext {
   readonly includeObject?: IncludeObject;
   /** The list's metadata: resourceVersion, continue, remainingItemCount. */
   readonly metadata?: JsonObject;
-  /** In a watch only the first event of a table says what the columns are. */
+  /** Omits the column definitions, which a watch sends only in its first event. */
   readonly withoutColumns?: boolean;
 }
 
-/** The columns of a kind, as they stand in a Table. */
+/** Returns a kind's columnDefinitions. */
 export const tableColumns = (kind: Kind): readonly TableColumn[] =>
   kind.columns.map(({ name, type, format = '', description, priority }) => ({
     name,
@@ -48,7 +48,7 @@ export const tableColumns = (kind: Kind): readonly TableColumn[] =>
     priority,
   }));
 
-/** A Table of some objects of one kind. */
+/** Builds a Table from objects of one kind. */
 export function buildTable(
   kind: Kind,
   objects: readonly ApiObject[],
@@ -76,7 +76,7 @@ function buildRow(
   return { cells, object: include === 'Object' ? whole : partialObject(object.metadata) };
 }
 
-/** PartialObjectMetadata: identity and labels without the rest. */
+/** Returns a PartialObjectMetadata, which has only the object's metadata. */
 export const partialObject = (metadata: ObjectMeta): JsonObject => ({
   kind: 'PartialObjectMetadata',
   apiVersion: 'meta.k8s.io/v1',

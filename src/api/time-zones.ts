@@ -1,11 +1,11 @@
 /**
- * Time zones by name, with today's rules for every year. Where the real API server reads the whole
- * tz database, this table has UTC, fixed offsets (`Etc/GMT-5`) and the zones of some great cities;
- * a name that is not here is said to be unknown.
+ * Time zones by name, with today's rules applied to every year. The real API server reads the whole
+ * tz database. This table has only UTC, fixed offsets (`Etc/GMT-5`) and some major cities, and any
+ * other name is reported as unknown.
  */
 import { civilTime, daysSince1970 } from '../kernel/calendar.ts';
 
-/** Offsets from UTC in minutes, then names; a letter before the offset is the summer-time rule. */
+/** Each line is a UTC offset in minutes, then zone names. A leading letter is the DST rule. */
 const table = `
 0 UTC Etc/UTC Etc/GMT GMT Etc/UCT Zulu Etc/Zulu Universal Etc/Universal Africa/Abidjan Africa/Accra
 e0 Europe/London Europe/Dublin Europe/Lisbon WET
@@ -38,7 +38,6 @@ u-540 America/Anchorage US/Alaska
 -300 America/Bogota America/Lima EST
 -180 America/Sao_Paulo America/Argentina/Buenos_Aires`;
 
-/** What is known of a zone. */
 export interface TimeZone {
   /** Minutes east of UTC, in winter. */
   readonly minutes: number;
@@ -47,10 +46,10 @@ export interface TimeZone {
 
 let zones: ReadonlyMap<string, TimeZone> | undefined;
 
-/** A zone by its name; undefined when the name is not known here. */
+/** Returns a zone by name, or undefined if it is not in the table. */
 export function timeZone(name: string): TimeZone | undefined {
   const fixed = /^Etc\/GMT([+-])(\d{1,2})$/.exec(name);
-  // West is plus there, as POSIX has it.
+  // In `Etc/GMT` names, plus means west of UTC, as in POSIX.
   if (fixed !== null && Number(fixed[2]) <= (fixed[1] === '-' ? 14 : 12)) {
     return { minutes: Number(fixed[2]) * (fixed[1] === '-' ? 60 : -60), rule: '' };
   }
@@ -68,18 +67,18 @@ function zonesOfLine(line: string): [string, TimeZone][] {
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 
-/** Minutes east of UTC at a moment (ms since 1970). */
+/** Returns the zone's offset in minutes east of UTC at the given time. */
 export function offsetAt({ minutes, rule }: TimeZone, epochMs: number): number {
   if (rule === '') return minutes;
   const { year } = civilTime(epochMs);
-  const [begin, end] = summerOf(rule, year, minutes);
+  const [begin, end] = daylightSavingRange(rule, year, minutes);
   const isSummer =
     begin < end ? epochMs >= begin && epochMs < end : epochMs >= begin || epochMs < end;
   return isSummer ? minutes + 60 : minutes;
 }
 
-/** When summer time begins and ends in a year, as moments. */
-function summerOf(rule: string, year: number, minutes: number): [number, number] {
+/** Returns the start and end of daylight saving time in a year, in ms since the epoch. */
+function daylightSavingRange(rule: string, year: number, minutes: number): [number, number] {
   const local = (day: number, hour: number) => day * dayMs + (hour * 60 - minutes) * minuteMs;
   switch (rule) {
     // The last Sundays of March and October, at 1:00 UTC everywhere.
@@ -96,7 +95,7 @@ function summerOf(rule: string, year: number, minutes: number): [number, number]
   }
 }
 
-/** The first Sunday from a date on, in days since 1970 (a Thursday). */
+/** Returns the first Sunday on or after a date, in days since 1970-01-01 (a Thursday). */
 function sundayFrom(year: number, month: number, day: number): number {
   const days = daysSince1970(year, month, day);
   const weekday = (((days + 4) % 7) + 7) % 7;

@@ -1,15 +1,15 @@
 /** Reads the files named on the command line, with readable errors. */
 import { readFile } from 'node:fs/promises';
-import { noUnicode, savedText } from '../api/saved-text.ts';
+import { notUnicodeMessage, decodeTextFile } from '../api/text-file.ts';
 import { textOf } from '../kernel/bytes.ts';
 import { UsageError } from './command.ts';
 
 /** Returns a file's decoded text, or standard input for `-`. */
 export async function readText(file: string): Promise<string> {
-  const text = savedText(await readBytes(file));
+  const text = decodeTextFile(await readBytes(file));
   if (typeof text === 'string') return text;
   throw new UsageError(
-    `cannot read ${file === '-' ? 'standard input' : file}: line ${text.line}: ${noUnicode}`,
+    `cannot read ${file === '-' ? 'standard input' : file}: line ${text.line}: ${notUnicodeMessage}`,
     1,
   );
 }

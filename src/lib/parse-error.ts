@@ -1,2 +1,2 @@
-/** A text that does not say what it should; the message is upstream's, to be shown as it is. */
+/** Thrown for malformed text. The message is upstream's and can be shown unchanged. */
 export class ParseError extends Error {}

@@ -1,13 +1,12 @@
 /**
- * SHA-256 (FIPS 180-4), small: kube-proxy names its chains with it, kubectl its
- * ConfigMaps. The real ones use Go's crypto/sha256; upstream path: pkg/proxy/iptables/proxier.go, portProtoHash.
+ * A small SHA-256 (FIPS 180-4) for the names of kube-proxy's chains and kubectl's ConfigMaps.
+ * Upstream uses Go's crypto/sha256, e.g. in pkg/proxy/iptables/proxier.go (portProtoHash).
  */
 import { bytesOf } from '../kernel/bytes.ts';
 
 /** The digest of a text's UTF-8 bytes: eight unsigned 32-bit words. */
 export const sha256 = (text: string): Uint32Array => sha256OfBytes(bytesOf(text));
 
-/** As `sha256`, of bytes. */
 export function sha256OfBytes(bytes: ArrayLike<number>): Uint32Array {
   const words = padded(bytes);
   const state = Uint32Array.from(initial);
@@ -92,6 +91,6 @@ function isPrime(n: number): boolean {
 const initial = rootBits(8, 2);
 const constants = rootBits(64, 3);
 
-/** As sha256sum prints it. */
+/** Returns the digest in hexadecimal, as sha256sum prints it. */
 export const hexDigest = (bytes: ArrayLike<number>): string =>
   [...sha256OfBytes(bytes)].map((word) => word.toString(16).padStart(8, '0')).join('');

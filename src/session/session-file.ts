@@ -1,7 +1,7 @@
 /** The session format, used for saves, share links, undo and bug reports. */
 
 import type { ApiObject } from '../api/object.ts';
-import { savedJson } from '../api/saved-json.ts';
+import { parseLenientJson } from '../api/lenient-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { isObject } from '../lib/json.ts';
 import { shiftToCurrentOpening } from './session-clock.ts';
@@ -128,7 +128,7 @@ export function readSession(value: unknown): SessionFile | SessionProblem {
 
 /** Parses and validates a session from JSON text. */
 export function parseSession(text: string): SessionFile | SessionProblem {
-  const found = savedJson(text);
+  const found = parseLenientJson(text);
   if ('value' in found) return readSession(found.value);
   const { line, column, problem } = found;
   return {

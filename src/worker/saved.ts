@@ -1,3 +1,3 @@
 /** Decoders for files that users import. The page loads them with the first such file. */
-export { savedJson } from '../api/saved-json.ts';
-export { savedText } from '../api/saved-text.ts';
+export { parseLenientJson } from '../api/lenient-json.ts';
+export { decodeTextFile } from '../api/text-file.ts';

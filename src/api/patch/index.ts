@@ -1,4 +1,4 @@
-/** The four kinds of patch, and how clients make them. */
+/** Applies and creates JSON patches, JSON merge patches and strategic merge patches. */
 export { jsonPatch, maxJsonPatchOperations, type JsonPatchOperation } from './json-patch.ts';
 export { createMergePatch, createThreeWayMergePatch, mergePatch } from './merge-patch.ts';
 export { PatchError } from './patch-error.ts';

@@ -1,7 +1,7 @@
 /**
- * JSON patches (RFC 6902) on frozen data: what a patch does not touch is shared. Errors are
- * worded as by the library that the API server uses (gopkg.in/evanphx/json-patch.v4); clients
- * see only those of malformed patches.
+ * JSON patches (RFC 6902) on frozen data. Untouched parts are shared with the input. Error messages
+ * are those of the API server's library (gopkg.in/evanphx/json-patch.v4). Clients see only the
+ * messages for malformed patches.
  */
 import { isDeepEqual } from '../equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
@@ -15,10 +15,10 @@ export interface JsonPatchOperation {
   readonly value?: Json;
 }
 
-/** More operations than this are refused with RequestEntityTooLarge. */
+/** A patch with more operations is rejected with RequestEntityTooLarge. */
 export const maxJsonPatchOperations = 10_000;
 
-/** The value with the operations done in order. Throws a PatchError and does nothing by halves. */
+/** Applies the operations in order, either all or none. Throws a PatchError. */
 export function jsonPatch(current: Json, patch: Json): Json {
   if (!Array.isArray(patch)) {
     throw new PatchError(
@@ -78,7 +78,7 @@ const missing = (op: string, path: string): PatchError =>
     `${op} operation does not apply: doc is missing path: ${goQuote(path)}: ` + 'missing value',
   );
 
-/** What to do to the container that holds the last part of a path. */
+/** Changes the object or list that contains the last segment of a path. */
 type Edit = (container: Json, key: string) => Json;
 
 function edit(value: Json, parts: readonly string[], op: string, path: string, last: Edit): Json {
@@ -128,7 +128,7 @@ const replaceIn =
   (value: Json, path: string): Edit =>
   (container, key) => {
     if (path === '') return value;
-    // The library takes `replace` of a key that is not there for `add`; lists have no such keys.
+    // The library treats `replace` of a missing object key as `add`, but not of a list index.
     if (Array.isArray(container) && child(container, key) === undefined) {
       throw new PatchError(
         422,

@@ -1,11 +1,11 @@
 /**
- * JSON merge patches (RFC 7386): applied, and made as kubectl makes them for kinds without a
+ * Applies JSON merge patches (RFC 7386), and creates them as kubectl does for kinds without a
  * schema. Follows apimachinery pkg/util/jsonmergepatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 
-/** The value with the patch on it. Shares with `current` all that the patch does not touch. */
+/** Applies the patch. Untouched parts are shared with `current`. */
 export function mergePatch(current: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch;
   const base: JsonObject = isObject(current) ? current : {};
@@ -23,7 +23,7 @@ export function mergePatch(current: Json | undefined, patch: Json): Json {
   return result ?? base;
 }
 
-/** The merge patch that makes `modified` of `original`. */
+/** Returns the merge patch that turns `original` into `modified`. */
 export function createMergePatch(original: JsonObject, modified: JsonObject): JsonObject {
   const patch: Record<string, Json> = {};
   for (const key of Object.keys(modified)) {
@@ -41,8 +41,8 @@ export function createMergePatch(original: JsonObject, modified: JsonObject): Js
 }
 
 /**
- * kubectl apply on kinds without a schema: what `modified` changes of `current`, and what it
- * dropped since `original` (the last applied configuration).
+ * Returns the patch of `kubectl apply` for a kind without a schema: the changes from `current` to
+ * `modified`, plus the deletions since `original`, the last applied configuration.
  */
 export function createThreeWayMergePatch(
   original: JsonObject,
@@ -54,7 +54,7 @@ export function createThreeWayMergePatch(
   return mergeKeepingNulls(deletions, changes);
 }
 
-/** Either only the nulls of a patch (with the objects around them), or all but the nulls. */
+/** Keeps only the nulls of a patch (with their parent objects), or everything but the nulls. */
 function keepNulls(patch: JsonObject, nulls: boolean): JsonObject {
   const kept: Record<string, Json> = {};
   for (const key of Object.keys(patch)) {

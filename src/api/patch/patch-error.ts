@@ -1,7 +1,7 @@
 /**
- * A patch that cannot be applied. `code` is how the API server answers: 400 a malformed patch,
- * 422 one that does not fit (its text is then not shown to clients), 500 all the rest.
- * Follows apiserver pkg/endpoints/handlers/patch.go.
+ * A patch that cannot be applied. `code` is the HTTP status: 400 for a malformed patch, 422 for a
+ * patch that does not fit the object (clients do not see the message), otherwise 500. Follows
+ * apiserver pkg/endpoints/handlers/patch.go.
  */
 export class PatchError extends Error {
   readonly code: 400 | 422 | 500;

@@ -14,12 +14,12 @@ interface Golden {
   }[];
 }
 
-// What kubectl 1.33 `patch --local` made of the same object and patch.
+// The output of kubectl 1.33 `patch --local` for the same objects and patches.
 const golden = JSON.parse(
   readFileSync(new URL('kubectl-patch.golden.json', import.meta.url), 'utf8'),
 ) as Golden;
 
-describe('patches do what the real kubectl does', () => {
+describe('patches have the same result as in the real kubectl', () => {
   const base = freeze(golden.base);
   it.each(golden.cases)('$name', ({ type, patch, result }) => {
     const patched =
@@ -32,7 +32,7 @@ describe('patches do what the real kubectl does', () => {
   });
 });
 
-describe('what a patch does not touch is shared', () => {
+describe('parts that a patch does not touch are shared', () => {
   const base = freeze(golden.base);
   const template = (object: Json): unknown =>
     ((object as JsonObject)['spec'] as JsonObject)['template'];
@@ -44,12 +44,12 @@ describe('what a patch does not touch is shared', () => {
     expect(template(patched)).toBe(template(base));
     expect(patched).not.toBe(base);
   });
-  it('a merge patch that changes nothing gives back the object', () => {
+  it('a merge patch that changes nothing returns the same object', () => {
     expect(mergePatch(base, { spec: { replicas: 3 } })).toBe(base);
   });
 });
 
-it('a JSON patch that replaces what is not there adds it, as the library of the API server does', () => {
+it('a JSON patch replace adds a missing key, as in the API server', () => {
   expect(jsonPatch({ a: 1 }, [{ op: 'replace', path: '/b', value: 2 }])).toEqual({ a: 1, b: 2 });
 });
 
@@ -91,13 +91,13 @@ describe('patches that cannot be applied', () => {
       () => jsonPatch(base, [{ op: 'test', path: '/kind', value: 'Pod' }]),
     ],
     [
-      'a place in a list that is not there',
+      'a list index out of range',
       422,
       'replace operation does not apply: doc is missing key: /list/1: missing value',
       () => jsonPatch({ list: [1] }, [{ op: 'replace', path: '/list/1', value: 1 }]),
     ],
     [
-      'no list of operations',
+      'a JSON patch that is not a list',
       400,
       'json: cannot unmarshal object into Go value of type jsonpatch.Patch',
       () => jsonPatch(base, {}),

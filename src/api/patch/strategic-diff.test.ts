@@ -19,7 +19,7 @@ interface Apply {
   readonly patch: JsonObject;
 }
 
-// What kubectl 1.33 `apply` sent to a server that had `current`, the annotation left out.
+// The patches that kubectl 1.33 `apply` sent to a server with `current`, minus the annotation.
 const golden = freeze(
   JSON.parse(
     readFileSync(new URL('kubectl-apply.golden.json', import.meta.url), 'utf8'),
@@ -27,13 +27,13 @@ const golden = freeze(
 );
 const deployment = 'apps.v1.Deployment';
 
-describe('three-way patches are those of the real kubectl', () => {
+describe('three-way patches match those of the real kubectl', () => {
   it.each(golden)('$name', ({ original, modified, current, patch }) => {
     expect(strategicDiff(deployment, original ?? {}, modified, current)).toEqual(patch);
   });
 });
 
-describe('a patch that was made brings about what it was made for', () => {
+describe('applying a two-way patch produces the modified object', () => {
   it.each(golden)('$name', ({ current, modified }) => {
     const patch = createTwoWayPatch(deployment, current, modified);
     expect(strategicMerge(deployment, current, patch)).toEqual(modified);
@@ -41,7 +41,7 @@ describe('a patch that was made brings about what it was made for', () => {
   });
 });
 
-it('a second apply of the same changes nothing', () => {
+it('applying the same manifest again changes nothing', () => {
   for (const { original, modified, current } of golden) {
     const patch = strategicDiff(deployment, original ?? {}, modified, current);
     const next = strategicMerge(deployment, current, patch);
@@ -50,7 +50,7 @@ it('a second apply of the same changes nothing', () => {
   }
 });
 
-it('an item that stood twice and stands once is gone, and comes back with the next apply', () => {
+it('removing one of two duplicate items deletes both, and the next apply restores one', () => {
   const mode = { name: 'MODE', value: 'x' };
   const withEnv = (...env: JsonObject[]): JsonObject => ({
     spec: { template: { spec: { containers: [{ name: 'c', env }] } } },
@@ -80,7 +80,7 @@ describe('two-way patches', () => {
       },
     ],
     [
-      'a field goes',
+      'a field is removed',
       { spec: { nodeName: 'a', hostname: 'h' } },
       { spec: { hostname: 'h' } },
       { spec: { nodeName: null } },

@@ -1,6 +1,6 @@
 /**
- * Making strategic merge patches: two-way (what makes `modified` of `original`) and three-way, as
- * `kubectl apply` does. Follows apimachinery pkg/util/strategicpatch/patch.go.
+ * Creates strategic merge patches: two-way, and three-way as `kubectl apply` does. Follows
+ * apimachinery pkg/util/strategicpatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
@@ -24,7 +24,7 @@ interface DiffOptions {
 
 type Draft = Record<string, Json>;
 
-/** The patch that makes `modified` of `original` (CreateTwoWayMergePatch). */
+/** Returns the patch that turns `original` into `modified` (CreateTwoWayMergePatch). */
 export const createTwoWayPatch = (
   definition: Schema | string,
   original: JsonObject,
@@ -33,9 +33,9 @@ export const createTwoWayPatch = (
   diffMaps(original, modified, toSchema(definition), { additions: true, deletions: true }, false);
 
 /**
- * What `kubectl apply` sends: the changes from `current` (the live object) to `modified` (the
- * file), and the deletion of what `original` (the last applied) had and `modified` has not
- * (CreateThreeWayMergePatch with overwrite).
+ * Returns the patch that `kubectl apply` sends: the changes from `current` (the live object) to
+ * `modified` (the file), plus the deletion of fields that only `original` (the last applied
+ * configuration) has. Follows CreateThreeWayMergePatch with overwrite.
  */
 export function strategicDiff(
   definition: Schema | string,
@@ -134,8 +134,8 @@ function diffMapLists(
 }
 
 /**
- * Both lists by their items' keys, side by side: an item that stands there once more than in the other
- * list has no partner, so a key that stood twice is deleted, and with it all that have it.
+ * Walks both lists sorted by merge key. If a key occurs more often in `before` than in `after`, the
+ * extra item becomes a delete directive, which removes every item with that key.
  */
 function diffItems(before: List, after: List, field: Schema, options: DiffOptions) {
   const { mergeKey = '', item: schema, retainKeys = false } = field;
@@ -159,7 +159,7 @@ function diffItems(before: List, after: List, field: Schema, options: DiffOption
   return { changes, gone };
 }
 
-/** Upstream's `Less` is true of equal keys: their items change places. */
+/** Reverses first, because upstream's `Less` is true for equal keys and so swaps their items. */
 const sortByKey = (list: List, mergeKey: string): List =>
   list.toReversed().sort((a, b) => compareKeys(a, b, mergeKey));
 
@@ -191,7 +191,7 @@ function diffScalarLists(
   if (deleted.length > 0 || isReordered) patch[`${orderPrefix}/${key}`] = after;
 }
 
-/** Items of one list that the other has fewer times. */
+/** Returns the multiset difference `list` minus `other`. */
 function countedDifference(list: List, other: List): Json[] {
   const rest = [...other];
   return list.filter((item) => {

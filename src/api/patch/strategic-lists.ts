@@ -1,7 +1,7 @@
 /**
- * Order in merged lists: items of the patch keep the patch's order, items that only the server
- * has keep the server's, and the two are woven together.
- * Follows normalizeElementOrder of apimachinery pkg/util/strategicpatch/patch.go.
+ * Orders merged lists. Items in the patch keep the patch's order, items that only the server has
+ * keep the server's, and the two are interleaved. Follows normalizeElementOrder of apimachinery
+ * pkg/util/strategicpatch/patch.go.
  */
 import { type Json, isObject, isList } from '../../lib/json.ts';
 import { PatchError } from './patch-error.ts';
@@ -14,7 +14,7 @@ export const retainKeysDirective = '$retainKeys';
 export const deleteListPrefix = '$deleteFromPrimitiveList';
 export const orderPrefix = '$setElementOrder';
 
-/** What tells an item from the others: its merge key's value, or itself. */
+/** Returns the value that identifies an item: that of its merge key, or the item itself. */
 export const identity = (item: Json, mergeKey: string): Json | undefined =>
   mergeKey !== '' && isObject(item) ? item[mergeKey] : item;
 
@@ -23,7 +23,7 @@ export const indexOf = (list: List, item: Json, mergeKey: string): number => {
   return list.findIndex((one) => identity(one, mergeKey) === wanted);
 };
 
-/** Weaves what the patch has and what only the server has into one list. */
+/** Interleaves the patch's items with those that only the server has. */
 export function normalizeOrder(
   merged: List,
   patchOrder: List,
@@ -37,10 +37,10 @@ export function normalizeOrder(
     serverOrder,
     mergeKey,
   );
-  return weave(serverOnly, patch, serverOrder, mergeKey);
+  return interleave(serverOnly, patch, serverOrder, mergeKey);
 }
 
-/** Sorts by the place in `order`; items to be deleted go last. */
+/** Sorts by position in `order`. Delete directives go last. */
 export function sortLike(list: List, order: List, mergeKey: string): List {
   const place = new Map(list.map((item) => [item, indexOf(order, item, mergeKey)]));
   const kept = list
@@ -52,19 +52,19 @@ export function sortLike(list: List, order: List, mergeKey: string): List {
 export const isDeletion = (item: Json): boolean =>
   isObject(item) && item[patchDirective] === 'delete';
 
-function weave(left: List, right: List, serverOrder: List, mergeKey: string): List {
-  const woven: Json[] = [];
+function interleave(left: List, right: List, serverOrder: List, mergeKey: string): List {
+  const result: Json[] = [];
   let [i, j] = [0, 0];
   while (i < left.length || j < right.length) {
     const [l, r] = [left[i], right[j]];
     const takeLeft =
       l !== undefined && (r === undefined || comesBefore(l, r, serverOrder, mergeKey));
-    if (takeLeft) woven.push(l);
-    else if (r !== undefined) woven.push(r);
+    if (takeLeft) result.push(l);
+    else if (r !== undefined) result.push(r);
     if (takeLeft) i++;
     else j++;
   }
-  return woven;
+  return result;
 }
 
 function comesBefore(l: Json, r: Json, serverOrder: List, mergeKey: string): boolean {
@@ -72,7 +72,7 @@ function comesBefore(l: Json, r: Json, serverOrder: List, mergeKey: string): boo
   return li >= 0 && ri >= 0 && li < ri;
 }
 
-/** All items are maps, or none is: lists that merge are of one kind. */
+/** Whether the items are maps. Throws if the lists contain lists, or mix maps with scalars. */
 export function areMaps(...lists: readonly List[]): boolean {
   const items = lists.flat();
   if (items.some((item) => isList(item))) {
@@ -85,7 +85,7 @@ export function areMaps(...lists: readonly List[]): boolean {
   return maps > 0;
 }
 
-/** The merge key's value; a map without one cannot be told from the others. */
+/** Returns the value of the item's merge key. Throws if it has none. */
 export function keyOfItem(item: Json, mergeKey: string): Json {
   const key = isObject(item) ? item[mergeKey] : undefined;
   if (key !== undefined) return key;

@@ -1,6 +1,6 @@
 /**
- * Strategic merge patches: lists merge by key, directives replace and delete.
- * Follows the law of apimachinery pkg/util/strategicpatch/patch.go, on frozen data.
+ * Applies strategic merge patches to frozen data: lists merge by key, and directives replace or
+ * delete. Follows apimachinery pkg/util/strategicpatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
@@ -20,7 +20,7 @@ import {
 } from './strategic-lists.ts';
 import { goPlain } from '../../lib/go/text.ts';
 
-/** Joining two patches keeps their directives and nulls; applying one to an object obeys them. */
+/** `apply` executes directives and nulls. `join` combines two patches and keeps them. */
 export type MergeMode = 'apply' | 'join';
 
 type Draft = Record<string, Json>;
@@ -29,14 +29,14 @@ const badOrderList = 'invalid patch format of setElementOrder list';
 const badRetainKeys = 'invalid patch format of retainKeys';
 const badDeleteList = 'invalid patch format of primitive list';
 
-/** The object with the patch on it. Shares what the patch does not touch. Throws a PatchError. */
+/** Applies the patch. Untouched parts are shared with `current`. Throws a PatchError. */
 export const strategicMerge = (
   definition: Schema | string,
   current: JsonObject,
   patch: JsonObject,
 ): JsonObject => mergeMaps(current, patch, toSchema(definition), 'apply');
 
-/** See MergeMode. An unknown schema merges maps and replaces lists. */
+/** Merges `patch` into `original`. Without a schema, merges maps and replaces lists. */
 export function mergeMaps(
   original: JsonObject | undefined,
   patch: JsonObject,
@@ -44,7 +44,7 @@ export function mergeMaps(
   mode: MergeMode,
 ): JsonObject {
   const directive = patch[patchDirective];
-  if (directive !== undefined) return obeyDirective(directive, patch);
+  if (directive !== undefined) return applyDirective(directive, patch);
   const draft = { ...original } as Draft;
   const left = { ...patch } as Draft;
   retainKeys(draft, left, mode);
@@ -55,7 +55,7 @@ export function mergeMaps(
   return draft;
 }
 
-function obeyDirective(directive: Json, patch: JsonObject): JsonObject {
+function applyDirective(directive: Json, patch: JsonObject): JsonObject {
   if (directive === 'delete') return {};
   if (directive !== 'replace') {
     throw new PatchError(
@@ -67,7 +67,7 @@ function obeyDirective(directive: Json, patch: JsonObject): JsonObject {
   return rest as JsonObject;
 }
 
-/** `$retainKeys`: of a union (volumes, strategies) only the named fields stay. */
+/** Handles `$retainKeys`: keeps only the listed fields of a union, such as a volume or strategy. */
 function retainKeys(draft: Draft, left: Draft, mode: MergeMode): void {
   const keys = left[retainKeysDirective];
   if (keys === undefined) return;
@@ -94,7 +94,7 @@ function retainKeys(draft: Draft, left: Draft, mode: MergeMode): void {
   for (const key of Object.keys(draft)) if (!keys.includes(key)) delete draft[key];
 }
 
-/** `$setElementOrder/x`: merges the list x, if any, and puts its items in the order given. */
+/** Handles `$setElementOrder/x`: merges the list x, if any, and sorts it in the given order. */
 function mergeInOrder(
   draft: Draft,
   left: Draft,
@@ -142,7 +142,7 @@ function fieldOf(directive: string, problem: string): string {
   return directive.slice(slash + 1);
 }
 
-/** What the patch sets must stand in the order that the patch asks for. */
+/** Throws unless the patch's items are in the order of its `$setElementOrder` list. */
 function checkOrder(patch: Json, order: List, mergeKey: string): void {
   if (!isList(patch)) throw new PatchError(400, badOrderList);
   if (order.length === 0 || patch.length === 0) return;
@@ -180,7 +180,7 @@ function mergeField(
     return;
   }
   const before = draft[key];
-  if (before === undefined || sortOf(before) !== sortOf(patch)) {
+  if (before === undefined || jsonTypeOf(before) !== jsonTypeOf(patch)) {
     if (!isDelete) assign(draft, key, mode === 'apply' ? withoutNulls(patch) : patch);
     return;
   }
@@ -199,7 +199,7 @@ function assign(draft: Draft, key: string, value: Json): void {
   else draft[key] = plain;
 }
 
-const sortOf = (value: Json): string =>
+const jsonTypeOf = (value: Json): string =>
   isList(value) ? 'list' : value === null ? 'null' : typeof value;
 
 const mergeListField = (
@@ -216,7 +216,7 @@ function mergeLists(original: List, patch: List, field: Schema, mode: MergeMode)
   }
   const { mergeKey = '', item } = field;
   if (mergeKey === '') throw new PatchError(500, 'cannot merge lists without merge key');
-  const { server, rest } = obeyItemDirectives(original, patch, mergeKey);
+  const { server, rest } = applyItemDirectives(original, patch, mergeKey);
   const merged = [...server];
   for (const change of rest) {
     const key = keyOfItem(change, mergeKey);
@@ -228,8 +228,8 @@ function mergeLists(original: List, patch: List, field: Schema, mode: MergeMode)
   return normalizeOrder(merged, rest, server, mergeKey);
 }
 
-/** `$patch: delete` items take theirs away; one `$patch: replace` item replaces the list. */
-function obeyItemDirectives(
+/** Handles items with `$patch`: `delete` removes matching items, `replace` replaces the list. */
+function applyItemDirectives(
   original: List,
   patch: List,
   mergeKey: string,
@@ -256,7 +256,7 @@ function obeyItemDirectives(
   return replaces ? { server: rest, rest: [] } : { server, rest };
 }
 
-/** A new value with all directives obeyed: nothing is there yet to be deleted or replaced. */
+/** Strips directives from a new value, for which there is nothing to delete or replace. */
 function withoutDirectives(value: Json): Json | undefined {
   if (isList(value)) return value.map(withoutDirectives).filter((item) => item !== undefined);
   if (!isObject(value)) return value;

@@ -1,7 +1,7 @@
 /**
- * What a quota counts of PersistentVolumeClaims, in all and by storage class.
- * Follows pkg/quota/v1/evaluator/core/persistent_volume_claims.go. Simplified: the scope
- * VolumeAttributesClass is not known (its gate is off in 1.33).
+ * The quota usage of PersistentVolumeClaims, in total and by storage class. Follows
+ * pkg/quota/v1/evaluator/core/persistent_volume_claims.go. Simplified: quotas do not support the
+ * VolumeAttributesClass scope (its feature gate is off in 1.33).
  */
 import { type Quantity, compareQuantities, parseQuantity, quantityOf } from '../quantity.ts';
 import type { PersistentVolumeClaim } from '../types.gen.ts';
@@ -15,8 +15,8 @@ const billion = 1_000_000_000n;
 
 export const claimEvaluator: Evaluator = {
   countsUpdates: true,
-  matching: (asked) =>
-    asked.filter(
+  matching: (requested) =>
+    requested.filter(
       (name) =>
         name === count ||
         plain.includes(name) ||
@@ -36,18 +36,21 @@ export const claimEvaluator: Evaluator = {
   },
 };
 
-/** What is asked for, or what has been set aside for a growth that failed, in whole bytes. */
+/**
+ * Returns the larger of the requested and allocated storage, in whole bytes. The allocated size is
+ * larger after a failed expansion.
+ */
 function storageOf({ spec, status }: PersistentVolumeClaim): Quantity | undefined {
-  const asked = spec?.resources?.requests?.['storage'];
-  if (asked === undefined) return undefined;
-  const wanted = whole(parseQuantity(asked));
+  const requested = spec?.resources?.requests?.['storage'];
+  if (requested === undefined) return undefined;
+  const wanted = roundUpToBytes(parseQuantity(requested));
   const allocated = status?.allocatedResources?.['storage'];
   if (allocated === undefined) return wanted;
-  const set = whole(parseQuantity(allocated));
+  const set = roundUpToBytes(parseQuantity(allocated));
   return compareQuantities(set, wanted) > 0 ? set : wanted;
 }
 
-function whole(quantity: Quantity): Quantity {
+function roundUpToBytes(quantity: Quantity): Quantity {
   const rest = quantity.nanos % billion;
   return rest === 0n ? quantity : { ...quantity, nanos: quantity.nanos - rest + billion };
 }

@@ -1,6 +1,6 @@
 /**
- * What a quota counts of a kind. Follows apiserver pkg/quota/v1 (interfaces.go, generic/evaluator.go)
- * and pkg/quota/v1/evaluator/core/registry.go.
+ * Evaluators compute how much of a quota the objects of a kind use. Follows apiserver pkg/quota/v1
+ * (interfaces.go, generic/evaluator.go) and pkg/quota/v1/evaluator/core/registry.go.
  */
 import type { ApiObject } from '../object.ts';
 import type { ResourceQuota } from '../types.gen.ts';
@@ -11,12 +11,12 @@ import {
   addResources,
   maskResources,
   namesOf,
-  nothing,
+  noResources,
   readResources,
 } from './resource-lists.ts';
 import { serviceEvaluator } from './services.ts';
 
-/** One wish of a quota's scopes. */
+/** One condition of a quota's scopes or scope selector. */
 export interface ScopeRequirement {
   readonly scopeName: string;
   readonly operator: string;
@@ -24,17 +24,17 @@ export interface ScopeRequirement {
 }
 
 export interface Evaluator {
-  /** Changes of an object can change what it uses. */
+  /** Whether an update can change an object's usage. */
   readonly countsUpdates: boolean;
-  /** Those of a quota's resources that this kind uses. */
+  /** Filters a quota's resource names to those that this kind uses. */
   readonly matching: (names: readonly string[]) => readonly string[];
   readonly isInScope: (requirement: ScopeRequirement, object: ApiObject) => boolean;
-  /** What the object must say and does not, if these resources are bounded. */
+  /** Returns an error message if the object does not specify a resource that the quota limits. */
   readonly missing?: (bounded: readonly string[], object: ApiObject) => string | undefined;
   readonly usage: (object: ApiObject, nowMs: number) => Resources;
 }
 
-/** Names from before `count/…`. */
+/** Legacy resource names from before `count/…`. */
 const aliases: Readonly<Record<string, string>> = {
   configmaps: 'configmaps',
   resourcequotas: 'resourcequotas',
@@ -48,12 +48,15 @@ const special: Readonly<Record<string, Evaluator>> = {
   persistentvolumeclaims: claimEvaluator,
 };
 
-/** Never counted (pkg/quota/v1/install/registry.go). */
+/** Resources that quotas never count (pkg/quota/v1/install/registry.go). */
 const uncounted = new Set(['events', 'events.events.k8s.io', 'bindings']);
 
 const counters = new Map<string, Evaluator>();
 
-/** @param resource `pods`, or `deployments.apps`. Undefined for what no quota counts. */
+/**
+ * Returns the evaluator of a resource, or undefined if quotas do not count it.
+ * @param resource such as `pods` or `deployments.apps`.
+ */
 export function evaluatorOf(resource: string): Evaluator | undefined {
   if (uncounted.has(resource)) return undefined;
   const known = special[resource] ?? counters.get(resource);
@@ -63,14 +66,14 @@ export function evaluatorOf(resource: string): Evaluator | undefined {
   return made;
 }
 
-/** Counts objects, whatever they are. */
+/** Creates an evaluator that only counts objects. */
 function counterOf(resource: string): Evaluator {
   const alias = aliases[resource];
   const names = [`count/${resource}`, ...(alias === undefined ? [] : [alias])];
   const one = readResources(Object.fromEntries(names.map((name) => [name, '1'])));
   return {
     countsUpdates: false,
-    matching: (asked) => asked.filter((name) => names.includes(name)),
+    matching: (quotaNames) => quotaNames.filter((name) => names.includes(name)),
     isInScope: () => false,
     usage: () => one,
   };
@@ -90,7 +93,7 @@ export const isInScopes = (
 ): boolean => scopes.every((scope) => evaluator.isInScope(scope, object));
 
 /**
- * What these objects of one kind use of the quota's resources; undefined if the kind uses none.
+ * Sums the usage of objects of one kind. Returns undefined if the quota does not limit the kind.
  */
 export function usageOf(
   evaluator: Evaluator,
@@ -106,7 +109,10 @@ export function usageOf(
   );
   for (const object of objects) {
     if (!isInScopes(evaluator, scopes, object)) continue;
-    total = addResources(total, maskResources(evaluator.usage(object, nowMs) ?? nothing, names));
+    total = addResources(
+      total,
+      maskResources(evaluator.usage(object, nowMs) ?? noResources, names),
+    );
   }
   return total;
 }

@@ -1,6 +1,6 @@
 /**
- * What a quota counts of Pods. Follows pkg/quota/v1/evaluator/core/pods.go and, for what a Pod
- * needs in all, component-helpers resource (PodRequests, PodLimits).
+ * The quota usage of Pods. Follows pkg/quota/v1/evaluator/core/pods.go and, for a Pod's totals,
+ * component-helpers resource (PodRequests, PodLimits).
  */
 import { computeQos } from '../kinds/pod/qos.ts';
 import { isPodFinished, isSidecar } from '../kinds/pod/utils.ts';
@@ -13,7 +13,7 @@ import {
   type ResourceTexts,
   addResources,
   maxResources,
-  nothing,
+  noResources,
   readResources,
 } from './resource-lists.ts';
 
@@ -25,8 +25,8 @@ const names = new Set([
   ...compute.map((name) => `requests.${name}`),
   ...compute.map((name) => `limits.${name}`),
 ]);
-/** What each container must then say for itself: a mistake of early days that stays. */
-const demanded = [
+/** If a quota limits one of these, every container must specify it (a legacy upstream rule). */
+const requiredPerContainer = [
   'cpu',
   'limits.cpu',
   'limits.memory',
@@ -37,7 +37,8 @@ const demanded = [
 
 export const podEvaluator: Evaluator = {
   countsUpdates: false,
-  matching: (asked) => asked.filter((name) => names.has(name) || isHuge(name) || isExtended(name)),
+  matching: (quotaNames) =>
+    quotaNames.filter((name) => names.has(name) || isHuge(name) || isExtended(name)),
   isInScope: (requirement, object) => isInScope(requirement, object as Pod),
   missing: (bounded, object) => missing(bounded, object as Pod),
   usage: (object, nowMs) => usage(object as Pod, nowMs),
@@ -46,17 +47,17 @@ export const podEvaluator: Evaluator = {
 const isHuge = (name: string): boolean =>
   name.startsWith('hugepages-') || name.startsWith('requests.hugepages-');
 
-/** `requests.example.com/gpu`: what only devices' makers name, as a quota names it. */
+/** Whether this is a quota's name for an extended resource: `requests.example.com/gpu`. */
 const isExtended = (name: string): boolean =>
   name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/');
 
 function missing(bounded: readonly string[], { spec }: Pod): string | undefined {
-  const wanted = demanded.filter((name) => bounded.includes(name));
+  const wanted = requiredPerContainer.filter((name) => bounded.includes(name));
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
   const parts = wanted.flatMap((name) => {
-    const silent = containers.filter((container) => amountsOf(container)[name] === undefined);
-    if (silent.length === 0) return [];
-    return `${name} for: ${silent
+    const unspecified = containers.filter((container) => amountsOf(container)[name] === undefined);
+    if (unspecified.length === 0) return [];
+    return `${name} for: ${unspecified
       .map((one) => one.name)
       .sort()
       .join(',')}`;
@@ -73,7 +74,7 @@ function usage(pod: Pod, nowMs: number): Resources {
   return { ...count, ...charged(total(pod, 'requests'), total(pod, 'limits')) };
 }
 
-/** What has ended, or should have ended long ago, is free. */
+/** Whether the Pod uses quota. Finished Pods and Pods past their deletion grace period do not. */
 export function isCharged(pod: Pod, nowMs: number): boolean {
   if (isPodFinished(pod)) return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
@@ -81,7 +82,7 @@ export function isCharged(pod: Pod, nowMs: number): boolean {
   return nowMs <= (parseTime(deletionTimestamp) ?? 0) + deletionGracePeriodSeconds * 1000;
 }
 
-/** Under all the names that a quota may give them. */
+/** Lists the amounts under every resource name that a quota can use for them. */
 function charged(requests: Resources, limits: Resources): Resources {
   const result: Record<string, Quantity> = { pods: quantityOf(1) };
   for (const name in requests) {
@@ -98,12 +99,12 @@ function charged(requests: Resources, limits: Resources): Resources {
   return result;
 }
 
-/** Containers and sidecars together, or the neediest init container; and overhead. */
+/** Returns overhead plus the sum of containers and sidecars, or the largest init container. */
 function total({ spec }: Pod, side: 'requests' | 'limits'): Resources {
-  let sum = nothing;
+  let sum = noResources;
   for (const each of spec?.containers ?? []) sum = addResources(sum, listOf(each, side));
-  let sidecars = nothing;
-  let peak = nothing;
+  let sidecars = noResources;
+  let peak = noResources;
   for (const each of spec?.initContainers ?? []) {
     const own = listOf(each, side);
     peak = maxResources(peak, addResources(sidecars, own));
@@ -117,7 +118,7 @@ function total({ spec }: Pod, side: 'requests' | 'limits'): Resources {
 const listOf = ({ resources }: Container, side: 'requests' | 'limits'): Resources =>
   readResources(resources?.[side]);
 
-/** Overhead is a limit only where there is one. */
+/** Adds overhead to every request, but only to limits that are set. */
 function addOverhead(
   sum: Resources,
   overhead: ResourceTexts | undefined,
@@ -133,9 +134,9 @@ function addOverhead(
 function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, pod: Pod): boolean {
   switch (scopeName) {
     case 'Terminating':
-      return isTimed(pod);
+      return hasDeadline(pod);
     case 'NotTerminating':
-      return !isTimed(pod);
+      return !hasDeadline(pod);
     case 'BestEffort':
       return computeQos(pod) === 'BestEffort';
     case 'NotBestEffort':
@@ -143,13 +144,13 @@ function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, pod: 
     case 'PriorityClass':
       return isOfPriority(pod.spec?.priorityClassName ?? '', operator, values);
     case 'CrossNamespacePodAffinity':
-      return reachesOut(pod);
+      return hasCrossNamespaceAffinity(pod);
     default:
       return false;
   }
 }
 
-const isTimed = ({ spec }: Pod): boolean => (spec?.activeDeadlineSeconds ?? -1) >= 0;
+const hasDeadline = ({ spec }: Pod): boolean => (spec?.activeDeadlineSeconds ?? -1) >= 0;
 
 function isOfPriority(name: string, operator: string, values: readonly string[]): boolean {
   switch (operator) {
@@ -164,8 +165,8 @@ function isOfPriority(name: string, operator: string, values: readonly string[])
   }
 }
 
-/** Its affinities look at Pods of other namespaces. */
-function reachesOut({ spec }: Pod): boolean {
+/** Whether the Pod's affinity terms select Pods in other namespaces. */
+function hasCrossNamespaceAffinity({ spec }: Pod): boolean {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   const terms = [podAffinity, podAntiAffinity].flatMap((each): readonly PodAffinityTerm[] => [
     ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),

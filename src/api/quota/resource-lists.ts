@@ -1,7 +1,6 @@
 /**
- * Arithmetic on lists of resources, as quotas and limits need it: exact, and each amount keeps the
- * family of suffixes that it was written with.
- * Follows apiserver pkg/quota/v1/resources.go.
+ * Exact arithmetic on resource lists, for quotas and limits. Each amount keeps the suffix format
+ * that it was written in. Follows apiserver pkg/quota/v1/resources.go.
  */
 import {
   type Quantity,
@@ -12,12 +11,12 @@ import {
   subtractQuantities,
 } from '../quantity.ts';
 
-/** As objects carry it: name → text. */
+/** A resource list as stored in objects: name → quantity string. */
 export type ResourceTexts = Readonly<Record<string, string>>;
 /** Name → exact amount. */
 export type Resources = Readonly<Record<string, Quantity>>;
 
-export const nothing: Resources = Object.freeze({});
+export const noResources: Resources = Object.freeze({});
 
 export function readResources(texts: ResourceTexts | undefined): Resources {
   const result: Record<string, Quantity> = {};
@@ -25,7 +24,7 @@ export function readResources(texts: ResourceTexts | undefined): Resources {
   return result;
 }
 
-/** Canonical texts, by name in order. */
+/** Formats each amount canonically, sorted by name. */
 export function writeResources(list: Resources): Record<string, string> {
   const result: Record<string, string> = {};
   for (const name of Object.keys(list).sort()) {
@@ -34,7 +33,7 @@ export function writeResources(list: Resources): Record<string, string> {
   return result;
 }
 
-/** The sums; what only one of them has stays. */
+/** Adds two lists. Resources that are in only one list are kept. */
 export function addResources(a: Resources, b: Resources): Resources {
   const result: Record<string, Quantity> = { ...a };
   for (const name in b) {
@@ -45,7 +44,7 @@ export function addResources(a: Resources, b: Resources): Resources {
   return result;
 }
 
-/** The greater of each. */
+/** Returns the larger amount of each resource. */
 export function maxResources(a: Resources, b: Resources): Resources {
   const result: Record<string, Quantity> = { ...a };
   for (const name in b) {
@@ -55,7 +54,7 @@ export function maxResources(a: Resources, b: Resources): Resources {
   return result;
 }
 
-/** What is left of `a`, never less than nothing. */
+/** Subtracts `b` from `a`, clamping each amount at zero. */
 export function subtractResources(a: Resources, b: Resources): Resources {
   const result: Record<string, Quantity> = {};
   for (const name in a) {
@@ -68,7 +67,7 @@ export function subtractResources(a: Resources, b: Resources): Resources {
   return result;
 }
 
-/** Only these names. */
+/** Keeps only the resources in `names`. */
 export function maskResources(list: Resources, names: readonly string[]): Resources {
   const result: Record<string, Quantity> = {};
   for (const name of names) {
@@ -88,14 +87,14 @@ export function withoutZeros(list: Resources): Resources {
 export const namesOf = (list: Resources | ResourceTexts | undefined): readonly string[] =>
   Object.keys(list ?? {}).sort();
 
-/** Names of which `list` has more than `bounds` allow; what is not bounded is allowed. */
+/** Returns the resources in `list` that exceed `bounds`. Those without a bound never do. */
 export const exceeding = (list: Resources, bounds: Resources): readonly string[] =>
   namesOf(list).filter((name) => {
     const bound = bounds[name];
     return bound !== undefined && compareQuantities(list[name] as Quantity, bound) > 0;
   });
 
-/** The same names with the same amounts, however written. */
+/** Whether both lists have the same resources and amounts, ignoring format. */
 export function areEqual(a: Resources, b: Resources): boolean {
   const names = Object.keys(a);
   if (names.length !== Object.keys(b).length) return false;

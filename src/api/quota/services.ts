@@ -1,4 +1,4 @@
-/** What a quota counts of Services. Follows pkg/quota/v1/evaluator/core/services.go. */
+/** The quota usage of Services. Follows pkg/quota/v1/evaluator/core/services.go. */
 import { quantityOf } from '../quantity.ts';
 import type { Service } from '../types.gen.ts';
 import type { Evaluator } from './evaluator.ts';
@@ -7,7 +7,7 @@ const names = ['count/services', 'services', 'services.nodeports', 'services.loa
 
 export const serviceEvaluator: Evaluator = {
   countsUpdates: true,
-  matching: (asked) => asked.filter((name) => names.includes(name)),
+  matching: (quotaNames) => quotaNames.filter((name) => names.includes(name)),
   isInScope: () => false,
   usage(object) {
     const { spec } = object as Service;
@@ -20,7 +20,7 @@ export const serviceEvaluator: Evaluator = {
   },
 };
 
-/** Ports that will be opened on nodes, though they may not have been chosen yet. */
+/** Counts the node ports that the Service needs, including those not yet allocated. */
 function nodePorts(spec: Service['spec']): number {
   const ports = spec?.ports ?? [];
   if (spec?.type === 'NodePort') return ports.length;

@@ -15,7 +15,7 @@
     if (file === undefined) return;
     const content = await readFileText(file);
     if (content === undefined) return;
-    const { savedJson } = await import('../../worker/saved.ts');
+    const { parseLenientJson: savedJson } = await import('../../worker/saved.ts');
     const found = savedJson(content);
     const isOurs = 'value' in found && progress.import(found.value);
     world.notify(

@@ -18,7 +18,7 @@ export async function readSession(file: File, asManifest?: (text: string) => voi
   if (asManifest !== undefined && /"apiVersion"\s*:/.test(text.slice(0, 10_000))) {
     return asManifest(cleanPastedText(text));
   }
-  const { savedJson } = await import('../../worker/saved.ts');
+  const { parseLenientJson: savedJson } = await import('../../worker/saved.ts');
   const found = savedJson(text);
   const session =
     'value' in found
@@ -54,7 +54,7 @@ export async function readFileText(file: File): Promise<string | undefined> {
     );
     return undefined;
   }
-  const { savedText } = await import('../../worker/saved.ts');
+  const { decodeTextFile: savedText } = await import('../../worker/saved.ts');
   const text = savedText(new Uint8Array(await file.arrayBuffer()));
   if (typeof text === 'string') return text;
   world.notify(i18n.current.fileNoUnicode(text.line), 'bad');

@@ -1,5 +1,5 @@
 /** Authorizes requests. Follows apiserver pkg/authorization and plugin/pkg/auth/authorizer. */
-import { StatusError, attemptText, forbiddenAction } from '../../api/status.ts';
+import { StatusError, deniedRequestText, forbiddenAction } from '../../api/status.ts';
 import type { ApiRequest } from '../client/wire.ts';
 import type { RequestContext } from './request-context.ts';
 import { type AuthorizerDecision, authorizeNode } from './node-authorizer.ts';
@@ -96,7 +96,7 @@ export function authorize(context: RequestContext): void {
   const verdict = decideAccess(context, attempted);
   if (verdict === true) return;
   const { group, resource, name, namespace, path, verb, subresource } = attempted;
-  const text = attemptText({
+  const text = deniedRequestText({
     user: context.user.name,
     verb,
     resource,

@@ -1,5 +1,10 @@
 /** Impersonation (`--as`). Follows apiserver pkg/endpoints/filters/impersonation.go. */
-import { StatusError, attemptText, forbiddenAction, internalError } from '../../api/status.ts';
+import {
+  StatusError,
+  deniedRequestText,
+  forbiddenAction,
+  internalError,
+} from '../../api/status.ts';
 import { isAllowed } from './authorization.ts';
 import { type RequestContext, header } from './request-context.ts';
 
@@ -112,7 +117,7 @@ function check(context: RequestContext, wanted: Wanted): void {
   };
   if (isAllowed(context, attempted)) return;
   const { user } = context;
-  const text = attemptText({
+  const text = deniedRequestText({
     user: user.name,
     verb: 'impersonate',
     resource,

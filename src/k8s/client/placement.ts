@@ -3,7 +3,7 @@
  * host ports. The scheduler, the DaemonSet controller and the kubelet share these checks. Upstream:
  * component-helpers scheduling/corev1 (helpers.go, nodeaffinity/nodeaffinity.go).
  */
-import { meets } from '../../api/selectors.ts';
+import { matchesExpression } from '../../api/selectors.ts';
 import type {
   Node,
   NodeSelector,
@@ -46,8 +46,8 @@ export function matchesTerm(
   const fields = { 'metadata.name': node.metadata.name };
   const labels = node.metadata.labels ?? {};
   return (
-    matchExpressions.every((requirement) => meets(requirement, labels)) &&
-    matchFields.every((requirement) => meets(requirement, fields))
+    matchExpressions.every((requirement) => matchesExpression(requirement, labels)) &&
+    matchFields.every((requirement) => matchesExpression(requirement, fields))
   );
 }
 

@@ -1,6 +1,6 @@
 /** Reads and decodes the text files of lessons. */
 import { cleanPastedText } from '../../api/pasted-text.ts';
-import { noUnicode, savedText } from '../../api/saved-text.ts';
+import { notUnicodeMessage, decodeTextFile } from '../../api/text-file.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 
 /** Control characters, which are removed. */
@@ -24,8 +24,8 @@ export function openText(
     problems.add(from, `there is no file ${path}`);
     return undefined;
   }
-  const text = savedText(bytes);
+  const text = decodeTextFile(bytes);
   if (typeof text === 'string') return cleanPastedText(text).replaceAll(controls, '');
-  problems.add({ file: path, line: text.line }, noUnicode);
+  problems.add({ file: path, line: text.line }, notUnicodeMessage);
   return undefined;
 }

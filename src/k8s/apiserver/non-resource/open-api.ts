@@ -93,7 +93,7 @@ function documentOf(server: Server, groupVersion: string): JsonObject | undefine
   const partsOfKind = (kind: Kind) =>
     kind.subresources.map((name) => ({ verbs: [], ...subresourceInfo(name, kind), name }));
   const document = openApiV3(kinds, {
-    partsOfKind,
+    subresourcesOfKind: partsOfKind,
     ...(descriptions === undefined ? {} : { descriptions }),
   });
   cache.set(groupVersion, { kinds, document });

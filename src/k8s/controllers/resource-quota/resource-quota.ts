@@ -15,7 +15,7 @@ import {
   areEqual,
   maskResources,
   namesOf,
-  nothing,
+  noResources,
   readResources,
   writeResources,
 } from '../../../api/quota/resource-lists.ts';
@@ -216,11 +216,11 @@ class QuotaController {
   private count(quota: ResourceQuota): Resources {
     const { namespace = '' } = quota.metadata;
     const nowMs = this.client.process.site.clock;
-    let total = nothing;
+    let total = noResources;
     for (const { evaluator, informer } of this.monitors) {
       if (evaluator.matching(namesOf(quota.spec?.hard)).length === 0) continue;
       const objects = informer.store.inNamespace(namespace);
-      total = addResources(total, usageOf(evaluator, quota, objects, nowMs) ?? nothing);
+      total = addResources(total, usageOf(evaluator, quota, objects, nowMs) ?? noResources);
     }
     return total;
   }

@@ -3,7 +3,7 @@
  * JSON as plain data, in order. Follows cli-runtime pkg/resource/visitor.go and builder.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
-import { utf16 } from '../../../api/saved-text.ts';
+import { utf16 } from '../../../api/text-file.ts';
 import { type Process, normalizePath, take } from '../../../host/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

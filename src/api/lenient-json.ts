@@ -1,26 +1,26 @@
-/** JSON that somebody may have edited, or copied out of a chat. */
+/** Parses JSON that a user may have edited by hand or copied from a chat. */
 import { lookalikeSpaces, stripCodeFence, invisibleCharacters } from './pasted-text.ts';
 import { findJsonError } from '../lib/go/json-syntax.ts';
 
-/** Why a text is no JSON, and where: lines and columns count from 1. */
-export interface JsonMistake {
+/** A JSON syntax error and its position. Lines and columns count from 1. */
+export interface JsonParseFailure {
   readonly line: number;
   readonly column: number;
   readonly problem: string;
 }
 
-/** In JSON: a text (which stays as it is), a comma too many, or something that nobody sees. */
-const slips = new RegExp(
+/** Matches a string literal (to skip it), a trailing comma, or an invisible or unusual space. */
+const repairPattern = new RegExp(
   `"(?:[^"\\\\]|\\\\.)*"|,(?=\\s*[}\\]])|[${invisibleCharacters}${lookalikeSpaces}\u3000]`,
   'g',
 );
 
-/** Data out of JSON that somebody may have edited. What is in its texts is not touched. */
-export function savedJson(text: string): { readonly value: unknown } | JsonMistake {
+/** Parses JSON, tolerating code fences, trailing commas and odd spaces outside strings. */
+export function parseLenientJson(text: string): { readonly value: unknown } | JsonParseFailure {
   try {
     return { value: JSON.parse(text) };
   } catch {
-    const repaired = stripCodeFence(text).replaceAll(slips, (found) =>
+    const repaired = stripCodeFence(text).replaceAll(repairPattern, (found) =>
       found.startsWith('"') ? found : ' ',
     );
     try {

@@ -1,39 +1,39 @@
 /**
  * Text as people save it and bring it along: with a byte order mark or in UTF-16 (Notepad, PowerShell),
  * with line ends of Windows, with invisible characters out of a web page, between the fences of a chat.
- * Whatever comes from outside is read here, by pasted-text.ts and by saved-json.ts: sessions, scripts,
+ * Whatever comes from outside is read here, by pasted-text.ts and by lenient-json.ts: sessions, scripts,
  * manifests, lessons, kubeconfigs.
  */
 import { textOf } from '../kernel/bytes.ts';
 
-/** The line (from 1) of a file that is in no Unicode: in GBK or Windows-1252, say. */
-export interface NoUnicode {
+/** The first line (from 1) that is not valid Unicode, e.g. in a GBK or Windows-1252 file. */
+export interface EncodingFailure {
   readonly line: number;
 }
 
-/** The text of a file, with `\n` at the end of each line. */
-export function savedText(bytes: Uint8Array): string | NoUnicode {
+/** Decodes a file and normalizes its line endings to line feeds. */
+export function decodeTextFile(bytes: Uint8Array): string | EncodingFailure {
   const text = decode(bytes).replaceAll(/\r\n?/g, '\n');
-  const strange = text.search(/(?<![\ud800-\udbff])[\udc80-\udcff]/);
-  if (strange >= 0) return { line: text.slice(0, strange).split('\n').length };
+  const invalidAt = text.search(/(?<![\ud800-\udbff])[\udc80-\udcff]/);
+  if (invalidAt >= 0) return { line: text.slice(0, invalidAt).split('\n').length };
   return text.startsWith('\ufeff') ? text.slice(1) : text;
 }
 
-/** What to do about it. */
-export const noUnicode =
+/** The error message for an `EncodingFailure`. */
+export const notUnicodeMessage =
   'this line is in no Unicode (in GBK or Windows-1252?): save the file as UTF-8';
 
 function decode(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return utf16(bytes, 0);
   if (first === 0xfe && second === 0xff) return utf16(bytes, 1);
-  // Without a mark: the first character of what we read is one of ASCII.
+  // Without a byte order mark, detect UTF-16 by assuming that the first character is ASCII.
   if (second === 0 && first !== 0) return utf16(bytes, 0);
   if (first === 0 && second !== 0 && second !== undefined) return utf16(bytes, 1);
   return textOf(bytes);
 }
 
-/** @param low where the lower byte of a pair is: 0 for little-endian, 1 for big-endian. */
+/** @param low the index of the low byte in each pair: 0 for little-endian, 1 for big-endian. */
 export function utf16(bytes: Uint8Array, low: 0 | 1): string {
   const pieces: string[] = [];
   for (let at = 0; at + 1 < bytes.length; at += 2) {
