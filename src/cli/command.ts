@@ -1,26 +1,26 @@
-/** The command line of `kubarium`: what a command takes, and how its arguments are parsed. */
+/** The command line of `kubarium`: usage, parsed arguments and usage errors. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 
-/** What a command of `kubarium` takes. */
+/** The usage text and the flags of a `kubarium` command. */
 export interface Usage {
   /** `run [FILE|-] [--world W]` */
   readonly usage: string;
   /** One sentence for the list of commands. */
   readonly about: string;
-  /** Flags by name; those that take a value say what it is. */
+  /** Flags by name: `true` for a switch, otherwise a description of the value. */
   readonly flags: Readonly<Record<string, string | true>>;
 }
 
-/** A command itself. */
+/** The module that implements a command. */
 export interface CliCommand {
   /** @returns the exit code. */
-  run(words: ParsedArguments): Promise<number>;
+  run(args: ParsedArguments): Promise<number>;
 }
 
 /** A parsed command line. */
 export interface ParsedArguments {
   readonly positional: readonly string[];
-  /** What follows `--`. */
+  /** The arguments after `--`. */
   readonly rest: readonly string[];
   readonly flags: Readonly<Record<string, string | true>>;
   /** Every value of a flag that was given more than once, in order. */
@@ -80,9 +80,9 @@ export function parseArguments(
   return { positional, flags, values, rest: [] };
 }
 
-/** A number among the flags. */
-export function numberFlag(words: ParsedArguments, name: string, otherwise: number): number {
-  const given = words.flags[name];
+/** Returns a flag's value as a number that is not negative, or `otherwise` if it is absent. */
+export function numberFlag(args: ParsedArguments, name: string, otherwise: number): number {
+  const given = args.flags[name];
   if (given === undefined) return otherwise;
   const value = Number(given);
   if (given === true || given === '' || !Number.isFinite(value) || value < 0) {
@@ -91,7 +91,7 @@ export function numberFlag(words: ParsedArguments, name: string, otherwise: numb
   return value;
 }
 
-export function textFlag(words: ParsedArguments, name: string): string | undefined {
-  const given = words.flags[name];
+export function textFlag(args: ParsedArguments, name: string): string | undefined {
+  const given = args.flags[name];
   return given === true ? undefined : given;
 }
