@@ -40,7 +40,7 @@ export function parseCommandLine(
   const flags = new Map<string, string>();
   const common = parseFlagTypes(list.common);
   const typeOf = (name: string) =>
-    common.get(name) ?? parseFlagTypes(list.all()).get(name) ?? common.get(name);
+    common.get(name) ?? parseFlagTypes(list.all()).get(name) ?? globalFlags.get(name);
   const tokens = scanFlags(args.slice(1), {
     lookup(name) {
       const type = typeOf(name);
