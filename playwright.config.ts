@@ -15,25 +15,25 @@ async function freePort(): Promise<string> {
 const PORT = (process.env['E2E_PORT'] ??= await freePort());
 const address = `http://127.0.0.1:${PORT}`;
 
-/** The built page in a real browser: build it first. */
+/** Tests the built page in a real browser. Build it first. */
 export default defineConfig({
   testDir: 'tests/e2e',
   fullyParallel: true,
-  // One for each core of the smallest machine: tests that advance simulated time seldom wait.
+  // One per core of the smallest machine: tests that advance simulated time rarely wait.
   workers: 2,
-  // Nothing is timed: these only end what hangs, on the busiest computer.
+  // These timeouts only stop tests that hang. They allow for a very busy computer.
   timeout: 300_000,
   expect: { timeout: 60_000 },
   reporter: 'list',
   use: {
     baseURL: address,
     actionTimeout: 60_000,
-    // Actions, console and errors of each failed test, and its last screen. A film and DOM snapshots
-    // would cost CPU time in every test: `--trace on` records them.
+    // Keep the actions, console, errors and last screenshot of each failed test. Video and DOM
+    // snapshots would cost CPU time in every test: `--trace on` records them.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false, sources: false },
     screenshot: 'only-on-failure',
     viewport: { width: 1440, height: 900 },
-    // It fetches the whole program for each page; tests of what it does allow it.
+    // The service worker downloads the whole app for each page. Tests of it enable it.
     serviceWorkers: 'block',
     locale: 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],

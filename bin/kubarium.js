@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Runs the command line's program; builds it first when it is missing or older than its source. */
+/** Runs the kubarium command. Builds it first if the build is missing or older than the source. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -17,18 +17,18 @@ function isFresh() {
   // An installed package has no source: it was built before it was packed.
   if (!existsSync(path.join(root, 'src'))) return true;
   const builtAt = statSync(program).mtimeMs;
-  // Help and `exec` run nothing of the simulation: to look at its files would double their time.
+  // `help` and `exec` do not run the simulation. Checking its files would double their run time.
   const isLight =
     /^(exec|help|-h|--help)$/.test(process.argv[2] ?? 'help') || process.argv[3] === '--help';
   const sources = [isLight ? 'src/cli' : 'src', 'vite.node.config.ts', 'package-lock.json'];
   return sources.every((source) => newestIn(path.join(root, source)) < builtAt);
 }
 
-/** When something in a folder was last changed. */
+/** Returns the latest modification time of a file, or of any file in a folder. */
 function newestIn(file) {
   const found = statSync(file);
   if (!found.isDirectory()) return found.mtimeMs;
-  // The app and the scene are not of the program.
+  // The app and the scene are not part of the command.
   const entries = readdirSync(file).filter((name) => !/\.test\.ts$|^(app|scene)$/.test(name));
   return Math.max(0, ...entries.map((name) => newestIn(path.join(file, name))));
 }
@@ -40,8 +40,8 @@ function build() {
     process.exit(1);
   }
   process.stderr.write('kubarium: building (only after a change)...\n');
-  // Built beside and moved, so that two at once do not see each other's halves. Not in node_modules:
-  // that may be a link to another disk.
+  // Build in a temporary folder and rename it, so that concurrent builds never see partial output.
+  // Not in node_modules, which may be a link to another disk.
   const out = mkdtempSync(`${built}-`);
   const words = [vite, 'build', '-c', 'vite.node.config.ts', '--logLevel', 'warn'];
   const env = { ...process.env, KUBARIUM_OUT_DIR: out };
@@ -60,7 +60,7 @@ function build() {
     if (existsSync(built)) renameSync(built, old);
     renameSync(out, built);
   } catch (problem) {
-    // Another one was faster: its build is as good.
+    // A concurrent build finished first, so use that.
     if (!existsSync(program)) throw problem;
   }
   rmSync(old, { recursive: true, force: true });

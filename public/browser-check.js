@@ -1,13 +1,13 @@
 /**
- * Says so where the page cannot work, instead of showing nothing. The page itself is written in words
- * that such a browser does not know: this is in the oldest ones. It runs before the page does.
+ * Shows a message instead of a blank page if the app cannot run here. This script runs before the
+ * app, and uses only syntax that old browsers can parse.
  */
 (function () {
   function knowsModuleWorkers() {
     var isAsked = false;
     try {
       new Worker('', {
-        // Whoever knows modules asks for it; no worker is made then.
+        // Only browsers with module workers read this option. Throwing stops the worker's creation.
         get type() {
           isAsked = true;
           throw new Error('asked');
@@ -21,7 +21,7 @@
 
   function works() {
     try {
-      // Chrome 108, Firefox 114, Safari 16.4: nothing that the page needs is younger.
+      // Chrome 108, Firefox 114, Safari 16.4: the page needs no newer feature.
       new RegExp('(?<=a)b');
       return CSS.supports('height', '1dvh') && knowsModuleWorkers();
     } catch (error) {
@@ -29,7 +29,7 @@
     }
   }
 
-  /** Sealed off in another page's frame, or a file on the disk: no script may be fetched here. */
+  /** True in a sandboxed frame or on a file: URL, where scripts cannot be fetched. */
   var isSealed = self.origin === 'null';
   if (works() && !isSealed) return;
   var page = document.getElementById('app');

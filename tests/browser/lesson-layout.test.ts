@@ -72,7 +72,7 @@ async function press(button: HTMLElement | undefined): Promise<void> {
   await settle();
 }
 
-/** Returns what is wrong with a screen, on any of its pages. */
+/** Returns the layout problems on all pages of a screen. */
 async function faultsOf({ view, press: first, options, goals }: Screen): Promise<string[]> {
   world.lesson = view;
   await settle();

@@ -22,12 +22,12 @@ const narrow: Viewport = { ...wide, width: 390, height: 600 };
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-interface Bench {
+interface TestScene {
   readonly svg: SVGSVGElement;
   readonly picture: SceneRenderer;
 }
 
-function bench(): Bench {
+function createTestScene(): TestScene {
   const svg = document.createElementNS(SVG, 'svg');
   const dots = document.createElement('canvas');
   const flights = document.createElement('canvas');
@@ -38,26 +38,26 @@ function bench(): Bench {
   return { svg, picture };
 }
 
-function frameOf(update: ViewUpdate, viewport = wide, attention = NOTHING): Frame {
-  return compose(applyUpdate(emptyModel(), update), viewport, attention);
+function frameOf(update: ViewUpdate, viewport = wide, viewState = NOTHING): Frame {
+  return compose(applyUpdate(emptyModel(), update), viewport, viewState);
 }
 
-/** Nothing moves, and nobody acts. */
+/** No animation and no active component. */
 const still = { isStill: true, isReduced: false, isActing: () => false };
 
-function draw({ svg, picture }: Bench, update: ViewUpdate, viewport = wide): string {
+function draw({ svg, picture }: TestScene, update: ViewUpdate, viewport = wide): string {
   picture.draw(frameOf(update, viewport));
   picture.tick({ now: update.now, flights: update.flights, ...still });
   return svg.innerHTML;
 }
 
-const moment = (name: string): ViewUpdate => (sampleStates[name] as () => ViewUpdate)();
+const sampleState = (name: string): ViewUpdate => (sampleStates[name] as () => ViewUpdate)();
 
 beforeEach(() => {
   document.documentElement.dataset['theme'] = 'abyss';
 });
 
-/** Where two markups part: a whole one would fill the screen. */
+/** Returns the text around the first difference. The whole markup would be too long to read. */
 function difference(a: string, b: string): string {
   if (a === b) return '';
   let at = 0;
@@ -65,29 +65,29 @@ function difference(a: string, b: string): string {
   return `${a.slice(at - 80, at + 80)}\n… is now …\n${b.slice(at - 80, at + 80)}`;
 }
 
-describe('a picture is a function of its frame', () => {
+describe('drawing depends only on the frame', () => {
   const names = Object.keys(sampleStates);
   const pairs = names.map((name, index) => [name, names[(index + 1) % names.length] as string]);
 
-  it.each(pairs)('%s, %s, and back again: the same marks, byte for byte', (a, b) => {
-    const here = bench();
-    const first = draw(here, moment(a as string));
-    const between = draw(here, moment(b as string));
-    const again = draw(here, moment(a as string));
+  it.each(pairs)('draws identical markup after going from %s to %s and back', (a, b) => {
+    const here = createTestScene();
+    const first = draw(here, sampleState(a as string));
+    const between = draw(here, sampleState(b as string));
+    const again = draw(here, sampleState(a as string));
     expect(between).not.toBe(first);
     expect(difference(first, again)).toBe('');
   });
 
-  it('a tank that gets lower keeps nothing of what it said before', () => {
-    const here = bench();
-    const lower = draw(here, moment('mid-rollout'), narrow);
-    draw(here, moment('mid-rollout'));
-    expect(difference(lower, draw(here, moment('mid-rollout'), narrow))).toBe('');
+  it('leaves no old text in a machine that becomes smaller', () => {
+    const here = createTestScene();
+    const lower = draw(here, sampleState('mid-rollout'), narrow);
+    draw(here, sampleState('mid-rollout'));
+    expect(difference(lower, draw(here, sampleState('mid-rollout'), narrow))).toBe('');
   });
 
-  it('is whole after some frames when one had no time for all of it', () => {
-    const [whole, pieces] = [bench(), bench()];
-    const frame = frameOf(moment('mid-rollout'));
+  it('finishes a drawing over several frames when it runs out of time', () => {
+    const [whole, pieces] = [createTestScene(), createTestScene()];
+    const frame = frameOf(sampleState('mid-rollout'));
     whole.picture.draw(frame);
     let frames = 1;
     while (!pieces.picture.draw(frame, 0.1)) frames += 1;
@@ -95,50 +95,55 @@ describe('a picture is a function of its frame', () => {
     expect(pieces.svg.innerHTML).toBe(whole.svg.innerHTML);
   });
 
-  it('touches nothing when nothing changed', () => {
-    const here = bench();
-    draw(here, moment('mid-rollout'));
+  it('does not change the DOM when the frame is the same', () => {
+    const here = createTestScene();
+    draw(here, sampleState('mid-rollout'));
     let changes = 0;
     const observer = new MutationObserver((records) => (changes += records.length));
     observer.observe(here.svg, { subtree: true, childList: true, attributes: true });
-    draw(here, moment('mid-rollout'));
+    draw(here, sampleState('mid-rollout'));
     changes += observer.takeRecords().length;
     expect(changes).toBe(0);
   });
 });
 
-describe('what the interesting pictures show', () => {
-  it.each(['just-opened', 'mid-rollout', 'crash-looping', 'node-lost'])('%s', async (name) => {
-    const here = bench();
-    await expect(pretty(draw(here, moment(name)))).toMatchFileSnapshot(`pictures/${name}.svg`);
-  });
+describe('sample states', () => {
+  it.each(['just-opened', 'mid-rollout', 'crash-looping', 'node-lost'])(
+    '%s matches its snapshot',
+    async (name) => {
+      const here = createTestScene();
+      await expect(pretty(draw(here, sampleState(name)))).toMatchFileSnapshot(
+        `pictures/${name}.svg`,
+      );
+    },
+  );
 
-  it('mid-rollout on a phone', async () => {
-    const here = bench();
-    const drawn = pretty(draw(here, moment('mid-rollout'), narrow));
+  it('mid-rollout matches its snapshot on a phone', async () => {
+    const here = createTestScene();
+    const drawn = pretty(draw(here, sampleState('mid-rollout'), narrow));
     await expect(drawn).toMatchFileSnapshot('pictures/mid-rollout-phone.svg');
   });
 });
 
-/** One mark a line, for a reader of the difference. */
+/** Puts each group on its own line, so that diffs are readable. */
 function pretty(markup: string): string {
   return `<svg xmlns="${SVG}">\n${markup.replaceAll('<g ', '\n<g ')}\n</svg>\n`;
 }
 
-describe('states are told by form and word, not by colour alone', () => {
+describe('states are shown by shape and text, not by colour alone', () => {
   const rimOf = (look: string): string => {
     const rim = document.querySelector(`g.pod[data-look=${look}]:not([data-size=quiet]) .rim`);
     return rim === null ? '' : getComputedStyle(rim).strokeDasharray;
   };
 
-  it('has another rim, crack or ring for each', () => {
-    const here = bench();
-    draw(here, moment('mid-rollout'));
+  it('gives each Pod state its own outline, crack or ring', () => {
+    const here = createTestScene();
+    draw(here, sampleState('mid-rollout'));
     expect(rimOf('ready')).toBe('none');
     expect(rimOf('pending')).not.toBe('none');
     expect(rimOf('terminating')).not.toBe(rimOf('pending'));
     expect(document.querySelectorAll('g.ring')).toHaveLength(2);
-    draw(here, moment('crash-looping'));
+    draw(here, sampleState('crash-looping'));
     const cracked = document.querySelectorAll('g.pod[data-look=backoff] path.form[d]');
     expect(cracked).toHaveLength(2);
     expect(document.querySelector('g.pod[data-look=backoff] .status')?.textContent).toBe(
@@ -146,9 +151,9 @@ describe('states are told by form and word, not by colour alone', () => {
     );
   });
 
-  it('counts a back-off down by the simulated clock', () => {
-    const here = bench();
-    const update = moment('crash-looping');
+  it('counts down a back-off in simulated time', () => {
+    const here = createTestScene();
+    const update = sampleState('crash-looping');
     draw(here, update);
     const seconds = (): string | undefined =>
       document.querySelector('g.ring .seconds')?.textContent ?? undefined;
@@ -157,9 +162,9 @@ describe('states are told by form and word, not by colour alone', () => {
     expect(before - Number(seconds())).toBe(10);
   });
 
-  it('lights up who acts, and nobody else', () => {
-    const here = bench();
-    const update = moment('mid-rollout');
+  it('highlights only the active component', () => {
+    const here = createTestScene();
+    const update = sampleState('mid-rollout');
     draw(here, update);
     const isActing = (machine: string, component: string): boolean =>
       machine === 'worker-1' && component === 'kubelet';
@@ -170,9 +175,9 @@ describe('states are told by form and word, not by colour alone', () => {
     expect(lit).toEqual(['component/worker-1/kubelet']);
   });
 
-  it('draws a cut cable as a gap, and a machine without power as dark glass', () => {
-    const here = bench();
-    draw(here, moment('node-lost'));
+  it('draws a cut cable with a gap, and marks a machine that is powered off', () => {
+    const here = createTestScene();
+    draw(here, sampleState('node-lost'));
     const cable = document.querySelector('g.wire[data-cut=yes] .cable')?.getAttribute('d') ?? '';
     expect(cable.match(/M/g)).toHaveLength(2);
     expect(document.querySelectorAll('g.machine[data-power=off]')).toHaveLength(1);
@@ -180,7 +185,7 @@ describe('states are told by form and word, not by colour alone', () => {
 });
 
 describe('level of detail', () => {
-  it('gathers more than fifteen siblings in a tank, and says what is wrong in them', () => {
+  it("groups more than 15 sibling Pods on a machine, and shows the group's problem", () => {
     const frame = frameOf(manyPods(300, 3));
     expect(frame.groups).toHaveLength(3);
     expect(frame.dots).toHaveLength(300);
@@ -188,14 +193,14 @@ describe('level of detail', () => {
     expect(frame.groups[0]?.trouble).toContain('CrashLoopBackOff');
   });
 
-  it('gathers the first of many that are wanted: no capsule appears to vanish at once', () => {
+  it('groups Pods from the start when many replicas are desired', () => {
     const whole = manyPods(300, 3);
     const frame = frameOf({ ...whole, pods: whole.pods.slice(0, 20) });
     expect(frame.groups.length).toBeGreaterThan(0);
     expect(frame.pods.filter((glyph) => glyph.size !== 'quiet')).toHaveLength(0);
   });
 
-  it('keeps fifteen siblings as capsules', () => {
+  it('draws 15 sibling Pods individually', () => {
     const frame = frameOf(manyPods(30, 2));
     expect(frame.groups).toHaveLength(0);
     expect(frame.pods.filter((glyph) => glyph.size !== 'quiet')).toHaveLength(30);
@@ -206,13 +211,13 @@ describe('level of detail', () => {
     [300, 60],
     [3000, 60],
     [3000, 100],
-  ])('keeps the marks few: %i Pods on %i machines', (pods, nodes) => {
-    const here = bench();
+  ])('uses fewer than 2,500 elements for %i Pods on %i machines', (pods, nodes) => {
+    const here = createTestScene();
     draw(here, manyPods(pods, nodes));
     expect(here.svg.querySelectorAll('*').length).toBeLessThan(2500);
   });
 
-  it('opens a group under the lens, and only what is in view of it', () => {
+  it('expands only the visible Pods of a group when zoomed in', () => {
     const scale = 5;
     const group = frameOf(manyPods(300, 3)).groups[0];
     const view = { x: group?.box.x ?? 0, y: group?.box.y ?? 0, width: 120, height: 90 };
@@ -223,7 +228,7 @@ describe('level of detail', () => {
     expect(opened.length + frame.dots.length).toBe(300);
   });
 
-  it('leaves no Pod out, at any size', () => {
+  it('draws every Pod at every viewport size', () => {
     for (const viewport of [wide, narrow, { ...wide, width: 900, height: 300 }]) {
       for (const [pods, nodes] of [
         [7, 2],
@@ -248,9 +253,9 @@ describe('level of detail', () => {
     }
   });
 
-  it('lets no capsule lie on another', () => {
+  it('draws no Pod on top of another', () => {
     for (const name of ['mid-rollout', 'crash-looping', 'node-lost', 'pods-30']) {
-      const { pods } = frameOf(moment(name));
+      const { pods } = frameOf(sampleState(name));
       const clashes = pods.flatMap((a, index) =>
         pods.slice(index + 1).filter((b) => {
           const [x, y] = [a.box, b.box];
@@ -267,41 +272,41 @@ describe('level of detail', () => {
   });
 });
 
-describe('the stage keeps still', () => {
-  const placesOf = ({ machines, owners }: Frame) =>
+describe('the layout is stable', () => {
+  const positionsOf = ({ machines, owners }: Frame) =>
     [...machines, ...owners].map(({ key, box }) => ({ key, box }));
 
   it.each([wide, { ...wide, width: 1024, height: 300 }, narrow])(
-    'no machine moves when the first Deployment comes: %o',
+    'no machine moves when the first Deployment is created: %o',
     (viewport) => {
-      const before = frameOf(moment('just-opened'), viewport);
-      const after = frameOf(moment('mid-rollout'), viewport);
-      expect(placesOf({ ...after, owners: [] })).toEqual(placesOf(before));
+      const before = frameOf(sampleState('just-opened'), viewport);
+      const after = frameOf(sampleState('mid-rollout'), viewport);
+      expect(positionsOf({ ...after, owners: [] })).toEqual(positionsOf(before));
     },
   );
 
   it('owners stay where they are when Pods come and go, and the old version is on the left', () => {
-    const update = moment('mid-rollout');
+    const update = sampleState('mid-rollout');
     const before = frameOf({ ...update, pods: [], services: [] });
-    expect(placesOf(frameOf({ ...update, services: [] }))).toEqual(placesOf(before));
+    expect(positionsOf(frameOf({ ...update, services: [] }))).toEqual(positionsOf(before));
     const turned = frameOf({ ...update, owners: update.owners.toReversed() });
     const at = (image: string): number =>
       turned.owners.find(({ owner }) => owner.note === image)?.box.x ?? 0;
     expect(at('nginx:1.14.2')).toBeLessThan(at('nginx:1.16.1'));
   });
 
-  it('a sentence says what one looks at, until something of one’s own is there', () => {
+  it('an introduction is shown until the user creates an object', () => {
     const first = (computers: number) => (computers === 0 ? [] : [`${computers} computers`]);
-    const attention = { ...NOTHING, messages: { ...ENGLISH, first } };
-    const said = (name: string) =>
-      frameOf(moment(name), wide, attention).notes.filter(({ size }) => size !== undefined);
-    expect(said('just-opened').map(({ text }) => text)).toEqual(['3 computers']);
-    expect(said('mid-rollout')).toEqual([]);
+    const viewState = { ...NOTHING, messages: { ...ENGLISH, first } };
+    const notesOf = (name: string) =>
+      frameOf(sampleState(name), wide, viewState).notes.filter(({ size }) => size !== undefined);
+    expect(notesOf('just-opened').map(({ text }) => text)).toEqual(['3 computers']);
+    expect(notesOf('mid-rollout')).toEqual([]);
   });
 });
 
-describe('more Services than the sky has room for', () => {
-  const update = moment('mid-rollout');
+describe('Services that do not fit above the machines', () => {
+  const update = sampleState('mid-rollout');
   const services = Array.from({ length: 20 }, (_, index) => ({
     ...update.services[0]!,
     uid: `uid-${index}`,
@@ -309,31 +314,31 @@ describe('more Services than the sky has room for', () => {
   const count = ({ owners, services: shown }: Frame) => owners.length + shown.length;
   const all = count(frameOf({ ...update, services: [] })) + services.length;
 
-  it.each([wide, narrow])('are counted beside the others, and unfold: %o', (viewport) => {
+  it.each([wide, narrow])('are collapsed into a count that can be expanded: %o', (viewport) => {
     const folded = frameOf({ ...update, services }, viewport);
     const note = folded.notes.find(({ folds }) => folds === 'floats');
     expect(note?.text).toBe(`+${all - count(folded)}`);
     for (const { box } of folded.services) expect(box.x + box.width).toBeLessThan(note!.at.x);
 
-    const attention = { ...NOTHING, expanded: new Set(['floats']) };
-    const open = frameOf({ ...update, services }, viewport, attention);
+    const viewState = { ...NOTHING, expanded: new Set(['floats']) };
+    const open = frameOf({ ...update, services }, viewport, viewState);
     expect(count(open)).toBe(all);
     for (const { box } of open.services) expect(box.x + box.width).toBeLessThan(open.bounds.width);
   });
 });
 
-it('a small Pod of a StatefulSet has its whole name', () => {
+it('a small StatefulSet Pod shows its full name', () => {
   const update = manyPods(24, 2);
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((pod, index) => ({ ...pod, name: `web-${index}`, look: 'ready' as const }));
-  const here = bench();
+  const here = createTestScene();
   draw(here, { ...update, pods }, narrow);
   expect(here.svg.querySelector('g.pod[data-size=small] .name')?.textContent).toBe('web-0');
 });
 
 describe('lines', () => {
-  it('go round the Pods that lie above their own', () => {
-    const { lines, pods } = frameOf(moment('mid-rollout'));
+  it('avoid the Pods above their target Pod', () => {
+    const { lines, pods } = frameOf(sampleState('mid-rollout'));
     const led = lines.flatMap(({ past, to }) => (past === undefined ? [] : [{ past, to }]));
     expect(led.length).toBeGreaterThan(0);
     for (const { past, to } of led) {
@@ -348,27 +353,27 @@ describe('lines', () => {
     }
   });
 
-  it('lead from a Service to the groups that its Pods have gathered in', () => {
-    const update = moment('pods-300');
+  it('connect a Service to the groups that contain its Pods', () => {
+    const update = sampleState('pods-300');
     const [first] = update.pods.filter(({ namespace }) => namespace === 'default');
-    const [service] = moment('mid-rollout').services;
+    const [service] = sampleState('mid-rollout').services;
     const { labels = {}, uid = '' } = first ?? {};
     const services = [{ ...service!, selector: labels, endpoints: [uid] }];
     const { groups, lines } = frameOf({ ...update, services });
     const led = lines.filter(({ kind, weight }) => kind === 'selects' && weight === 3);
     expect(led).toHaveLength(groups.length);
-    // One machine has the only endpoint: the other lines are broken.
+    // Only one machine has an endpoint, so the other lines are dashed.
     expect(led.filter(({ isTense }) => !isTense)).toHaveLength(1);
   });
 });
 
-describe('a crowd', () => {
+describe('with many Pods', () => {
   const aim = (key: string | undefined) =>
-    frameOf(moment('pods-30'), wide, { ...NOTHING, hovered: key });
+    frameOf(sampleState('pods-30'), wide, { ...NOTHING, hovered: key });
   const toPods = ({ lines }: Frame) =>
     lines.filter(({ kind, weight }) => kind !== 'watches' && weight < 1.6);
 
-  it('has one line to each machine, and its own for what is pointed at', () => {
+  it('each machine gets one line, and the hovered Pod gets its own lines', () => {
     const frame = aim(undefined);
     expect(toPods(frame)).toEqual([]);
     expect(
@@ -381,12 +386,12 @@ describe('a crowd', () => {
     ]);
   });
 
-  it('has a word for each state, and rings that lie on no other Pod', () => {
-    const update = moment('pods-30');
+  it('each Pod shows its status, and its ring stays inside it', () => {
+    const update = sampleState('pods-30');
     const grace = { since: update.now, until: update.now + 30_000 };
     const leaving = { grace, look: 'terminating', status: 'Terminating' } as const;
     const pods = update.pods.map((pod) => ({ ...pod, ...leaving }));
-    const here = bench();
+    const here = createTestScene();
     draw(here, { ...update, pods });
     const own = [...document.querySelectorAll('g.pod:not([data-size=quiet])')];
     expect(own).toHaveLength(30);
@@ -403,22 +408,22 @@ describe('a crowd', () => {
 });
 
 describe('a rollout', () => {
-  it('says on each Pod which version it is, and which one is new', () => {
-    const here = bench();
-    draw(here, moment('mid-rollout'));
-    const told = [...document.querySelectorAll('g.version')].map((each) => each.textContent);
-    expect(told.toSorted()).toEqual([...Array(3).fill('1.14.2'), ...Array(3).fill('1.16.1')]);
+  it("shows each Pod's version and marks the new one", () => {
+    const here = createTestScene();
+    draw(here, sampleState('mid-rollout'));
+    const versions = [...document.querySelectorAll('g.version')].map((each) => each.textContent);
+    expect(versions.toSorted()).toEqual([...Array(3).fill('1.14.2'), ...Array(3).fill('1.16.1')]);
     const fresh = [...document.querySelectorAll('g.version[data-new]')];
     expect(fresh.map((each) => each.textContent)).toEqual(Array(3).fill('1.16.1'));
-    draw(here, moment('crash-looping'));
+    draw(here, sampleState('crash-looping'));
     expect(document.querySelectorAll('g.version')).toHaveLength(0);
   });
 });
 
 describe('labels', () => {
-  it('gives one pair one hue on Pods, Services and selector lines', () => {
-    const here = bench();
-    draw(here, moment('mid-rollout'));
+  it('use the same hue on Pods, Services and selector lines', () => {
+    const here = createTestScene();
+    draw(here, sampleState('mid-rollout'));
     const hues = new Set(
       [...document.querySelectorAll('.flag, .service, .selects')].map((each) =>
         each.getAttribute('data-hue'),
@@ -433,7 +438,7 @@ describe('cards', () => {
     [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
 
   it.each([wide, narrow])('name their kind at width $width', (viewport) => {
-    draw(bench(), moment('node-lost'), viewport);
+    draw(createTestScene(), sampleState('node-lost'), viewport);
     expect(texts('g.service .kind')).toEqual(['Service · ClusterIP']);
     expect(texts('g.owner .kind').map((text) => text?.split(' ')[0])).toEqual([
       'ReplicaSet',
@@ -443,20 +448,20 @@ describe('cards', () => {
   });
 
   it('show the text of their labels on a phone', () => {
-    draw(bench(), manyPods(8, 2), narrow);
+    draw(createTestScene(), manyPods(8, 2), narrow);
     expect(texts('.flag .pair')).toEqual(Array(8).fill('app=web'));
   });
 });
 
-describe('a message on its way', () => {
+describe('a message in flight', () => {
   const [from, to] = [{ machine: 'worker-1' }, { machine: 'worker-2' }];
   const flights = [{ id: 1, kind: 'write', what: '', from, to, sentAt: 0, dueAt: 10 }] as const;
   const playing = { ...still, isStill: false, flights };
 
-  it('costs the pixels around its drop, and nothing when it stands or has arrived', () => {
-    const { picture } = bench();
+  it('redraws only the pixels around it, and nothing when it is paused or has arrived', () => {
+    const { picture } = createTestScene();
     const canvas = document.querySelectorAll('canvas')[1]!;
-    picture.draw(frameOf(moment('just-opened')));
+    picture.draw(frameOf(sampleState('just-opened')));
     expect(picture.tick({ ...playing, now: 5 })).toBe(true);
     const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
     expect(data.some((value) => value > 0)).toBe(true);

@@ -1,4 +1,7 @@
-/** A shard without the fields' prose: the test runner rewrites `import()`, which no worker can do. */
+/**
+ * A shard worker without field descriptions: Vitest rewrites `import()` in a way that fails in
+ * workers.
+ */
 import '../../src/worker/deferred/late.ts';
 import { expose } from 'comlink';
 import { ShardHost } from '../../src/worker/shards/shard-host.ts';

@@ -1,4 +1,4 @@
-/** The same session inline and in Chromium's Web Workers: the history that Node has, too. */
+/** A session has the same history hash in Chromium, inline and in Web Workers, as in Node. */
 import { transfer, wrap } from 'comlink';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
@@ -13,7 +13,7 @@ import { session } from '../workers/session.ts';
 const workers: Worker[] = [];
 afterAll(() => workers.forEach((worker) => worker.terminate()));
 
-/** Both tests use the same two: unbundled, a worker needs longer to load than to play. */
+/** Both tests share two workers, because an unbundled worker takes longer to load than to run. */
 let started = 0;
 function nextWorker(): Worker {
   started += 1;
@@ -42,11 +42,11 @@ async function startShard(): Promise<ShardHandle> {
   };
 }
 
-describe('one history in Chromium', () => {
-  it('inline', () => {
+describe('the history hash in Chromium', () => {
+  it('matches the recorded hash when the session runs inline', () => {
     expect(replay(session, session.until)?.hash).toBe(written.trim());
   });
-  it('with nodes that go to two Web Workers while it is played', async () => {
+  it('matches when machines move to two Web Workers during playback', async () => {
     const { seed, epoch, inputs, until } = session;
     const definition = worldByName(session.world)!;
     const unlimited = { stopsAtInterest: false, isOver: () => false };
@@ -63,8 +63,8 @@ describe('one history in Chromium', () => {
     await parallel!.advance(until, unlimited);
     expect(await parallel!.hash()).toBe(written.trim());
   }, 240_000);
-  // More of them are tried in Node's threads.
-  it('in two Web Workers from the beginning', async () => {
+  // tests/workers tries more worker counts, with Node's threads.
+  it('matches when the session runs in two Web Workers from the start', async () => {
     expect(await playParallel(session, session.until, 2, startShard)).toBe(written.trim());
   }, 240_000);
 });

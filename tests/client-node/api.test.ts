@@ -1,4 +1,6 @@
-/** The official client: objects typed and plain, patches, errors, watches, informers, leases. */
+/**
+ * Tests the API with the official client: objects, patches, errors, watches, informers and Leases.
+ */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -34,8 +36,8 @@ const map = (name: string, data: Record<string, string>): V1ConfigMap => ({
   data,
 });
 
-/** What the client throws. */
-async function refusal(call: Promise<unknown>): Promise<ApiException<string>> {
+/** Returns the ApiException that a call throws. Fails if the call succeeds. */
+async function apiErrorOf(call: Promise<unknown>): Promise<ApiException<string>> {
   try {
     await call;
   } catch (problem) {
@@ -45,7 +47,7 @@ async function refusal(call: Promise<unknown>): Promise<ApiException<string>> {
   throw new Error('it was not refused');
 }
 
-test('the kubeconfig that serve writes is one', async () => {
+test('the client loads the kubeconfig that `serve` writes', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'kubarium-'));
   try {
     const users = [{ name: 'kubernetes-admin', token: 'secret' }] as never;
@@ -59,7 +61,7 @@ test('the kubeconfig that serve writes is one', async () => {
   }
 });
 
-test('typed: create, read, replace, list, delete', async () => {
+test('the typed API creates, reads, replaces, lists and deletes an object', async () => {
   const made = await core().createNamespacedConfigMap({
     namespace,
     body: map('typed', { a: '1' }),
@@ -68,21 +70,21 @@ test('typed: create, read, replace, list, delete', async () => {
   const body = { ...made, data: { a: '2' } };
   const next = await core().replaceNamespacedConfigMap({ name: 'typed', namespace, body });
   expect(next.data).toEqual({ a: '2' });
-  const stale = await refusal(
+  const stale = await apiErrorOf(
     core().replaceNamespacedConfigMap({ name: 'typed', namespace, body }),
   );
   expect([stale.code, JSON.parse(stale.body)]).toMatchObject([409, { reason: 'Conflict' }]);
   const { items } = await core().listNamespacedConfigMap({ namespace, labelSelector: 'of=client' });
   expect(items.map(({ metadata }) => metadata?.name)).toEqual(['typed']);
   await core().deleteNamespacedConfigMap({ name: 'typed', namespace });
-  const gone = await refusal(core().readNamespacedConfigMap({ name: 'typed', namespace }));
+  const gone = await apiErrorOf(core().readNamespacedConfigMap({ name: 'typed', namespace }));
   expect([gone.code, JSON.parse(gone.body)]).toMatchObject([
     404,
     { kind: 'Status', reason: 'NotFound', message: 'configmaps "typed" not found' },
   ]);
 });
 
-test('lists come in pieces', async () => {
+test('lists are paginated with limit and continue', async () => {
   for (const name of ['p1', 'p2', 'p3']) {
     await core().createNamespacedConfigMap({ namespace, body: map(name, {}) });
   }
@@ -102,7 +104,7 @@ test('lists come in pieces', async () => {
   await core().deleteCollectionNamespacedConfigMap({ namespace, labelSelector: 'of=client' });
 });
 
-test('patches of every kind', async () => {
+test('strategic merge, merge, JSON and apply patches change a Deployment', async () => {
   const apps = world.config.makeApiClient(AppsV1Api);
   const labels = { app: 'patched' };
   const container = { name: 'a', image: 'nginx:1.27' };
@@ -137,7 +139,7 @@ test('patches of every kind', async () => {
     { op: 'replace', path: '/spec/paused', value: true },
     { op: 'add', path: '/metadata/annotations/x', value: 'y' },
   ] as never);
-  // The server's library lets a replace add, but not into what is not there.
+  // The server's JSON Patch library lets `replace` add a field, but only if its parent exists.
   expect(json.spec?.paused).toBe(true);
   const nowhere = [{ op: 'add', path: '/spec/strategy/none/x', value: 1 }];
   await expect(patch(PatchStrategy.JsonPatch, nowhere)).rejects.toMatchObject({ code: 422 });
@@ -157,7 +159,7 @@ test('patches of every kind', async () => {
   expect(scaled.spec?.replicas).toBe(1);
 });
 
-test('plain objects: by their kind, by server-side apply, with validation', async () => {
+test('the generic object API creates, patches and deletes objects, and reports invalid ones', async () => {
   const api = KubernetesObjectApi.makeApiClient(world.config);
   const head = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'plain', namespace } };
   await api.create({ ...head, data: { a: '1' } } as never);
@@ -167,7 +169,9 @@ test('plain objects: by their kind, by server-side apply, with validation', asyn
   const list = await api.list('v1', 'ConfigMap', namespace);
   expect(list.items.map(({ metadata }) => metadata?.name)).toContain('plain');
   expect(await api.delete(head)).toMatchObject({ status: 'Success' });
-  const bad = await refusal(api.create({ ...head, metadata: { name: 'No!', namespace } } as never));
+  const bad = await apiErrorOf(
+    api.create({ ...head, metadata: { name: 'No!', namespace } } as never),
+  );
   expect(JSON.parse(bad.body)).toMatchObject({
     code: 422,
     reason: 'Invalid',
@@ -175,7 +179,7 @@ test('plain objects: by their kind, by server-side apply, with validation', asyn
   });
 });
 
-test('custom objects', async () => {
+test('the custom objects API lists a resource by group and version', async () => {
   const group = { group: 'apps', version: 'v1', namespace, plural: 'deployments' };
   const found = (await world.config
     .makeApiClient(CustomObjectsApi)
@@ -183,22 +187,22 @@ test('custom objects', async () => {
   expect(found.kind).toBe('DeploymentList');
 });
 
-test('watch: what happens, as it happens', async () => {
-  const heard: string[] = [];
+test('a watch receives ADDED and DELETED events', async () => {
+  const events: string[] = [];
   const gone = await new Watch(world.config).watch(
     `/api/v1/namespaces/${namespace}/configmaps`,
     { labelSelector: 'of=client' },
-    (type: string, { metadata }: V1ConfigMap) => heard.push(`${type} ${metadata?.name}`),
+    (type: string, { metadata }: V1ConfigMap) => events.push(`${type} ${metadata?.name}`),
     () => undefined,
   );
   await core().createNamespacedConfigMap({ namespace, body: map('seen', {}) });
   await core().deleteNamespacedConfigMap({ name: 'seen', namespace });
-  await until(() => heard.length === 2);
+  await until(() => events.length === 2);
   gone.abort();
-  expect(heard).toEqual(['ADDED seen', 'DELETED seen']);
+  expect(events).toEqual(['ADDED seen', 'DELETED seen']);
 });
 
-/** An informer of our ConfigMaps whose first list is told to be of another version. */
+/** Creates a ConfigMap informer whose first list reports the given resourceVersion. */
 function informer(version: string | undefined) {
   let lists = 0;
   const listed = async (): Promise<KubernetesListObject<V1ConfigMap>> => {
@@ -219,9 +223,9 @@ function informer(version: string | undefined) {
   };
 }
 
-test('an informer lists again when its version is gone', async () => {
+test('an informer lists again when its resourceVersion has expired', async () => {
   await core().createNamespacedConfigMap({ namespace, body: map('old', {}) });
-  // A past is forgotten when enough has happened since, and long enough ago.
+  // A resourceVersion expires after enough writes and enough time.
   const { metadata } = await core().listNamespacedConfigMap({ namespace });
   const touch = async (times: number) => {
     for (let i = 0; i < times; i += 1) {
@@ -243,7 +247,7 @@ test('an informer lists again when its version is gone', async () => {
   await made.stop();
 });
 
-test('an informer goes on when its connection breaks', async () => {
+test('an informer recovers after its connection is closed', async () => {
   const { made, names } = informer(undefined);
   await made.start();
   await until(() => names().length === 2);
@@ -254,7 +258,7 @@ test('an informer goes on when its connection breaks', async () => {
   await made.stop();
 });
 
-test('leader election by a Lease: one leads; another takes over when it lets go', async () => {
+test('a Lease elects one leader, and another client takes over after it is released', async () => {
   const api = world.config.makeApiClient(CoordinationV1Api);
   const where = { name: 'leader', namespace };
   /** Upstream's tryAcquireOrRenew, without its clock. */

@@ -1,4 +1,4 @@
-/** A whole world behind a bridge, for the official client. */
+/** A simulated cluster served over HTTP, for the official client. */
 import type { AddressInfo } from 'node:net';
 import { Writable } from 'node:stream';
 import { KubeConfig } from '@kubernetes/client-node';
@@ -39,13 +39,13 @@ export class ServedWorld extends ConsoleWorld {
   }
 }
 
-/** Waits until something is so. */
-export async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 5));
+/** Waits until the condition is true. */
+export async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
-/** Keeps what is written to it. */
-export class Kept extends Writable {
+/** A stream that collects everything written to it. */
+export class OutputCollector extends Writable {
   readonly pieces: Buffer[] = [];
 
   override _write(piece: Buffer, _encoding: string, done: () => void): void {

@@ -16,7 +16,7 @@ import {
   type V1Status,
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { Kept, ServedWorld, until } from './rig.ts';
+import { OutputCollector, ServedWorld, until } from './rig.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 const world = new ServedWorld();
@@ -29,14 +29,14 @@ beforeAll(async () => {
 });
 afterAll(() => world.stop());
 
-interface Ran {
+interface ExecResult {
   readonly stdout: Buffer;
   readonly stderr: string;
   readonly status: V1Status;
 }
 
-async function exec(command: string[], input?: Buffer, isTty = false): Promise<Ran> {
-  const [stdout, stderr] = [new Kept(), new Kept()];
+async function exec(command: string[], input?: Buffer, isTty = false): Promise<ExecResult> {
+  const [stdout, stderr] = [new OutputCollector(), new OutputCollector()];
   const stdin = input === undefined ? null : new PassThrough();
   const status = await new Promise<V1Status>((resolve, reject) => {
     new Exec(world.config)
@@ -46,7 +46,7 @@ async function exec(command: string[], input?: Buffer, isTty = false): Promise<R
   return { stdout: stdout.bytes, stderr: stderr.text, status };
 }
 
-test('exec: output, errors, the exit code as a Status', async () => {
+test('exec returns stdout, stderr and the exit code as a Status', async () => {
   const { stdout, stderr, status } = await exec(['sh', '-c', 'echo out; echo err >&2; exit 7']);
   expect([stdout.toString(), stderr]).toEqual(['out\n', 'err\n']);
   expect(status).toMatchObject({
@@ -56,20 +56,20 @@ test('exec: output, errors, the exit code as a Status', async () => {
   });
 });
 
-test('exec: what cannot be run', async () => {
+test('exec reports an executable that is not found', async () => {
   const { status } = await exec(['nothing']);
   expect(status).toMatchObject({ status: 'Failure', reason: 'InternalError', code: 500 });
   expect(status.message).toContain('exec: "nothing": executable file not found in $PATH');
 });
 
-test('exec: every byte, both ways', async () => {
+test('exec passes binary data unchanged in both directions', async () => {
   const bytes = Buffer.from(Array.from({ length: 100_000 }, (_, i) => (i * 31 + (i >> 7)) & 255));
   const { stdout, status } = await exec(['cat'], bytes);
   expect(status.status).toBe('Success');
   expect(stdout.equals(bytes)).toBe(true);
 });
 
-test('exec: a terminal echoes what is typed, edits it, and ends lines as terminals do', async () => {
+test('exec with a TTY echoes input, handles backspace and ends lines with CRLF', async () => {
   const typed = Buffer.from('stty sizx\x7fe\rexit 3\r');
   const { stdout, status } = await exec(['sh'], typed, true);
   expect(stdout.toString()).toContain('stty sizx\b \be\r\n');
@@ -77,8 +77,8 @@ test('exec: a terminal echoes what is typed, edits it, and ends lines as termina
   expect(status.details?.causes?.[0]?.message).toBe('3');
 });
 
-test('attach: what a container says from now on', async () => {
-  const out = new Kept();
+test("attach streams a container's new output", async () => {
+  const out = new OutputCollector();
   const socket = await new Attach(world.config).attach(
     'default',
     'box',
@@ -92,8 +92,8 @@ test('attach: what a container says from now on', async () => {
   socket.close();
 });
 
-test('logs that are followed', async () => {
-  const out = new Kept();
+test('following a log streams new lines', async () => {
+  const out = new OutputCollector();
   const gone = await new Log(world.config).log('default', 'box', 'box', out, {
     follow: true,
     tailLines: 1,
@@ -103,9 +103,9 @@ test('logs that are followed', async () => {
   expect(out.text).toMatch(/^(tick\n)+$/);
 });
 
-test('port-forward: a page through a local port, and nobody there', async () => {
+test('port-forward serves a page on a local port, and reports a closed Pod port', async () => {
   const forward = new PortForward(world.config);
-  const errors = new Kept();
+  const errors = new OutputCollector();
   const server = net.createServer((socket) => {
     void forward.portForward('default', 'web', [80], socket, errors, socket);
   });
@@ -113,12 +113,19 @@ test('port-forward: a page through a local port, and nobody there', async () => 
   const answer = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
   expect(await answer.text()).toContain('Welcome to nginx!');
   server.close();
-  await forward.portForward('default', 'web', [81], new Kept(), errors, new PassThrough());
+  await forward.portForward(
+    'default',
+    'web',
+    [81],
+    new OutputCollector(),
+    errors,
+    new PassThrough(),
+  );
   await until(() => errors.text !== '');
   expect(errors.text).toContain('dial tcp4 127.0.0.1:81: connect: connection refused');
 });
 
-test('copies into a Pod', async () => {
+test('cp copies a binary file into a Pod', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'kubarium-'));
   const bytes = Buffer.from(Array.from({ length: 5_000 }, (_, i) => (i * 7) & 255));
   await writeFile(path.join(folder, 'bytes'), bytes);
@@ -129,7 +136,7 @@ test('copies into a Pod', async () => {
   expect(copied.equals(bytes)).toBe(true);
 });
 
-test('metrics, where a server has them; top of Nodes', async () => {
+test('topNodes lists all Nodes, and the metrics API returns one item per Node or an error', async () => {
   const nodes = await topNodes(world.config.makeApiClient(CoreV1Api));
   expect(nodes.map(({ Node }) => Node.metadata?.name)).toEqual([
     'control-plane',
@@ -140,6 +147,6 @@ test('metrics, where a server has them; top of Nodes', async () => {
     ({ items }) => items.length,
     (problem: { code?: number }) => problem.code,
   );
-  // The page of a group that nobody serves is no JSON, which this client calls a 500.
+  // The 404 page of an unserved API group is not JSON, which this client reports as a 500.
   expect([3, 500]).toContain(metrics);
 });

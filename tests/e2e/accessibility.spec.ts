@@ -1,13 +1,13 @@
-/** What axe finds to keep people out: nothing that is critical or serious, in either theme. */
+/** axe must find no critical or serious accessibility violations in either theme. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { atRest, openPage } from './page.ts';
+import { waitForAnimations, openPage } from './page.ts';
 
-/** Another theme has other colours, and nothing else. */
+/** The themes differ only in colours, so the second needs only the contrast rule. */
 const rules = { abyss: undefined, chart: ['color-contrast'] } as const;
 
-/** Findings as `button-name: .reader button`. */
-async function barriers(page: Page, only?: readonly string[]): Promise<string[]> {
+/** Returns the serious violations, formatted like `button-name: .reader button`. */
+async function seriousViolations(page: Page, only?: readonly string[]): Promise<string[]> {
   const axe = new AxeBuilder({ page }).setLegacyMode();
   axe.options({
     resultTypes: ['violations'],
@@ -19,31 +19,33 @@ async function barriers(page: Page, only?: readonly string[]): Promise<string[]>
     .flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target.join(' ')}`));
 }
 
-test('nothing keeps anybody out of the page, a lesson, the lists, the editor', async ({ page }) => {
+test('the page, a lesson, the catalogue and the editor have no serious axe violations', async ({
+  page,
+}) => {
   const found: Record<string, readonly string[]> = {};
-  const look = async (where: string): Promise<void> => {
+  const check = async (where: string): Promise<void> => {
     for (const [theme, only] of Object.entries(rules)) {
       const isThere = await page.evaluate(() => document.documentElement.dataset['theme']);
       if (isThere !== theme) await page.getByRole('button', { name: /theme|light|dark/i }).click();
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-      await atRest(page);
-      const all = await barriers(page, only);
+      await waitForAnimations(page);
+      const all = await seriousViolations(page, only);
       if (all.length > 0) found[`${where}, ${theme}`] = all;
     }
   };
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await look('page');
+  await check('page');
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Begin' }).click();
   await expect(reader.getByRole('button', { name: 'Hint' })).toBeVisible();
-  await look('lesson');
+  await check('lesson');
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Surprise me' })).toBeVisible();
-  await look('catalogue');
+  await check('catalogue');
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
-  await look('editor');
+  await check('editor');
   expect(found).toEqual({});
 });

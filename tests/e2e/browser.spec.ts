@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import {
   advanceUntil,
-  complaints,
+  collectErrors,
   consoleText,
   openHeld,
   readyPods,
@@ -9,19 +9,21 @@ import {
   setSpeed,
 } from './page.ts';
 
-test('one sees one’s website: a reload finds another Pod', async ({ page }) => {
-  const heard = complaints(page);
+test("the browser shows a Service's website, and a reload reaches another Pod", async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
   await openHeld(page);
   await run(page, 'kubectl create deployment web --image=nginxdemos/hello --replicas=2');
   await run(page, 'kubectl create service nodeport web --tcp=80 --node-port=30080');
   await advanceUntil(page, readyPods(page, 'web-').nth(1));
-  // A node learns of a ready Pod a moment later.
+  // kube-proxy adds a ready Pod after a short delay.
   await run(page, 'until curl -so /dev/null 192.168.56.11:30080; do sleep 1; done; echo open');
   await expect.poll(() => consoleText(page)).toMatch(/\nopen\s/);
   await setSpeed(page, '1');
   await page.getByRole('tab', { name: 'Browser' }).click();
   await page.getByRole('button', { name: 'web 192.168.56.11:30080' }).click();
-  // The page names its Pod, and so does history.
+  // The page and the browser's status line both name the Pod that answered.
   const heading = page.frameLocator('iframe').getByRole('heading');
   const first = /web-\S+/.exec((await heading.textContent()) ?? '')?.[0] ?? '';
   expect(first).not.toBe('');
@@ -36,7 +38,7 @@ test('one sees one’s website: a reload finds another Pod', async ({ page }) =>
       timeout: 2_000,
     });
   }).toPass();
-  // An address in the console leads there, too; one that does not answer says why.
+  // A URL in the console opens in the browser. If the connection fails, the browser says why.
   await page.getByRole('tab', { name: 'Console' }).click();
   await run(page, 'clear; echo http://192.168.56.11:80/');
   await expect.poll(() => consoleText(page)).toMatch(/^http/);
@@ -44,5 +46,5 @@ test('one sees one’s website: a reload finds another Pod', async ({ page }) =>
   await expect(page.getByRole('alert')).toContainText('192.168.56.11 refused to connect.');
   await page.getByRole('button', { name: 'Open 192.168.56.11:30080' }).click();
   await expect(heading).toContainText('Hello from web-');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });

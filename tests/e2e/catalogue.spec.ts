@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { complaints, onStage, openPage, run } from './page.ts';
+import { collectErrors, inClusterView, openPage, run } from './page.ts';
 
 const entryOf = (page: Page, id: string): Locator =>
   page.locator(`li.entry:has(a.title[href="#lesson=${id}"])`);
@@ -16,10 +16,10 @@ async function violations(page: Page): Promise<string[]> {
 test('links, Escape, Back, Forward and reload move between cluster, catalogue and lesson', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await openPage(page);
   await run(page, 'kubectl create deployment mine --image=nginx:1.27');
-  const mine = onStage(page, /^Deployment mine/);
+  const mine = inClusterView(page, /^Deployment mine/);
   const lessons = page.getByRole('link', { name: 'Lessons', exact: true });
   const field = page.getByRole('searchbox');
 
@@ -64,13 +64,13 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   // The lesson panel's styles are loaded by now, and must not reach the catalogue's buttons.
   const card = page.getByRole('region', { name: 'Continue here' });
   expect(await card.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 test('progress of an earlier release fills the cheat sheet, and survives export, reset and import', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   // As release cd656bc stored it: the steps of finished lessons may be missing.
   await page.addInitScript(() => {
     localStorage.setItem('kubarium.finished', '["your-first-pod","pull-the-plug"]');
@@ -116,5 +116,5 @@ test('progress of an earlier release fills the cheat sheet, and survives export,
     .getByLabel('Import progress')
     .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
   await expect(finished.getByText('Finished', { exact: true })).toBeVisible();
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { complaints } from './page.ts';
+import { collectErrors } from './page.ts';
 
 test('a demo in two windows: a remote plays it, and plays it again', async ({ page }) => {
-  const heard = complaints(page);
+  const heard = collectErrors(page);
   await page.goto('./?lang=en&theme=abyss#lesson=one-goes-one-comes');
   const onward = page.locator('.foot .big');
   await expect(onward).toContainText('Run');
@@ -14,7 +14,7 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open a window for the class' }).click();
   const projector = await opened;
-  const seen = complaints(projector);
+  const seen = collectErrors(projector);
   const caption = projector.locator('.caption');
   await expect(caption).toContainText('a website that stays available');
   // The window that was clicked last hears the remote.
@@ -56,7 +56,7 @@ test('a lesson in another page, as the guide shows it', async ({ page, baseURL }
     .replaceAll('https://school.example', own);
   const wiki = createServer((_, out) => out.setHeader('content-type', 'text/html').end(body));
   await new Promise<void>((listening) => wiki.listen(0, 'localhost', listening));
-  const heard = complaints(page);
+  const heard = collectErrors(page);
   await page.addInitScript(refuseStorage);
   await page.goto(`http://localhost:${(wiki.address() as AddressInfo).port}/`);
   const progress = page.locator('#progress');

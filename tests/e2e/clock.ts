@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Director, Pace, Playback } from '../../src/worker/protocol.ts';
 
-/** What src/app/main.ts exposes to an automated browser. `isHeld` is set by this file. */
+/** The test hooks that src/app/main.ts exposes. `isHeld` is set by this file. */
 declare const kubarium: {
   readonly prompts: number | undefined;
   readonly world: {
@@ -60,7 +60,7 @@ export async function releaseClock(page: Page, pace: Pace = 'explain'): Promise<
 
 const isClockHeld = (page: Page): Promise<boolean> => page.evaluate(() => kubarium.isHeld === true);
 
-/** Plays so many simulated ms, or up to a breakpoint, and holds the clock there. */
+/** Runs this many simulated ms, or up to a breakpoint, and holds the clock there. */
 export async function advance(page: Page, ms: number): Promise<void> {
   if (!(await isClockHeld(page))) await holdClock(page);
   await page.evaluate(async (allowed) => {
@@ -73,7 +73,7 @@ export async function advance(page: Page, ms: number): Promise<void> {
     while (world.now < now + allowed - 0.001 && world.resets === resets && !isStopped()) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    // What the page draws from that state is there after the next frame.
+    // Wait one frame, so that the page has drawn that state.
     if (!document.hidden) await new Promise(requestAnimationFrame);
   }, ms);
 }
@@ -113,7 +113,7 @@ export async function advanceUntil(
 export const countPrompts = (page: Page): Promise<number> =>
   page.evaluate(() => kubarium.prompts ?? 0);
 
-/** Waits until the shell is at its prompt and has shown at least so many. */
+/** Waits until the shell is at its prompt and has shown at least `count` prompts. */
 export async function waitForPrompts(page: Page, count: number): Promise<void> {
   await synchronize(page);
   const isAtPrompt = (): Promise<boolean> =>

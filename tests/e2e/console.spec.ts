@@ -1,16 +1,16 @@
 import { expect, type Page, test } from '@playwright/test';
 import {
-  complaints,
+  collectErrors,
   consoleField,
   consoleText,
   openPage,
   run,
   setSpeed,
-  smallestLetters,
+  smallestFontSize,
 } from './page.ts';
 
 test('edits its line: history, completion, Ctrl-C, a paste', async ({ page }) => {
-  const heard = complaints(page);
+  const heard = collectErrors(page);
   await openPage(page);
   await setSpeed(page, '10');
   await run(page, 'echo one');
@@ -161,7 +161,7 @@ test('on a phone, commands run at a tap', async ({ browser }) => {
   await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).tap();
   await page.setViewportSize({ width: 844, height: 390 });
   await expect(page.locator('g.pod .status', { hasText: 'Ready' }).first()).toBeVisible();
-  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11);
+  await expect.poll(() => smallestFontSize(page)).toBeGreaterThanOrEqual(11);
   expect((await stage.boundingBox())?.x).toBe(300);
   await context.close();
 });

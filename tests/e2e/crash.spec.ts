@@ -1,7 +1,7 @@
 /** A mistake in the simulation itself: said clearly, nothing is lost, and there is a way on. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { consoleText, onStage, openPage, run, startCommand } from './page.ts';
+import { consoleText, inClusterView, openPage, run, startCommand } from './page.ts';
 
 /** Whoever reads this line in a worker throws. */
 const trap = `{
@@ -21,7 +21,7 @@ test('a worker that throws: a message, the session as a file, and the last good 
   });
   await openPage(page);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment web/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
   await startCommand(page, 'echo boom');
 
   const dialog = page.getByRole('dialog', { name: 'The simulation stopped' });
@@ -33,7 +33,7 @@ test('a worker that throws: a message, the session as a file, and the last good 
 
   await dialog.getByRole('button', { name: 'Continue from before the error' }).click();
   await expect(dialog).toBeHidden();
-  await expect(onStage(page, /^Deployment web/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
   await expect.poll(() => consoleText(page)).not.toContain('echo boom');
   await run(page, 'echo all is well');
   await expect.poll(() => consoleText(page)).toMatch(/\nall is well\s/);

@@ -1,10 +1,10 @@
 import { expect, type Page, test } from '@playwright/test';
 import { apply, askForHints, editorShows, press } from './lesson-panel.ts';
 import {
-  complaints,
+  collectErrors,
   consoleText,
-  kept,
-  onStage,
+  waitUntilStored,
+  inClusterView,
   openPage,
   run,
   startCommand,
@@ -12,10 +12,10 @@ import {
   storeText,
 } from './page.ts';
 
-test('writes a manifest with help, compares it, applies it, and loses nothing', async ({
+test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await openPage(page);
   await setSpeed(page, '10');
   await page.getByRole('tab', { name: 'Editor' }).click();
@@ -23,7 +23,7 @@ test('writes a manifest with help, compares it, applies it, and loses nothing', 
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Deployment');
 
-  // What the schema knows is offered; what it does not know is marked.
+  // Fields of the schema are suggested, and unknown fields are underlined.
   await lines.click();
   await page.keyboard.press('Control+End');
   await page.keyboard.type('\n  minRead');
@@ -32,11 +32,11 @@ test('writes a manifest with help, compares it, applies it, and loses nothing', 
   await page.keyboard.press('Escape');
   await page.keyboard.type('x: 1');
   await expect(page.locator('.squiggly-error, .squiggly-warning').first()).toBeAttached();
-  // In words, too, for who cannot point at it.
+  // The problem is also listed as text, for users without a mouse.
   await expect(page.getByRole('button', { name: /^Line \d+: .*minReadx/ })).toBeVisible();
 
-  // What was typed survives a reload, though it was saved nowhere.
-  await kept(page, 'minReadx: 1');
+  // The unsaved draft survives a reload.
+  await waitUntilStored(page, 'minReadx: 1');
   await page.reload();
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(lines).toContainText('Deployment');
@@ -56,25 +56,25 @@ test('writes a manifest with help, compares it, applies it, and loses nothing', 
   await page.getByRole('button', { name: 'Back to editing' }).click();
   await page.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/nginx-deployment created');
-  await expect(onStage(page, /^Deployment nginx-deployment/)).toBeAttached();
-  expect(heard).toEqual([]);
+  await expect(inClusterView(page, /^Deployment nginx-deployment/)).toBeAttached();
+  expect(errors).toEqual([]);
 });
 
-test('kubectl edit opens its file here, and goes on when it is saved', async ({ page }) => {
-  const heard = complaints(page);
+test('kubectl edit opens the editor and continues when the file is saved', async ({ page }) => {
+  const errors = collectErrors(page);
   await openPage(page);
   await setSpeed(page, '10');
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment web/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
   await startCommand(page, 'kubectl edit deployment web');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
   await expect(page.getByText('is waiting for this file')).toBeVisible();
   expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
-  // What is typed now goes into the file, as in an editor of a terminal.
+  // The editor takes the focus, like an editor in a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 
-  // Saved as it is: nothing changes.
+  // Saving without changes cancels the edit.
   await page.getByRole('button', { name: 'Save and close' }).click();
   await expect.poll(() => consoleText(page)).toContain('Edit cancelled, no changes made.');
 
@@ -90,16 +90,16 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Save and close' }).click();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/web edited');
-  await expect(onStage(page, /^Deployment web, 2 of 2 ready/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment web, 2 of 2 ready/)).toBeAttached();
 
   // A file that is not a manifest is plain text, and is not checked against the schema.
   await startCommand(page, 'ssh -t worker-1 vi /etc/hosts');
   await expect(lines).toContainText('localhost');
   await expect(page.locator('.sheets [data-mode-id="plaintext"]')).toBeAttached();
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('a new file gets a name; one that is there is not written over', async ({ page }) => {
+test('New file asks for a name and does not overwrite an existing file', async ({ page }) => {
   await openPage(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
@@ -113,14 +113,14 @@ test('a new file gets a name; one that is there is not written over', async ({ p
   await expect(page.locator('.editor select').first()).toHaveValue('quota.yaml');
   await page.keyboard.type('kind: ResourceQuota');
   await expect(lines).toHaveText('kind: ResourceQuota');
-  // To the cluster `yes` is no text, and so it is here.
+  // The API server parses `yes` as a boolean, and so does the editor.
   await page.keyboard.type('\napiVersion: v1\nmetadata:\n  name: yes');
   await expect(page.getByRole('button', { name: /^Line 4: .*string/ })).toBeVisible();
   await name('nginx-deployment.yaml');
   await expect(lines).toContainText('kind: Deployment');
 
-  // What was typed is kept, even if one turns to another file at once.
-  await kept(page, 'name: yes');
+  // The draft is kept even if the user switches to another file immediately.
+  await waitUntilStored(page, 'name: yes');
   await page.reload();
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.locator('.editor select').first().selectOption('quota.yaml');
@@ -130,7 +130,7 @@ test('a new file gets a name; one that is there is not written over', async ({ p
 test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./?lang=en#lesson=your-first-manifest');
   await editorShows(page, 'web.yaml');
@@ -154,7 +154,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await page.getByRole('button', { name: 'Restart this step' }).click();
   await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();
   // The restart is stored as a branch; the first list in the store is that of the drafts.
-  await kept(page, '"branches"');
+  await waitUntilStored(page, '"branches"');
   await expect.poll(() => storeText(page)).toMatch(/^\[\["[^"]*mine: 1"\]/);
   await page.reload();
   await editorShows(page, 'web.yaml');
@@ -176,7 +176,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await page.getByRole('tab', { name: 'Editor' }).click();
   await editorShows(page, 'nginx-deployment.yaml');
   await expect(page.locator('.editor option', { hasText: 'web.yaml' })).toHaveCount(0);
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 const editorLines = async (page: Page): Promise<string[]> => {
@@ -189,7 +189,9 @@ const editorLines = async (page: Page): Promise<string[]> => {
   );
 };
 
-test('Enter is a new line after a whole word, and Tab takes what is offered', async ({ page }) => {
+test('Enter inserts a new line after a complete word, and Tab accepts a suggestion', async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
@@ -197,7 +199,7 @@ test('Enter is a new line after a whole word, and Tab takes what is offered', as
   await page.keyboard.type('typed.yaml\n');
   await expect(page.locator('.editor select').first()).toHaveValue('typed.yaml');
   const list = page.locator('.suggest-widget.visible');
-  // As by hand: what is typed is on offer when the line ends.
+  // Type slowly, so that the typed value is being suggested when Enter is pressed.
   await page.keyboard.type('apiVersion: apps/v1', { delay: 30 });
   await expect(list).toContainText('apps/v1');
   await page.keyboard.press('Enter');
@@ -214,36 +216,36 @@ test('Enter is a new line after a whole word, and Tab takes what is offered', as
   await expect.poll(async () => (await editorLines(page)).at(-1)).toMatch(/^ *name[a-zA-Z]*: /);
 });
 
-test('the theme is one: console and editor follow at once, hidden or not', async ({ page }) => {
+test('the console and the editor follow a theme change, even while hidden', async ({ page }) => {
   await openPage(page);
-  const ground = (of: string): Promise<string> =>
+  const backgroundOf = (of: string): Promise<string> =>
     page
       .locator(of)
       .first()
       .evaluate((element) => getComputedStyle(element).backgroundColor);
-  const areAlike = async (...all: string[]): Promise<void> => {
-    const dock = await ground('.dock');
-    for (const each of all) await expect.poll(() => ground(each), each).toBe(dock);
+  const expectDockBackground = async (...all: string[]): Promise<void> => {
+    const dock = await backgroundOf('.dock');
+    for (const each of all) await expect.poll(() => backgroundOf(each), each).toBe(dock);
   };
   const terminal = '.screen .xterm-scrollable-element';
-  const dark = await ground('.dock');
+  const dark = await backgroundOf('.dock');
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-  expect(await ground('.dock')).not.toBe(dark);
-  await areAlike(terminal);
-  // Loaded after the switch; then the console is what is hidden.
+  expect(await backgroundOf('.dock')).not.toBe(dark);
+  await expectDockBackground(terminal);
+  // The editor loads after the theme change, and the console is now hidden.
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-  await areAlike(terminal, '.monaco-editor');
+  await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('button', { name: 'Switch to the dark theme' }).click();
-  expect(await ground('.dock')).toBe(dark);
-  await areAlike(terminal, '.monaco-editor');
+  expect(await backgroundOf('.dock')).toBe(dark);
+  await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('tab', { name: 'Console' }).click();
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-  await areAlike(terminal, '.monaco-editor');
-  // The editor's own menu has a ground to stand on, of this theme.
+  await expectDockBackground(terminal, '.monaco-editor');
+  // The editor's context menu has the theme's background.
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.locator('.monaco-editor .view-lines').first().click({ button: 'right' });
   await expect
-    .poll(() => ground('.monaco-menu-container .monaco-scrollable-element'))
+    .poll(() => backgroundOf('.monaco-menu-container .monaco-scrollable-element'))
     .toBe('rgb(255, 255, 255)');
 });

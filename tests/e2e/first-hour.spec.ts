@@ -1,12 +1,12 @@
-/** What a newcomer runs into, and what the page does about it. */
+/** The help that the page gives a beginner when something is stuck. */
 import { expect, test } from '@playwright/test';
 import { atStep, guess } from './lesson-panel.ts';
-import { complaints, openPage, readyPods, run, setSpeed } from './page.ts';
+import { collectErrors, openPage, readyPods, run, setSpeed } from './page.ts';
 
-test('what is stuck is said, with the next thing to try; a rollout shows who is new', async ({
+test('the panel explains a stuck object and suggests a command; a rollout marks new Pods', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await openPage(page);
   await setSpeed(page, '10');
   const reader = page.getByRole('region', { name: 'Lesson' });
@@ -18,22 +18,22 @@ test('what is stuck is said, with the next thing to try; a rollout shows who is 
   await expect(page.locator('g.version[data-new]')).toHaveText(['1.277', '1.277']);
   await expect(page.locator('g.version:not([data-new])')).toHaveText(['1.27', '1.27', '1.27']);
 
-  // A finger that rests on a Pod gets its menu.
+  // A long press on a Pod opens its menu.
   const touch = { pointerType: 'touch', isPrimary: true };
   await page.locator('g.pod', { hasText: 'Ready' }).first().dispatchEvent('pointerdown', touch);
   await expect(page.getByRole('menuitem', { name: 'Delete Pod' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // In a lesson, too, where the lesson has no word of its own for it.
+  // The advice also appears in a lesson that has no hint for the problem.
   await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
   await atStep(page, 0);
   await guess(page);
   await run(page, 'kubectl create service clusterip shop --tcp=80');
   await expect(reader).toContainText('Service shop has no endpoints');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('a page that nobody touches stops its clock, and says so on return', async ({ page }) => {
+test('an idle page pauses, and says so when the user returns', async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

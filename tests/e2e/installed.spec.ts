@@ -14,7 +14,7 @@ const { dependencies, ...manifest } = readJson('package.json');
 let folder = '';
 test.beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
-  // It builds dist-node if that is out of date, and prints its usage.
+  // This rebuilds dist-node if it is out of date.
   execFileSync(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
 });
 test.afterEach(() => rmSync(folder, { recursive: true, force: true }));
@@ -24,12 +24,12 @@ function write(file: string, text: string): void {
   writeFileSync(file, text);
 }
 
-function npm(cwd: string, words: readonly string[]): string {
+function npm(cwd: string, args: readonly string[]): string {
   const options = { offline: 'true', audit: 'false', fund: 'false', cache: join(folder, 'cache') };
   // Through the environment, they also apply to the npm that prepares a git dependency.
   const settings = Object.entries(options).map(([key, value]) => [`npm_config_${key}`, value]);
   const env = { ...process.env, ...Object.fromEntries(settings) };
-  return execFileSync('npm', words, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+  return execFileSync('npm', args, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
 }
 
 /** Returns a new project that already has the run-time dependencies, copied from this checkout. */
@@ -45,13 +45,13 @@ function createProject(): string {
 
 /** Returns the tarball that `npm pack` makes of the build. */
 function pack(): string {
-  const words = ['pack', root, '--ignore-scripts', '--loglevel', 'error'];
-  return join(folder, npm(folder, words).trim().split('\n').at(-1) ?? '');
+  const args = ['pack', root, '--ignore-scripts', '--loglevel', 'error'];
+  return join(folder, npm(folder, args).trim().split('\n').at(-1) ?? '');
 }
 
 /**
- * Returns the address of a repository without a build, which npm has to run `prepare` in. Its only
- * dependency is a stand-in for Vite that copies the build which it is asked to make.
+ * Returns the URL of a repository without a build, so that npm has to run `prepare`. Its only
+ * dependency is a fake Vite that copies the existing build.
  */
 function commit(): string {
   const repository = join(folder, 'repository');
@@ -67,8 +67,8 @@ function commit(): string {
     require('node:fs').cpSync(${JSON.stringify(`${root}/`)} + out, out, { recursive: true });`,
   );
   const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'];
-  for (const words of [['init'], ['add', '.'], ['commit', '-m', 'test']]) {
-    const all = [...settings.flatMap((setting) => ['-c', setting]), ...words];
+  for (const args of [['init'], ['add', '.'], ['commit', '-m', 'test']]) {
+    const all = [...settings.flatMap((setting) => ['-c', setting]), ...args];
     execFileSync('git', all, { cwd: repository, stdio: 'pipe' });
   }
   return `git+${pathToFileURL(repository).href}`;
@@ -78,19 +78,19 @@ for (const [name, source] of [
   ['a packed package', pack],
   ['a git address', commit],
 ] as const) {
-  test(`installed from ${name}, it runs in another project`, async ({ page }) => {
+  test(`the command runs in another project when installed from ${name}`, async ({ page }) => {
     const cwd = createProject();
     npm(cwd, ['install', source()]);
-    const kubarium = (...words: readonly string[]): string =>
-      npm(cwd, ['exec', '--', 'kubarium', ...words]);
+    const kubarium = (...args: readonly string[]): string =>
+      npm(cwd, ['exec', '--', 'kubarium', ...args]);
     writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
     expect(kubarium('run', 'script.sh', '--save', 'saved.json')).toContain('node/worker-2\n');
     expect(kubarium('replay', 'saved.json')).toMatch(/\n[0-9a-f]{16}\n$/);
 
-    const words = ['serve', '--http', '--port', '0', '--api-port', '0'];
-    // npx would keep the signal for itself.
+    const args = ['serve', '--http', '--port', '0', '--api-port', '0'];
+    // Run it directly, because npx would not forward the signal.
     const program = join(cwd, 'node_modules/.bin/kubarium');
-    const serving = spawn(program, words, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
+    const serving = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       let printed = '';
       serving.stdout.on('data', (data: Buffer) => (printed += data.toString()));

@@ -1,20 +1,22 @@
-/** The page by keyboard alone, and what it weighs before it is of use. */
+/** Keyboard navigation, and the size of the first load. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import {
   advanceUntil,
-  atRest,
+  waitForAnimations,
   consoleField,
   consoleText,
-  onStage,
+  inClusterView,
   openHeld,
   openPage,
   readyPods,
   run,
 } from './page.ts';
 
-test('walks the stage, opens what it finds, and comes back', async ({ page }) => {
+test('arrow keys move through the cluster view, Enter opens the inspector and Escape returns', async ({
+  page,
+}) => {
   await openHeld(page);
   await consoleField(page).focus();
   await page.keyboard.press('F6');
@@ -27,26 +29,26 @@ test('walks the stage, opens what it finds, and comes back', async ({ page }) =>
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText(
     'control-plane',
   );
-  // The focus is where one reads on, and goes back to where one came from.
+  // The focus moves to the inspector, and returns to the previous item afterwards.
   await expect(page.locator(':focus')).toHaveText('control-plane');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('complementary')).toHaveCount(0);
   await expect(page.locator(':focus')).toContainText('control-plane, control-plane');
 });
 
-test('a screen reader finds what is on the stage', async ({ page }) => {
+test('the cluster view is in the accessibility tree', async ({ page }) => {
   await openHeld(page);
   const client = await page.context().newCDPSession(page);
-  const told = async (): Promise<string> => {
+  const accessibilityTree = async (): Promise<string> => {
     const { nodes } = await client.send('Accessibility.getFullAXTree');
     return nodes.map(({ role, name }) => `${role?.value} ${name?.value}`).join('\n');
   };
-  await expect.poll(told).toMatch(/^treeitem worker-1, worker, .*Ready$/m);
+  await expect.poll(accessibilityTree).toMatch(/^treeitem worker-1, worker, .*Ready$/m);
 });
 
-test('a menu by keyboard: opens, walks, closes, gives the focus back', async ({ page }) => {
+test('a menu opens, moves and closes by keyboard, and returns the focus', async ({ page }) => {
   await openHeld(page);
-  const row = onStage(page, /^worker-2,/);
+  const row = inClusterView(page, /^worker-2,/);
   await row.focus();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menuitem').first()).toBeFocused();
@@ -56,7 +58,7 @@ test('a menu by keyboard: opens, walks, closes, gives the focus back', async ({ 
   await expect(row).toBeFocused();
 });
 
-test('nothing holds the focus captive, and everything that has it shows it', async ({ page }) => {
+test('Tab moves through the page without a focus trap', async ({ page }) => {
   await openHeld(page);
   await page.locator('h1').click();
   const seen = new Set<string>();
@@ -81,25 +83,25 @@ const isInTerminal = (page: import('@playwright/test').Page): Promise<boolean> =
       document.activeElement !== document.body,
   );
 
-test('single keys are shortcuts on the stage alone, and can be switched off', async ({ page }) => {
+test('single-key shortcuts work only in the cluster view, and can be switched off', async ({
+  page,
+}) => {
   await openPage(page);
   const html = page.locator('html');
-  await onStage(page, /^worker-2,/).focus();
+  await inClusterView(page, /^worker-2,/).focus();
   await page.keyboard.press('t');
   await expect(html).toHaveAttribute('data-theme', 'chart');
   await page.keyboard.press('?');
   await page.getByLabel('Single-key shortcuts').uncheck();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await onStage(page, /^worker-2,/).focus();
+  await inClusterView(page, /^worker-2,/).focus();
   await page.keyboard.type('tree');
   await expect.poll(() => consoleText(page)).toContain('$ tree');
   await expect(html).toHaveAttribute('data-theme', 'chart');
 });
 
-test('a menu begins with what does no harm, and nothing of it is under the pointer', async ({
-  page,
-}) => {
+test("a menu's first item is harmless, and a double click triggers no item", async ({ page }) => {
   await openHeld(page);
   await run(page, 'kubectl run web --image=nginx:1.27');
   const pod = page.locator('g.pod', { hasText: 'web' }).first();
@@ -111,16 +113,14 @@ test('a menu begins with what does no harm, and nothing of it is under the point
   expect(await consoleText(page)).not.toContain('delete');
 });
 
-test('Ctrl+Z takes back what was done last, says what it was, and can do it again', async ({
-  page,
-}) => {
+test('Ctrl+Z undoes the last action and names it, and Redo restores it', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Just look around' }).click();
   await page.getByRole('button', { name: 'kubectl apply -f nginx-deployment.yaml' }).click();
-  // Whoever goes on at once does not wait for what is typed for them. In the console Ctrl+Z is a key
-  // of the terminal, from the first letter on.
+  // The user can type before the clicked command has been entered. In the console, Ctrl+Z goes to
+  // the terminal from the first letter on.
   await page.keyboard.type('u');
-  const deployment = onStage(page, /^Deployment nginx-deployment/);
+  const deployment = inClusterView(page, /^Deployment nginx-deployment/);
   await expect(deployment).toBeAttached();
   await expect.poll(() => consoleText(page)).toMatch(/\$ u\s*$/);
   await page.keyboard.press('Control+z');
@@ -138,9 +138,7 @@ test('Ctrl+Z takes back what was done last, says what it was, and can do it agai
   await expect(page.locator('.notice')).toHaveCount(0);
 });
 
-test('less motion: no glides, and messages light their way instead of moving', async ({
-  browser,
-}) => {
+test('reduced motion turns off animations and transitions', async ({ browser }) => {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   const page = await context.newPage();
   await openPage(page);
@@ -150,12 +148,12 @@ test('less motion: no glides, and messages light their way instead of moving', a
   );
   await page.getByRole('button', { name: /theme|light|dark/i }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
-  await atRest(page);
+  await waitForAnimations(page);
   await expect(page.locator('body')).not.toHaveAttribute('data-faded');
   await context.close();
 });
 
-test('the page is light: no editor before it is asked for, and the world in its first file', () => {
+test('the first load stays within its size budget and excludes the editor', () => {
   const gzipped = (file: string): number =>
     gzipSync(readFileSync(`dist/${file}`), { level: 9 }).length;
   const html = readFileSync('dist/index.html', 'utf8');
@@ -173,7 +171,7 @@ test('the page is light: no editor before it is asked for, and the world in its 
   expect(answer).toBeLessThan(426_000);
 });
 
-test('no fixture is shipped', () => {
+test('the build contains no test fixtures', () => {
   for (const file of readdirSync('dist/assets').filter((each) => each.startsWith('index'))) {
     expect(readFileSync(`dist/assets/${file}`, 'utf8')).not.toContain('mid-rollout');
   }

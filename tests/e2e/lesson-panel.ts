@@ -1,11 +1,11 @@
-/** How a test uses the lesson panel, in any language and whatever the lesson says. */
+/** Test helpers for the lesson panel. They work in any language and with any lesson text. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { parse } from 'yaml';
 import type { LessonView } from '../../src/worker/protocol.ts';
 import { advanceUntil } from './page.ts';
 
-/** What src/app/main.ts exposes to an automated browser. */
+/** The test hooks that src/app/main.ts exposes. */
 declare const kubarium: { readonly world: { readonly lesson: LessonView } };
 
 const viewOf = (page: Page): Promise<LessonView> => page.evaluate(() => kubarium.world.lesson);
@@ -13,13 +13,13 @@ const viewOf = (page: Page): Promise<LessonView> => page.evaluate(() => kubarium
 export const inPanel = (page: Page, selector: string): Locator =>
   page.locator('.reader').locator(selector);
 
-/** Waits until the step with this index, from 0, has begun. */
+/** Waits until the step with this zero-based index has started. */
 export async function atStep(page: Page, index: number): Promise<void> {
   await expect(inPanel(page, '.head li').nth(index)).toHaveAttribute('aria-current', 'step');
   await expect(inPanel(page, '.pager')).toBeVisible();
 }
 
-/** Shows the panel's page with an element, which then stays in view, and returns the element. */
+/** Turns to the panel page that contains an element, and returns the element. */
 export async function turnTo(element: Locator): Promise<Locator> {
   await element.dispatchEvent('reveal');
   await expect(element).toBeVisible();

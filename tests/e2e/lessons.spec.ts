@@ -12,7 +12,7 @@ import {
 } from './lesson-panel.ts';
 import {
   advanceUntil,
-  complaints,
+  collectErrors,
   consoleText,
   openPage,
   run,
@@ -33,7 +33,7 @@ async function importFile(page: Page, text: string): Promise<void> {
 test('a finished lesson has a certificate that is printed, saved and verified; it can be restarted', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await atStep(page, 0);
   await run(page, 'kubectl get nodes');
@@ -78,10 +78,10 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await expect(notice).toContainText('Verified: Mei <b> solved 4 of 4 steps.');
   await notice.getByRole('button', { name: 'View certificate' }).click();
   await expect(sheet).toContainText('Mei <b>');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('a certificate of an earlier edition holds, and its lesson offers the new steps', async ({
+test('a certificate of an earlier edition is still valid, and its lesson offers the new steps', async ({
   page,
 }) => {
   await page.addInitScript(() => localStorage.setItem('kubarium.finished', '["your-first-pod"]'));
@@ -89,7 +89,7 @@ test('a certificate of an earlier edition holds, and its lesson offers the new s
   await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.result.json', 'utf8'));
   await expect(page.locator('.notice')).toContainText(/solved 4 of 4 steps. The lesson has gained/);
   await expect(inPanel(page, '.new')).toContainText('You have already finished this lesson');
-  // The step has a setup, and begins once.
+  // The step has a setup, which a double click must run only once.
   await page.getByRole('button', { name: 'Try the new step' }).dblclick({ delay: 100 });
   await atStep(page, 4);
   await expect(inPanel(page, '.hint')).toHaveCount(0);
@@ -98,7 +98,7 @@ test('a certificate of an earlier edition holds, and its lesson offers the new s
 });
 
 test('fault buttons work, and Next leads to a quiz instead of past it', async ({ page }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await page.goto('./?lang=en#lesson=pull-the-plug');
   for (const step of [0, 1, 2]) {
     await atStep(page, step);
@@ -120,10 +120,10 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await atStep(page, 4);
   await editorShows(page, 'shop.yaml');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('a step refuses what it denies; a lesson names the one that it builds on', async ({
+test('a step blocks the commands it denies, and a lesson links to its prerequisite', async ({
   page,
 }) => {
   await page.goto('./?lang=en#lesson=one-too-many');

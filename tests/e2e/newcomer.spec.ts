@@ -13,16 +13,16 @@ import {
   press,
   typeManifest,
 } from './lesson-panel.ts';
-import { advance, advanceUntil, complaints, readyPods, run, untilFinished } from './page.ts';
+import { advance, advanceUntil, collectErrors, readyPods, run, untilFinished } from './page.ts';
 
 const solution = (name: string): string =>
   readFileSync(`lessons/your-first-manifest/solutions/${name}`, 'utf8');
 
 for (const language of ['en', 'zh']) {
-  test(`from Begin to a website from the learner's own manifest (${language})`, async ({
+  test(`a learner gets from Begin to a website from their own manifest (${language})`, async ({
     page,
   }) => {
-    const heard = complaints(page);
+    const errors = collectErrors(page);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`./?lang=${language}`);
     await inPanel(page, '.welcome .big').click();
@@ -90,6 +90,6 @@ for (const language of ['en', 'zh']) {
     await finishStep(page);
     await expect(page.frameLocator('.browser iframe').getByText('It works!')).toBeVisible();
     await expect(inPanel(page, 'a[href="#cheat-sheet"]')).toBeVisible();
-    expect(heard).toEqual([]);
+    expect(errors).toEqual([]);
   });
 }

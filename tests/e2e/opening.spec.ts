@@ -1,5 +1,12 @@
 import { expect, type Page, test } from '@playwright/test';
-import { advanceToCount, consoleText, onStage, readyPods, setSpeed, startCommand } from './page.ts';
+import {
+  advanceToCount,
+  consoleText,
+  inClusterView,
+  readyPods,
+  setSpeed,
+  startCommand,
+} from './page.ts';
 
 /** Holds back files of the page until they are let go. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
@@ -17,7 +24,7 @@ test('the cluster is seen before the world is here, and what is typed meanwhile 
 }) => {
   const letGo = await hold(page, /director\.worker/);
   await page.goto('./?lang=en');
-  await expect(onStage(page, /worker-2.*Ready/)).toBeVisible();
+  await expect(inClusterView(page, /worker-2.*Ready/)).toBeVisible();
   await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
   const recorded = await page.getByRole('treeitem').allInnerTexts();
   await startCommand(page, 'kubectl get nodes');

@@ -1,23 +1,23 @@
-/** How a test uses the page: by what a learner sees and reads. */
+/** Test helpers that use the page through what a learner sees. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { advanceUntil, countPrompts, holdClock, releaseClock, waitForPrompts } from './clock.ts';
 
 export { advance, advanceUntil, holdClock, releaseClock } from './clock.ts';
 
-/** xterm.js times its idle work and warns, at any log level, when the computer was busy meanwhile. */
-const aboutTheComputer = /^task queue exceeded allotted deadline by \d+ms$/;
+/** xterm.js logs this warning, at any log level, when the computer is busy. */
+const busyComputerWarning = /^task queue exceeded allotted deadline by \d+ms$/;
 
-/** Errors and warnings of the page: there must be none, of the content policy least of all. */
-export function complaints(page: Page): string[] {
-  const heard: string[] = [];
+/** Collects the page's errors and warnings, including Content Security Policy violations. */
+export function collectErrors(page: Page): string[] {
+  const errors: string[] = [];
   page.on('console', (message) => {
     if (message.text() === 'Service Worker registration blocked by Playwright') return;
-    if (aboutTheComputer.test(message.text())) return;
-    if (['error', 'warning'].includes(message.type())) heard.push(message.text());
+    if (busyComputerWarning.test(message.text())) return;
+    if (['error', 'warning'].includes(message.type())) errors.push(message.text());
   });
-  page.on('pageerror', (error) => heard.push(error.message));
-  return heard;
+  page.on('pageerror', (error) => errors.push(error.message));
+  return errors;
 }
 
 export async function openPage(page: Page, query = ''): Promise<void> {
@@ -25,7 +25,7 @@ export async function openPage(page: Page, query = ''): Promise<void> {
   await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
   await expect(page.locator('div.screen')).toHaveAttribute('data-ready', 'true');
   await expect.poll(() => consoleText(page)).toContain('$');
-  // On a busy computer the world comes long after its picture.
+  // On a busy computer the simulation starts long after the first render.
   await expect(page.locator('[data-open=true]')).toBeAttached();
 }
 
@@ -35,13 +35,13 @@ export async function openHeld(page: Page, query = ''): Promise<void> {
   await holdClock(page);
 }
 
-/** Advances simulated time until a locator matches exactly so many elements. */
+/** Advances simulated time until a locator matches exactly `count` elements. */
 export async function advanceToCount(page: Page, locator: Locator, count: number): Promise<void> {
   await advanceUntil(page, async () => (await locator.count()) === count);
 }
 
-/** Waits until all that fades or glides has arrived, and is drawn. What pulses for ever goes on. */
-export async function atRest(page: Page): Promise<void> {
+/** Waits until all finite animations have finished and been drawn. */
+export async function waitForAnimations(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const finite = document
       .getAnimations()
@@ -51,25 +51,26 @@ export async function atRest(page: Page): Promise<void> {
   });
 }
 
-/** What the console shows, as a screen reader is told. */
+/** Returns the console's text from its accessibility tree. */
 export async function consoleText(page: Page): Promise<string> {
   return page.evaluate(
     () => document.querySelector<HTMLElement>('.xterm-accessibility-tree')?.innerText ?? '',
   );
 }
 
-/** Waits until a session or a draft in the browser's store has these words. */
-export async function kept(page: Page, words: string): Promise<void> {
-  await expect.poll(() => storeText(page)).toContain(words);
+/** Waits until a stored session or draft contains this text. */
+export async function waitUntilStored(page: Page, text: string): Promise<void> {
+  await expect.poll(() => storeText(page)).toContain(text);
 }
 
-/** All that the browser's store holds, as JSON. */
+/** Returns the contents of the page's IndexedDB database as JSON. */
 export const storeText = (page: Page): Promise<string> => page.evaluate(readStore);
 
 async function readStore(): Promise<string> {
   const result = <T>(request: IDBRequest<T>): Promise<T> =>
     new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
-  // To open it before the page does would make an empty one, in which the page could never save.
+  // Opening the database before the page does would create an empty one that the page cannot save
+  // to.
   if (!(await indexedDB.databases()).some(({ name }) => name === 'kubarium')) return '';
   const db = await result(indexedDB.open('kubarium'));
   const stores = [...db.objectStoreNames].map((name) => db.transaction(name).objectStore(name));
@@ -78,7 +79,7 @@ async function readStore(): Promise<string> {
   return JSON.stringify(all);
 }
 
-/** Where one types. */
+/** Returns the console's input field. */
 export const consoleField = (page: Page): Locator => page.locator('.xterm-helper-textarea');
 
 /**
@@ -125,15 +126,15 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
   await releaseClock(page, speed === 'explain' ? speed : Number(speed));
 }
 
-/** Lines of the stage's tree that begin with these words. */
-export const onStage = (page: Page, words: string | RegExp): Locator =>
-  page.getByRole('treeitem', { name: words });
+/** Returns the items of the cluster view's accessibility tree with this name. */
+export const inClusterView = (page: Page, text: string | RegExp): Locator =>
+  page.getByRole('treeitem', { name: text });
 
 export const readyPods = (page: Page, name: string): Locator =>
   page.locator('[data-tree]', { hasText: new RegExp(`^\\s*Pod ${name}.*1/1 Running`) });
 
-/** Pixels of the smallest letters on the stage, in the sentence under it, and in the console. */
-export const smallestLetters = (page: Page): Promise<number> =>
+/** Returns the smallest font size, in pixels, in the cluster view, its caption and the console. */
+export const smallestFontSize = (page: Page): Promise<number> =>
   page.evaluate(() => {
     const sizes = [...document.querySelectorAll('.stage svg text, section.line, .xterm-rows')]
       .filter((each) => each.textContent?.trim() && each.getClientRects().length > 0)

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { complaints, consoleText, onStage, run, setSpeed } from './page.ts';
+import { collectErrors, consoleText, inClusterView, run, setSpeed } from './page.ts';
 
 let serving: ChildProcess | undefined;
 test.afterEach(() => serving?.kill('SIGINT'));
@@ -24,7 +24,7 @@ function serve(): Promise<Map<string, string>> {
 
 test('the page beside a served API shows that world, live and in the past', async ({ page }) => {
   const printed = await serve();
-  const heard = complaints(page);
+  const heard = collectErrors(page);
   await page.goto(printed.get('app') ?? '');
   await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
   await expect.poll(() => consoleText(page)).toContain('$');
@@ -40,12 +40,12 @@ test('the page beside a served API shows that world, live and in the past', asyn
   const headers = { 'content-type': 'application/json' };
   const answer = await fetch(pods, { method: 'POST', headers, body });
   expect(answer.status).toBe(201);
-  await expect(onStage(page, /^Pod from-outside.*Running/)).toBeAttached();
+  await expect(inClusterView(page, /^Pod from-outside.*Running/)).toBeAttached();
 
   // The page acts: the API sees it.
   await run(page, 'kubectl delete pod from-outside --now');
   await expect.poll(async () => (await fetch(`${pods}/from-outside`)).status).toBe(404);
-  await expect(onStage(page, /^Pod from-outside/)).toHaveCount(0);
+  await expect(inClusterView(page, /^Pod from-outside/)).toHaveCount(0);
 
   await page.getByRole('button', { name: 'Step back' }).click();
   await page.getByRole('button', { name: 'Back to the latest moment' }).click();
@@ -63,11 +63,11 @@ test('a lesson that is begun beside a served world has a world of its own', asyn
     page.waitForEvent('popup'),
     page.getByRole('link', { name: 'Begin' }).click(),
   ]);
-  const heard = complaints(own);
+  const heard = collectErrors(own);
   await expect(own.locator('.reader .pager')).toBeVisible();
   await setSpeed(own, '10');
   await run(own, 'kubectl run web --image=nginx');
-  await expect(onStage(own, /^Pod web.*Running/)).toBeAttached();
+  await expect(inClusterView(own, /^Pod web.*Running/)).toBeAttached();
   const pods = await fetch(`${printed.get('API')}/api/v1/namespaces/default/pods`);
   expect(await pods.json()).toMatchObject({ items: [] });
   expect(heard).toEqual([]);

@@ -1,12 +1,20 @@
 import { expect, test } from '@playwright/test';
-import { consoleField, consoleText, kept, onStage, openHeld, openPage, run } from './page.ts';
+import {
+  consoleField,
+  consoleText,
+  waitUntilStored,
+  inClusterView,
+  openHeld,
+  openPage,
+  run,
+} from './page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 test('a shared link opens the same history elsewhere', async ({ page, browser }) => {
   await openPage(page);
   await run(page, 'kubectl create deployment shared --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment shared/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment shared/)).toBeAttached();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.locator('.notice')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -14,17 +22,17 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   const elsewhere = await browser.newContext();
   const other = await elsewhere.newPage();
   await other.goto(link);
-  await expect(onStage(other, /^Deployment shared/)).toBeAttached();
+  await expect(inClusterView(other, /^Deployment shared/)).toBeAttached();
 
   // From an earlier moment it shows what happened from there on.
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
-  await expect(onStage(page, /^Deployment shared/)).toHaveCount(0);
+  await expect(inClusterView(page, /^Deployment shared/)).toHaveCount(0);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.locator('.notice')).toContainText('from this moment');
   await other.goto('about:blank');
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(onStage(other, /^Deployment shared/)).toBeAttached();
+  await expect(inClusterView(other, /^Deployment shared/)).toBeAttached();
   await elsewhere.close();
 
   // What some chats cut off is said to be long.
@@ -46,12 +54,12 @@ test.describe('a link that cannot be opened leaves the own session as it is', ()
     test(name, async ({ page }) => {
       await openHeld(page);
       await run(page, 'kubectl create deployment mine --image=nginx:1.27');
-      await expect(onStage(page, /^Deployment mine/)).toBeAttached();
-      await kept(page, 'deployment mine');
+      await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
+      await waitUntilStored(page, 'deployment mine');
       await page.goto('about:blank');
       await page.goto(`./${hash}`);
       await expect(page.locator('.notice')).toContainText(said);
-      await expect(onStage(page, /^Deployment mine/)).toBeAttached();
+      await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
     });
   }
 });

@@ -1,6 +1,6 @@
 /**
- * A node dies: `node-failure-timeline.txt` is what a real control plane of 1.25 did about it, with a
- * fake kubelet that removed what was evicted. Ours is asked the same, second by second.
+ * Compares a node failure, second by second, with `node-failure-timeline.txt`. That file was
+ * recorded from a real 1.25 control plane, with a fake kubelet that removed evicted Pods.
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -9,9 +9,9 @@ import { ConsoleWorld } from '../parity/worlds.ts';
 
 const recorded = readFileSync(path.join(import.meta.dirname, 'node-failure-timeline.txt'), 'utf8');
 
-/** Seconds after which the lease of a silent node is too old: 40 until 1.31, 50 since 1.32. */
+/** The node monitor grace period is 40 s up to 1.31 and 50 s since 1.32. */
 const longerGrace = 10;
-/** What the moment of the last heartbeat (each 10 s) and of the next look (each 5 s) make out. */
+/** Tolerance in seconds: heartbeats come every 10 s, and the controller checks every 5 s. */
 const slack = 10;
 
 /** Seconds between the node's death and each line of the recording: `+43s NotReady taints=…`. */
@@ -19,24 +19,24 @@ const theirs = [...recorded.matchAll(/^\+(\d+)s (\w+) taints=(.*?) *ready=(\S+?)
   ([, at, status, taints, ready]) => ({ at: Number(at), status, taints, ready }),
 );
 
-interface Sight {
+interface Observation {
   readonly at: number;
   readonly text: string;
 }
 
-/** What `jsonpath` says of the node and its Pods, at each second at which it has changed. */
-function watch(world: ConsoleWorld, seconds: number): Sight[] {
-  const sights: Sight[] = [];
+/** Returns the node's taints, Ready condition and Pod count at each second when they change. */
+function watch(world: ConsoleWorld, seconds: number): Observation[] {
+  const observations: Observation[] = [];
   const start = world.world.now;
   for (let at = 0; at <= seconds; at += 1) {
     world.run(start + at * 1_000 - world.world.now);
-    const text = sight(world);
-    if (text !== sights.at(-1)?.text) sights.push({ at, text });
+    const text = readNodeState(world);
+    if (text !== observations.at(-1)?.text) observations.push({ at, text });
   }
-  return sights;
+  return observations;
 }
 
-function sight(world: ConsoleWorld): string {
+function readNodeState(world: ConsoleWorld): string {
   const ask = (line: string): string => world.script(line).stdout.trim();
   const node = ask(
     `kubectl get node worker-2 -o jsonpath='{.spec.taints[*].key}:{.spec.taints[*].effect} ` +
@@ -45,20 +45,20 @@ function sight(world: ConsoleWorld): string {
   return `${node} ${ask('kubectl get pods -n nr --no-headers | wc -l')}`;
 }
 
-describe('a node that dies', () => {
+describe('a failed node', () => {
   const world = new ConsoleWorld();
   world.script(
     'kubectl create ns nr; kubectl create deployment web -n nr --image=nginx --replicas=4',
   );
   world.run(40_000);
   world.enter({ type: 'fault', fault: { do: 'power-off', machine: 'worker-2' } });
-  const sights = watch(world, 375);
-  const times = sights.map(({ at }) => at);
+  const observations = watch(world, 375);
+  const times = observations.map(({ at }) => at);
 
-  it('is seen to in the recorded order', () => {
-    expect(sights.map(({ text }) => text)).toEqual([
+  it('changes status and taints in the recorded order', () => {
+    expect(observations.map(({ text }) => text)).toEqual([
       ': True/KubeletReady 4',
-      // 1.25 tainted in one step more slowly: the same two taints, five seconds apart.
+      // 1.25 adds the same two taints, five seconds apart.
       expect.stringMatching(
         /^node\.kubernetes\.io\/unreachable:NoSchedule Unknown\/NodeStatusUnknown 4$/,
       ),
@@ -79,7 +79,7 @@ describe('a node that dies', () => {
     [1, 'NotReady and NoSchedule'],
     [2, 'NoExecute'],
     [3, 'the Pods are evicted'],
-  ])('at its time: step %i, %s', (step) => {
+  ])('reaches step %i (%s) at the recorded time', (step) => {
     const expected = (theirs[step]?.at ?? 0) + longerGrace;
     expect(Math.abs((times[step] ?? Infinity) - expected)).toBeLessThanOrEqual(slack);
   });
@@ -90,11 +90,11 @@ describe('a node that dies', () => {
     expect(evicted - noExecute).toBeLessThanOrEqual(302);
   });
 
-  it('says so in the recorded events', () => {
+  it('produces the recorded events', () => {
     const { stdout } = world.script(
       'kubectl get events -n nr --no-headers -o custom-columns=T:.type,R:.reason,K:.involvedObject.kind,M:.message',
     );
-    const said = new Set(stdout.split('\n').map(plain));
+    const events = new Set(stdout.split('\n').map(normaliseLine));
     const lines = recorded
       .slice(
         recorded.indexOf('EVENTS'),
@@ -109,12 +109,12 @@ describe('a node that dies', () => {
         object.slice(0, object.indexOf('/'))
       ];
       const text = message.join(' ').replace(/(Scaled up replica set \S+) to 4/, '$1 from 0 to 4');
-      return plain(`${type} ${reason} ${kind} ${text}`);
+      return normaliseLine(`${type} ${reason} ${kind} ${text}`);
     });
-    for (const line of expected) expect([...said]).toContain(line);
+    for (const line of expected) expect([...events]).toContain(line);
   });
 
-  it('leaves its Pods Terminating: nobody is there to stop them', () => {
+  it('keeps its Pods Terminating, because no kubelet can stop them', () => {
     const { stdout } = world.script('kubectl get pods -n nr -o wide --no-headers');
     const rows = stdout
       .trim()
@@ -130,21 +130,21 @@ describe('a node that dies', () => {
     ]);
   });
 
-  it('is described as recorded', () => {
+  it('has the recorded `kubectl describe` output', () => {
     const { stdout } = world.script('kubectl describe node worker-2');
     const part = (text: string): string[] =>
       text
         .slice(text.indexOf('Taints:'), text.indexOf('Addresses:'))
         .split('\n')
-        .map(plain)
-        // No network plugin has said anything there.
+        .map(normaliseLine)
+        // The recorded cluster had no network plugin.
         .filter((line) => !line.includes('NetworkUnavailable'));
     expect(part(stdout)).toEqual(part(recorded.slice(recorded.lastIndexOf('Taints: '))));
   });
 });
 
-/** Without names by chance and times. */
-const plain = (line: string): string =>
+/** Removes random names and times from a line. */
+const normaliseLine = (line: string): string =>
   line
     .replace(/\bw([12])\b/g, 'worker-$1')
     .replace(/worker-[12]/g, 'worker')

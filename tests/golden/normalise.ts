@@ -1,11 +1,11 @@
 /**
- * For tests: what recorded objects carry that a kind's own defaults do not give (admission,
- * allocators), and what 1.33 does otherwise than the recorded 1.25.
+ * Removes expected differences from recorded objects: fields set by admission and allocators rather
+ * than by defaulting, and changes between the recorded 1.25 and 1.33.
  */
 import type { JsonObject } from '../../src/lib/json.ts';
 
 /** A line of `tests/golden/examples-dryrun.jsonl`. */
-export interface Recorded {
+export interface RecordedDryRun {
   readonly src: string;
   readonly i: number;
   readonly gvk: readonly [string, string];
@@ -23,14 +23,14 @@ interface Cause {
   readonly field: string;
 }
 
-type Bag = Record<string, unknown>;
+type Fields = Record<string, unknown>;
 
-/** Both sides without what is not the kind's own doing. */
-export function normalise(object: JsonObject, recorded: Recorded): readonly [Bag, Bag] {
-  const ours = structuredClone(object) as Bag;
-  const theirs = structuredClone(recorded.out) as Bag;
+/** Returns our object and the recorded one without the fields that defaulting does not set. */
+export function normalise(object: JsonObject, recorded: RecordedDryRun): readonly [Fields, Fields] {
+  const ours = structuredClone(object) as Fields;
+  const theirs = structuredClone(recorded.out) as Fields;
   for (const side of [ours, theirs]) {
-    const metadata = side['metadata'] as Bag;
+    const metadata = side['metadata'] as Fields;
     for (const name of [
       'uid',
       'creationTimestamp',
@@ -47,23 +47,23 @@ export function normalise(object: JsonObject, recorded: Recorded): readonly [Bag
   return [ours, theirs];
 }
 
-type Strip = (ours: Bag, theirs: Bag) => void;
+type Strip = (ours: Fields, theirs: Fields) => void;
 
-const specOf = (side: Bag) => (side['spec'] ?? {}) as Bag;
+const specOf = (side: Fields) => (side['spec'] ?? {}) as Fields;
 
 const strips: Readonly<Record<string, Strip>> = {
   Pod: (ours, theirs) => {
     stripSeccomp(ours, theirs);
     // 1.33 counts a Pod's generations; 1.25 did not.
-    expectOne((ours['metadata'] as Bag)['generation']);
-    delete (ours['metadata'] as Bag)['generation'];
+    expectOne((ours['metadata'] as Fields)['generation']);
+    delete (ours['metadata'] as Fields)['generation'];
     for (const side of [ours, theirs]) stripPodAdmission(side);
   },
   Service: (ours, theirs) => {
     for (const side of [ours, theirs]) {
       const spec = specOf(side);
       for (const name of allocated) delete spec[name];
-      for (const port of (spec['ports'] ?? []) as Bag[]) delete port['nodePort'];
+      for (const port of (spec['ports'] ?? []) as Fields[]) delete port['nodePort'];
     }
   },
   Job: (ours, theirs) => {
@@ -73,7 +73,7 @@ const strips: Readonly<Record<string, Strip>> = {
     for (const side of [ours, theirs]) stripJobLabels(side);
   },
   StatefulSet: (ours, theirs) => {
-    // The field came with 1.27.
+    // The field was added in 1.27.
     expectSame(specOf(ours), 'persistentVolumeClaimRetentionPolicy', {
       whenDeleted: 'Retain',
       whenScaled: 'Retain',
@@ -81,16 +81,16 @@ const strips: Readonly<Record<string, Strip>> = {
     delete specOf(theirs)['persistentVolumeClaimRetentionPolicy'];
   },
   NetworkPolicy: (_ours, theirs) => {
-    // The status went with 1.28.
+    // The status was removed in 1.28.
     delete theirs['status'];
   },
   PersistentVolumeClaim: (ours, theirs) => {
-    for (const side of [ours, theirs]) delete (side['metadata'] as Bag)['finalizers'];
+    for (const side of [ours, theirs]) delete (side['metadata'] as Fields)['finalizers'];
   },
   PersistentVolume: (ours, theirs) => {
     for (const side of [ours, theirs]) {
-      delete (side['metadata'] as Bag)['finalizers'];
-      delete (side['status'] as Bag)['lastPhaseTransitionTime'];
+      delete (side['metadata'] as Fields)['finalizers'];
+      delete (side['status'] as Fields)['lastPhaseTransitionTime'];
     }
   },
 };
@@ -98,41 +98,46 @@ const strips: Readonly<Record<string, Strip>> = {
 const isSeccompKey = (key: string): boolean =>
   /^(container\.)?seccomp\.security\.alpha\.kubernetes\.io\//.test(key);
 
-/** Until 1.26 the server kept the seccomp annotations and the fields that replaced them alike. */
-function stripSeccomp(ours: Bag, theirs: Bag): void {
+/**
+ * Until 1.26 the API server synchronized the seccomp annotations with the fields that replaced
+ * them.
+ */
+function stripSeccomp(ours: Fields, theirs: Fields): void {
   const annotated = [ours, theirs].some((side) =>
-    Object.keys(((side['metadata'] as Bag)['annotations'] ?? {}) as Bag).some(isSeccompKey),
+    Object.keys(((side['metadata'] as Fields)['annotations'] ?? {}) as Fields).some(isSeccompKey),
   );
   if (!annotated) return;
   for (const side of [ours, theirs]) {
-    const metadata = side['metadata'] as Bag;
-    const annotations = { ...(metadata['annotations'] as Bag) };
+    const metadata = side['metadata'] as Fields;
+    const annotations = { ...(metadata['annotations'] as Fields) };
     for (const key of Object.keys(annotations)) if (isSeccompKey(key)) delete annotations[key];
     delete metadata['annotations'];
     if (Object.keys(annotations).length > 0) metadata['annotations'] = annotations;
-    delete (specOf(side)['securityContext'] as Bag | undefined)?.['seccompProfile'];
+    delete (specOf(side)['securityContext'] as Fields | undefined)?.['seccompProfile'];
   }
 }
 
-/** A field that 1.33 fills in and 1.25 did not. */
-function expectSame(bag: Bag, name: string, value: unknown): void {
-  if (JSON.stringify(bag[name]) !== JSON.stringify(value)) {
-    throw new Error(`${name} is ${JSON.stringify(bag[name])}`);
+/** Checks and removes a field that 1.33 defaults and 1.25 did not. */
+function expectSame(fields: Fields, name: string, value: unknown): void {
+  if (JSON.stringify(fields[name]) !== JSON.stringify(value)) {
+    throw new Error(`${name} is ${JSON.stringify(fields[name])}`);
   }
-  delete bag[name];
+  delete fields[name];
 }
 
-/** 1.27 gave a Job's labels a prefix; the bare ones stay beside them, but no longer select. */
-function stripJobLabels(side: Bag): void {
+/**
+ * 1.27 added a prefix to a Job's labels. The unprefixed labels remain, but are not in the selector.
+ */
+function stripJobLabels(side: Fields): void {
   const spec = specOf(side);
-  const template = (spec['template'] as Bag)['metadata'] as Bag;
-  const selector = (spec['selector'] ?? {}) as Bag;
+  const template = (spec['template'] as Fields)['metadata'] as Fields;
+  const selector = (spec['selector'] ?? {}) as Fields;
   for (const labels of [
     template['labels'],
-    (side['metadata'] as Bag)['labels'],
+    (side['metadata'] as Fields)['labels'],
     selector['matchLabels'],
   ]) {
-    const map = (labels ?? {}) as Bag;
+    const map = (labels ?? {}) as Fields;
     if (labels === selector['matchLabels']) {
       const uid = map['batch.kubernetes.io/controller-uid'];
       if (uid !== undefined) map['controller-uid'] = uid;
@@ -153,13 +158,13 @@ const allocated = [
   'healthCheckNodePort',
 ];
 
-const isTokenVolume = ({ name }: Bag): boolean => String(name).startsWith('kube-api-access-');
-const isAdmissionToleration = ({ key, effect }: Bag): boolean =>
+const isTokenVolume = ({ name }: Fields): boolean => String(name).startsWith('kube-api-access-');
+const isAdmissionToleration = ({ key, effect }: Fields): boolean =>
   effect === 'NoExecute' &&
   (key === 'node.kubernetes.io/not-ready' || key === 'node.kubernetes.io/unreachable');
 
-/** ServiceAccount, Priority and DefaultTolerationSeconds admission. */
-function stripPodAdmission(side: Bag): void {
+/** Removes what the ServiceAccount, Priority and DefaultTolerationSeconds admission plugins add. */
+function stripPodAdmission(side: Fields): void {
   const spec = specOf(side);
   for (const name of ['priority', 'preemptionPolicy', 'serviceAccountName', 'serviceAccount']) {
     delete spec[name];
@@ -167,23 +172,23 @@ function stripPodAdmission(side: Bag): void {
   dropItems(spec, 'volumes', isTokenVolume);
   dropItems(spec, 'tolerations', isAdmissionToleration);
   for (const list of ['containers', 'initContainers', 'ephemeralContainers']) {
-    for (const container of (spec[list] ?? []) as Bag[]) {
+    for (const container of (spec[list] ?? []) as Fields[]) {
       dropItems(container, 'volumeMounts', isTokenVolume);
     }
   }
 }
 
-function dropItems(bag: Bag, name: string, isDropped: (item: Bag) => boolean): void {
-  if (!Array.isArray(bag[name])) return;
-  const kept = (bag[name] as Bag[]).filter((item) => !isDropped(item));
-  if (kept.length === 0) delete bag[name];
-  else bag[name] = kept;
+function dropItems(fields: Fields, name: string, isDropped: (item: Fields) => boolean): void {
+  if (!Array.isArray(fields[name])) return;
+  const kept = (fields[name] as Fields[]).filter((item) => !isDropped(item));
+  if (kept.length === 0) delete fields[name];
+  else fields[name] = kept;
 }
 
 const examples = 'website:content/en/examples';
 
-export const known = {
-  /** Documents with fields that came after 1.25. */
+export const knownDifferences = {
+  /** Documents with fields that were added after 1.25. */
   readableSince: new Set([
     `${examples}/controllers/job-backoff-limit-per-index-example.yaml #0`,
     `${examples}/controllers/job-pod-failure-policy-config-issue.yaml #0`,
@@ -197,20 +202,20 @@ export const known = {
     `${examples}/pods/storage/projected-clustertrustbundle.yaml #0`,
   ]),
 
-  /** Documents that 1.25 took and 1.33 does not, by title. */
+  /** Documents that 1.25 accepted and 1.33 rejects, by title. */
   refusedSince: {} as Readonly<Record<string, unknown>>,
 
-  /** The recorded causes; addresses of a family that the cluster lacks are the allocator's to say. */
-  causesOf: ({ status }: Recorded): readonly Cause[] =>
+  /** Returns the recorded causes, except for IP family errors, which come from the allocator. */
+  causesOf: ({ status }: RecordedDryRun): readonly Cause[] =>
     (status?.details?.causes ?? []).filter(
       ({ message }) =>
         !message.includes('not configured on this cluster') &&
         !message.includes('not configured for dual-stack'),
     ),
 
-  /** Upstream walks label maps in any order, we by key: errors of one field are compared sorted. */
+  /** Sorts the errors of each field, because upstream iterates over label maps in random order. */
   sorted: (causes: readonly Cause[]): readonly Cause[] => {
-    // One wrong value in two labels (see stripJobLabels) is told twice.
+    // A wrong value in two labels (see stripJobLabels) is reported twice.
     const texts = new Set(causes.map((cause) => JSON.stringify(cause)));
     return [...texts]
       .map((text) => JSON.parse(text) as Cause)

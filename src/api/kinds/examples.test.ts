@@ -4,7 +4,11 @@ import { cannotHandle, decode, strictDecodingError } from '../decode.ts';
 import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk } from './index.ts';
-import { known, normalise, type Recorded } from '../../../tests/golden/normalise.ts';
+import {
+  knownDifferences,
+  normalise,
+  type RecordedDryRun,
+} from '../../../tests/golden/normalise.ts';
 
 /**
  * Manifests from the Kubernetes docs and examples, with the dry-run response of a real API server
@@ -14,11 +18,15 @@ import { known, normalise, type Recorded } from '../../../tests/golden/normalise
 const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Recorded)
+  .map((line) => JSON.parse(line) as RecordedDryRun)
   .filter(({ gvk: [apiVersion, kind] }) => kindByGvk(apiVersion, kind));
 
 /** Decodes, defaults and prepares a manifest, as a create request does before validation. */
-function prepareForCreate({ in: sent, gvk: [apiVersion, kindName], out }: Recorded): ApiObject {
+function prepareForCreate({
+  in: sent,
+  gvk: [apiVersion, kindName],
+  out,
+}: RecordedDryRun): ApiObject {
   const kind = kindByGvk(apiVersion, kindName);
   if (kind === undefined) throw new Error(`no kind ${kindName}`);
   const { object, fatal } = decode(kind.schema, sent);
@@ -39,7 +47,7 @@ const uidOf = (out: JsonObject | undefined) => {
   return spec?.selector?.matchLabels?.['controller-uid'];
 };
 
-const titleOf = ({ src, i }: Recorded) => `${src} #${i}`;
+const titleOf = ({ src, i }: RecordedDryRun) => `${src} #${i}`;
 
 describe('accepted manifests get the recorded defaults', () => {
   test.each(
@@ -59,7 +67,7 @@ describe('accepted manifests get the recorded defaults', () => {
     const errors =
       kindByGvk(apiVersion, kindName)?.validate?.(object as unknown as ApiObject, undefined, '') ??
       [];
-    expect(errors).toEqual(known.refusedSince[title] ?? []);
+    expect(errors).toEqual(knownDifferences.refusedSince[title] ?? []);
   });
 
   test.each(
@@ -79,7 +87,9 @@ describe('rejected manifests fail with the recorded errors', () => {
     const errors =
       kindByGvk(apiVersion, kindName)?.validate?.(prepareForCreate(recorded), undefined, '') ?? [];
     const ours = errors.map(({ type, field, message }) => ({ reason: type, message, field }));
-    expect(known.sorted(ours)).toEqual(known.sorted(known.causesOf(recorded)));
+    expect(knownDifferences.sorted(ours)).toEqual(
+      knownDifferences.sorted(knownDifferences.causesOf(recorded)),
+    );
   });
 });
 
@@ -89,7 +99,7 @@ describe('manifests that 1.25 could not decode', () => {
     const [apiVersion, kindName] = recorded.gvk;
     const kind = kindByGvk(apiVersion, kindName);
     const { problems, fatal } = decode(kind?.schema ?? '', recorded.in);
-    if (known.readableSince.has(title)) {
+    if (knownDifferences.readableSince.has(title)) {
       expect([problems, fatal]).toEqual([[], undefined]);
       expect(kind?.validate?.(prepareForCreate(recorded), undefined, '')).toEqual([]);
       return;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
-import { type Recorded, known } from '../../../tests/golden/normalise.ts';
+import { type RecordedDryRun, knownDifferences } from '../../../tests/golden/normalise.ts';
 import { startRig } from './testing.ts';
 
 /**
@@ -12,7 +12,7 @@ import { startRig } from './testing.ts';
 const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Recorded)
+  .map((line) => JSON.parse(line) as RecordedDryRun)
   .filter(({ code, gvk: [apiVersion, kind] }) => code !== 404 && kindByGvk(apiVersion, kind));
 
 const rig = startRig();
@@ -25,7 +25,7 @@ function make(namespace: string): void {
   rig.create(`/api/v1/namespaces/${namespace}/serviceaccounts`, { metadata: { name: 'default' } });
 }
 
-function post({ in: body, gvk: [apiVersion, kindName] }: Recorded) {
+function post({ in: body, gvk: [apiVersion, kindName] }: RecordedDryRun) {
   const kind = kindByGvk(apiVersion, kindName)!;
   const namespace = (body['metadata'] as { namespace?: string } | undefined)?.namespace ?? 'golden';
   make(namespace);
@@ -57,9 +57,9 @@ function comparable(object: Json, kind: string): Json {
   return copy as Json;
 }
 
-const isSeccomp = ({ in: sent, out }: Recorded): boolean =>
+const isSeccomp = ({ in: sent, out }: RecordedDryRun): boolean =>
   JSON.stringify([sent, out]).includes('seccomp.security.alpha');
-const title = ({ src, i }: Recorded): string => `${src} #${i}`;
+const title = ({ src, i }: RecordedDryRun): string => `${src} #${i}`;
 const cases = (codes: readonly number[]) =>
   documents.filter(({ code }) => codes.includes(code)).map((one) => [title(one), one] as const);
 
@@ -77,7 +77,7 @@ describe('accepts with the same defaults and additions', () => {
 
 describe('rejects with the same message', () => {
   const refused = cases([400, 403, 422])
-    .filter(([name]) => !known.readableSince.has(name))
+    .filter(([name]) => !knownDifferences.readableSince.has(name))
     .filter(([, one]) => one.gvk[1] !== 'Job');
   test.each(refused)('%s', (_, recorded) => {
     const { status, body } = post(recorded);

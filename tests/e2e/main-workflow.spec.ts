@@ -1,14 +1,14 @@
-/** The main job, as a newcomer does it: apply, watch, break, watch it heal, take it back, return. */
+/** The main use of the page: apply, watch, break something, watch it recover, rewind and reload. */
 import { expect, test } from '@playwright/test';
 import {
   advance,
   advanceToCount,
   advanceUntil,
-  complaints,
+  collectErrors,
   consoleText,
   holdClock,
-  kept,
-  onStage,
+  waitUntilStored,
+  inClusterView,
   openHeld,
   openPage,
   readyPods,
@@ -16,8 +16,10 @@ import {
   untilFinished,
 } from './page.ts';
 
-test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
-  const heard = complaints(page);
+test('a Deployment recovers from faults, and the session can be rewound and reloaded', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
   await openPage(page);
   await page.getByRole('button', { name: 'Just look around' }).click();
   await expect(page.locator('.try')).toContainText('Your cluster runs nothing yet');
@@ -29,7 +31,7 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await holdClock(page);
   await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
 
-  // A Pod is deleted from the stage: the command is typed, and another Pod takes its place.
+  // Deleting a Pod in the cluster view types the command, and another Pod replaces it.
   const victim = page.locator('g.pod[data-look=ready]:not([data-size=quiet])').first();
   const key = (await victim.getAttribute('data-key')) as string;
   await victim.click({ button: 'right', position: { x: 20, y: 12 } });
@@ -38,7 +40,7 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await expect(page.locator(`[data-tree="${key}"]`)).toHaveCount(0);
   await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
 
-  // A container is killed: the same Pod, one restart more.
+  // Killing a container restarts it in the same Pod.
   const second = page.locator('g.pod[data-look=ready]:not([data-size=quiet])').first();
   await second.click({ position: { x: 20, y: 12 } });
   await page.getByRole('button', { name: 'Kill container nginx' }).click();
@@ -46,43 +48,45 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await advanceUntil(page, inspector.filter({ hasText: '↻ 1' }));
   await page.keyboard.press('Escape');
 
-  // A machine loses its power.
-  await onStage(page, /^worker-1,/).focus();
+  // Power off a machine.
+  await inClusterView(page, /^worker-1,/).focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Power off' }).click();
-  await advanceUntil(page, onStage(page, /^worker-1,.*powered off/));
-  await advanceUntil(page, onStage(page, /^worker-1,.*NotReady/));
+  await advanceUntil(page, inClusterView(page, /^worker-1,.*powered off/));
+  await advanceUntil(page, inClusterView(page, /^worker-1,.*NotReady/));
 
-  // Back to a moment at which all was well.
+  // Rewind to before the faults.
   const line = page.getByRole('slider', { name: 'Position on the timeline' });
   await line.focus();
   await page.keyboard.press('Home');
-  await expect(onStage(page, /^worker-1,(?!.*powered off)/)).toBeAttached();
+  await expect(inClusterView(page, /^worker-1,(?!.*powered off)/)).toBeAttached();
   await expect(readyPods(page, 'nginx-deployment')).toHaveCount(0);
   await page.keyboard.press('End');
-  await expect(onStage(page, /^worker-1,.*powered off/)).toBeAttached();
+  await expect(inClusterView(page, /^worker-1,.*powered off/)).toBeAttached();
 
-  // The page is where it was, after a reload.
-  await kept(page, 'power-off');
+  // A reload restores the state.
+  await waitUntilStored(page, 'power-off');
   await page.reload();
-  await expect(onStage(page, /^worker-1,.*powered off/)).toBeAttached();
+  await expect(inClusterView(page, /^worker-1,.*powered off/)).toBeAttached();
   await expect.poll(() => consoleText(page)).toContain('kubectl delete pod');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('acting in the past forks, and the old branch stays reachable', async ({ page }) => {
+test('a command after a rewind creates a branch, and the old branch stays reachable', async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'kubectl create deployment one --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment one/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment one/)).toBeAttached();
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
-  await expect(onStage(page, /^Deployment one/)).toHaveCount(0);
+  await expect(inClusterView(page, /^Deployment one/)).toHaveCount(0);
   await run(page, 'kubectl create deployment two --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment two/)).toBeAttached();
-  // The branch that was left is drawn under the line, named by what was done there.
-  const strands = page.getByRole('list', { name: 'Branches' }).getByRole('button');
-  await expect(strands).toHaveText('kubectl create deployment one --image=nginx:1.27');
-  // The line takes more room now: the picture still fills the stage, from edge to edge.
+  await expect(inClusterView(page, /^Deployment two/)).toBeAttached();
+  // The old branch is drawn under the timeline and named after its command.
+  const branches = page.getByRole('list', { name: 'Branches' }).getByRole('button');
+  await expect(branches).toHaveText('kubectl create deployment one --image=nginx:1.27');
+  // The timeline is taller now, but the machines still fill the width of the cluster view.
   const edges = async (): Promise<readonly number[]> => {
     const first = await page.locator('[data-key="machine/laptop"]').first().boundingBox();
     const last = await page.locator('[data-key="machine/worker-2"]').first().boundingBox();
@@ -91,22 +95,23 @@ test('acting in the past forks, and the old branch stays reachable', async ({ pa
     return [left, 1440 - (last?.x ?? NaN) - (last?.width ?? NaN)].map(Math.round);
   };
   await expect.poll(async () => (await edges()).every((edge) => edge > 4 && edge < 30)).toBe(true);
-  await strands.click();
-  await expect(onStage(page, /^Deployment one/)).toBeAttached();
-  await expect(onStage(page, /^Deployment two/)).toHaveCount(0);
-  await expect(strands).toHaveText('kubectl create deployment two --image=nginx:1.27');
+  await branches.click();
+  await expect(inClusterView(page, /^Deployment one/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment two/)).toHaveCount(0);
+  await expect(branches).toHaveText('kubectl create deployment two --image=nginx:1.27');
 });
 
-test('a moment can be looked at without going there', async ({ page }) => {
+test('hovering over the timeline previews a time without moving there', async ({ page }) => {
   await openHeld(page);
-  // There is a moment before it to look at.
+  // Leave some history before the command to preview.
   await advance(page, 5_000);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await advanceToCount(page, readyPods(page, 'web'), 1);
   await advance(page, 20_000);
   const line = page.getByRole('slider', { name: 'Position on the timeline' });
   const { width } = (await line.boundingBox()) as { width: number };
-  // The line is longer than the history: advance until a moment with the ready Pod is under the pointer.
+  // The timeline is longer than the history: advance until the Pod is ready at the pointer's
+  // position.
   await expect(async () => {
     await advance(page, 10_000);
     await line.hover({ position: { x: width - 41, y: 24 } });

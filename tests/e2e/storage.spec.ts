@@ -1,10 +1,10 @@
-/** What the browser keeps of a session, and what happens when it keeps nothing. */
+/** Saving sessions in the browser, and what happens when storage fails. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import {
   consoleText,
-  kept,
-  onStage,
+  waitUntilStored,
+  inClusterView,
   openHeld,
   openPage,
   readyPods,
@@ -15,31 +15,31 @@ import {
 
 const create = async (page: Page, name: string): Promise<void> => {
   await run(page, `kubectl create deployment ${name} --image=nginx:1.27`);
-  await expect(onStage(page, new RegExp(`^Deployment ${name}`))).toBeAttached();
-  await kept(page, `deployment ${name}`);
+  await expect(inClusterView(page, new RegExp(`^Deployment ${name}`))).toBeAttached();
+  await waitUntilStored(page, `deployment ${name}`);
 };
 
-test('two tabs go on from the same session, and none writes over the other', async ({ page }) => {
+test('two tabs continue the same session without overwriting each other', async ({ page }) => {
   await openHeld(page);
   await create(page, 'first');
   const other = await page.context().newPage();
   await openHeld(other);
-  await expect(onStage(other, /^Deployment first/)).toBeAttached();
+  await expect(inClusterView(other, /^Deployment first/)).toBeAttached();
   await create(other, 'second');
   await page.bringToFront();
   await create(page, 'third');
   await other.bringToFront();
   await other.reload();
-  await expect(onStage(other, /^Deployment second/)).toBeAttached();
-  await expect(onStage(other, /^Deployment third/)).toHaveCount(0);
+  await expect(inClusterView(other, /^Deployment second/)).toBeAttached();
+  await expect(inClusterView(other, /^Deployment third/)).toHaveCount(0);
 
-  // What is open elsewhere can be gone on with here, too.
+  // A session that is open in another tab can be continued here too.
   await other.getByRole('button', { name: 'Session', exact: true }).click();
   await other.getByRole('button', { name: /^kubectl create deployment third/ }).click();
-  await expect(onStage(other, /^Deployment third/)).toBeAttached();
+  await expect(inClusterView(other, /^Deployment third/)).toBeAttached();
 });
 
-test('a store that the browser has closed in the background is opened again', async ({ page }) => {
+test('the database is reopened after the browser closes it in the background', async ({ page }) => {
   await page.addInitScript(() => {
     const open = IDBFactory.prototype.open;
     const opened: IDBDatabase[] = [];
@@ -55,11 +55,11 @@ test('a store that the browser has closed in the background is opened again', as
   await page.evaluate(() => (globalThis as unknown as { closeAll: () => void }).closeAll());
   await create(page, 'after');
   await page.reload();
-  await expect(onStage(page, /^Deployment before/)).toBeAttached();
-  await expect(onStage(page, /^Deployment after/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment before/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment after/)).toBeAttached();
 });
 
-test('a store that never answers does not keep the page from opening', async ({ page }) => {
+test('the page opens even if IndexedDB never responds', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => new EventTarget() as IDBOpenDBRequest;
   });
@@ -72,7 +72,7 @@ test('a store that never answers does not keep the page from opening', async ({ 
   expect((await download).suggestedFilename()).toBe('kubarium-session.json');
 });
 
-test('a store that answers late still has the session', async ({ page }) => {
+test('the session is restored even if IndexedDB responds slowly', async ({ page }) => {
   await openHeld(page);
   await create(page, 'mine');
   await page.addInitScript(() => {
@@ -84,10 +84,12 @@ test('a store that answers late still has the session', async ({ page }) => {
     };
   });
   await page.reload();
-  await expect(onStage(page, /^Deployment mine/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
 });
 
-test('a damaged save: a fresh world, and the old one can still be had', async ({ page }) => {
+test('a corrupt saved session starts a new cluster and can still be downloaded', async ({
+  page,
+}) => {
   await openHeld(page);
   await create(page, 'mine');
   await page.evaluate(async () => {
@@ -109,29 +111,29 @@ test('a damaged save: a fresh world, and the old one can still be had', async ({
   });
   await page.reload();
   await expect(page.locator('.notice')).toContainText('could not be opened');
-  await expect(onStage(page, /^worker-1/)).toBeAttached();
-  await expect(onStage(page, /^Deployment mine/)).toHaveCount(0);
+  await expect(inClusterView(page, /^worker-1/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment mine/)).toHaveCount(0);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download' }).click();
   expect((await download).suggestedFilename()).toBe('kubarium-damaged.json');
 });
 
-test('left in the past, it opens in the past, and the future is still there', async ({ page }) => {
+test('a rewound session reopens at that time and keeps its later history', async ({ page }) => {
   await openHeld(page);
   await create(page, 'early');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
-  await expect(onStage(page, /^Deployment early/)).toHaveCount(0);
+  await expect(inClusterView(page, /^Deployment early/)).toHaveCount(0);
   await page.reload();
-  await expect(onStage(page, /^worker-1/)).toBeAttached();
-  await expect(onStage(page, /^Deployment early/)).toHaveCount(0);
+  await expect(inClusterView(page, /^worker-1/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment early/)).toHaveCount(0);
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('End');
-  await expect(onStage(page, /^Deployment early/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment early/)).toBeAttached();
 });
 
-test('comes back at its speed, and shows how it was left until the world is there', async ({
+test('a reload keeps the speed and shows the last state until the replay is finished', async ({
   page,
 }) => {
   await openPage(page);
@@ -139,9 +141,9 @@ test('comes back at its speed, and shows how it was left until the world is ther
   await create(page, 'mine');
   await expect(readyPods(page, 'mine')).toHaveCount(1);
 
-  // The world does not come before it is let go.
-  let letGo = (): void => undefined;
-  const isFree = new Promise<void>((resolve) => (letGo = resolve));
+  // Block the simulation's worker until the test releases it.
+  let release = (): void => undefined;
+  const isFree = new Promise<void>((resolve) => (release = resolve));
   await page.route(/director\.worker/, async (route) => {
     await isFree;
     await route.continue();
@@ -152,12 +154,12 @@ test('comes back at its speed, and shows how it was left until the world is ther
   await expect(page.locator('div.sea')).toHaveClass(/waiting/);
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/mine created');
   await startCommand(page, 'echo typed meanwhile');
-  letGo();
+  release();
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
   await expect(page.locator('div.sea')).not.toHaveClass(/waiting/);
   await expect(page.getByLabel('Speed')).toHaveValue('5');
 
-  // Whoever stopped it finds it stopped.
+  // A paused session stays paused.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.reload();

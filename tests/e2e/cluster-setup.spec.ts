@@ -1,25 +1,25 @@
-/** The stage in worlds whose cluster is built by hand, or has three control planes. */
+/** The cluster view for clusters that are built by hand or have three control plane nodes. */
 import { expect, test } from '@playwright/test';
-import { advanceUntil, complaints, onStage, openHeld, run } from './page.ts';
+import { advanceUntil, collectErrors, inClusterView, openHeld, run } from './page.ts';
 
-test('a phase of `kubeadm init` shows what it has made, and the node why it is NotReady', async ({
+test('the view shows what each `kubeadm init` phase created, and why the node is NotReady', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await openHeld(page, '&world=prepared');
-  const tank = page.locator('[data-key="state/control-plane"]');
-  await expect(tank).toContainText('keeps restarting');
+  const machine = page.locator('[data-key="state/control-plane"]');
+  await expect(machine).toContainText('keeps restarting');
   await run(page, 'ssh control-plane kubeadm init');
-  await expect(onStage(page, 'show-join-command: done')).toBeAttached();
-  await advanceUntil(page, tank.filter({ hasText: 'NotReady' }));
-  await expect(tank).toHaveText('NotReady: no Pod network');
+  await expect(inClusterView(page, 'show-join-command: done')).toBeAttached();
+  await advanceUntil(page, machine.filter({ hasText: 'NotReady' }));
+  await expect(machine).toHaveText('NotReady: no Pod network');
   await page.locator('[data-key="machine/control-plane/step/etcd"]').click();
   await expect(page.locator('[data-key="kubeadm"]')).toContainText('manifests/etcd.yaml');
   await expect(page.locator('.inspector')).toContainText('/etc/kubernetes/manifests/etcd.yaml');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-test('etcd elects another leader when the machine of its own is switched off', async ({ page }) => {
+test("etcd elects a new leader when the leader's machine is powered off", async ({ page }) => {
   await openHeld(page, '&world=ha');
   const leader = page.locator('[data-key^="log/"]', { hasText: 'leader' });
   const name = (await leader.locator('text').first().textContent()) ?? '';
@@ -27,5 +27,5 @@ test('etcd elects another leader when the machine of its own is switched off', a
   await page.getByRole('button', { name: 'Power off' }).click();
   await advanceUntil(page, page.locator('[data-key="quorum"]', { hasText: '2 of 3 online' }));
   await advanceUntil(page, leader.filter({ hasNotText: name }));
-  await expect(onStage(page, /^etcd: down/)).toHaveCount(1);
+  await expect(inClusterView(page, /^etcd: down/)).toHaveCount(1);
 });

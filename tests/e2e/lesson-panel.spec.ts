@@ -3,11 +3,11 @@ import { expect, type Page, test } from '@playwright/test';
 import { askForHints, atStep, finishStep, guess, inPanel, press, turnTo } from './lesson-panel.ts';
 import {
   advanceUntil,
-  complaints,
+  collectErrors,
   consoleField,
   consoleText,
-  kept,
-  onStage,
+  waitUntilStored,
+  inClusterView,
   openPage,
   run,
   startCommand,
@@ -19,7 +19,7 @@ test.use({ reducedMotion: 'reduce' });
 test('a guess comes before the action and is repeated after it; Show me earns nothing', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await atStep(page, 0);
 
@@ -36,7 +36,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
 
   await run(page, 'kubectl get nodes');
   await advanceUntil(page, inPanel(page, '.outcome'));
-  // From the console, where the focus is.
+  // F9 works while the console has the focus.
   await page.keyboard.press('F9');
   await atStep(page, 1);
   const command = inPanel(page, '.task .command');
@@ -47,7 +47,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
 
   await askForHints(page);
   await page.getByRole('button', { name: 'Show me' }).click();
-  await kept(page, '"do":"show"');
+  await waitUntilStored(page, '"do":"show"');
   await page.getByRole('button', { name: 'Stop and let me try' }).click();
   await expect.poll(() => storeText(page)).not.toContain('"do":"show"');
   await page.reload();
@@ -55,7 +55,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await expect(inPanel(page, '.guess')).toContainText(wrong);
 
   await press(page, '.task .command');
-  await advanceUntil(page, onStage(page, /^Pod web/));
+  await advanceUntil(page, inClusterView(page, /^Pod web/));
   await run(page, 'kubectl get pods');
   await advanceUntil(page, inPanel(page, '.outcome'));
   await expect(inPanel(page, '.outcome')).toContainText(`You guessed: ${wrong}`);
@@ -66,7 +66,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   // A trial click fails if something covers the element.
   await inPanel(page, '.task p').first().click({ trial: true });
   await inPanel(page, '.goals').click({ trial: true });
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 /** Opens the first lesson, and returns the command button of its hints: `kubectl get nodes`. */
@@ -78,7 +78,7 @@ async function openWithButton(page: Page) {
 }
 
 test('a clicked command waits for the prompt, and says why', async ({ page }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   const button = await openWithButton(page);
   const queue = page.locator('.queue');
   const shows = (text: string) => async () => (await consoleText(page)).includes(text);
@@ -103,7 +103,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
   await advanceUntil(page, inPanel(page, '.outcome'));
   await expect(queue).toHaveCount(0);
   await expect.poll(() => consoleText(page)).toMatch(/worker-2 +Ready[^]*\$ echo mine\s*$/);
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 test('on a phone, a command that only prints brings up the console', async ({ page }) => {
@@ -115,22 +115,24 @@ test('on a phone, a command that only prints brings up the console', async ({ pa
   await atStep(page, 1);
   await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).click();
   await guess(page);
-  // This one is watched in the cluster view, and the console's tab gets a dot.
+  // The result of this command is shown in the cluster view, and the console's tab gets a dot.
   await press(page, '.task .command');
   await advanceUntil(page, page.locator('nav .news:enabled'));
   await expect(page.getByRole('log')).toBeHidden();
 });
 
-test('a lesson leaves the own cluster as it is, and one comes back to it', async ({ page }) => {
+test("a lesson does not change the user's own cluster, and the user can return to it", async ({
+  page,
+}) => {
   await openPage(page);
   await run(page, 'kubectl create deployment mine --image=nginx:1.27');
-  await expect(onStage(page, /^Deployment mine/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Lessons' }).click();
   await page.locator('a.title[href="#lesson=your-first-pod"]').click();
   await atStep(page, 0);
-  await expect(onStage(page, /^Deployment mine/)).toHaveCount(0);
+  await expect(inClusterView(page, /^Deployment mine/)).toHaveCount(0);
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('button', { name: /^Your own cluster/ }).click();
-  await expect(onStage(page, /^Deployment mine/)).toBeAttached();
+  await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
 });

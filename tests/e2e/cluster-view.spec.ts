@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
-import { onStage, openPage, run, setSpeed, smallestLetters } from './page.ts';
+import { inClusterView, openPage, run, setSpeed, smallestFontSize } from './page.ts';
 
-test('can be looked at closely; what one creates is seen, says what it is for, keeps a secret', async ({
+test('the cluster view zooms, shows and explains new objects, and hides Secret values', async ({
   page,
 }) => {
   await openPage(page);
@@ -12,7 +12,7 @@ test('can be looked at closely; what one creates is seen, says what it is for, k
     await page.mouse.wheel(0, -300);
     await expect(all).toBeVisible({ timeout: 500 });
   }).toPass();
-  // Right after the last turn of the wheel, as it happens on a busy computer.
+  // Click right after the last wheel event, as happens on a busy computer.
   await all.evaluate((button: HTMLButtonElement) => {
     const wheel = new WheelEvent('wheel', { deltaY: -30, bubbles: true, cancelable: true });
     document.querySelector('.picture svg')?.dispatchEvent(wheel);
@@ -39,21 +39,21 @@ test('can be looked at closely; what one creates is seen, says what it is for, k
 
   await inspector.getByRole('button', { name: /^web-/ }).first().click();
   await expect(inspector.getByRole('heading', { level: 2 })).toContainText('web-');
-  // Where the browser refuses to copy, nothing is said to be copied: it is marked, to do it by hand.
+  // If the browser refuses to copy, the text is selected so that the user can copy it.
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('refused'));
   });
   await inspector.getByRole('tab', { name: 'YAML' }).click();
   await inspector.getByRole('button', { name: 'Copy' }).click();
   await expect.poll(() => page.evaluate(() => String(getSelection()))).toContain('kind: Pod');
-  await expect(onStage(page, /^Ingress way-in, hello\.local/)).toBeAttached();
+  await expect(inClusterView(page, /^Ingress way-in, hello\.local/)).toBeAttached();
 
-  // Before a class: for the last row, and the timeline only when it is touched.
+  // Presentation mode enlarges the text and shows the timeline only on hover.
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.locator('section.line')).toBeVisible();
-  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(24);
+  await expect.poll(() => smallestFontSize(page)).toBeGreaterThanOrEqual(24);
   const timeline = page.getByRole('region', { name: 'Timeline' });
   await expect(timeline).toHaveCSS('opacity', '0');
   const { x, y, width, height } = (await timeline.boundingBox()) as NonNullable<

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { advanceUntil, complaints, openHeld, openPage, readyPods, run } from './page.ts';
+import { advanceUntil, collectErrors, openHeld, openPage, readyPods, run } from './page.ts';
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -16,10 +16,10 @@ const types: Readonly<Record<string, string>> = {
 };
 const folder = '/class/7b/kubarium/';
 
-/** Files of a newer release, instead of those that were built. */
+/** Files of a newer release, served instead of the built ones. */
 const newer = new Map<string, string>();
 
-/** As a school's web server does it: files in a folder, and nothing else. */
+/** Creates a plain static file server that serves the build from a subfolder. */
 const host = (): Server =>
   createServer(({ url = '/' }, out) => {
     const { pathname } = new URL(url, 'http://localhost');
@@ -43,20 +43,20 @@ test.afterAll(() => server.close());
 
 test.use({ serviceWorkers: 'allow' });
 
-test.describe('in a folder of any web server', () => {
-  test('the page works', async ({ browser }) => {
+test.describe('hosted in a subfolder of a static web server', () => {
+  test('the page runs a Pod without errors', async ({ browser }) => {
     const { port } = server.address() as AddressInfo;
     const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
     const page = await context.newPage();
-    const heard = complaints(page);
+    const errors = collectErrors(page);
     await openHeld(page);
     await run(page, 'kubectl run web --image=nginx');
     await advanceUntil(page, readyPods(page, 'web'));
-    expect(heard).toEqual([]);
+    expect(errors).toEqual([]);
     await context.close();
   });
 
-  test('a reload brings a newer release', async ({ browser }) => {
+  test('a reload switches to a newer release', async ({ browser }) => {
     const { port } = server.address() as AddressInfo;
     const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
     const page = await context.newPage();

@@ -1,18 +1,18 @@
-/** What is happening: told sentence by sentence, at the reader's pace. */
+/** The narration under "What is happening", sentence by sentence. */
 import { expect, test } from '@playwright/test';
-import { complaints, consoleField, consoleText, openPage, startCommand } from './page.ts';
+import { collectErrors, consoleField, consoleText, openPage, startCommand } from './page.ts';
 
-test('a bare Pod has a story; F8 goes through it, from the console too', async ({ page }) => {
-  const heard = complaints(page);
+test("a Pod's creation is narrated, and F8 steps through it from the console", async ({ page }) => {
+  const errors = collectErrors(page);
   await openPage(page);
-  const story = page.getByRole('list', { name: 'What is happening' });
-  const newest = story.locator('.newest');
+  const narration = page.getByRole('list', { name: 'What is happening' });
+  const newest = narration.locator('.newest');
   await startCommand(page, 'kubectl run web --image=nginx');
-  await expect(story).toContainText('You created the Pod web: it uses the image nginx.');
-  // From the beginning again, sentence by sentence: the console has the keyboard.
+  await expect(narration).toContainText('You created the Pod web: it uses the image nginx.');
+  // Rewind, then step one sentence at a time while the console has the focus.
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
-  await expect(story).toHaveText('No events yet.');
+  await expect(narration).toHaveText('No events yet.');
   await consoleField(page).focus();
   await page.keyboard.press('F8');
   await expect(newest).toContainText('You created the Pod web');
@@ -21,15 +21,15 @@ test('a bare Pod has a story; F8 goes through it, from the console too', async (
   await page.keyboard.press('Shift+F8');
   await expect(newest).toContainText('You created the Pod web');
 
-  // It plays on by itself, and the kubelet's part is told as well.
+  // Playback continues by itself, and the kubelet's actions are narrated too.
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(newest).toContainText('The kubelet on worker-1 reported the Pod web ready');
-  await expect(story).toContainText(
+  await expect(narration).toContainText(
     /pause container.*pulling the image nginx.*started the container/s,
   );
-  // What is told is the stage's: a click leads to it.
-  await story.getByText('You created the Pod web').click();
+  // Clicking a sentence opens its object in the inspector.
+  await narration.getByText('You created the Pod web').click();
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
   expect(await consoleText(page)).not.toContain('~\n');
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** What earlier releases left in a browser, and in links that people have posted. */
+/** Browser storage and shared links from earlier releases still open. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -11,21 +11,22 @@ import {
   consoleField,
   consoleText,
   holdClock,
-  onStage,
+  inClusterView,
   readyPods,
 } from './page.ts';
 
 const all = 'tests/sessions';
 const releases = readdirSync(all).filter((name) => existsSync(join(all, name, 'links.txt')));
 
-/** Sees what was recorded of a session: its Deployments, and so many Pods of each. */
-async function expectStory(page: Page, story: string): Promise<void> {
+/** Expects the Deployments and Pod counts that were recorded for a session. */
+async function expectRecordedState(page: Page, recording: string): Promise<void> {
   const pods = new Map<string, number>();
-  for (const line of readFileSync(`${story}.state.txt`, 'utf8').split('\n')) {
+  for (const line of readFileSync(`${recording}.state.txt`, 'utf8').split('\n')) {
     const [kind, namespace, object = ''] = line.split(' ');
     // The cluster view counts the provisioner among the system's Pods, and folds it away.
     if (namespace === 'local-path-storage') continue;
-    if (kind === 'Deployment') await expect(onStage(page, `Deployment ${object}`)).toBeAttached();
+    if (kind === 'Deployment')
+      await expect(inClusterView(page, `Deployment ${object}`)).toBeAttached();
     if (kind !== 'Pod') continue;
     const stem = object.replace(/-\w{5}$/, '-');
     pods.set(stem, (pods.get(stem) ?? 0) + 1);
@@ -37,26 +38,26 @@ for (const release of releases) {
   const folder = join(all, release);
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
 
-  test.describe(`a link of ${release} opens`, () => {
+  test.describe(`a link from release ${release} opens with its recorded objects`, () => {
     for (const line of read('links.txt').trim().split('\n')) {
       const [name = '', hash = ''] = line.split(' ');
       test(name, async ({ page }) => {
         await page.goto(`./?lang=en${hash}`);
-        await expectStory(page, join(folder, name));
+        await expectRecordedState(page, join(folder, name));
       });
     }
   });
 
-  test(`who was here with ${release} finds the session, what was typed, and the settings`, async ({
+  test(`browser storage from release ${release} restores the session, command history and settings`, async ({
     page,
   }) => {
     const store = JSON.parse(read('browser-store.json')) as BrowserStore;
     await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
     await page.goto('./before');
-    await page.evaluate(putBack, store);
+    await page.evaluate(restoreStorage, store);
     await page.goto('./');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
-    await expect(onStage(page, 'Deployment two')).toBeAttached();
+    await expect(inClusterView(page, 'Deployment two')).toBeAttached();
     const { pace } = JSON.parse(store.local['kubarium.moment'] ?? '') as { pace: number | string };
     await expect(page.getByLabel('Speed')).toHaveValue(String(pace));
     await advanceToCount(page, readyPods(page, 'two-'), 3);
@@ -79,7 +80,7 @@ test('lessons of cd656bc stay finished, and one left midway opens at its step', 
   };
   await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await page.goto('./before');
-  await page.evaluate(putBack, { version: 1, stores, local });
+  await page.evaluate(restoreStorage, { version: 1, stores, local });
   await page.goto('./#lesson=your-first-pod');
   await holdClock(page);
   await expect(page.locator('.reader .head li').nth(1)).toHaveAttribute('aria-current', 'step');
@@ -94,7 +95,7 @@ test('lessons of cd656bc stay finished, and one left midway opens at its step', 
   await expect(entry('started', 'not-ready')).toContainText(/1 of \d/);
 });
 
-test('what an earlier version did otherwise is said, and the session can be had as it was', async ({
+test('a session that now replays differently shows a notice and can be downloaded unchanged', async ({
   page,
 }) => {
   const input = { type: 'line', terminal: 'console', text: 'kubectl get bananas' } as const;
@@ -106,7 +107,7 @@ test('what an earlier version did otherwise is said, and the session can be had 
     epoch: 1_767_599_880_000,
     inputs: [{ at: 121_000, input }],
     until: 130_000,
-    // For the program that saved it, all commands had worked.
+    // In the version that saved the session, no command failed.
     record: { mark: { at: 130_000, hash: 'another' }, book: {}, failed: [] },
   };
   await page.goto(`./?lang=en${toFragment(session)}`);
@@ -119,8 +120,8 @@ test('what an earlier version did otherwise is said, and the session can be had 
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(session);
 });
 
-/** Runs in the page. */
-async function putBack({ version, stores, local }: BrowserStore): Promise<void> {
+/** Writes recorded data to localStorage and IndexedDB. Runs in the page. */
+async function restoreStorage({ version, stores, local }: BrowserStore): Promise<void> {
   for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
   const request = indexedDB.open('kubarium', version);
   request.addEventListener('upgradeneeded', () => {

@@ -1,11 +1,11 @@
 /** A challenge, from its address to its tick in the catalogue. tests/lessons proves that each can be solved. */
 import { expect, test } from '@playwright/test';
-import { advanceUntil, complaints, run } from './page.ts';
+import { advanceUntil, collectErrors, run } from './page.ts';
 
 test('a solved challenge is ticked in the catalogue, and Surprise me opens another', async ({
   page,
 }) => {
-  const heard = complaints(page);
+  const errors = collectErrors(page);
   await page.goto('./?lang=en#lesson=never-heard-of-it');
   await expect(page.locator('.reader').getByRole('listitem').getByText(/nginx/)).toBeVisible();
   await run(page, 'kubectl set image deployment/web ngnix=nginx:1.27');
@@ -19,5 +19,5 @@ test('a solved challenge is ticked in the catalogue, and Surprise me opens anoth
   await page.getByRole('button', { name: 'Surprise me' }).click();
   await expect(page).toHaveURL(/#lesson=(?!never-heard-of-it)/);
   await expect(page.locator('.reader').getByRole('button', { name: 'Hint' })).toBeVisible();
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });
