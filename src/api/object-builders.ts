@@ -29,7 +29,7 @@ export const clusterRole = (name: string, rules: readonly JsonObject[]): JsonObj
   rules: [...rules],
 });
 
-/** Gives a ClusterRole to somebody. */
+/** Builds a ClusterRoleBinding with one subject. */
 export const clusterBinding = (name: string, role: string, to: JsonObject): JsonObject => ({
   apiVersion: `${rbac}/v1`,
   kind: 'ClusterRoleBinding',
@@ -38,8 +38,8 @@ export const clusterBinding = (name: string, role: string, to: JsonObject): Json
   subjects: [to],
 });
 
-/** A Role to read one ConfigMap, and who has it. */
-export const reader = (
+/** Builds a Role that can read one ConfigMap, and its RoleBinding. */
+export const configMapReader = (
   namespace: string,
   name: string,
   map: string,

@@ -1,8 +1,7 @@
 /**
- * Text as people save it and bring it along: with a byte order mark or in UTF-16 (Notepad, PowerShell),
- * with line ends of Windows, with invisible characters out of a web page, between the fences of a chat.
- * Whatever comes from outside is read here, by pasted-text.ts and by lenient-json.ts: sessions, scripts,
- * manifests, lessons, kubeconfigs.
+ * Decodes text files as users save them: with a byte order mark, in UTF-16 (Notepad, PowerShell) or
+ * with Windows line endings. Together with pasted-text.ts and lenient-json.ts, this reads all
+ * outside input: sessions, scripts, manifests, lessons and kubeconfigs.
  */
 import { textOf } from '../kernel/bytes.ts';
 

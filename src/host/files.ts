@@ -277,7 +277,7 @@ export class Files {
 
   /** Returns the owner and group for a new entry in a directory. */
   private ownership(parent: FileEntry): Ownership {
-    const { user: user } = this;
+    const { user } = this;
     const isGroups = parent.type === 'directory' && (parent.mode & setGidBit) !== 0;
     if (user === undefined && !isGroups) return noOwner;
     const group = isGroups ? ownerOf(parent).group : user?.gid;

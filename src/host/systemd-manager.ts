@@ -123,7 +123,7 @@ export class Systemd {
   }
 
   private run(service: Service, start: StartCommand): void {
-    const { program, args, env, warning: told } = start;
+    const { program, args, env, warning } = start;
     const process = this.machine.spawn({
       program,
       args,
@@ -133,8 +133,8 @@ export class Systemd {
     service.process = process;
     service.result = undefined;
     service.lastPid = process.pid;
-    if (told !== undefined) {
-      this.append(service, { source: `(${program.name})`, pid: process.pid, text: told });
+    if (warning !== undefined) {
+      this.append(service, { source: `(${program.name})`, pid: process.pid, text: warning });
     }
     process.onExit((ended) => this.ended(service, ended));
   }
@@ -165,10 +165,10 @@ export class Systemd {
    * Stops all units and sends SIGTERM to all container processes. Any that still run after 90 s are
    * killed. Then the machine powers off, and on again for a reboot.
    */
-  shutDown(ending: ShutdownMode): void {
+  shutDown(mode: ShutdownMode): void {
     if (this.shutdown !== undefined) return;
     const { machine } = this;
-    this.shutdown = { mode: ending, killAt: machine.site.now + stopTimeoutMs };
+    this.shutdown = { mode, killAt: machine.site.now + stopTimeoutMs };
     for (const service of this.services.values()) this.stop(service, () => undefined);
     for (const process of this.inContainers()) process.kill('SIGTERM');
     this.scheduleShutdownCheck();

@@ -112,7 +112,7 @@ export function resolveStartCommand(machine: Machine, unit: Unit): StartCommand 
   }
   const { words, unset } = expandWords(args, variables);
   const found = findExecutable({}, machine.programs, files, words, defaultPath, '/');
-  const told =
+  const warning =
     unset.length === 0
       ? ''
       : `${unit.name}.service: Referenced but unset environment variable evaluates to an empty ` +
@@ -121,7 +121,7 @@ export function resolveStartCommand(machine: Machine, unit: Unit): StartCommand 
   return {
     ...start,
     env: Object.fromEntries(variables),
-    ...(told === '' ? {} : { warning: told }),
+    ...(warning === '' ? {} : { warning }),
   };
 }
 

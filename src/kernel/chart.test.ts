@@ -87,13 +87,13 @@ type Move = ChartEvent | { readonly wait: number };
 function walkActor(machine: AnyStateMachine, input: unknown, moves: readonly Move[]): Step[] {
   const clock = new SimulatedClock();
   const actor = createActor(machine, { input, clock });
-  const said: unknown[] = [];
-  actor.on('*', (event) => said.push(event));
+  const emitted: unknown[] = [];
+  actor.on('*', (event) => emitted.push(event));
   actor.start();
   const steps: Step[] = [];
   const recordStep = () => {
     const { value, context } = actor.getSnapshot();
-    steps.push({ state: flat(value), context: structuredClone(context), said: said.splice(0) });
+    steps.push({ state: flat(value), context: structuredClone(context), said: emitted.splice(0) });
   };
   recordStep();
   for (const move of moves) {
@@ -118,18 +118,18 @@ function walkChart(machine: AnyStateMachine, input: unknown, moves: readonly Mov
   const timers = new Map<string, { at: number; event: ChartEvent; seq: number }>();
   let now = 0;
   let seq = 0;
-  let said: unknown[] = [];
+  let emitted: unknown[] = [];
   const port = {
     arm: (id: string, ms: number, event: ChartEvent) =>
       void timers.set(id, { at: now + ms, event, seq: ++seq }),
     disarm: (id: string) => void timers.delete(id),
-    effect: (effect: unknown) => void said.push(effect),
+    effect: (effect: unknown) => void emitted.push(effect),
   };
   const live = chart.start(input as never, port as never);
   const steps: Step[] = [];
   const recordStep = () => {
-    steps.push({ state: live.value, context: live.context, said });
-    said = [];
+    steps.push({ state: live.value, context: live.context, said: emitted });
+    emitted = [];
   };
   recordStep();
   for (const move of moves) {

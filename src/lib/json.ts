@@ -1,6 +1,6 @@
 /** The types of parsed JSON, which all layers share. */
 
-/** Anything that JSON can say. Stored objects are frozen: share them, never change them. */
+/** Any JSON value. Stored objects are frozen and shared, so never mutate them. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 
 export interface JsonObject {

@@ -15,12 +15,12 @@ interface CelLibraryError {
 /** Formats a compile error: `ERROR: <input>:1:5: …`, the source line, and a caret below it. */
 export function compileErrorText(expression: string, problem: unknown): string {
   const fault = problem as CelLibraryError;
-  const { message: words, at } = translateError(expression, fault);
+  const { message, at } = translateError(expression, fault);
   const before = expression.slice(0, at).split('\n');
   const line = before.length;
   const column = (before.at(-1) ?? '').length;
   const text = expression.split('\n')[line - 1] ?? '';
-  return `ERROR: <input>:${line}:${column + 1}: ${words}\n | ${text}\n | ${'.'.repeat(column)}^`;
+  return `ERROR: <input>:${line}:${column + 1}: ${message}\n | ${text}\n | ${'.'.repeat(column)}^`;
 }
 
 interface PositionedMessage {
@@ -55,8 +55,8 @@ function translateError(
   const call = /^found no matching overload for '(?:(.*)\.)?(\w+)\((.*)\)'$/.exec(text);
   if (call !== null) return callError(expression, call, at);
   if (/^Unexpected token: EOF$/.test(text)) {
-    const words = `Syntax error: mismatched input '<EOF>' expecting ${expected}`;
-    return { message: words, at: expression.length };
+    const message = `Syntax error: mismatched input '<EOF>' expecting ${expected}`;
+    return { message, at: expression.length };
   }
   const token = /^Unexpected (?:token|character): (.*)$/.exec(text)?.[1];
   if (token !== undefined) {
@@ -109,8 +109,8 @@ function callError(
   if (!functions.includes(` ${name} `)) return { message: undeclared(name), at: where };
   const types = goTypeName(parameters);
   const head = receiver === undefined ? '' : `${goTypeName(receiver)}.`;
-  const words = `found no matching overload for '${name}' applied to '${head}(${types})'`;
-  return { message: words, at: where };
+  const message = `found no matching overload for '${name}' applied to '${head}(${types})'`;
+  return { message, at: where };
 }
 
 /** Formats an evaluation error, such as `no such key: x`. */

@@ -2,7 +2,7 @@ import { defineKind } from '../kind.ts';
 import type { Pod } from '../types.gen.ts';
 import { ageColumn, describeColumns, nameColumn, text, wide } from './columns.ts';
 import { podDefaults } from './pod/defaults.ts';
-import { isPodFinished } from './pod/utils.ts';
+import { isPodFinished } from './pod/queries.ts';
 import { podSummary, restartsText } from './pod/status-text.ts';
 import { preparePod } from './pod/strategy.ts';
 import { validatePodObject } from './pod/validate.ts';

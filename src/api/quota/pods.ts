@@ -3,7 +3,7 @@
  * component-helpers resource (PodRequests, PodLimits).
  */
 import { computeQos } from '../kinds/pod/qos.ts';
-import { isPodFinished, isSidecar } from '../kinds/pod/utils.ts';
+import { isPodFinished, isSidecar } from '../kinds/pod/queries.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { type Quantity, quantityOf } from '../quantity.ts';
 import type { Container, Pod, PodAffinityTerm } from '../types.gen.ts';

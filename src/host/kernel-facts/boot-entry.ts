@@ -30,10 +30,8 @@ export const kernelRelease = (files: Files): string =>
   files.read('/proc/sys/kernel/osrelease')?.trim() ?? ubuntuRelease;
 
 /** Returns all values of a kernel argument of the form `name=a,b`. */
-export const kernelArgValues = ({ args: words }: BootEntry, name: string): readonly string[] =>
-  words.flatMap((word) =>
-    word.startsWith(`${name}=`) ? word.slice(name.length + 1).split(',') : [],
-  );
+export const kernelArgValues = ({ args }: BootEntry, name: string): readonly string[] =>
+  args.flatMap((arg) => (arg.startsWith(`${name}=`) ? arg.slice(name.length + 1).split(',') : []));
 
 /** Returns the limits set by kernel arguments such as `maxcpus=1` and `mem=1G`. */
 export function limitsOf(entry: BootEntry): { cpus: number; memoryBytes: number } {

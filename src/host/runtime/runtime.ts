@@ -435,7 +435,7 @@ export class ContainerRuntime {
   }
 
   private newId(of: string): string {
-    const { random: random, choices } = this.machine.site;
+    const { random, choices } = this.machine.site;
     let id = '';
     for (let i = 0; i < 8; i++) id += random.next().toString(16).padStart(8, '0');
     return choices.choose(`id ${of}`, id);

@@ -112,7 +112,7 @@ function newName(
   base: string,
   isDryRun: boolean,
 ): string {
-  const { random: random, choices } = context.server.site;
+  const { random, choices } = context.server.site;
   const drawn = generateName(base, (bound) => random.below(bound));
   if (isDryRun) return drawn;
   const what = `name ${kind.kind} ${context.route.namespace}/${base}`;

@@ -350,7 +350,7 @@ describe('patch', () => {
       'the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, application/apply-patch+yaml',
     ],
     [
-      'an apply by nobody',
+      'an apply without a field manager',
       'apply-patch+yaml',
       {},
       {},

@@ -144,7 +144,7 @@ export class ServiceAddresses {
     // A retried update keeps the address that it got the first time.
     const given = this.given.get(context);
     if (given !== undefined) return given;
-    const { random: random, choices } = context.server.site;
+    const { random, choices } = context.server.site;
     const what = `address Service ${allocation.key}`;
     const tried = new Set<string>();
     const isTaken = (ip: string) => this.ips.has(ip) || tried.has(ip) || hasAddress(context, ip);
@@ -286,7 +286,7 @@ export class ServiceAddresses {
   }
 
   private randomPort(context: RequestContext): number {
-    const { random: random } = context.server.site;
+    const { random } = context.server.site;
     const dynamic = this.portFirst + staticPortCount(this.portLast - this.portFirst + 1);
     for (let turn = 0; turn < 200; turn++) {
       const port = dynamic + random.below(this.portLast - dynamic + 1);

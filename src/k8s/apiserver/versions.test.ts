@@ -345,8 +345,8 @@ it('impersonates users with groups, a uid and extra fields', () => {
     groups: ['b', ',,a', 'system:authenticated'],
     extra: { 'acme.com/team': ['red', 'blue'] },
   });
-  const nobody = send('GET', '/api', undefined, { headers: { 'impersonate-group': 'a' } });
-  expect([nobody.status, nobody.body.message]).toEqual([
+  const withoutUser = send('GET', '/api', undefined, { headers: { 'impersonate-group': 'a' } });
+  expect([withoutUser.status, withoutUser.body.message]).toEqual([
     500,
     'Internal error occurred: requested [{Group  a    }] without impersonating a user',
   ]);

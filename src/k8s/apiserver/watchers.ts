@@ -28,8 +28,8 @@ export interface Watcher {
 }
 
 /** Whether an object matches a filter. */
-export function matchesFilter(kind: Kind, interest: WatchFilter, object: ApiObject): boolean {
-  const { namespace, labels, fields } = interest;
+export function matchesFilter(kind: Kind, filter: WatchFilter, object: ApiObject): boolean {
+  const { namespace, labels, fields } = filter;
   const { metadata } = object;
   if (namespace !== '' && metadata.namespace !== namespace) return false;
   if (labels !== undefined && !matches(labels, metadata.labels)) return false;
@@ -98,14 +98,10 @@ export class WatcherIndex {
  * Sends a change to one watcher. An object that starts to match is ADDED, and one that stops is
  * DELETED.
  */
-export function notifyWatcher(
-  kind: Kind,
-  { filter: interest, notify }: Watcher,
-  event: CacheEvent,
-): void {
+export function notifyWatcher(kind: Kind, { filter, notify }: Watcher, event: CacheEvent): void {
   const { type, entry, previous } = event;
-  const is = type !== 'DELETED' && matchesFilter(kind, interest, entry.object);
-  const was = previous !== undefined && matchesFilter(kind, interest, previous.object);
+  const is = type !== 'DELETED' && matchesFilter(kind, filter, entry.object);
+  const was = previous !== undefined && matchesFilter(kind, filter, previous.object);
   if (is) notify(was ? 'MODIFIED' : 'ADDED', entry);
   else if (was) notify('DELETED', type === 'DELETED' ? entry : lastSeen(previous, event));
 }

@@ -3,7 +3,7 @@
  * Pods that were never bound, and the oldest finished Pods above a threshold. Upstream:
  * pkg/controller/podgc/gc_controller.go.
  */
-import { isPodFinished } from '../../api/kinds/pod/utils.ts';
+import { isPodFinished } from '../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';

@@ -2,7 +2,7 @@
  * The order in which surplus Pods are deleted: the least valuable first. Upstream:
  * pkg/controller/controller_utils.go (ActivePodsWithRanks, logarithmicRankDiff).
  */
-import { isPodReady, podCondition } from '../../api/kinds/pod/utils.ts';
+import { isPodReady, podCondition } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 

@@ -4,7 +4,7 @@
  *
  * Simplified: when the kubelet rejects a Pod, it reports only the first reason.
  */
-import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/utils.ts';
+import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/queries.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import {
   hostPortsOf,

@@ -3,7 +3,7 @@
  * Upstream: pkg/kubelet/status/generate.go and status_manager.go (updateLastTransitionTime).
  */
 import { formatTime } from '../../kernel/calendar.ts';
-import { isSidecar } from '../../api/kinds/pod/utils.ts';
+import { isSidecar } from '../../api/kinds/pod/queries.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import type { PendingResize } from './resize.ts';
 

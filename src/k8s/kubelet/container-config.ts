@@ -3,7 +3,7 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeMounts, ensureHostsFile),
  * pkg/kubelet/network/dns/dns.go, pkg/kubelet/kuberuntime/kuberuntime_container.go.
  */
-import { amountOf } from '../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../api/kinds/pod/queries.ts';
 import { qosOf } from '../../api/kinds/pod/qos.ts';
 import type { Container, Pod, VolumeMount } from '../../api/types.gen.ts';
 import type { ContainerConfig, ContainerMount } from '../../host/runtime/index.ts';

@@ -3,7 +3,7 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/kubelet/envvars,
  * pkg/fieldpath, pkg/api/v1/resource (ExtractContainerResourceValue).
  */
-import { amountOf } from '../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../api/kinds/pod/queries.ts';
 import { parseQuantity } from '../../api/quantity.ts';
 import type {
   ConfigMap,

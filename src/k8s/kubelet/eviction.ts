@@ -7,7 +7,7 @@
  * node itself runs out of memory or disk.
  */
 import { formatQuantity, quantityOf, quantityValue } from '../../api/quantity.ts';
-import { podLimits } from '../../api/kinds/pod/utils.ts';
+import { podLimits } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Container } from '../../host/runtime/index.ts';
 import { timing } from './config.ts';

@@ -10,7 +10,7 @@ import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
 import type { PodWorker } from './pod-worker.ts';
 import { readStaticPods } from './static-pods.ts';
-import { podRequests } from '../../api/kinds/pod/utils.ts';
+import { podRequests } from '../../api/kinds/pod/queries.ts';
 import { allocatableOf } from './node-status.ts';
 
 interface ManifestContext extends NodeContext {

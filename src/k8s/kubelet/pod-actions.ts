@@ -5,7 +5,7 @@
  *
  * Simplified: a sidecar container is not restarted when its image changes.
  */
-import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/utils.ts';
+import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
 import type { Container, PodRecords, Sandbox } from '../../host/runtime/index.ts';
 import { resizeNeedsRestart } from './resize.ts';

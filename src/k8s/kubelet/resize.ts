@@ -4,7 +4,7 @@
  *
  * Simplified: a feasible in-place resize is applied at once.
  */
-import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/utils.ts';
+import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/queries.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
 import type { Container, ContainerConfig } from '../../host/runtime/index.ts';

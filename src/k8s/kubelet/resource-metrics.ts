@@ -5,7 +5,7 @@
  * Simplified: there are no swap metrics. Reported CPU usage is capped at a container's limit, but
  * the container is not throttled.
  */
-import { amountOf } from '../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { type Container, cpuMsOf } from '../../host/runtime/index.ts';
 import type { NodeContext } from './context.ts';

@@ -6,7 +6,7 @@
  * Simplified: a Pod has only one IP address family.
  */
 import { formatTime } from '../../kernel/calendar.ts';
-import { isSidecar } from '../../api/kinds/pod/utils.ts';
+import { isSidecar } from '../../api/kinds/pod/queries.ts';
 import { computeQos } from '../../api/kinds/pod/qos.ts';
 import type {
   Container as ContainerSpec,

@@ -3,7 +3,7 @@
  * cycle need not compute them. Upstream: pkg/scheduler/framework/types.go (PodInfo, NodeInfo).
  */
 import { type HostPort, hostPortsOf } from '../client/placement.ts';
-import { amountOf, type Amounts, podRequests } from '../../api/kinds/pod/utils.ts';
+import { amountOf, type Amounts, podRequests } from '../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Node, Pod, PodAffinityTerm, Taint } from '../../api/types.gen.ts';
 

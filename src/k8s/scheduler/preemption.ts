@@ -5,7 +5,7 @@
  * Simplified: preemption evaluates all nodes and uses no extenders. Upstream:
  * pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption.
  */
-import { isPodTerminating, podCondition } from '../../api/kinds/pod/utils.ts';
+import { isPodTerminating, podCondition } from '../../api/kinds/pod/queries.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ReconcileView } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';

@@ -2,7 +2,7 @@
  * The scheduling loop: updates the cache and the queue from informers, chooses nodes, binds Pods
  * and reports failures. Upstream: pkg/scheduler/schedule_one.go, eventhandlers.go.
  */
-import { isPodFinished } from '../../api/kinds/pod/utils.ts';
+import { isPodFinished } from '../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Node, Pod, PodCondition } from '../../api/types.gen.ts';

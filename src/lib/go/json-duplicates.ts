@@ -39,7 +39,7 @@ export function duplicateFields(text: string): readonly string[] {
 
 const pathOf = (levels: readonly Level[]): string =>
   levels
-    .map(({ position: place }, i) =>
-      typeof place === 'number' ? `[${place}]` : i === 0 ? place : `.${place}`,
+    .map(({ position }, i) =>
+      typeof position === 'number' ? `[${position}]` : i === 0 ? position : `.${position}`,
     )
     .join('');

@@ -3,7 +3,7 @@
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { isPodActive, isPodReady } from '../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodReady } from '../../api/kinds/pod/queries.ts';
 import { formatLabels } from '../../api/selectors.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';

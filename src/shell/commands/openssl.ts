@@ -26,8 +26,8 @@ const pemBlock = (name: string, body: string): string => {
   return [`-----BEGIN ${name}-----`, ...lines, `-----END ${name}-----`, ''].join('\n');
 };
 
-const randomText = ({ site: { random: chance } }: Process, count: number): string =>
-  Array.from({ length: count }, () => String.fromCharCode(33 + chance.below(94))).join('');
+const randomText = ({ site: { random } }: Process, count: number): string =>
+  Array.from({ length: count }, () => String.fromCharCode(33 + random.below(94))).join('');
 
 const keyText = (process: Process, bits: number): string =>
   pemBlock('PRIVATE KEY', randomText(process, Math.floor(bits * 0.58)));

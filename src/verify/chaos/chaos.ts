@@ -2,7 +2,7 @@
  * Runs random actions and faults on a world while checking its invariants, then repairs everything
  * and waits for the cluster to settle. The seed determines the whole run.
  */
-import { isPodActive, isPodReady, isPodScheduled } from '../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodReady, isPodScheduled } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import {
   SeededRandom,

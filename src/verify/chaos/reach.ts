@@ -1,5 +1,5 @@
 /** The final check of a repaired cluster: every node can reach every Service. */
-import { isPodActive, isPodReady } from '../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodReady } from '../../api/kinds/pod/queries.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { isNode } from '../../world/definition.ts';
 import type { InvariantView } from '../invariants/index.ts';

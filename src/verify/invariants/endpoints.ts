@@ -1,4 +1,4 @@
-import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/utils.ts';
+import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
 import type { EndpointSlice, Pod, Service } from '../../api/types.gen.ts';
 import { type LivenessInvariant, nameOf } from './invariant.ts';
 import type { InvariantView } from './view.ts';

@@ -1,4 +1,4 @@
-import { amountOf, podRequests } from '../../api/kinds/pod/utils.ts';
+import { amountOf, podRequests } from '../../api/kinds/pod/queries.ts';
 import type { Node, Pod, Toleration } from '../../api/types.gen.ts';
 import { type SafetyInvariant, nameOf } from './invariant.ts';
 import type { InvariantView } from './view.ts';

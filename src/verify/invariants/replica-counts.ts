@@ -1,4 +1,4 @@
-import { isPodActive } from '../../api/kinds/pod/utils.ts';
+import { isPodActive } from '../../api/kinds/pod/queries.ts';
 import type { DaemonSet, Deployment, Pod, ReplicaSet, StatefulSet } from '../../api/types.gen.ts';
 import { type LivenessInvariant, nameOf } from './invariant.ts';
 import type { InvariantView } from './view.ts';

@@ -1,5 +1,5 @@
 /** Detects whether the cluster is still converging. If so, playback speeds through idle time. */
-import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/utils.ts';
+import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { type MachineFacts, machineOfNode, notReadyOf } from './machine-view.ts';

@@ -1,5 +1,5 @@
 /** Builds the view of a machine and of the Node that its kubelet registered. */
-import { type Amounts, amountOf } from '../../api/kinds/pod/utils.ts';
+import { type Amounts, amountOf } from '../../api/kinds/pod/queries.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { MachineDescription } from '../../host/index.ts';
 import type {

@@ -2,7 +2,7 @@
  * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
  * affect the simulation, and everything it shows really happened.
  */
-import { podRequests } from '../../api/kinds/pod/utils.ts';
+import { podRequests } from '../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../api/types.gen.ts';
 import type { Reason } from '../../k8s/client/reason.ts';

@@ -1,6 +1,6 @@
 /** Builds the view of a Pod from its API object and the real state of the container runtime. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.gen.ts';
-import { isPodFinished, isPodReady } from '../../api/kinds/pod/utils.ts';
+import { isPodFinished, isPodReady } from '../../api/kinds/pod/queries.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
 import { referencesOfPod, mayReferenceObjects } from './card-view.ts';
 import { parseTime } from '../../kernel/calendar.ts';

@@ -1,5 +1,5 @@
 /** Selects the events that get a mark on the timeline. */
-import { isPodReady } from '../../api/kinds/pod/utils.ts';
+import { isPodReady } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import type { TraceEntry } from '../../kernel/index.ts';

@@ -5,7 +5,7 @@
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { ContainerStatus, Pod } from '../../types.gen.ts';
 import { since } from '../columns.ts';
-import { isPodFinished, isPodReady, isSidecar, podCondition } from './utils.ts';
+import { isPodFinished, isPodReady, isSidecar, podCondition } from './queries.ts';
 
 /** The values of a Pod's row in `kubectl get pods`. */
 export interface PodSummary {

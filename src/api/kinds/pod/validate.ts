@@ -11,7 +11,7 @@ import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.gen.t
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkFinalizerNames } from '../metadata.ts';
-import { amountOf } from './utils.ts';
+import { amountOf } from './queries.ts';
 import { computeQos, qosOf } from './qos.ts';
 import { checkNarrowed } from './validate-gated.ts';
 import { checkPodSpec } from './validate-spec.ts';

@@ -90,10 +90,10 @@ function documentOf(server: Server, groupVersion: string): JsonObject | undefine
   const isKnown = (kind: Kind, i: number) => known?.kinds[i] === kind;
   if (known?.kinds.length === kinds.length && kinds.every(isKnown)) return known.document;
   const { descriptions } = server;
-  const partsOfKind = (kind: Kind) =>
+  const subresourcesOfKind = (kind: Kind) =>
     kind.subresources.map((name) => ({ verbs: [], ...subresourceInfo(name, kind), name }));
   const document = openApiV3(kinds, {
-    subresourcesOfKind: partsOfKind,
+    subresourcesOfKind,
     ...(descriptions === undefined ? {} : { descriptions }),
   });
   cache.set(groupVersion, { kinds, document });

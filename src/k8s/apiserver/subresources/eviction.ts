@@ -5,7 +5,7 @@
 import type { ApiObject } from '../../../api/object.ts';
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, conflict, notFound } from '../../../api/status.ts';
-import { isPodFinished, isPodReady } from '../../../api/kinds/pod/utils.ts';
+import { isPodFinished, isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -111,7 +111,7 @@ function locateService(context: RequestContext, { scheme, name, port }: SchemeNa
   const wanted = /^[+-]?\d+$/.test(port) ? portName(context, name, Number(port)) : port;
   const { subsets = [] } = getCached<Endpoints>(context, 'endpoints', name);
   if (subsets.length === 0) throw noEndpoints(name);
-  const { random: random } = context.server.site;
+  const { random } = context.server.site;
   const first = random.below(subsets.length);
   for (let i = 0; i < subsets.length; i++) {
     const { addresses = [], ports = [] } = subsets[(first + i) % subsets.length] ?? {};

@@ -43,7 +43,7 @@ export function* watch(context: RequestContext): Coroutine<ApiResponse | undefin
   // The client may come from another server that was ahead of this one.
   const seen = isInitial || !context.server.etcd.hasPeers ? 0 : Number(resourceVersion);
   const watcher: Watcher = {
-    filter: filter,
+    filter,
     notify: (type, entry) => {
       if (seen === 0 || cache.revision > seen) session.send(type, entry);
     },

@@ -6,7 +6,7 @@
  * pkg/controller/daemon (daemon_controller.go, update.go, util/daemonset_util.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { DaemonSet, DaemonSetStatus, Node, Pod } from '../../../api/types.gen.ts';
 import {

@@ -5,7 +5,7 @@
  * Simplified: a DaemonSet's maxSurge is ignored and treated as 0. Upstream:
  * pkg/controller/daemon/update.go (rollingUpdate).
  */
-import { isPodAvailable, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodAvailable, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import type { DaemonSet, Node, Pod } from '../../../api/types.gen.ts';
 import type { ApiWrite } from '../../client/index.ts';
 import { resolveIntOrPercent } from '../int-or-percent.ts';

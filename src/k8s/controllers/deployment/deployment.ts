@@ -5,7 +5,7 @@
  * Simplified: a Deployment's long-deprecated rollbackTo is ignored (kubectl performs rollbacks
  * itself). Upstream: pkg/controller/deployment (deployment_controller.go, sync.go, recreate.go).
  */
-import { isPodFinished } from '../../../api/kinds/pod/utils.ts';
+import { isPodFinished } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';

@@ -7,7 +7,7 @@
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
-import { isPodReady } from '../../../api/kinds/pod/utils.ts';
+import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { LabelSelector, Pod, PodDisruptionBudget } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import {

@@ -2,7 +2,7 @@
  * Resets the DisruptionTarget condition of a Pod that has not been deleted after two minutes.
  * Upstream: pkg/controller/disruption/disruption.go (syncStalePodDisruption).
  */
-import { isPodFinished, podCondition } from '../../../api/kinds/pod/utils.ts';
+import { isPodFinished, podCondition } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';

@@ -2,7 +2,7 @@
  * Finds the Pods that back a Service, and their ports. Upstream: k8s.io/endpointslice,
  * pkg/controller/endpoint/endpoints_controller.go.
  */
-import { isPodFinished, isPodReady } from '../../../api/kinds/pod/utils.ts';
+import { isPodFinished, isPodReady } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, Service, ServicePort } from '../../../api/types.gen.ts';
 import { mapMatches, type ReconcileView } from '../../client/index.ts';

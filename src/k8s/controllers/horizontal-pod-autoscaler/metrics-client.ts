@@ -2,7 +2,7 @@
  * Fetches Pod usage from the resource metrics API. Upstream:
  * pkg/controller/podautoscaler/metrics/client.go (resourceMetricsClient).
  */
-import { amountOf } from '../../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { type ApiClient, type ApiResponse, isOk } from '../../client/index.ts';
 import type { PodUsage, UsageByPod } from './replicas.ts';

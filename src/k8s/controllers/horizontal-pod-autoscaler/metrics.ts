@@ -5,7 +5,7 @@
  * Simplified: there is no custom or external metrics API, so an autoscaler reports an error for
  * such metrics.
  */
-import { amountOf } from '../../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type {
   HorizontalPodAutoscaler,
   MetricSpec,

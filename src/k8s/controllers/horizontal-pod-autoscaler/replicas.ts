@@ -2,7 +2,7 @@
  * Calculates a replica count from usage. For unready Pods and Pods without metrics it assumes the
  * usage that changes the count least. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
  */
-import { amountOf, podCondition } from '../../../api/kinds/pod/utils.ts';
+import { amountOf, podCondition } from '../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 

@@ -2,7 +2,7 @@
  * Helpers for a Job's Pods: whether one has failed, when it finished, and its index. Upstream:
  * pkg/controller/job (job_controller.go, indexed_job_utils.go, backoff_utils.go).
  */
-import { isPodReady, isPodTerminating, podCondition } from '../../../api/kinds/pod/utils.ts';
+import { isPodReady, isPodTerminating, podCondition } from '../../../api/kinds/pod/queries.ts';
 import type { Job, Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { matchFailurePolicy } from './policies.ts';

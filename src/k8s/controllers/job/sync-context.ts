@@ -2,7 +2,7 @@
  * A Job's state at the start of a sync: its Pod counts, its indexes, and whether it must finish.
  * Upstream: pkg/controller/job/job_controller.go (syncJob, before it manages Pods).
  */
-import { isPodActive, isPodFinished, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodFinished, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import type { Job, JobCondition, Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { findCondition } from '../condition.ts';

@@ -3,7 +3,7 @@
  * without one for the grace period is marked Unknown and tainted, and its Pods are marked not
  * ready. Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (monitorNodeHealth).
  */
-import { podCondition } from '../../../api/kinds/pod/utils.ts';
+import { podCondition } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Lease, Node, NodeCondition, Pod } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';

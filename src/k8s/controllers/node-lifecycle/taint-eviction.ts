@@ -3,7 +3,7 @@
  * deletes the API object: on a dead node the Pod stays Terminating until the node is back.
  * Upstream: pkg/controller/tainteviction/taint_eviction.go.
  */
-import { isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, Taint } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';

@@ -4,7 +4,7 @@
  * the older name for the same thing. Upstream: pkg/controller/replicaset (replica_set.go,
  * replica_set_utils.go).
  */
-import { isPodActive, isPodAvailable, isPodReady } from '../../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodAvailable, isPodReady } from '../../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type {

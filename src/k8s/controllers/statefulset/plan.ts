@@ -4,7 +4,7 @@
  *
  * Simplified: a StatefulSet's maxUnavailable is ignored (its feature gate is off by default).
  */
-import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
 import type { ObjectEvent, ReconcileView, ApiWrite, Reason } from '../../client/index.ts';

@@ -6,7 +6,7 @@
  * Upstream: pkg/controller/statefulset (stateful_set.go, stateful_set_control.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet, StatefulSetStatus } from '../../../api/types.gen.ts';
 import {

@@ -10,7 +10,7 @@ import {
   clusterRole,
   configMap,
   group,
-  reader,
+  configMapReader,
   user,
 } from '../../../api/object-builders.ts';
 
@@ -100,7 +100,7 @@ preferences: {}
 users: null
 `,
   }),
-  ...reader('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', [
+  ...configMapReader('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', [
     user('system:anonymous'),
   ]),
 ];

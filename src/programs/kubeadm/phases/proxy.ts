@@ -9,7 +9,7 @@ import {
   configMap,
   group,
   hostPath,
-  reader,
+  configMapReader,
   serviceAccount,
 } from '../../../api/object-builders.ts';
 
@@ -167,6 +167,6 @@ export function proxyObjects(cluster: ClusterConfiguration, server: string): rea
       account('kube-proxy', 'kube-system'),
     ),
     // Joining nodes read kube-proxy's configuration.
-    ...reader('kube-system', 'kube-proxy', 'kube-proxy', [group(bootstrappers)]),
+    ...configMapReader('kube-system', 'kube-proxy', 'kube-proxy', [group(bootstrappers)]),
   ];
 }

@@ -7,7 +7,7 @@ import { type ClusterConfiguration, clusterYaml } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import { dnsAddress } from './dns.ts';
 import { componentHash, loggingYaml, withOverrides } from './component-config.ts';
-import { configMap, group, reader } from '../../../api/object-builders.ts';
+import { configMap, group, configMapReader } from '../../../api/object-builders.ts';
 
 /**
  * Returns the kubelets' configuration, for /var/lib/kubelet/config.yaml and for the ConfigMap
@@ -65,12 +65,12 @@ export function uploadedConfig(cluster: ClusterConfiguration): readonly JsonObje
   const kubelet = { kubelet: kubeletYaml(cluster) };
   return [
     configMap('kubeadm-config', 'kube-system', { ClusterConfiguration: clusterYaml(cluster) }),
-    ...reader('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', [
+    ...configMapReader('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', [
       group(bootstrappers),
       group('system:nodes'),
     ]),
     configMap('kubelet-config', 'kube-system', kubelet, { annotations: componentHash(kubelet) }),
-    ...reader('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', [
+    ...configMapReader('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', [
       group('system:nodes'),
       group(bootstrappers),
     ]),

@@ -368,10 +368,10 @@ const letters = 'bcdfghjklmnpqrstvwxz2456789';
 
 const suffix = ({
   process: {
-    site: { random: chance },
+    site: { random },
   },
 }: Context): string =>
-  Array.from({ length: 5 }, () => letters[chance.below(letters.length)]).join('');
+  Array.from({ length: 5 }, () => letters[random.below(letters.length)]).join('');
 
 function nameFor({ context, flags }: DebugOptions, { spec }: Pod): string {
   if (flags.container !== '') return flags.container;

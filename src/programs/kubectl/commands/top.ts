@@ -2,7 +2,7 @@
  * `kubectl top node` and `kubectl top pod`, which read from metrics-server. Follows kubectl
  * pkg/cmd/top and pkg/metricsutil (metrics_printer.go).
  */
-import { amountOf } from '../../../api/kinds/pod/utils.ts';
+import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { quantityMillis } from '../../../api/quantity.ts';
 import { parseTime } from '../../../kernel/calendar.ts';

@@ -9,7 +9,7 @@ import {
   quantityOf,
   quantityValue,
 } from '../../../api/quantity.ts';
-import { isSidecar } from '../../../api/kinds/pod/utils.ts';
+import { isSidecar } from '../../../api/kinds/pod/queries.ts';
 import type { Container, Lease, Node, Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { ServerError } from '../errors.ts';

@@ -334,11 +334,11 @@ export const shuf = command(
           words.value('n') ?? String(maxRange),
           'invalid line count',
         );
-        const { random: chance } = process.site;
+        const { random } = process.site;
         print(
           process,
           Array.from({ length: Math.min(count, maxRange) }, () =>
-            String(low + chance.below(high - low + 1)),
+            String(low + random.below(high - low + 1)),
           ),
         );
         return 0;
@@ -352,9 +352,9 @@ export const shuf = command(
       'invalid line count',
     );
     const rest = [...lines];
-    const { random: chance } = process.site;
+    const { random } = process.site;
     for (let i = 0; i < Math.min(count, rest.length); i++) {
-      const at = i + chance.below(rest.length - i);
+      const at = i + random.below(rest.length - i);
       [rest[i], rest[at]] = [rest[at] as string, rest[i] as string];
     }
     const drawn = rest.slice(0, count);

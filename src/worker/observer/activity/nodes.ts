@@ -1,5 +1,5 @@
 /** Narrates Nodes: missed heartbeats, taints, evictions and recovery. */
-import { isPodActive } from '../../../api/kinds/pod/utils.ts';
+import { isPodActive } from '../../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
 import { nodeMonitorGracePeriodMs } from '../../../k8s/controllers/node-lifecycle/grace-period.ts';

@@ -1,5 +1,5 @@
 /** Narrates Pods: creation, scheduling, readiness, ownership and deletion. */
-import { isPodActive, isPodReady, podCondition } from '../../../api/kinds/pod/utils.ts';
+import { isPodActive, isPodReady, podCondition } from '../../../api/kinds/pod/queries.ts';
 import type { Pod, ReplicaSet } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Activity } from '../../protocol.ts';

@@ -1,5 +1,5 @@
 /** Narrates what kubelets do through the container runtime: sandboxes, pulls and containers. */
-import { isPodTerminating, restartPolicyOf } from '../../../api/kinds/pod/utils.ts';
+import { isPodTerminating, restartPolicyOf } from '../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type {

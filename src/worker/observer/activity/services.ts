@@ -1,6 +1,6 @@
 /** Narrates Pods joining and leaving a Service's endpoints, with the reason for leaving. */
 import { matchesPairs } from '../../../api/selectors.ts';
-import { isPodReady, isPodTerminating } from '../../../api/kinds/pod/utils.ts';
+import { isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { EndpointSlice, Pod, Service } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';

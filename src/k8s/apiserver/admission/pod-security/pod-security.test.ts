@@ -20,7 +20,7 @@ const hardened = {
   runAsNonRoot: true,
   seccompProfile: { type: 'RuntimeDefault' },
 };
-const sound = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
+const restrictedContext = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 
 describe('evaluates a Pod against', () => {
   it.each([
@@ -87,8 +87,8 @@ describe('evaluates a Pod against', () => {
       {
         securityContext: hardened,
         containers: [
-          { name: 'a', securityContext: { ...sound, capabilities: { add: ['FOO'] } } },
-          { name: 'b', securityContext: { ...sound, runAsUser: 0 } },
+          { name: 'a', securityContext: { ...restrictedContext, capabilities: { add: ['FOO'] } } },
+          { name: 'b', securityContext: { ...restrictedContext, runAsUser: 0 } },
         ],
       },
       {},
@@ -106,7 +106,7 @@ describe('evaluates a Pod against', () => {
       'restricted:latest',
       {
         securityContext: hardened,
-        containers: [{ name: 'a', securityContext: sound }],
+        containers: [{ name: 'a', securityContext: restrictedContext }],
         volumes: [
           { name: 'v', nfs: {} },
           { name: 'w', hostPath: {} },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Container, Pod } from '../../types.gen.ts';
-import { isPodActive, isPodAvailable, isPodReady, podLimits, podRequests } from './utils.ts';
+import { isPodActive, isPodAvailable, isPodReady, podLimits, podRequests } from './queries.ts';
 import { computeQos, qosOf } from './qos.ts';
 
 const container = (
