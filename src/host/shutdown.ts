@@ -28,20 +28,20 @@ const logindName = 'systemd-logind';
 const shutdown: Program = {
   name: 'shutdown',
   *main(process) {
-    const words = process.args.slice(1);
-    if (words.includes('-c')) {
+    const argv = process.args.slice(1);
+    if (argv.includes('-c')) {
       for (const other of process.machine.processes.values()) {
         if (other.program.name === logindName) other.kill('SIGKILL');
       }
       return 0;
     }
-    const time = words.find((word) => !word.startsWith('-')) ?? '+1';
+    const time = argv.find((word) => !word.startsWith('-')) ?? '+1';
     const minutes = time === 'now' ? 0 : Number(time.replace(/^\+/, ''));
     if (!Number.isInteger(minutes) || minutes < 0) {
       process.printError(`Failed to parse time specification: ${time}\n`);
       return 1;
     }
-    const mode = words.some((word) => /^-\w*r|^--reboot$/.test(word)) ? 'reboot' : 'off';
+    const mode = argv.some((word) => /^-\w*r|^--reboot$/.test(word)) ? 'reboot' : 'off';
     if (minutes === 0) return shutDown(process, mode);
     const what = mode === 'off' ? 'Shutdown' : 'Reboot';
     const at = statusTime(process.site.clock + minutes * 60_000);

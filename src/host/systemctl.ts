@@ -41,10 +41,10 @@ export const systemctl: Program = {
       process.printError(notBooted);
       return 1;
     }
-    const words = process.args
+    const argv = process.args
       .slice(1)
       .filter((word, i) => !word.startsWith('-') && !optionsWithValue.has(process.args[i] ?? ''));
-    const [verb = 'list-units', ...names] = words;
+    const [verb = 'list-units', ...names] = argv;
     if (verb === 'list-units')
       return listUnits(process, systemd, process.args.includes('--failed'));
     if (

@@ -55,8 +55,8 @@ function translateError(
   const call = /^found no matching overload for '(?:(.*)\.)?(\w+)\((.*)\)'$/.exec(text);
   if (call !== null) return callError(expression, call, at);
   if (/^Unexpected token: EOF$/.test(text)) {
-    const message = `Syntax error: mismatched input '<EOF>' expecting ${expected}`;
-    return { message, at: expression.length };
+    const eofMessage = `Syntax error: mismatched input '<EOF>' expecting ${expected}`;
+    return { message: eofMessage, at: expression.length };
   }
   const token = /^Unexpected (?:token|character): (.*)$/.exec(text)?.[1];
   if (token !== undefined) {

@@ -93,16 +93,16 @@ function load(
   // The kernel splits the line once, so everything after the interpreter is one argument. A
   // carriage return is an ordinary character, which is why scripts from Windows fail.
   const [, interpreter = '', option = ''] = /^([^ \t]*)(?:[ \t]+([^]*?))?[ \t]*$/.exec(line) ?? [];
-  const words = [...(option === '' ? [] : [option]), at, ...args.slice(1)];
+  const argv = [...(option === '' ? [] : [option]), at, ...args.slice(1)];
   if (interpreter === '/usr/bin/env') {
     // env executes the program that it finds in PATH.
-    const found = find(programs, installed, files, words, defaultPath, '/');
+    const found = find(programs, installed, files, argv, defaultPath, '/');
     const problem = `/usr/bin/env: '${option.replaceAll('\r', '\\r')}': No such file or directory`;
     return typeof found === 'string' ? { program: failingProgram(problem, 127), args } : found;
   }
   const found = load(programs, installed, files, normalizePath(interpreter), [
     interpreter,
-    ...words,
+    ...argv,
   ]);
   return typeof found === 'string'
     ? { program: failingProgram(`exec ${at}: ${found}`), args }

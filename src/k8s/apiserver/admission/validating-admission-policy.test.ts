@@ -65,12 +65,12 @@ describe('ValidatingAdmissionPolicy', () => {
   });
 
   it('denies a request that fails, and quotes the expression', () => {
-    const words = 'failed expression: oldObject != null || object.spec.replicas <= 5';
+    const expectedText = 'failed expression: oldObject != null || object.spec.replicas <= 5';
     const { status, body } = create(world(), deployment('six', 6));
     expect(status).toBe(422);
     expect(body).toMatchObject({
       reason: 'Invalid',
-      message: denied + words,
+      message: denied + expectedText,
       details: { name: 'six', group: 'apps', kind: 'deployments', causes: [{}] },
     });
   });
@@ -82,11 +82,11 @@ describe('ValidatingAdmissionPolicy', () => {
       { messageExpression: `string(object.spec.replicas) + ' is too many'` },
       '6 is too many',
     ],
-  ])('denies with %s', (_, more, words) => {
+  ])('denies with %s', (_, more, expectedText) => {
     const rig = world({
       spec: { validations: [{ expression: 'object.spec.replicas <= 5', ...more }] },
     });
-    expect(message(rig, deployment('six', 6))).toBe(denied + words);
+    expect(message(rig, deployment('six', 6))).toBe(denied + expectedText);
   });
 
   it("uses the validation's reason for the status code", () => {
