@@ -1,11 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decode } from './decode.ts';
 import { difference, intersection, pathsOf, union } from './field-sets.ts';
 import { fieldSetOf } from './field-walk.ts';
 import { freeze } from './freeze.ts';
 import { applyManaged, updateManagedFields, type ApplyWrite } from './managed-fields.ts';
-import type { ApiObject, ManagedFieldsEntry } from './object.ts';
+import { type ApiObject, keyOf, type ManagedFieldsEntry } from './object.ts';
 import type { JsonObject } from '../lib/json.ts';
 import { schemaOf } from './schema.ts';
 import { StatusError } from './status.ts';
@@ -314,32 +314,18 @@ it('union, difference and intersection of field sets', () => {
   expect(pathsOf(a)).toEqual(['.x', '.z', '.x.y']);
 });
 
-const recorded = '../shared/golden';
-
-// Objects from a real control plane, each created by one write, with status written separately.
-describe.runIf(existsSync(recorded))('the managedFields of a real API server', () => {
-  const lists = !existsSync(recorded)
-    ? []
-    : ([
-        ['bootstrap-kube-system-deploy.json', 'apps.v1.Deployment'],
-        ['bootstrap-kube-system-ds.json', 'apps.v1.DaemonSet'],
-        ['bootstrap-priorityclasses.json', 'scheduling.v1.PriorityClass'],
-        ['bootstrap-clusterroles.json', 'rbac.v1.ClusterRole'],
-        ['bootstrap-clusterrolebindings.json', 'rbac.v1.ClusterRoleBinding'],
-        ['bootstrap-roles.json', 'rbac.v1.Role'],
-        ['bootstrap-cm.json', 'core.v1.ConfigMap'],
-      ] as const);
-  const cases = lists.flatMap(([file, schema]) => {
-    const { items } = JSON.parse(readFileSync(`${recorded}/${file}`, 'utf8')) as {
-      readonly items: readonly ApiObject[];
-    };
-    return items.map((object) => [`${file} ${object.metadata.name}`, schema, object] as const);
-  });
+// Each object was created by one write; its status and aggregated rules were written later.
+describe('managedFields equal those of a real API server', () => {
+  const cases = readFileSync('tests/golden/managed-fields.jsonl', 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { schema: string; object: ApiObject })
+    .map(({ schema, object }) => [`${schema} ${keyOf(object)}`, schema, object] as const);
   it.each(cases)('%s', (_, schema, object) => {
     const all = entries(object);
-    const first = all.find(({ fieldsV1 }) => fieldsV1?.['f:spec'] !== undefined) ?? all[0];
+    const updates = all.filter(({ operation }) => operation === 'Update');
+    const first = updates.find(({ fieldsV1 }) => fieldsV1?.['f:spec'] !== undefined) ?? updates[0]!;
     const others = all.filter((one) => one !== first);
-    if (first?.manager === undefined || first.operation !== 'Update') return;
     // Annotations that later managers own did not exist at creation.
     const text = JSON.stringify(others.map(({ fieldsV1 }) => fieldsV1));
     const { managedFields: __, annotations, ...metadata } = object.metadata;
@@ -348,11 +334,12 @@ describe.runIf(existsSync(recorded))('the managedFields of a real API server', (
       ...(object as unknown as JsonObject),
       metadata: { ...(metadata as unknown as JsonObject), annotations: Object.fromEntries(early) },
       status: null,
+      ...(text.includes('f:rules') && { rules: null }),
     }).object as unknown as ApiObject;
     const [entry] = entries(
       updateManagedFields(undefined, created, {
         schema,
-        manager: first.manager,
+        manager: first.manager ?? '',
         apiVersion: first.apiVersion ?? '',
         time: '',
       }),

@@ -1,5 +1,8 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { isRewriting } from '../../tests/rewriting.ts';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 import { standaloneMachine } from '../host/testing.ts';
 import { commands } from '../shell/commands/index.ts';
@@ -19,22 +22,30 @@ test('reads back the entries that it wrote', () => {
   expect(readTar(writeTar(entries))).toEqual(entries);
 });
 
-const real = (args: readonly string[], input: Uint8Array) =>
-  spawnSync('tar', args, { input, maxBuffer: 1 << 24, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
+const recording = new URL('tar-archive.recorded.json', import.meta.url);
+const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-test.skipIf(spawnSync('tar', ['--version']).status !== 0)(
-  'writes an archive that the real tar can read',
-  () => {
-    const listed = real(
-      ['tf', '-', '--quoting-style=literal'],
-      writeTar(entries),
-    ).stdout.toString();
-    expect(listed.split('\n').slice(0, -1)).toEqual(entries.map(({ name }) => name));
-    expect(Buffer.from(bytesOf(entries[1]?.text ?? ''))).toEqual(
-      real(['xOf', '-', 'd/bytes'], writeTar(entries)).stdout,
-    );
-  },
-);
+/** Records what GNU tar reads from the archive. Runs only with `REWRITE=1`. */
+function recordGnuTar(archive: Uint8Array): void {
+  const env = { ...process.env, LC_ALL: 'C.UTF-8' };
+  const tar = (...args: string[]) => execFileSync('tar', args, { input: archive, env });
+  const recorded = {
+    archive: sha256(archive),
+    names: tar('tf', '-', '--quoting-style=literal').toString().trimEnd().split('\n'),
+    extracted: sha256(tar('xOf', '-', 'd/bytes')),
+  };
+  writeFileSync(recording, `${JSON.stringify(recorded, undefined, 2)}\n`);
+}
+
+test('writes an archive that GNU tar can read', () => {
+  const archive = writeTar(entries);
+  if (isRewriting()) recordGnuTar(archive);
+  expect(JSON.parse(readFileSync(recording, 'utf8'))).toEqual({
+    archive: sha256(archive),
+    names: entries.map(({ name }) => name),
+    extracted: sha256(every),
+  });
+});
 
 test('returns undefined for a truncated or invalid archive', () => {
   const whole = writeTar(entries);
