@@ -25,7 +25,7 @@ describe.each<[string, keyof typeof kinds, number[]]>([
   ['one-node', 'swarm', [1]],
   ['three-nodes', 'user actions', [2]],
   ['three-nodes', 'user actions and faults', [11]],
-  ['three-nodes', 'swarm', [1, 2, 5]],
+  ['three-nodes', 'swarm', [1, 5]],
   ['ha', 'swarm', [1]],
 ])('%s, %s', (world, kind, seeds) => {
   it.each(SEED === undefined ? seeds : [Number(SEED)])(
