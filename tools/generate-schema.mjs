@@ -1,6 +1,8 @@
 // Makes src/api/schema/*.json and src/api/types.gen.ts out of Kubernetes' own OpenAPI (v2, 1.33).
 //
-//   node tools/generate-schema.mjs [/work/shared/openapi/swagger-1.33.json]
+//   node tools/generate-schema.mjs SWAGGER_JSON
+//
+// SWAGGER_JSON is api/openapi-spec/swagger.json of kubernetes/kubernetes, branch release-1.33.
 //
 // structure.json     what the simulation needs of every definition of the stable groups: types,
 //                    required fields, list and map types, merge keys. Format: see src/api/schema.ts.
@@ -11,7 +13,11 @@
 // go-facts.json beside this file adds what OpenAPI leaves out (see go-facts.mjs).
 import { readFileSync, writeFileSync } from 'node:fs';
 
-const source = process.argv[2] ?? '/work/shared/openapi/swagger-1.33.json';
+const source = process.argv[2];
+if (source === undefined) {
+  console.error('usage: node tools/generate-schema.mjs SWAGGER_JSON');
+  process.exit(2);
+}
 const { definitions } = JSON.parse(readFileSync(source, 'utf8'));
 const facts = JSON.parse(readFileSync(new URL('go-facts.json', import.meta.url), 'utf8'));
 const out = (name) => new URL(`../src/api/${name}`, import.meta.url);

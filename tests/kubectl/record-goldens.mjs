@@ -1,16 +1,20 @@
 /**
  * Records what the real kubectl answers to commands that need no server, or only discovery:
- * `node tests/kubectl/record-goldens.mjs [path of kubectl]`. Not run by the tests.
+ * `node tests/kubectl/record-goldens.mjs PATH_OF_KUBECTL_1.33`. Not run by the tests.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { createServer } from 'node:http';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
-const kubectl = process.argv[2] ?? '/usr/lib/google-cloud-sdk/bin/kubectl.1.33';
+if (process.argv[2] === undefined) {
+  console.error('usage: node tests/kubectl/record-goldens.mjs PATH_OF_KUBECTL_1.33');
+  process.exit(2);
+}
+const kubectl = resolve(process.argv[2]);
 const home = mkdtempSync(join(tmpdir(), 'kubectl-golden-'));
 // The real one writes its own name into some texts.
 spawnSync('ln', ['-s', kubectl, join(home, 'kubectl')]);
