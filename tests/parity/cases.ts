@@ -6,6 +6,7 @@ import { describing } from './describing-cases.ts';
 import { kinds } from './kinds-cases.ts';
 import { draining, lives, stuck } from './living-cases.ts';
 import { changing, creating } from './more-cases.ts';
+import { olderClient } from './older-client-cases.ts';
 import { owning } from './owning-cases.ts';
 import { printing } from './printing-cases.ts';
 import { emptyNamespace, rollingSets } from './sets-cases.ts';
@@ -13,6 +14,8 @@ import { usage, usageLast, usageMore } from './usage-cases.ts';
 
 export interface State {
   readonly name: string;
+  /** The version of the real kubectl to compare with. Default 1.33. */
+  readonly kubectl?: string;
   /** Files in the folder that commands run in. */
   readonly files?: Readonly<Record<string, string>>;
   /** Brings a fresh world into the state; runs on the console. */
@@ -388,4 +391,5 @@ export const states: readonly State[] = [
   owning,
   emptyNamespace,
   rollingSets,
+  olderClient,
 ];

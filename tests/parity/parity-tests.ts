@@ -4,9 +4,9 @@
  * served world, `REWRITE=1` records it anew, `PARITY_STATE=name` runs one state, and
  * `PARITY_REPORT=FILE` appends every difference there.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { type State, states } from './cases.ts';
 import { type Compared, compareLive, compareRecorded, writeRecord } from './compare.ts';
 import { knownDifferences } from './known-differences.ts';
@@ -15,13 +15,16 @@ import { shardOf } from '../shards.ts';
 import { findKubectl } from './worlds.ts';
 
 const { env } = process;
-const version = env['PARITY_KUBECTL'] ?? '1.33';
+const versionOf = (state: State): string => env['PARITY_KUBECTL'] ?? state.kubectl ?? '1.33';
 const isRecording = isRewriting();
-const binary = isRecording || env['PARITY'] === 'live' ? findKubectl(version) : undefined;
+const isLive = isRecording || env['PARITY'] === 'live';
 const recordOf = ({ name }: State) => path.join(import.meta.dirname, 'golden', `${name}.txt`);
 
 async function compare(state: State): Promise<readonly Compared[]> {
-  if (binary === undefined) return compareRecorded(state, readFileSync(recordOf(state), 'utf8'));
+  if (!isLive) return compareRecorded(state, readFileSync(recordOf(state), 'utf8'));
+  const version = versionOf(state);
+  const binary = findKubectl(version);
+  if (binary === undefined) throw new Error(`there is no kubectl.${version} beside kubectl`);
   const compared = await compareLive(state, binary);
   if (isRecording) {
     mkdirSync(path.dirname(recordOf(state)), { recursive: true });
@@ -42,22 +45,18 @@ function report(state: State, compared: readonly Compared[]): void {
   appendFileSync(file, `==== ${state.name}\n${blocks.join('\n')}`);
 }
 
-const isReady = binary !== undefined || states.some((state) => existsSync(recordOf(state)));
-
 /** Defines the tests of one shard. */
 export function testParity(testFile: string): void {
-  describe.skipIf(!isReady)(`kubectl ${version}`, () => {
-    const only = env['PARITY_STATE'];
-    for (const state of shardOf(testFile, states)) {
-      const skip = only !== undefined && only !== state.name;
-      test(state.name, { skip, timeout: 300_000 }, async () => {
-        const compared = await compare(state);
-        report(state, compared);
-        for (const { line, real, ours } of compared) {
-          if (real !== ours && knownDifferences.has(line)) continue;
-          expect(`$ ${line}\n${ours}`).toBe(`$ ${line}\n${real}`);
-        }
-      });
-    }
-  });
+  const only = env['PARITY_STATE'];
+  for (const state of shardOf(testFile, states)) {
+    const skip = only !== undefined && only !== state.name;
+    test(`kubectl ${versionOf(state)}: ${state.name}`, { skip, timeout: 300_000 }, async () => {
+      const compared = await compare(state);
+      report(state, compared);
+      for (const { line, real, ours } of compared) {
+        if (real !== ours && knownDifferences.has(line)) continue;
+        expect(`$ ${line}\n${ours}`).toBe(`$ ${line}\n${real}`);
+      }
+    });
+  }
 }

@@ -1,14 +1,11 @@
-/** The first bridge's promise: a real kubectl 1.31 against a running world, when there is one. */
-import { expect, test } from 'vitest';
+/** Everyday commands with kubectl 1.31, which is two minor versions older than the server. */
 import type { State } from './cases.ts';
-import { compareLive } from './compare.ts';
-import { findKubectl } from './worlds.ts';
 
-const binary = findKubectl('1.31');
 const waits = (line: string) => ({ line, speed: 20 });
 
-const first: State = {
-  name: 'first bridge',
+export const olderClient: State = {
+  name: 'older-client',
+  kubectl: '1.31',
   setup: 'true',
   settleMs: 1_000,
   files: {
@@ -39,16 +36,3 @@ const first: State = {
     'kubectl get deploy',
   ],
 };
-
-test.skipIf(binary === undefined)(
-  'kubectl 1.31 over plain HTTP prints what the console prints (skipped: not on this machine)',
-  { timeout: 180_000 },
-  async () => {
-    const compared = await compareLive(first, binary as string);
-    const text = (pick: 'real' | 'ours') =>
-      compared.map((each) => `$ ${each.line}\n${each[pick]}`).join('');
-    expect(text('ours')).toBe(text('real'));
-    expect(text('real')).toContain('deployment "web" successfully rolled out');
-    expect(text('real')).toContain('[exit 4]');
-  },
-);
