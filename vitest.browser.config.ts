@@ -10,6 +10,7 @@ export default mergeConfig(
     test: {
       name: 'browser',
       include: ['tests/browser/**/*.test.ts'],
+      expect: { requireAssertions: true },
       browser: {
         enabled: true,
         headless: true,

@@ -35,6 +35,8 @@ export default defineConfig({
           // Nothing is timed: this only ends what hangs, on the slowest computer.
           testTimeout: 180_000,
           environment: 'node',
+          // A test that asserts nothing fails.
+          expect: { requireAssertions: true },
           include: ['src/**/*.test.ts', 'tests/**/*.test.ts'],
           exclude: ['tests/browser/**', 'tests/e2e/**'],
           // A thousand modules are read once, not for each file. Worlds share nothing, and no test

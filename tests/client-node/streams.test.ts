@@ -90,6 +90,7 @@ test("attach streams a container's new output", async () => {
   );
   await until(() => out.text.includes('tick\n'));
   socket.close();
+  expect(out.text).toMatch(/^(tick\n)+$/);
 });
 
 test('following a log streams new lines', async () => {

@@ -72,7 +72,7 @@ describe('the recorded transcripts', () => {
       .join('');
     const file = path.join(folder, 'differences.txt');
     if (isRewriting()) writeFileSync(file, text);
-    else expect(text).toBe(readFileSync(file, 'utf8'));
+    expect(text).toBe(readFileSync(file, 'utf8'));
   });
 
   it('are all there', () => expect(recorded).toHaveLength(118));

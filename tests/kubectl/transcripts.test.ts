@@ -71,6 +71,6 @@ describe('transcripts', () => {
     const lines = [...text.matchAll(/^\$ (.*?)(?: {3}# .*)?$/gm)].map((match) => match[1] ?? '');
     const printed = `${lines.map((line) => run(rig, line)).join('\n')}`;
     if (isRewriting()) writeFileSync(here + name, printed);
-    else expect(printed).toBe(text);
+    expect(printed).toBe(readFileSync(here + name, 'utf8'));
   });
 });

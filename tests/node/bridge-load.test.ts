@@ -92,6 +92,8 @@ test('an answer makes room, and the connection stays', async () => {
     await until(() => one.text.endsWith(`answer ${i}`));
     if (i < 5) one.socket.write(get('/version'));
   }
+  expect(one.text.match(/HTTP\/1\.1 \d+/g)).toEqual(Array(5).fill('HTTP/1.1 200'));
+  expect(one.isClosed).toBe(false);
 });
 
 test('bodies that come in together are bounded, too', async () => {

@@ -112,8 +112,14 @@ test('a watch tells of each write as it happens, and ends with its client', asyn
 });
 
 test('a watch ends at timeoutSeconds', async () => {
-  const watch = await send('GET', `${configMaps}?watch=true&timeoutSeconds=1&resourceVersion=0`);
-  await watch.text();
+  const { metadata } = await json(await send('GET', configMaps));
+  const query = `watch=true&timeoutSeconds=1&resourceVersion=${metadata.resourceVersion}`;
+  const startedAt = rig.rig.shard.now;
+  const watch = await send('GET', `${configMaps}?${query}`);
+  expect(watch.status).toBe(200);
+  // An empty body has no ERROR event. Without the timeout, it would take half an hour to end.
+  expect(await watch.text()).toBe('');
+  expect(rig.rig.shard.now - startedAt).toBeGreaterThanOrEqual(1_000);
 });
 
 test('fifty clients at once each get their own answer', async () => {

@@ -15,8 +15,10 @@ describe.each(releases)('sessions of %s', (release) => {
     const { session, outcome } = readRecorded(release, name);
     const before = comparable(outcome, session);
     const now = comparable(outcomeOf(session), session);
-    if (isDeepStrictEqual(now, before)) return;
-    // Chance draws other numbers here than it did then: this program has to be told the names.
-    expect(comparable(outcomeOf(migrateSession(session)), session)).toEqual(before);
+    // A replay that draws other random values than the recorded release did needs the migration.
+    const opened = isDeepStrictEqual(now, before)
+      ? now
+      : comparable(outcomeOf(migrateSession(session)), session);
+    expect(opened).toEqual(before);
   });
 });

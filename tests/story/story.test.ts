@@ -29,7 +29,7 @@ describe('the story of', () => {
     const expected = readFileSync(path, 'utf8');
     const told = tell(expected);
     if (isRewriting()) writeFileSync(path, told);
-    else expect(told).toBe(expected);
+    expect(told).toBe(readFileSync(path, 'utf8'));
   });
 });
 

@@ -17,7 +17,7 @@ export function testStories(testFile: string): void {
       const expected = readFileSync(path, 'utf8');
       const played = play(expected);
       if (isRewriting()) writeFileSync(path, played);
-      else expect(played).toBe(expected);
+      expect(played).toBe(readFileSync(path, 'utf8'));
     });
   });
 }
