@@ -1,28 +1,34 @@
 import { expect, type Page, test } from '@playwright/test';
 import {
+  advanceToCount,
+  advanceUntil,
   collectErrors,
   consoleField,
   consoleText,
-  openPage,
+  holdClock,
+  openHeld,
+  readyPods,
   run,
-  setSpeed,
   smallestFontSize,
+  untilFinished,
 } from './page.ts';
+
+/** Advances simulated time until the console's text matches. That text lags, so the steps are small. */
+const advanceToText = (page: Page, pattern: RegExp): Promise<void> =>
+  advanceUntil(page, async () => pattern.test(await consoleText(page)), { step: 50 });
 
 test('edits its line: history, completion, Ctrl-C, a paste', async ({ page }) => {
   const heard = collectErrors(page);
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   await run(page, 'echo one');
   await expect.poll(() => consoleText(page)).toMatch(/\none\s/);
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Backspace');
-  await page.keyboard.type('x');
-  await page.keyboard.press('Enter');
+  await untilFinished(page, () => page.keyboard.type('x\n'));
   await expect.poll(() => consoleText(page)).toMatch(/\nonx\s/);
   await page.keyboard.type('kubectl descr');
   await page.keyboard.press('Tab');
-  await expect.poll(() => consoleText(page)).toContain('kubectl describe ');
+  await advanceToText(page, /kubectl describe /);
   await page.keyboard.press('Control+c');
   await run(page, 'echo after');
   await expect.poll(() => consoleText(page)).toMatch(/\nafter\s/);
@@ -39,8 +45,7 @@ const endlessAnimations = (): string[] =>
     .map((animation) => (animation as CSSAnimation).animationName);
 
 test('takes what comes without keys: an input method, dictation, emoji', async ({ page }) => {
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   await consoleField(page).focus();
   const hand = await page.context().newCDPSession(page);
   await page.keyboard.type('echo ');
@@ -56,12 +61,12 @@ test('takes what comes without keys: an input method, dictation, emoji', async (
   await hand.send('Input.dispatchKeyEvent', { type: 'keyUp', ...comma });
   await hand.send('Input.insertText', { text: ' said 🐳🐳' });
   await page.keyboard.press('Backspace');
-  await page.keyboard.type('!\n');
+  await untilFinished(page, () => page.keyboard.type('!\n'));
   await expect.poll(() => consoleText(page)).toMatch(/\n你好， said 🐳!\s/);
 });
 
 test('loses nothing of a composition when a key comes before any timer', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await consoleField(page).focus();
   await page.keyboard.type('echo ');
   await consoleField(page).evaluate(async (field: HTMLTextAreaElement) => {
@@ -78,7 +83,7 @@ test('loses nothing of a composition when a key comes before any timer', async (
     put('，世界!', 'insertText');
     field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Backspace', keyCode: 8 }));
   });
-  await page.keyboard.type('.\n');
+  await untilFinished(page, () => page.keyboard.type('.\n'));
   await expect.poll(() => consoleText(page)).toMatch(/\.\s+learner/);
   expect(await consoleText(page)).toMatch(/\n你好，世界\.\s/);
 });
@@ -93,10 +98,9 @@ const paste = (page: Page, text: string): Promise<void> =>
 test('the lines of a paste are run one after the other, and each is shown once', async ({
   page,
 }) => {
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   await paste(page, 'sleep 1\ncat << END\n  a: b\nEND\necho two\n');
-  await expect.poll(() => consoleText(page)).toMatch(/\ntwo\s+learner/);
+  await advanceToText(page, /\ntwo\s+learner/);
   const text = (await consoleText(page)).replaceAll('learner@laptop:~', '').trim();
   expect(text.split('\n').map((line) => line.trimEnd())).toEqual([
     '$ sleep 1',
@@ -111,7 +115,7 @@ test('the lines of a paste are run one after the other, and each is shown once',
 });
 
 test('a paste of 5 MB is refused with a way on, and the world goes on', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await paste(page, 'a: b\n'.repeat(1_000_000));
   await expect(page.locator('.notice')).toContainText('the console accepts up to 64 kB');
   await run(page, 'echo still here');
@@ -119,17 +123,17 @@ test('a paste of 5 MB is refused with a way on, and the world goes on', async ({
 });
 
 test('plain text: the same console for a screen reader', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await page.getByRole('button', { name: 'Plain text' }).click();
   await page.getByLabel('Command').fill('kubectl get nodes');
-  await page.getByLabel('Command').press('Enter');
+  await untilFinished(page, () => page.getByLabel('Command').press('Enter'));
   await expect(page.getByRole('log')).toContainText(/worker-2\s+Ready/);
   // Enter ends a composition, and runs nothing.
   await page.getByLabel('Command').fill('echo 好');
   const enter = { key: 'Enter', isComposing: true, bubbles: true, cancelable: true };
   await page.getByLabel('Command').dispatchEvent('keydown', enter);
   await expect(page.getByLabel('Command')).toHaveValue('echo 好');
-  await page.getByLabel('Command').press('Enter');
+  await untilFinished(page, () => page.getByLabel('Command').press('Enter'));
   await expect(page.getByRole('log')).toContainText(/\$ echo 好\s*好/);
 });
 
@@ -144,10 +148,10 @@ test('on a phone, commands run at a tap', async ({ browser }) => {
   await page.getByRole('button', { name: 'Just look around' }).tap();
   const stage = page.locator('.stage');
   const before = await stage.boundingBox();
-  await page.getByRole('button', { name: 'kubectl apply' }).tap();
-  await expect(
-    page.locator('[data-tree]', { hasText: 'Deployment nginx-deployment' }),
-  ).toBeAttached();
+  await holdClock(page);
+  await untilFinished(page, () => page.getByRole('button', { name: 'kubectl apply' }).tap());
+  await advanceUntil(page, page.locator('[data-tree]', { hasText: 'Deployment nginx-deployment' }));
+  await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
   // Other words stand below it now; it keeps its height.
   await expect(page.getByRole('button', { name: 'kubectl delete pod' })).toBeVisible();
   expect(await stage.boundingBox()).toEqual(before);
@@ -167,10 +171,8 @@ test('on a phone, commands run at a tap', async ({ browser }) => {
 });
 
 test('what is typed goes to the console, wherever one has clicked', async ({ page }) => {
-  await openPage(page);
-  await setSpeed(page, '10');
-  const isSaid = (word: string): Promise<void> =>
-    expect.poll(() => consoleText(page)).toMatch(new RegExp(`\\n${word}\\s`));
+  await openHeld(page);
+  const isSaid = (word: string): Promise<void> => advanceToText(page, new RegExp(`\\n${word}\\s`));
   const machine = page.locator('[data-key="machine/worker-1"]').first();
   await machine.click();
   await page.keyboard.type('echo stage\n');
@@ -205,12 +207,12 @@ test('what is typed goes to the console, wherever one has clicked', async ({ pag
 });
 
 test('the console as plain text is found by what is typed, too', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await page.getByRole('button', { name: 'Plain text' }).click();
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.keyboard.type('echo typed');
   await expect(page.getByLabel('Command')).toHaveValue('echo typed');
-  await page.keyboard.press('Enter');
+  await untilFinished(page, () => page.keyboard.press('Enter'));
   await expect(page.getByRole('log')).toContainText(/\ntyped|\$ echo typed\s*typed/);
   // What is written elsewhere stays there.
   await page.getByRole('tab', { name: 'Editor' }).click();

@@ -1,7 +1,7 @@
 /** A mistake in the simulation itself: said clearly, nothing is lost, and there is a way on. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { consoleText, inClusterView, openPage, run, startCommand } from './page.ts';
+import { consoleText, inClusterView, openHeld, run, startCommand } from './page.ts';
 
 /** Whoever reads this line in a worker throws. */
 const trap = `{
@@ -19,7 +19,7 @@ test('a worker that throws: a message, the session as a file, and the last good 
     const response = await route.fetch();
     await route.fulfill({ response, body: `${trap}${await response.text()}` });
   });
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
   await startCommand(page, 'echo boom');

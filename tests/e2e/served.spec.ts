@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { collectErrors, consoleText, inClusterView, run, setSpeed } from './page.ts';
+import { advanceUntil, collectErrors, consoleText, holdClock, inClusterView, run } from './page.ts';
 
 let serving: ChildProcess | undefined;
 test.afterEach(() => serving?.kill('SIGINT'));
@@ -65,9 +65,9 @@ test('a lesson that is begun beside a served world has a world of its own', asyn
   ]);
   const heard = collectErrors(own);
   await expect(own.locator('.reader .pager')).toBeVisible();
-  await setSpeed(own, '10');
+  await holdClock(own);
   await run(own, 'kubectl run web --image=nginx');
-  await expect(inClusterView(own, /^Pod web.*Running/)).toBeAttached();
+  await advanceUntil(own, inClusterView(own, /^Pod web.*Running/));
   const pods = await fetch(`${printed.get('API')}/api/v1/namespaces/default/pods`);
   expect(await pods.json()).toMatchObject({ items: [] });
   expect(heard).toEqual([]);

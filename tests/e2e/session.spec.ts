@@ -7,12 +7,13 @@ import {
   openHeld,
   openPage,
   run,
+  untilFinished,
 } from './page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 test('a shared link opens the same history elsewhere', async ({ page, browser }) => {
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment shared --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment shared/)).toBeAttached();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -40,7 +41,7 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await page.evaluate((text) => navigator.clipboard.writeText(text), `echo ${numbers}`);
   await consoleField(page).focus();
   await page.keyboard.press('Control+v');
-  await page.keyboard.press('Enter');
+  await untilFinished(page, () => page.keyboard.press('Enter'));
   await expect.poll(() => consoleText(page)).toContain(numbers.slice(-20));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.locator('.notice')).toContainText('cut off links this long');
