@@ -1,11 +1,11 @@
-/** Who imports whom among the sources, read off their text, and where that goes in circles. */
+/** Reads the import graph from the source text, and finds its cycles. */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
 export interface Import {
-  /** The file that is imported, from the repository's root. */
+  /** The imported file, relative to the repository's root. */
   readonly path: string;
-  /** `value`: it has to be there before the importing file runs. `later`: with `import()`. */
+  /** `value` is loaded before the importing file runs. `later` is a dynamic `import()`. */
   readonly sort: 'value' | 'type' | 'later';
 }
 
@@ -13,7 +13,7 @@ const named = /^\s*(?:import|export)\s+(type\s+)?([^;'"]*?)\s*from\s*'(\.[^'?]*)
 const bare = /^\s*import\s*'(\.[^'?]*)/gm;
 const later = /\bimport\(\s*'(\.[^'?]*)/g;
 
-/** What a file imports from its repository. */
+/** Returns a file's relative imports. */
 export function importsOf(file: string): readonly Import[] {
   const text = readFileSync(file, 'utf8');
   const at = (path: string) => posix.join(posix.dirname(file), path);
@@ -31,24 +31,26 @@ export function importsOf(file: string): readonly Import[] {
   return found;
 }
 
-/** Groups of more than one that can each reach the others, the largest first (Tarjan, 1972). */
-export function circles(graph: ReadonlyMap<string, readonly string[]>): string[][] {
+/**
+ * Returns the strongly connected components with more than one file, largest first (Tarjan, 1972).
+ */
+export function findCycles(graph: ReadonlyMap<string, readonly string[]>): string[][] {
   const order = new Map<string, number>();
   const lowest = new Map<string, number>();
   const open: string[] = [];
   const found: string[][] = [];
-  const visit = (one: string): void => {
-    order.set(one, order.size);
-    let low = order.get(one) ?? 0;
-    open.push(one);
-    for (const next of graph.get(one) ?? []) {
+  const visit = (node: string): void => {
+    order.set(node, order.size);
+    let low = order.get(node) ?? 0;
+    open.push(node);
+    for (const next of graph.get(node) ?? []) {
       if (!graph.has(next)) continue;
       if (!order.has(next)) visit(next);
       if (open.includes(next)) low = Math.min(low, lowest.get(next) ?? order.get(next) ?? 0);
     }
-    lowest.set(one, low);
-    if (low === order.get(one)) found.push(open.splice(open.indexOf(one)));
+    lowest.set(node, low);
+    if (low === order.get(node)) found.push(open.splice(open.indexOf(node)));
   };
-  for (const one of graph.keys()) if (!order.has(one)) visit(one);
+  for (const node of graph.keys()) if (!order.has(node)) visit(node);
   return found.filter(({ length }) => length > 1).toSorted((a, b) => b.length - a.length);
 }

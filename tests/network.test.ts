@@ -157,7 +157,7 @@ class Cluster {
     return added.value as Namespace;
   }
 
-  /** What a command prints in a Pod (or on the machine itself), and its exit code. */
+  /** Runs a command in a Pod or on the machine, and returns its output and exit code. */
   run(machine: number, net: Namespace | undefined, line: string, ms = 60_000): string {
     const host = this.net.machines[machine]!;
     const args = line.split(' ');
@@ -203,7 +203,7 @@ function cluster() {
 it('boots only when kube-proxy can reach the API server without a Service', () => {
   const c = cluster();
   c.net.shard.runUntil(40_000);
-  // In-cluster addresses are kube-proxy's own work: it cannot begin with them.
+  // kube-proxy implements Service addresses, so it cannot use one to start.
   expect(c.net.stacks[1]!.filter.tables.chain('nat', 'KUBE-SERVICES')).toBeUndefined();
 });
 
@@ -232,7 +232,7 @@ users: [{ name: default, user: { tokenFile: /var/run/secrets/kubernetes.io/servi
       '/etc/kube-flannel/cni-conf.json',
       '/etc/cni/net.d/10-flannel.conflist',
     ]);
-    // A SYN that left before the rules were there would be remembered without translation.
+    // conntrack would remember a SYN that was sent before the rules existed, without NAT.
     c.net.shard.runUntil(c.net.shard.now + 1_000);
     logs.push(
       c.daemon(machine, flanneld, ['--ip-masq', '--kube-subnet-mgr', '--healthz-port=8081']),

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Import, circles, importsOf } from './import-graph.ts';
+import { type Import, findCycles, importsOf } from './import-graph.ts';
 
 /** The folders of the simulation, lowest first. They must be deterministic. */
 const simulation = [
@@ -89,7 +89,7 @@ describe('imports', () => {
         .map((to) => `${from} imports ${to}`),
     );
   const cycles = (counts: (one: Import) => boolean) =>
-    circles(
+    findCycles(
       new Map(
         [...imports].map(([file, all]) => [file, all.filter(counts).map(({ path }) => path)]),
       ),

@@ -1,4 +1,6 @@
-/** The recorded transcripts, and how two of them are compared: names by chance, times, addresses aside. */
+/**
+ * Parses the recorded transcripts and normalises random names, times and addresses for comparison.
+ */
 
 export interface Transcript {
   readonly command: string;
@@ -6,7 +8,7 @@ export interface Transcript {
   readonly output: string;
 }
 
-/** Reads `recorded.txt`: `$ command   # rc=N`, then all that it printed, standard error last. */
+/** Parses `recorded.txt`: `$ command   # rc=N`, then the command's stdout and stderr. */
 export function transcriptsOf(text: string): Transcript[] {
   return text
     .split(/^(?=\$ .* {3}# rc=\d+$)/m)
@@ -18,14 +20,14 @@ export function transcriptsOf(text: string): Transcript[] {
     });
 }
 
-/** What is another version's or another cluster's, and says the same. In order. */
+/** Replacements, applied in order, that adapt the recorded cluster and version to ours. */
 const recordedAsOurs: readonly (readonly [RegExp, string])[] = [
   [/\bcp1\b/g, 'control-plane'],
   [/\bw[12]\b/g, 'worker-N'],
   [/v1\.25\.0/g, 'v1.33.1'],
-  // Since 1.32: how many there were is always said.
+  // Since 1.32 the message always includes the previous replica count.
   [/(Scaled up replica set \S+) to (\d+)$/gm, '$1 from 0 to $2'],
-  // Columns that came since.
+  // Columns that were added after 1.25.
   [/STORAGECLASS( +)(REASON|AGE)/g, 'STORAGECLASS VOLUMEATTRIBUTESCLASS $2'],
   [/^(persistentvolume.*) (\d+\w+)$/gm, '$1 <unset> $2'],
   [/^(NAME +STATUS?)?NAME +COMPLETIONS/gm, 'NAME STATUS COMPLETIONS'],
@@ -37,20 +39,23 @@ const recordedAsOurs: readonly (readonly [RegExp, string])[] = [
   [/^(\S+ "[^"]+") deleted$/gm, '$1 deleted'],
 ];
 
-/** Letters of generated names, of which no word of English can be made. */
-const chance = '[bcdfghjklmnpqrstvwxz2456789]';
+/** The alphabet of generated name suffixes. */
+const randomCharacter = '[bcdfghjklmnpqrstvwxz2456789]';
 
-const both: readonly (readonly [RegExp, string])[] = [
-  // Which of two equal nodes it is, and what the registries here do not have.
+const normalisations: readonly (readonly [RegExp, string])[] = [
+  // Ignore which worker was chosen, and images that the simulated registries lack.
   [/\bworker-[12]\b/g, 'worker-N'],
   [/us-docker\S+gb-frontend:v5|quay\.io\/fluentd\S+|registry\.k8s\.io\/pause:3\.10/g, 'IMAGE'],
   [/[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}/g, 'UID'],
   [/hello-\d{8}(-\w{5})?/g, 'hello-MINUTE'],
   [/:3[0-2]\d{3}\/TCP/g, ':PORT/TCP'],
-  [new RegExp(`-${chance}{8,10}-${chance}{5}\\b`, 'g'), '-HASH-CHANCE'],
-  // A template has another hash in each version of Kubernetes; a StatefulSet's revision has not.
-  [new RegExp(`(-hash=|(?<!revision-hash=web)-)(?=[a-z]*\\d)${chance}{8,10}\\b`, 'g'), '$1HASH'],
-  [new RegExp(`-(?!proxy\\b)${chance}{5}\\b`, 'g'), '-CHANCE'],
+  [new RegExp(`-${randomCharacter}{8,10}-${randomCharacter}{5}\\b`, 'g'), '-HASH-CHANCE'],
+  // A template's hash differs between Kubernetes versions. A StatefulSet's revision does not.
+  [
+    new RegExp(`(-hash=|(?<!revision-hash=web)-)(?=[a-z]*\\d)${randomCharacter}{8,10}\\b`, 'g'),
+    '$1HASH',
+  ],
+  [new RegExp(`-(?!proxy\\b)${randomCharacter}{5}\\b`, 'g'), '-CHANCE'],
   [/\b10\.\d+\.\d+\.\d+(\/\d+)?\b/g, 'ADDRESS'],
   [/\b[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} [\d:]{8} \+0000/g, 'DATE'],
   [/\d{4}-\d\d-\d\d[T ][\d:]{8}(Z| \+0000 UTC)/g, 'DATE'],
@@ -61,7 +66,7 @@ const both: readonly (readonly [RegExp, string])[] = [
   [/ $/gm, ''],
 ];
 
-/** The kubelet of the recording was a fake: it told no events of containers. */
+/** The recording used a fake kubelet, which emitted no container events. */
 const kubeletLine =
   /^( |AGE )?(Normal|Warning) (Pulling|Pulled|Created|Started|Killing|BackOff|Failed) /;
 
@@ -69,26 +74,26 @@ const kubeletLine =
 const deprecation =
   'Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice';
 
-/** The lines to compare, in an order that chance does not change. */
+/** Returns the normalised lines, in an order that does not depend on random names. */
 export function comparable(output: string, command: string, isRecorded: boolean): string[] {
   let text = output;
   if (isRecorded) for (const [from, to] of recordedAsOurs) text = text.replace(from, to);
-  for (const [from, to] of both) text = text.replace(from, to);
+  for (const [from, to] of normalisations) text = text.replace(from, to);
   const lines = text.split('\n').filter((line) => !kubeletLine.test(line) && line !== deprecation);
-  // The order of rows, and of what happens at once, is by names of chance.
+  // The order of rows and of concurrent actions depends on random names.
   return /^kubectl (get|drain|delete|api-|auth)/.test(command) ? sortedBlocks(lines) : lines;
 }
 
-/** Rows of each table in the order of what is left of them; the head stays first. */
+/** Sorts the rows of each table, keeping the header first. */
 function sortedBlocks(lines: readonly string[]): string[] {
   const blocks = lines.join('\n').split('\n\n');
   return blocks.flatMap((block, i) => {
     const [head = '', ...rows] = block.split('\n');
     const sorted = /^[A-Z]{2}/.test(head)
-      ? [head, ...rows.sort(byUnits)]
-      : [head, ...rows].sort(byUnits);
+      ? [head, ...rows.sort(compareStrings)]
+      : [head, ...rows].sort(compareStrings);
     return i === 0 ? sorted : ['', ...sorted];
   });
 }
 
-const byUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

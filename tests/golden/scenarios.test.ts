@@ -1,6 +1,6 @@
 /**
- * The 118 recorded transcripts, told to our cluster by our kubectl. What differs stands in
- * `scenarios/differences.txt` (REWRITE=1 writes it anew), each with its reason in `reasons.ts`.
+ * Runs 118 commands that were recorded on a real cluster. The differences are listed in
+ * `scenarios/differences.txt` (REWRITE=1 updates it), each with its reason in `reasons.ts`.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -14,11 +14,11 @@ import { reasonOf } from './scenarios/reasons.ts';
 const folder = path.join(import.meta.dirname, 'scenarios');
 const recorded = transcriptsOf(readFileSync(path.join(folder, 'recorded.txt'), 'utf8'));
 
-/** Images that the simulated registries do not have: what is said of them needs no more than pause. */
+/** Images that the simulated registries lack. The pause image is enough to replace them. */
 const absent =
   /(image: "?)(us-docker\S+gb-frontend:v5|registry\.istio\S+|us-central1\S+|quay\.io\/fluentd\S+)("?)/g;
 
-/** A manifest that can run here: probes of what is absent would fail. */
+/** Returns a manifest with missing images replaced, and without the probes that would then fail. */
 function runnable(text: string): string {
   const isProbed = text.includes('online-boutique-ci');
   const images = text
@@ -27,7 +27,7 @@ function runnable(text: string): string {
   return isProbed ? images.replaceAll(/^( +)(readiness|liveness)Probe:\n(\1 .*\n)+/gm, '') : images;
 }
 
-/** What takes its time, and for how many seconds the recording, or what it needs here, then waits. */
+/** The seconds to wait after commands whose effects take time. */
 const settling: readonly (readonly [RegExp, number])[] = [
   [/apply .*job\.yaml/, 60],
   [/^kubectl (autoscale|taint|delete deploy)/, 20],
@@ -66,7 +66,7 @@ function differences(): Map<string, string> {
 describe('the recorded transcripts', () => {
   const found = differences();
 
-  it('differ from ours as they did', () => {
+  it('differ from our output only as listed in differences.txt', () => {
     const text = [...found]
       .map(([name, diff]) => `$ ${name}\n# ${reasonOf(name)}\n${diff}\n`)
       .join('');
@@ -75,10 +75,13 @@ describe('the recorded transcripts', () => {
     expect(text).toBe(readFileSync(file, 'utf8'));
   });
 
-  it('are all there', () => expect(recorded).toHaveLength(118));
+  it('number 118', () => expect(recorded).toHaveLength(118));
 
-  it.each(recorded.map(({ command }, i) => `${i + 1}. ${command}`))('%s', (name) => {
-    expect(found.has(name) ? reasonOf(name) : 'equal').not.toBe('');
-    expect(found.has(name) || reasonOf(name) === '').toBe(true);
-  });
+  it.each(recorded.map(({ command }, i) => `${i + 1}. ${command}`))(
+    '%s: matches, or has a reason for its difference',
+    (name) => {
+      expect(found.has(name) ? reasonOf(name) : 'equal').not.toBe('');
+      expect(found.has(name) || reasonOf(name) === '').toBe(true);
+    },
+  );
 });

@@ -1,16 +1,16 @@
 /**
- * A ReplicaSet's name ends in a hash of its whole template, as Go sees it. These are the names that
- * clusters of 1.32 and 1.33 gave: equal only if every default and every field is as it is there.
+ * A ReplicaSet's name ends in a hash of its Pod template. The expected names come from real 1.32
+ * and 1.33 clusters, and match only if every field and default is the same.
  */
 import { expect, it } from 'vitest';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
-const made = [
+const commands = [
   'kubectl create deployment nginx --image=nginx',
   'kubectl apply -f nginx-deployment.yaml',
   'kubectl create deployment kubernetes-bootcamp --image=gcr.io/google-samples/kubernetes-bootcamp:v1',
 ];
-const named = [
+const expectedNames = [
   'coredns-674b8bbfcf',
   'kubernetes-bootcamp-9bc58d867',
   'nginx-5869d7778c',
@@ -18,10 +18,10 @@ const named = [
   'nginx-deployment-8d94c585f',
 ];
 
-it('ReplicaSets have the names that they have on a real cluster', () => {
+it('ReplicaSets get the same names as on a real cluster', () => {
   const world = new ConsoleWorld();
   for (const line of [
-    ...made,
+    ...commands,
     'kubectl set image deployment nginx-deployment nginx=nginx:1.16.1',
   ]) {
     expect(world.script(line).stderr).toBe('');
@@ -34,5 +34,5 @@ it('ReplicaSets have the names that they have on a real cluster', () => {
       .split('\n')
       .map((name) => name.split('/')[1])
       .sort(),
-  ).toEqual(named);
+  ).toEqual(expectedNames);
 });

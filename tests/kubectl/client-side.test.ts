@@ -1,5 +1,5 @@
 /**
- * What needs no server: texts, flags, manifests made of flags, `--local` changes, output formats.
+ * Commands that need no server: help, flags, generated manifests, `--local` and output formats.
  * Each line of client-side.txt was run with the real kubectl (record-goldens.mjs).
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -44,7 +44,7 @@ function copy(from: string, to: string, rig: KubectlRig): void {
 const clean = (text: string): string =>
   text.replace(/[EW]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+ /g, 'KLOG ');
 
-describe('as the real kubectl says it', () => {
+describe('output matches the real kubectl, except for known differences', () => {
   it.each(goldens.map((golden) => [golden.line, golden] as const))('%s', (line, golden) => {
     const isServed = line.startsWith('@');
     const text = isServed ? line.slice(1) : line;
@@ -59,7 +59,7 @@ describe('as the real kubectl says it', () => {
   });
 });
 
-it('gives as its reason the line as one types it, quotes and all', () => {
+it("a request's reason is the command line, quoted as a user would type it", () => {
   const rig = new KubectlRig();
   rig.run([
     'create',

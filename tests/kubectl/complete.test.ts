@@ -1,4 +1,4 @@
-/** `kubectl __complete` and plugins: candidates as a real kubectl gave them over one world. */
+/** `kubectl __complete` and plugins. The expected candidates come from a real kubectl. */
 import { expect, it } from 'vitest';
 import { KubectlRig } from './rig.ts';
 
@@ -51,18 +51,18 @@ it.each([
   [['get', 'pods', '--name'], '--namespace :4'],
   [['get', '-w'], '-w :4'],
   [['top', ''], 'node pod :4'],
-])('%j', (words, wanted) => {
+])('completes %j to "%s"', (words, wanted) => {
   const { out, code } = rigWithPods().run(['__completeNoDesc', ...words]);
   expect([out.trim().split('\n').join(' '), code]).toEqual([wanted, 0]);
 });
 
-it('describes what it offers', () => {
+it('completions include descriptions', () => {
   const { out, err } = rigWithPods().run(['__complete', 'ro']);
   expect(out).toBe('rollout\tManage the rollout of a resource\n:4\n');
   expect(err).toBe('Completion ended with directive: ShellCompDirectiveNoFileComp\n');
 });
 
-it('lists plugins, and what is wrong with them', () => {
+it('`plugin list` lists plugins and warns about broken ones', () => {
   const rig = new KubectlRig();
   const { files } = rig.rig.machine;
   for (const place of ['/p', '/q']) files.makeDirectory(place);

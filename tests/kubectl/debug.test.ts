@@ -1,4 +1,4 @@
-/** `kubectl debug`: what it refuses, and what it sends; texts as the real kubectl 1.33 says them. */
+/** The errors and requests of `kubectl debug`. The messages come from the real kubectl 1.33. */
 import { expect, it } from 'vitest';
 import { KubectlRig } from './rig.ts';
 
@@ -52,11 +52,11 @@ it.each([
     'debug web --attach',
     'error: you must specify --container or create a new container using --image in order to attach.\n',
   ],
-])('%s', (line, err) => {
+])('`kubectl %s` fails with the real error message', (line, err) => {
   expect(rigWithPod().run(line)).toEqual({ out: '', err, code: 1 });
 });
 
-it('adds an ephemeral container by a patch', () => {
+it('adds an ephemeral container with a patch', () => {
   const rig = rigWithPod();
   rig.intercept = ({ method, path }) =>
     method === 'PATCH' && path.endsWith('/ephemeralcontainers')
@@ -85,7 +85,7 @@ it('adds an ephemeral container by a patch', () => {
   ]);
 });
 
-it('makes a Pod on a node', () => {
+it('creates a debugging Pod on a node', () => {
   const rig = rigWithPod();
   rig.intercept = ({ method, body }) =>
     method === 'POST' ? { status: 201, body: body ?? null } : undefined;
@@ -114,7 +114,7 @@ it('makes a Pod on a node', () => {
   });
 });
 
-it('copies a Pod, bare, with another image', () => {
+it('copies a Pod without its labels and probes, and changes its image', () => {
   const rig = rigWithPod();
   rig.intercept = ({ method, body }) =>
     method === 'POST' ? { status: 201, body: body ?? null } : undefined;

@@ -1,4 +1,4 @@
-/** `kubectl edit` with editors that are scripts; texts as a real kubectl said them of one world. */
+/** `kubectl edit` with scripted editors. The messages come from a real kubectl. */
 import { describe, expect, it } from 'vitest';
 import { Inbox, type Program, executable, openFiles } from '../../src/host/index.ts';
 import { editors } from '../../src/shell/commands/editor.ts';
@@ -24,7 +24,7 @@ const deployment = {
   },
 };
 
-/** A rig whose editor does the next of some changes at each start. */
+/** Creates a rig whose editor applies the next change each time it starts. */
 function rigWith(...changes: readonly ((text: string) => string)[]) {
   const rig = new KubectlRig();
   const seen: string[] = [];
@@ -57,7 +57,7 @@ const header = `# Please edit the object below. Lines beginning with a '#' will 
 `;
 
 describe('kubectl edit', () => {
-  it('patches what was changed', () => {
+  it('sends a patch with the changed fields', () => {
     const { rig, seen } = rigWith((text) => text.replace('replicas: 1', 'replicas: 2'));
     expect(rig.run('edit deploy web')).toEqual({
       out: 'deployment.apps/web edited\n',
@@ -89,8 +89,8 @@ describe('kubectl edit', () => {
       'yaml: line 11: mapping values are not allowed in this context',
     ],
     ['no kind', (text: string) => text.replace(/^kind: .*$/m, ''), 'kind not set'],
-    ['nothing', () => '', 'invalid object to validate'],
-  ])('shows the file again after %s', (_, change, problem) => {
+    ['no content', () => '', 'invalid object to validate'],
+  ])('reopens the file with an error when it has %s', (_, change, problem) => {
     const { rig, seen } = rigWith(change);
     const { out, err, code } = rig.run('edit deploy web');
     expect({ out, err: clean(err), code }).toEqual({
@@ -105,11 +105,11 @@ describe('kubectl edit', () => {
       `${header}# deployments.apps "web" was not valid:\n` +
         `# * <nil>: Invalid value: "The edited file failed validation": ${problem}\n#\n`,
     );
-    // The first try's file stays, too.
+    // The file of the first attempt is kept too.
     expect(rig.rig.machine.files.list('/tmp')).toHaveLength(2);
   });
 
-  it('shows what the server refused, and goes on with the next try', () => {
+  it("shows the server's error and accepts the next attempt", () => {
     const { rig, seen } = rigWith(
       (text) => text.replace('replicas: 1', 'replicas: -1'),
       (text) => text.replace('replicas: -1', 'replicas: 3'),
@@ -152,7 +152,7 @@ describe('kubectl edit', () => {
     );
   });
 
-  it('refuses another name', () => {
+  it('rejects a changed name', () => {
     const { rig } = rigWith((text) => text.replace('name: web\n', 'name: other\n'));
     const { err, code } = rig.run('edit deploy web');
     expect([clean(err), code]).toEqual([
@@ -175,7 +175,7 @@ describe('kubectl edit', () => {
     expect(seen[0]).toContain(`${header}apiVersion: v1\nitems:\n- apiVersion: apps/v1\n`);
   });
 
-  it('shows JSON, the patch and Windows line ends when asked to', () => {
+  it('supports -o json, --output-patch and --windows-line-endings', () => {
     const { rig, seen } = rigWith((text) => text.replace('"replicas": 1', '"replicas": 4'));
     const { out } = rig.run('edit deploy web -o json --output-patch --windows-line-endings');
     expect(seen[0]?.startsWith('{\r\n    "apiVersion": "apps/v1",\r\n')).toBe(true);
@@ -185,14 +185,14 @@ describe('kubectl edit', () => {
   it.each([
     ['/nope', 'error: there was a problem with the editor "/nope"\n'],
     ['nope', 'error: unable to launch the editor "nope"\n'],
-  ])('says that there is no editor %s', (editor, err) => {
+  ])('reports that the editor %s cannot be started', (editor, err) => {
     const { rig } = rigWith();
     rig.env = { KUBE_EDITOR: editor };
     expect(rig.run('edit deploy web')).toEqual({ out: '', err, code: 1 });
   });
 });
 
-describe('what was last applied', () => {
+describe('kubectl apply edit-last-applied', () => {
   const key = 'kubectl.kubernetes.io/last-applied-configuration';
   const { uid: _, managedFields: __, ...metadata } = deployment.metadata;
   const applied = {
@@ -205,7 +205,7 @@ describe('what was last applied', () => {
     },
   };
 
-  it('is edited by itself', () => {
+  it('patches only the annotation', () => {
     const { rig, seen } = rigWith((text) => text.replace('image: nginx', 'image: httpd'));
     rig.put(applied);
     expect(rig.run('apply edit-last-applied deploy/web').out).toBe('deployment.apps/web edited\n');
@@ -220,7 +220,7 @@ describe('what was last applied', () => {
     expect(Object.keys(patch?.body as object)).toEqual(['metadata']);
   });
 
-  it('has to be there', () => {
+  it('fails if the annotation is missing', () => {
     const { rig } = rigWith();
     expect(rig.run('apply edit-last-applied deploy/web').err).toBe(
       'error: no last-applied-configuration ' +
@@ -230,7 +230,7 @@ describe('what was last applied', () => {
   });
 });
 
-describe('an editor on the terminal', () => {
+describe('vi in the terminal', () => {
   function opened() {
     const { rig } = new KubectlRig();
     const { machine } = rig;
@@ -249,7 +249,7 @@ describe('an editor on the terminal', () => {
     return { rig, machine, stdin, process, out: () => out };
   }
 
-  it('waits for the world outside, which brings the text', () => {
+  it("waits for the page's editor to return the text, and saves it", () => {
     const { rig, machine, process } = opened();
     expect(process.isRunning).toBe(true);
     openFiles(machine).get('/tmp/x')?.push({ text: 'a: 2\n' });
@@ -258,7 +258,7 @@ describe('an editor on the terminal', () => {
     expect(openFiles(machine).size).toBe(0);
   });
 
-  it('knows some lines of ex', () => {
+  it('supports basic ex commands', () => {
     const { rig, machine, stdin, process, out } = opened();
     for (const line of [':%s/1/7/', ':2d', ':nonsense', ':wq']) stdin.push(`${line}\n`);
     rig.run(10);
@@ -266,7 +266,7 @@ describe('an editor on the terminal', () => {
     expect(out()).toBe('"/tmp/x" 2L, 10B\n:::E492: Not an editor command: nonsense\n:');
   });
 
-  it('leaves the file alone when told to', () => {
+  it('discards changes on :q!', () => {
     const { rig, machine, stdin, process } = opened();
     for (const line of [':d', ':q!']) stdin.push(`${line}\n`);
     rig.run(10);

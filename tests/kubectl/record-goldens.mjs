@@ -16,10 +16,10 @@ if (process.argv[2] === undefined) {
 }
 const kubectl = resolve(process.argv[2]);
 const home = mkdtempSync(join(tmpdir(), 'kubectl-golden-'));
-// The real one writes its own name into some texts.
+// kubectl prints its own file name in some messages, so call it through a link.
 spawnSync('ln', ['-s', kubectl, join(home, 'kubectl')]);
 
-/** The least that `run` asks for: which resources there are. */
+/** The minimal discovery data that `kubectl run` needs. */
 const resource = (name, kind) => ({
   resource: name,
   responseKind: { group: '', version: 'v1', kind },
@@ -68,7 +68,10 @@ users: [{name: t, user: {}}]
 `,
 );
 
-/** `@` before a line: there is a server. A line that begins with `[` is a JSON list of words. */
+/**
+ * Runs one line. A leading `@` means that it has a server. A line that starts with `[` is a JSON
+ * list of arguments.
+ */
 function run(line) {
   const isServed = line.startsWith('@');
   const text = isServed ? line.slice(1) : line;

@@ -1,7 +1,7 @@
 /**
- * Records what the real kubectl says of its commands and flags, as literals that our parser,
- * `--help` and completion read: `node tests/kubectl/record-help.mjs [path of kubectl]`.
- * Not run by the tests; it needs a kubectl 1.33 on the machine.
+ * Records the real kubectl's commands and flags as literals for our parser, `--help` and
+ * completion: `node tests/kubectl/record-help.mjs [path of kubectl]`. Not run by the tests. It
+ * needs kubectl 1.33.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,7 +29,7 @@ const arrays = new Set([
   'audience',
   'groups',
 ]);
-/** What a flag means when it is given without a value (pflag's NoOptDefVal). */
+/** The values of flags that are given without a value (pflag's NoOptDefVal). */
 const bare = { 'dry-run': 'unchanged', cascade: 'background', validate: 'strict' };
 
 function flagOf(head, usage) {
@@ -70,7 +70,7 @@ function flagsOf(lines) {
   return flags;
 }
 
-/** The paragraphs of a help text, by their headings. */
+/** Splits a help text into sections, by heading. */
 function sections(text) {
   const lines = text.replace(/\n$/, '').split('\n');
   const found = { long: [] };

@@ -1,6 +1,6 @@
 /**
- * A machine with kubectl on it and, at the other end of the wire, a server that stores what it is
- * given: discovery, Tables and Status errors from the kinds' own literals, and no controllers.
+ * A machine with kubectl and a fake API server. The server stores objects and serves discovery,
+ * Tables and Status errors from the kind definitions. It has no controllers.
  */
 import { storedVerbs } from '../../src/api/kinds/strategy.ts';
 import { kinds } from '../../src/api/kinds/index.ts';
@@ -24,13 +24,13 @@ clusters: [{name: test, cluster: {server: "https://10.0.0.1:6443"}}]
 users: [{name: admin, user: {token: x}}]
 `;
 
-export interface Answer {
+export interface KubectlResult {
   readonly out: string;
   readonly err: string;
   readonly code: number | undefined;
 }
 
-interface Place {
+interface ResourceTarget {
   readonly kind: Kind;
   readonly name: string | undefined;
   readonly subresource: string | undefined;
@@ -38,15 +38,15 @@ interface Place {
 
 export class KubectlRig {
   readonly rig = new ClientRig();
-  /** What the server was asked, discovery left out. */
+  /** The requests that the server received, except for discovery. */
   readonly requests: ApiRequest[] = [];
   home = '/root';
   cwd = '/root';
-  /** kubectl, with or without a web. */
+  /** The kubectl program to run, with or without internet access. */
   program: Program = kubectl;
-  /** Beside HOME. */
+  /** Environment variables in addition to HOME. */
   env: Readonly<Record<string, string>> = {};
-  /** Answers instead of the server, where it gives something. */
+  /** Overrides the server's response, unless it returns undefined. */
   intercept: (request: ApiRequest) => ApiResponse | undefined = () => undefined;
 
   constructor() {
@@ -88,8 +88,8 @@ export class KubectlRig {
     return { process, out: () => out, err: () => err };
   }
 
-  /** Runs a command to its end, or for so many simulated seconds. */
-  run(line: string | readonly string[], stdin?: string, seconds = 60): Answer {
+  /** Runs a command until it exits, for at most `seconds` of simulated time. */
+  run(line: string | readonly string[], stdin?: string, seconds = 60): KubectlResult {
     const { process, out, err } = this.start(line, stdin);
     for (let i = 0; i < seconds * 10 && process.isRunning; i += 1) this.rig.run(100);
     return { out: out(), err: err(), code: process.exitCode };
@@ -101,16 +101,16 @@ export class KubectlRig {
     this.requests.push(request);
     const own = this.intercept(request);
     if (own !== undefined) return own;
-    const place = placeOf(request.path);
-    if (place === undefined || request.query?.['watch'] !== undefined) return undefined;
-    return this.read(request, place) ?? this.write(request, place);
+    const target = parseResourcePath(request.path);
+    if (target === undefined || request.query?.['watch'] !== undefined) return undefined;
+    return this.read(request, target) ?? this.write(request, target);
   }
 
   private read(
     { method, path, query, headers }: ApiRequest,
-    place: Place,
+    target: ResourceTarget,
   ): ApiResponse | undefined {
-    const { kind, name } = place;
+    const { kind, name } = target;
     const stored = this.rig.server.objects.get(path);
     const isTable = headers?.['accept']?.includes('as=Table') === true;
     if (name !== undefined && stored === undefined && method !== 'PUT') {
@@ -142,11 +142,11 @@ export class KubectlRig {
       })
       .map(([, object]) => object)
       .filter((object) => matches(selector, object.metadata.labels))
-      .filter((object) => fields.every((field) => passes(object, field)))
+      .filter((object) => fields.every((field) => matchesField(object, field)))
       .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   }
 
-  private write(request: ApiRequest, { kind }: Place): ApiResponse | undefined {
+  private write(request: ApiRequest, { kind }: ResourceTarget): ApiResponse | undefined {
     const { method, path, body, headers, query } = request;
     const stored = this.rig.server.objects.get(path) as unknown as JsonObject | undefined;
     const isDry = query?.['dryRun'] !== undefined;
@@ -169,7 +169,7 @@ export const pathOf = (kind: Kind, namespace: string | undefined, name: string):
   `${kind.group === '' ? '/api' : `/apis/${kind.group}`}/${kind.version}` +
   `${namespace === undefined ? '' : `/namespaces/${namespace}`}/${kind.plural}/${name}`;
 
-function placeOf(path: string): Place | undefined {
+function parseResourcePath(path: string): ResourceTarget | undefined {
   const parts = path.split('/').slice(1);
   const [group, version, ...rest] = parts[0] === 'api' ? ['', ...parts.slice(1)] : parts.slice(1);
   const isNamespaced = rest[0] === 'namespaces' && rest.length > 2;
@@ -180,7 +180,7 @@ function placeOf(path: string): Place | undefined {
   return kind === undefined ? undefined : { kind, name, subresource };
 }
 
-function passes(object: ApiObject, field: string): boolean {
+function matchesField(object: ApiObject, field: string): boolean {
   const [, path = '', operator, value = ''] = /^(.*?)(!=|==?)(.*)$/.exec(field) ?? [];
   const found = path
     .split('.')

@@ -1,7 +1,7 @@
 /**
- * kubectl against the real API server of the simulation (no controllers, no nodes): every file
- * in transcripts/ is one, `$ command` and all that it prints. `REWRITE=1` writes them anew;
- * read the difference as prose before you commit it.
+ * Runs kubectl against the simulated API server, without controllers or nodes. Each file in
+ * transcripts/ lists `$ command` lines and their output. `REWRITE=1` updates them: review the diff
+ * before you commit it.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -64,13 +64,16 @@ function run(rig: Rig, line: string): string {
   return `$ ${line}   # ${process.exitCode}\n${text}`;
 }
 
-describe('transcripts', () => {
-  it.each(readdirSync(here).filter((name) => name.endsWith('.txt')))('%s', (name) => {
-    const text = readFileSync(here + name, 'utf8');
-    const rig = world();
-    const lines = [...text.matchAll(/^\$ (.*?)(?: {3}# .*)?$/gm)].map((match) => match[1] ?? '');
-    const printed = `${lines.map((line) => run(rig, line)).join('\n')}`;
-    if (isRewriting()) writeFileSync(here + name, printed);
-    expect(printed).toBe(readFileSync(here + name, 'utf8'));
-  });
+describe('kubectl transcripts', () => {
+  it.each(readdirSync(here).filter((name) => name.endsWith('.txt')))(
+    'prints the output recorded in %s',
+    (name) => {
+      const text = readFileSync(here + name, 'utf8');
+      const rig = world();
+      const lines = [...text.matchAll(/^\$ (.*?)(?: {3}# .*)?$/gm)].map((match) => match[1] ?? '');
+      const printed = `${lines.map((line) => run(rig, line)).join('\n')}`;
+      if (isRewriting()) writeFileSync(here + name, printed);
+      expect(printed).toBe(readFileSync(here + name, 'utf8'));
+    },
+  );
 });

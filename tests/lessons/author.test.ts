@@ -1,4 +1,7 @@
-/** What helps to write lessons: a new one, its translation, a draft out of what was played. */
+/**
+ * The tools for lesson authors: creating a lesson, syncing its translation, drafting a step from a
+ * session.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,18 +24,18 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('a new lesson goes into a folder of its own, never into one that is there', () => {
+it('`lesson new` creates a folder, and rejects an existing or invalid id', () => {
   createLesson(folder, 'feed-the-cat');
   expect(printed()).toContain('npx kubarium lesson check feed-the-cat --watch');
   expect(() => createLesson(folder, 'feed-the-cat')).toThrow('feed-the-cat already');
   expect(() => createLesson(folder, '../cat')).toThrow('a lesson needs an id of small letters');
 });
 
-it('par is what the solutions need when they are played', () => {
+it('par is computed by playing the solutions', () => {
   expect(parTable(loadLesson(folder, 'feed-the-cat'))).toMatch(/^one-more +1 +1 +[\d.]+ +[\d.]+$/m);
 });
 
-it('sync tells which Chinese is stale, until somebody has looked at it', () => {
+it('sync reports outdated Chinese text until it is accepted', () => {
   const english = join(folder, 'feed-the-cat/en.md');
   expect(syncLesson(folder, 'feed-the-cat', false)).toBe(true);
   writeFileSync(english, readFileSync(english, 'utf8').replace('The old ones stay', 'No one goes'));
@@ -44,23 +47,19 @@ it('sync tells which Chinese is stale, until somebody has looked at it', () => {
   expect(syncLesson(folder, 'feed-the-cat', false)).toBe(true);
 });
 
-it(
-  'the link of a finding replays its way, in the cluster where it failed',
-  { timeout: 120_000 },
-  () => {
-    const { lesson } = loadLesson(folder, 'feed-the-cat');
-    const follow = (way: string) => {
-      const link = linkOf(lesson.id, { file: 'lesson.yaml', line: 1, cause: '', way }, 5180);
-      return sessionAt(folder, new URL(link).pathname.slice(replayPath.length));
-    };
-    expect(verifySolvedSteps(follow('solutions/with-a-command'), lesson)).toEqual(['one-more']);
-    expect(follow('solutions/with-the-file/7').seed).toBe(lesson.world.seed + 7);
-    expect(() => follow('rejects/nobody')).toThrow('offers/one-more');
-  },
-);
+it("a finding's link replays its attempt with the seed that failed", { timeout: 120_000 }, () => {
+  const { lesson } = loadLesson(folder, 'feed-the-cat');
+  const follow = (way: string) => {
+    const link = linkOf(lesson.id, { file: 'lesson.yaml', line: 1, cause: '', way }, 5180);
+    return sessionAt(folder, new URL(link).pathname.slice(replayPath.length));
+  };
+  expect(verifySolvedSteps(follow('solutions/with-a-command'), lesson)).toEqual(['one-more']);
+  expect(follow('solutions/with-the-file/7').seed).toBe(lesson.world.seed + 7);
+  expect(() => follow('rejects/nobody')).toThrow('offers/one-more');
+});
 
 it(
-  'what was played becomes a solution, and what it changed becomes goals',
+  "a draft turns a session's commands into a solution and its changes into goals",
   { timeout: 120_000 },
   () => {
     const line = (at: number, text: string) =>
@@ -98,7 +97,7 @@ it(
   },
 );
 
-it('what was changed on a machine becomes a goal, too', { timeout: 120_000 }, () => {
+it('a draft turns changes on a machine into a goal', { timeout: 120_000 }, () => {
   const text = 'ssh worker-1 "swapoff -a; modprobe overlay"';
   const draft = draftStep({
     ...{ format: 'kubarium-session', version: 1, world: 'bare', seed: 1, epoch: 0, until: 40_000 },

@@ -1,4 +1,4 @@
-/** What is said of a broken cluster's file in which something is wrong. */
+/** The errors that are reported for an invalid challenge file. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
@@ -13,7 +13,7 @@ const readShipped = readerOf('lessons');
 const read = (text: string) =>
   readLesson((path) => (path === `broken/${id}.yaml` ? bytesOf(text) : readShipped(path)), id);
 
-it('the manual shows one that can be read, and its manifests are whole', () => {
+it("the manual's example challenge is valid and includes its manifests", () => {
   const { value, problems } = read(example);
   expect(problems).toEqual([]);
   expect(value?.lesson.kind).toBe('challenge');
@@ -36,9 +36,9 @@ it.each([
     '  - {do: power-off, machine: worker-1}\n  - kubectl expose',
     'nobody knows how long the command before it takes',
   ],
-])('%s → %s', (old, by, cause) => {
+])('replacing %j with %j is reported as an error', (old, by, cause) => {
   expect(example).toContain(old);
-  const said = read(example.replace(old, () => by)).problems.map((each) => formatProblem(each));
-  expect(said.join('\n')).toContain(cause);
-  expect(said[0]).toMatch(/^broken\/nobody-opens\.yaml:\d+: /);
+  const messages = read(example.replace(old, () => by)).problems.map((each) => formatProblem(each));
+  expect(messages.join('\n')).toContain(cause);
+  expect(messages[0]).toMatch(/^broken\/nobody-opens\.yaml:\d+: /);
 });

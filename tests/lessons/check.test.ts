@@ -1,16 +1,23 @@
-/** What `lesson check` finds in lessons that do not work. */
+/** The problems that `lesson check` finds in faulty lessons. */
 import { describe, expect, it } from 'vitest';
 import { checkLesson } from '../../src/lesson/check/check.ts';
 import { Findings } from '../../src/lesson/check/findings.ts';
 import { playLesson } from '../../src/lesson/check/play.ts';
 import { type Problem, formatProblem, readLesson } from '../../src/lesson/read/index.ts';
-import { broken, type Changes, readSample, sample, textAt, withFile } from './fixture.ts';
+import {
+  sampleWithChanges,
+  type Changes,
+  readSample,
+  sample,
+  textAt,
+  withFile,
+} from './fixture.ts';
 
-const told = (problems: readonly Problem[]): string[] =>
+const formatProblems = (problems: readonly Problem[]): string[] =>
   problems.map((problem) => formatProblem(problem).replace(`${sample}/`, ''));
 
-it('finds nothing in a good one', { timeout: 600_000 }, () => {
-  // Mutants are for the tests of the gates.
+it('reports no problems in a valid lesson', { timeout: 600_000 }, () => {
+  // gates.test.ts covers mutants.
   const options = { seeds: 0, hasMutants: false };
   expect(checkLesson(readSample, sample, options)).toEqual({
     problems: [],
@@ -20,7 +27,7 @@ it('finds nothing in a good one', { timeout: 600_000 }, () => {
 });
 
 const free = "'pods.filter(p, size(p.metadata.ownerReferences) > 0)'";
-const mistakes: readonly (readonly [string, string, string, string])[] = [
+const invalidEdits: readonly (readonly [string, string, string, string])[] = [
   ['lesson.yaml', 'nodes-1', 'two-nodes', 'there is no world "two-nodes"'],
   [
     'lesson.yaml',
@@ -104,40 +111,44 @@ const mistakes: readonly (readonly [string, string, string, string])[] = [
   ],
 ];
 
-describe('before it plays it finds', () => {
-  it.each(mistakes)('%s: %#', (file, old, by, cause) => {
-    const { read, lines } = broken(file, [[old, by]]);
-    const said = told(checkLesson(read, sample).problems);
-    expect(said).toEqual([expect.stringContaining(`${file}:${lines[0]}: ${cause}`)]);
+describe('before playing, the checker reports', () => {
+  it.each(invalidEdits)('an error in %s (case %#)', (file, old, by, cause) => {
+    const { read, lines } = sampleWithChanges(file, [[old, by]]);
+    const messages = formatProblems(checkLesson(read, sample).problems);
+    expect(messages).toEqual([expect.stringContaining(`${file}:${lines[0]}: ${cause}`)]);
   });
-  it('an id that a broken cluster has', () => {
+  it('a lesson id that a challenge already uses', () => {
     const read = (path: string) =>
       path === `broken/${sample}.yaml` ? new Uint8Array() : readSample(path);
-    expect(told(checkLesson(read, sample).problems)).toEqual([
+    expect(formatProblems(checkLesson(read, sample).problems)).toEqual([
       expect.stringContaining('this lesson would hide it'),
     ]);
   });
-  it('too few solutions and wrong ways', () => {
+  it('too few solutions and wrong attempts', () => {
     const text = textAt(`${sample}/lesson.yaml`);
     const few = text
       .replace(/ {2}by-patch:\n.*\n.*\n/, '')
       .replace(/ {2}removed-everything:\n.*\n/, '');
-    expect(told(checkLesson(withFile('lesson.yaml', few), sample).problems)).toEqual([
+    expect(formatProblems(checkLesson(withFile('lesson.yaml', few), sample).problems)).toEqual([
       'lesson.yaml:35: a lesson needs 2 solutions, this one has 1',
       'lesson.yaml:39: a lesson needs 3 wrong ways, this one has 2',
     ]);
   });
 });
 
-interface Ways {
+interface AttemptNames {
   readonly solutions?: readonly string[];
   readonly rejects?: readonly string[];
 }
 
-/** What is said of the sample with something broken when some of its ways are played. */
-function play(changes: Changes, { solutions, rejects }: Ways = {}, file = 'lesson.yaml'): string[] {
-  const { value, problems: mistakes } = readLesson(broken(file, changes).read, sample);
-  if (value === undefined) throw new Error(told(mistakes).join('\n'));
+/** Plays some attempts of a changed sample lesson, and returns the problems found. */
+function play(
+  changes: Changes,
+  { solutions, rejects }: AttemptNames = {},
+  file = 'lesson.yaml',
+): string[] {
+  const { value, problems: mistakes } = readLesson(sampleWithChanges(file, changes).read, sample);
+  if (value === undefined) throw new Error(formatProblems(mistakes).join('\n'));
   const { proofs } = value;
   const findings = new Findings();
   const some = {
@@ -147,7 +158,7 @@ function play(changes: Changes, { solutions, rejects }: Ways = {}, file = 'lesso
   };
   const options = { seeds: 0, hasMutants: false };
   playLesson({ ...value, proofs: some }, findings, options);
-  return told(findings.found);
+  return formatProblems(findings.found);
 }
 
 const only = <Way>(
@@ -157,16 +168,16 @@ const only = <Way>(
 
 const labelsDiffer = 'deploy["shop"].metadata.labels != start.deploy["shop"].metadata.labels';
 
-describe('when it plays it finds', { timeout: 600_000 }, () => {
-  it('ways that do not lead where they should', () => {
-    const said = play([
+describe('while playing, the checker reports', { timeout: 600_000 }, () => {
+  it('solutions that fail and wrong attempts that succeed', () => {
+    const messages = play([
       ["two: 'size(pods) == 2'", "two: 'size(pods) >= 2'"],
       [labelsDiffer, 'size(pods) == 2'],
       ['kubectl delete pod {walker}', 'kubectl get pod {walker} -o jsonpath={.kind}'],
       ['fails: [it-runs-alone], hint: deleted-it', 'fails: [two-again], hint: deleted-it'],
       ["'kubectl delete deploy shop', 'kubectl delete pod --all'", "'kubectl delete pod {walker}'"],
     ]);
-    expect(said).toEqual([
+    expect(messages).toEqual([
       'lesson.yaml:26: hint "wrong-labels" comes by itself in solution "by-label"',
       'lesson.yaml:14: two options of "how-many" come true: "two" and "three"',
       'lesson.yaml:26: hint "wrong-labels" comes by itself in solution "by-patch"',
@@ -178,8 +189,8 @@ describe('when it plays it finds', { timeout: 600_000 }, () => {
     ]);
   });
 
-  it('actions that cannot be done, hints that do not come', () => {
-    const said = play(
+  it('actions that cannot run and hints that do not appear', () => {
+    const messages = play(
       [
         ['kubectl delete pod {shop}', 'kubectl delete pod {walker}'],
         ['kubectl label deploy shop app=free', 'kubectl get pods -w'],
@@ -187,15 +198,15 @@ describe('when it plays it finds', { timeout: 600_000 }, () => {
       ],
       { solutions: ['by-label'] },
     );
-    expect(said).toEqual([
+    expect(messages).toEqual([
       'lesson.yaml:44: nothing is called {walker} at this moment',
       'lesson.yaml:46: this does not come to its end: write `# ^C after 10s` behind it',
       'lesson.yaml:48: the wrong way "removed-everything" does not get hint "all-gone"',
     ]);
   });
 
-  it('commands in the words that do not work where they are offered', () => {
-    const said = play(
+  it('commands in the text that fail in their step', () => {
+    const messages = play(
       [
         ['kubectl label pod {shop} app=free --overwrite', 'kubctl get pods'],
         [
@@ -207,22 +218,22 @@ describe('when it plays it finds', { timeout: 600_000 }, () => {
       { solutions: ['by-label'], rejects: ['removed-everything'] },
       'en.md',
     );
-    expect(said).toEqual([
+    expect(messages).toEqual([
       'en.md:65: `kubectl apply -f shop.yaml` prints: error: the path "shop.yaml" does not exist',
       'en.md:5: `kubctl get pods` prints: -bash: kubctl: command not found',
       'en.md:56: `kubectl label pod shop app=x` prints: Error from server (NotFound): pods "shop" not found',
     ]);
   });
 
-  it('an answer that depends on the way', () => {
-    const said = play(
+  it('a prediction whose answer depends on the solution', () => {
+    const messages = play(
       [
         ["two: 'size(pods) == 2'", `two: '"app" in walker.metadata.labels'`],
         ["three: 'size(pods) == 3'", `three: '!("app" in walker.metadata.labels)'`],
       ],
       { rejects: [] },
     );
-    expect(said).toEqual([
+    expect(messages).toEqual([
       'lesson.yaml:14: of "how-many" "three" comes true in "by-patch", "two" in the first solution',
     ]);
   });
@@ -240,7 +251,7 @@ describe('when it plays it finds', { timeout: 600_000 }, () => {
       '12: step "let-it-go" is solved when it begins',
     ],
     [
-      'a step that needs nothing but time',
+      'a step that is solved by waiting',
       [
         ["cel: 'pods.exists", "cel: 'size(pods) < 9 || pods.exists"],
         ['deploy["shop"].status.readyReplicas == 2', 'size(deployments) == 1'],
@@ -248,21 +259,21 @@ describe('when it plays it finds', { timeout: 600_000 }, () => {
       '12: step "let-it-go" is solved by waiting',
     ],
     [
-      'a question that nothing answers',
+      'a prediction with no true option',
       [["three: 'size(pods) == 3'", "three: 'size(pods) == 4'"]],
       '14: no option of "how-many" comes true in solution "by-label"',
     ],
     [
-      'a question that nobody can answer',
+      'a prediction that closes before the learner can guess',
       [["done: 'size(pods", "done: 'size(pods) == 2 || size(pods"]],
       '15: this is true before anything is done: nobody could guess any more',
     ],
     [
-      'a question that never closes',
+      'a prediction that never closes',
       [["done: 'size(pods", "done: 'size(pods) > 7 && size(pods"]],
       '15: "done" of prediction "how-many" does not become true in "by-label"',
     ],
-  ])('%s', (_what, changes, said) => {
-    expect(play(changes, first)).toEqual([`lesson.yaml:${said}`]);
+  ])('%s', (_what, changes, messages) => {
+    expect(play(changes, first)).toEqual([`lesson.yaml:${messages}`]);
   });
 });

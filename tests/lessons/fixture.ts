@@ -1,4 +1,4 @@
-/** The sample lesson in tests/fixtures, whole or with something broken. */
+/** The sample lesson in tests/fixtures, and helpers that change it. */
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import type { ReadFile } from '../../src/lesson/read/index.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
@@ -8,7 +8,7 @@ export const readSample = readerOf('tests/fixtures/lessons');
 
 export const textAt = (path: string): string => new TextDecoder().decode(readSample(path));
 
-/** The sample with another text for one of its files. */
+/** Returns a reader for the sample with one file replaced. */
 export const withFile =
   (file: string, content: string | Uint8Array | undefined): ReadFile =>
   (path) => {
@@ -16,11 +16,17 @@ export const withFile =
     return typeof content === 'string' ? bytesOf(content) : content;
   };
 
-/** Pieces of a file, and what stands there instead. */
+/** Pairs of text to find in a file and its replacement. */
 export type Changes = readonly (readonly [old: string, by: string])[];
 
-/** The sample with pieces of a file replaced, and the lines in which they were. */
-export function broken(file: string, changes: Changes): { read: ReadFile; lines: number[] } {
+/**
+ * Returns a reader for the sample with parts of a file replaced, and the line numbers of those
+ * parts.
+ */
+export function sampleWithChanges(
+  file: string,
+  changes: Changes,
+): { read: ReadFile; lines: number[] } {
   const whole = textAt(`${sample}/${file}`);
   const lines = changes.map(([old]) => {
     if (!whole.includes(old)) throw new Error(`${file} has no ${old}`);

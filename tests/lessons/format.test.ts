@@ -1,4 +1,4 @@
-/** The reference of lessons has every key that their reader knows, and no other. */
+/** The lesson reference documents exactly the keys that the parser accepts. */
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { bytesOf } from '../../src/kernel/bytes.ts';
@@ -7,15 +7,15 @@ import { YamlPart } from '../../src/lesson/read/yaml-part.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('lessons/FORMAT.md says what can be written', () => {
+it('lessons/FORMAT.md is a valid lesson and lists every key', () => {
   const manual = readFileSync('lessons/FORMAT.md', 'utf8');
   const yaml = /^```yaml\n(.*?)^```/ms.exec(manual)?.[1] ?? '';
   const shown = /^````markdown\n(.*?)^````/ms.exec(manual)?.[1] ?? '';
-  // Of several goals and hints one is shown: the others are said in the same way.
+  // The reference shows the text of only one goal and hint, so add the others.
   const ids = (what: RegExp): string[] => [...yaml.matchAll(what)].map(([, id = '']) => id);
-  const said = (kind: string, id: string): string => `### ${kind} ${id}\n\nSaid.\n\n`;
+  const section = (kind: string, id: string): string => `### ${kind} ${id}\n\nSaid.\n\n`;
   const goals = ids(/^ {6}- \{id: ([\w-]+), (?!when)(?=\w+:)/gm).slice(1);
-  const others = [...goals.map((id) => said('goal', id)), said('hint', 'too-many')].join('');
+  const others = [...goals.map((id) => section('goal', id)), section('hint', 'too-many')].join('');
   const words = shown.replace('### done', `${others}### done`);
   const files: Record<string, string> = {
     'lesson.yaml': yaml,

@@ -1,4 +1,4 @@
-/** The gates that look at mutants, translations, further clusters and the form of the words. */
+/** The gates that check mutants, translations, other seeds and the lesson's text. */
 import { describe, expect, it } from 'vitest';
 import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
 import { isInBuiltInCourse } from '../../src/lesson/check/built-in.ts';
@@ -32,22 +32,22 @@ const term = (en: string, zh: string): string =>
   JSON.stringify({ en: { name: en, definition: 'Said.' }, zh: { name: zh, definition: '定义。' } });
 
 /** A glossary, and two lessons that can be required: `later` requires `basics`, which introduces "node". */
-const besideIt: Record<string, string> = {
+const otherFiles: Record<string, string> = {
   'glossary.yaml': `pod: ${term('Pod', 'Pod')}\nnode: ${term('node', '节点')}`,
 };
 for (const [name, text] of Object.entries(templateFiles('basics'))) {
-  besideIt[`basics/${name}`] = text
+  otherFiles[`basics/${name}`] = text
     .replace('You did not', 'A **node** is in `kubectl get nodes`. You did not')
     .replace('你没有', '**节点**。`kubectl get nodes`。你没有');
 }
 for (const [name, text] of Object.entries(templateFiles('later'))) {
-  besideIt[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
+  otherFiles[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
 }
 const builtIn = { seeds: 0, hasMutants: true, isBuiltIn: true };
 
-/** What `lesson new` writes, with pieces replaced. */
+/** Returns a reader for the files of `lesson new`, with parts replaced. */
 function lesson(changes: Changes = [], lock?: unknown): ReadFile {
-  const files: Record<string, string> = { ...templateFiles(id), ...besideIt };
+  const files: Record<string, string> = { ...templateFiles(id), ...otherFiles };
   for (const [file, old, by] of changes) {
     const text = files[file] ?? '';
     if (!text.includes(old)) throw new Error(`${file} has no ${old}`);
@@ -62,57 +62,63 @@ function lesson(changes: Changes = [], lock?: unknown): ReadFile {
 
 const sourceOf = (read: ReadFile): LessonSource => readLesson(read, id).value as LessonSource;
 
-const said = (findings: readonly Finding[]): string[] =>
+const formatFindings = (findings: readonly Finding[]): string[] =>
   findings.map(({ gate = '', file, cause }) => `${gate} ${file.replace(`${id}/`, '')}: ${cause}`);
 
-const seen: StepResult = {
+const unsolved: StepResult = {
   ...{ at: 0, isSolved: false, isOpen: true, printed: '', isFresh: true },
   ...{ missed: [], advised: [], outcomes: [], names: [], changes: undefined },
 };
 
-const nothing: PlayResults = { solutions: new Map(), attempts: new Map(), twins: new Map() };
+const noResults: PlayResults = { solutions: new Map(), attempts: new Map(), twins: new Map() };
 
-/** What all gates together say of plays that are made up: one that is no longer asked is missed here. */
-function judged(source: LessonSource, plays: Partial<PlayResults>): readonly Finding[] {
+/**
+ * Runs all gates together on made-up results, so that a gate that is no longer called fails a test.
+ */
+function runGates(source: LessonSource, plays: Partial<PlayResults>): readonly Finding[] {
   const findings = new Findings();
-  checkPlays(source, { ...nothing, ...plays }, findings, true);
+  checkPlays(source, { ...noResults, ...plays }, findings, true);
   return findings.all;
 }
 
-it('a new lesson passes all of them', { timeout: 300_000 }, () => {
-  expect(said(checkLesson(lesson(), id, builtIn).problems)).toEqual([]);
+it('a new lesson passes all gates', { timeout: 300_000 }, () => {
+  expect(formatFindings(checkLesson(lesson(), id, builtIn).problems)).toEqual([]);
 });
 
-it('G13: a last step that Apply solves', { timeout: 300_000 }, () => {
+it('G13 reports a last step that Apply solves', { timeout: 300_000 }, () => {
   const setup = `setup: {run: ['sed -i "s/replicas: 2/replicas: 3/" web.yaml']}`;
   const read = lesson([
     ['lesson.yaml', '  - id: one-more\n', `  - id: one-more\n    ${setup}\n    open: web.yaml\n`],
   ]);
-  expect(said(checkLesson(read, id, { ...builtIn, hasMutants: false }).problems)).toEqual([
-    'G13 lesson.yaml: the last step "one-more" is solved by clicking its buttons or Apply',
-  ]);
+  expect(formatFindings(checkLesson(read, id, { ...builtIn, hasMutants: false }).problems)).toEqual(
+    ['G13 lesson.yaml: the last step "one-more" is solved by clicking its buttons or Apply'],
+  );
 });
 
-it('G4, G9: a goal that looks away, a hint that never comes', { timeout: 300_000 }, () => {
-  const read = lesson([
-    // Four will do, though the text says three.
-    [
-      'lesson.yaml',
-      'spec: {replicas: 3}, status: {readyReplicas: 3}',
-      'status: {readyReplicas: 3}',
-    ],
-    ['lesson.yaml', 'replicas=5', 'replicas=1'],
-    ['lesson.yaml', "replicas > 3'", "replicas < 2'"],
-    ['lesson.yaml', '[three-ready], hint: too', '[three-ready, old-ones-stay], hint: too'],
-    ['lesson.yaml', '{id: one-number}', "{id: never, when: 'size(nodes) == 0'}"],
-    ['en.md', 'hint one-number', 'hint never'],
-    ['zh-CN.md', 'hint one-number', 'hint never'],
-  ]);
-  expect(said(checkLesson(read, id).problems)).toEqual([
-    expect.stringMatching(/^G4 lesson.yaml: step "one-more" is solved .* --replicas=4`/),
-    expect.stringMatching(/^G9 lesson.yaml: no wrong way gets hint "never"/),
-  ]);
-});
+it(
+  'G4 and G9 report a goal that is too lax and a hint that never appears',
+  { timeout: 300_000 },
+  () => {
+    const read = lesson([
+      // The goal now accepts four replicas, although the text says three.
+      [
+        'lesson.yaml',
+        'spec: {replicas: 3}, status: {readyReplicas: 3}',
+        'status: {readyReplicas: 3}',
+      ],
+      ['lesson.yaml', 'replicas=5', 'replicas=1'],
+      ['lesson.yaml', "replicas > 3'", "replicas < 2'"],
+      ['lesson.yaml', '[three-ready], hint: too', '[three-ready, old-ones-stay], hint: too'],
+      ['lesson.yaml', '{id: one-number}', "{id: never, when: 'size(nodes) == 0'}"],
+      ['en.md', 'hint one-number', 'hint never'],
+      ['zh-CN.md', 'hint one-number', 'hint never'],
+    ]);
+    expect(formatFindings(checkLesson(read, id).problems)).toEqual([
+      expect.stringMatching(/^G4 lesson.yaml: step "one-more" is solved .* --replicas=4`/),
+      expect.stringMatching(/^G9 lesson.yaml: no wrong way gets hint "never"/),
+    ]);
+  },
+);
 
 describe('without playing', () => {
   const inBoth = (old: string, by: string): Changes => [
@@ -123,10 +129,10 @@ describe('without playing', () => {
     const [read, findings] = [lesson(changes), new Findings()];
     checkOwnTask(sourceOf(read), findings);
     checkIntroduced(read, sourceOf(read), findings);
-    return said(findings.all);
+    return formatFindings(findings.all);
   };
 
-  it('G13: a button that changes something in the last step or its hints; no recap', () => {
+  it('G13 reports a button that changes the cluster in the last step, and a missing recap', () => {
     const hint = (command: string) =>
       inBoth('### hint too-many\n', `### hint too-many\n\n\`\`\`\n${command}\n\`\`\`\n`);
     expect(staticGates(hint('kubectl get pods'))).toEqual([]);
@@ -140,7 +146,7 @@ describe('without playing', () => {
     ]);
   });
 
-  it('G14: a term or a command that only a hint, or a lesson that is not required, introduces', () => {
+  it('G14 reports a term or command that only a hint or an unrequired lesson introduces', () => {
     const needs: Changes = [
       ['en.md', 'Three Pods are ready', 'Three Pods are ready on the nodes'],
       ['zh-CN.md', '三个 Pod 都已就绪', '节点上的三个 Pod 都已就绪'],
@@ -161,7 +167,7 @@ describe('without playing', () => {
     expect(staticGates([...needs, requires])).toEqual([]);
   });
 
-  it('G13 and G14 hold for every lesson of the courses that ship, and for no other', () => {
+  it('G13 and G14 apply only to the lessons of built-in courses', () => {
     const [read, { courses }] = [readerOf('lessons'), contentsOf('lessons')];
     const ids = courses.flatMap((each) => readCourse(read, each).value?.lessons ?? []);
     expect(ids.length).toBeGreaterThan(13);
@@ -169,10 +175,10 @@ describe('without playing', () => {
     expect(isInBuiltInCourse(read, courses, 'open-all-night')).toBe(false);
   });
 
-  it('G7: Chinese that is older than its English', () => {
+  it('G7 reports Chinese text that is older than its English', () => {
     const { lock } = compareLanguages(lesson(), id);
     const newer = lesson([['en.md', 'They stay', 'They do stay']], lock);
-    expect(said(checkLesson(newer, id).problems)).toEqual([
+    expect(formatFindings(checkLesson(newer, id).problems)).toEqual([
       `G7 zh-CN.md: "one-more/predict what-becomes-of-the-old" was written for another English text: npx kubarium lesson sync ${id}`,
     ]);
     const both = lesson(
@@ -183,13 +189,13 @@ describe('without playing', () => {
       lock,
     );
     expect(compareLanguages(both, id).stale).toEqual([]);
-    // But until the lock knows both, the next change of the English would go unseen.
+    // The lock must be updated too, or the next change to the English would be missed.
     expect(lockProblem(both, id)?.cause).toContain('what-becomes-of-the-old');
     expect(lockProblem(lesson(), id)?.cause).toContain('"title"');
     expect(lockProblem(lesson([], lock), id)).toBeUndefined();
   });
 
-  it('G8: a number that is needed and not said', () => {
+  it('G8 reports a required number that the text does not mention', () => {
     const source = sourceOf(
       lesson([
         ['en.md', 'you want three', 'you want more'],
@@ -197,52 +203,52 @@ describe('without playing', () => {
       ]),
     );
     const mutants = mutantsOf(source);
-    const ways = new Map(mutants.map(({ attempt: way }) => [attemptKey(way), seen]));
-    const found = judged(source, { attempts: ways });
-    expect(said(found)).toContainEqual(
+    const attempts = new Map(mutants.map(({ attempt: way }) => [attemptKey(way), unsolved]));
+    const found = runGates(source, { attempts: attempts });
+    expect(formatFindings(found)).toContainEqual(
       expect.stringMatching(/^G8 en.md: step "one-more" is not solved without "3", and the text/),
     );
-    expect(said(found).filter((line) => line.includes('zh-CN'))).toEqual([]);
+    expect(formatFindings(found).filter((line) => line.includes('zh-CN'))).toEqual([]);
   });
 
-  it('G9: a goal that nobody misses', () => {
-    expect(said(judged(sourceOf(lesson()), {}))).toContainEqual(
+  it('G9 reports a goal that no wrong attempt misses', () => {
+    expect(formatFindings(runGates(sourceOf(lesson()), {}))).toContainEqual(
       expect.stringMatching(/^G9 lesson.yaml: no wrong way misses goal "old-ones-stay"/),
     );
   });
 
-  it('G10: a cluster in which it does not work; two histories of one cluster', () => {
+  it('G10 reports a seed that fails, and a seed with two different histories', () => {
     const solutions = new Map([
       [
         'with-a-command, seed + 2',
         new Map([
-          ['one-more read', seen],
-          ['one-more acted', { ...seen, missed: ['three-ready'] }],
+          ['one-more read', unsolved],
+          ['one-more acted', { ...unsolved, missed: ['three-ready'] }],
         ]),
       ],
     ]);
     const twins = new Map([['with-the-file, seed + 3', ['a', 'b']] as const]);
-    const found = judged(sourceOf(lesson()), { solutions, twins });
+    const found = runGates(sourceOf(lesson()), { solutions, twins });
     expect(found.map(({ way }) => way)).toEqual([
       'solutions/with-the-file/3',
       'solutions/with-a-command/2',
     ]);
-    expect(said(found)).toEqual([
+    expect(formatFindings(found)).toEqual([
       'G10 lesson.yaml: solution "with-the-file, seed + 3" was played twice, and its histories differ',
       'G10 lesson.yaml: solution "with-a-command, seed + 2" does not solve "one-more": not met: three-ready',
     ]);
   });
 
-  it('G11: a name in the text that nothing has', () => {
+  it('G11 reports a name in the text that matches no object', () => {
     const source = sourceOf(lesson([['en.md', 'keeps two Pods', 'keeps `{one}`']]));
-    const solutions = new Map([['with-a-command', new Map([['one-more begun', seen]])]]);
-    const found = judged(source, { solutions });
-    expect(said(found)).toEqual(['G11 en.md: nothing is called {one} when this is read']);
+    const solutions = new Map([['with-a-command', new Map([['one-more begun', unsolved]])]]);
+    const found = runGates(source, { solutions });
+    expect(formatFindings(found)).toEqual(['G11 en.md: nothing is called {one} when this is read']);
   });
 
-  it('G12: Chinese that is set like English', () => {
+  it('G12 reports Chinese text with English punctuation and spacing', () => {
     const read = lesson([['zh-CN.md', '而你需要三个', '那么,您要3个']]);
-    const problems = said(checkLesson(read, id).problems);
+    const problems = formatFindings(checkLesson(read, id).problems);
     expect(problems.every((line) => line.startsWith('G12 zh-CN.md: '))).toBe(true);
     expect(problems).toHaveLength(3);
   });
@@ -250,49 +256,53 @@ describe('without playing', () => {
   it.each([
     [[['lesson.yaml', 'minutes: 3', 'minutes: 1']], 'it takes at least 2 minutes, not 1'],
     [[['en.md', 'You did not create', 'Read on. '.repeat(1600)]], 'minutes: 15 are the most'],
-  ] as const)('G12: more time than people have: %#', (changes, cause) => {
-    const sights = new Map([
-      ['one-more read', seen],
-      ['one-more foreseen', { ...seen, at: 60_000 }],
+  ] as const)('G12 reports a lesson that takes too long (case %#)', (changes, cause) => {
+    const results = new Map([
+      ['one-more read', unsolved],
+      ['one-more foreseen', { ...unsolved, at: 60_000 }],
     ]);
-    const solutions = new Map([['with-a-command', sights]]);
-    const found = judged(sourceOf(lesson(changes)), { solutions }).filter(
+    const solutions = new Map([['with-a-command', results]]);
+    const found = runGates(sourceOf(lesson(changes)), { solutions }).filter(
       ({ gate }) => gate === 'G12',
     );
-    expect(said(found)).toEqual([expect.stringContaining(cause)]);
+    expect(formatFindings(found)).toEqual([expect.stringContaining(cause)]);
   });
 
-  it('a waiver silences one finding, and is told when there is none', () => {
+  it('a waiver suppresses one finding, and an unused waiver is reported', () => {
     const place = { file: 'lesson.yaml', line: 1 };
     const waiver = { place, reason: 'Any number will do.' };
     const findings = new Findings({ 'G4 one-more/one-more': waiver, 'G9 hint x': waiver });
     findings.report('G4', place, 'solved', 'one-more/one-more');
     findings.checkWaivers();
-    expect(said(findings.all)).toEqual([
+    expect(formatFindings(findings.all)).toEqual([
       ' lesson.yaml: there is nothing to waive for "G9 hint x": take it out',
     ]);
   });
 });
 
 it(
-  'G10 plays further clusters; shared worlds give the verdicts of new ones',
+  'G10 plays other seeds, and shared worlds give the same results as new ones',
   { timeout: 300_000 },
   () => {
     const source = sourceOf(lesson());
     const rejects = Object.values(source.proofs.rejects).map((each) => rejectAttempt(source, each));
-    const ways: Attempt[] = [...rejects, ...mutantsOf(source).map(({ attempt: way }) => way)];
-    const plays = playAll(source, ways, 3, noCache);
+    const attempts: Attempt[] = [...rejects, ...mutantsOf(source).map(({ attempt: way }) => way)];
+    const plays = playAll(source, attempts, 3, noCache);
     expect([...plays.solutions.keys()]).toEqual([
       ...['with-a-command', 'with-the-file', 'with-a-command, seed + 2'],
     ]);
     const [hashes = []] = plays.twins.values();
     expect(new Set(hashes).size).toBe(1);
     expect(hashes).toHaveLength(2);
-    const verdict = (look: StepResult | undefined) => [look?.isSolved, look?.missed, look?.advised];
-    // Every second one: the first has a new world anyway.
-    for (const way of ways.filter((_, i) => i % 2 === 1)) {
-      const [tape] = playAttempts(source, [way]);
-      const alone = tape && replayRecording(tape, source.lesson).get(attemptKey(way));
+    const verdict = (result: StepResult | undefined) => [
+      result?.isSolved,
+      result?.missed,
+      result?.advised,
+    ];
+    // Check every second attempt. The first has a new world anyway.
+    for (const way of attempts.filter((_, i) => i % 2 === 1)) {
+      const [recording] = playAttempts(source, [way]);
+      const alone = recording && replayRecording(recording, source.lesson).get(attemptKey(way));
       expect(verdict(plays.attempts.get(attemptKey(way)))).toEqual(verdict(alone));
     }
   },

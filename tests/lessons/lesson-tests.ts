@@ -11,13 +11,13 @@ import { formatProblem } from '../../src/lesson/read/index.ts';
 import { shardOf } from '../shards.ts';
 
 /**
- * The built checker, which is faster than its source and keeps its plays. There is one thread for
- * each Vitest worker, which waits for it. Test files share it: a new one is slow for ten seconds.
+ * The thread of the built checker, which is faster than the source and caches its results. Each
+ * Vitest worker has one. Test files share it, because a new thread is slow for ten seconds.
  */
 let thread: Worker | undefined;
 
 async function startThread(): Promise<Worker> {
-  // It builds dist-node if that is out of date, and prints its usage.
+  // This rebuilds dist-node if it is out of date.
   await promisify(execFile)(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
   const worker = new Worker('./dist-node/lesson-thread.js', { execArgv: [] });
   worker.unref();
@@ -40,12 +40,16 @@ async function check(id: string): Promise<TimedVerdict> {
 export function testLessons(testFile: string): void {
   const { lessons, broken } = contentsOf('lessons');
   describe('lesson check', () => {
-    it.each(shardOf(testFile, [...lessons, ...broken]))('%s', { timeout: 600_000 }, async (id) => {
-      const { problems } = await check(id);
-      const lines = problems.map(
-        (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
-      );
-      expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
-    });
+    it.each(shardOf(testFile, [...lessons, ...broken]))(
+      '%s has no problems',
+      { timeout: 600_000 },
+      async (id) => {
+        const { problems } = await check(id);
+        const lines = problems.map(
+          (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
+        );
+        expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
+      },
+    );
   });
 }

@@ -1,4 +1,6 @@
-/** What goals can see beside API objects, step setups and question-only steps: each on a real cluster. */
+/**
+ * Tests, on a simulated cluster, what goals can see besides API objects, and question-only steps.
+ */
 import { describe, expect, it } from 'vitest';
 import { Learner } from '../../src/lesson/check/learner.ts';
 import { replayRecording } from '../../src/lesson/check/recording.ts';
@@ -14,7 +16,10 @@ function lessonOf(steps, setup = {}) {
   return lesson;
 }
 
-/** Begins a step with these goals, and one that keeps it open. `after` returns the goals that are met. */
+/**
+ * Starts a step with these goals, plus one that is never met. `after` returns the goals that are
+ * met.
+ */
 function begin(conditions, setup = {}) {
   const goals = Object.entries({ ...conditions, open: 'false' }).map(([id, condition]) =>
     typeof condition === 'string' ? { id, cel: condition } : { id, ...condition },
@@ -149,7 +154,7 @@ describe('goals', () => {
     expect(after('kubectl delete role reader')).toEqual(['group']);
   });
 
-  it('see custom resources, base64, and commands behind ssh', () => {
+  it('see custom resources, base64 data and commands run through ssh', () => {
     const crd = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: sites.example.com}

@@ -1,19 +1,20 @@
 import { expect, it } from 'vitest';
 import { courses, lessonAfter, loadLesson, loadSolutions } from '../../src/app/state/lessons.ts';
 
-it('the page has every lesson of its courses', async () => {
+it('the page can load every lesson of its courses', async () => {
   expect(courses.map(({ id }) => id)).toContain('build-one-yourself');
   for (const { id, title } of courses.flatMap(({ lessons }) => lessons)) {
     const { lesson, words } = await loadLesson(id);
     expect(lesson.id).toBe(id);
     expect(words.zh.title).toBe(title.zh);
     const steps = lesson.steps.map((step) => step.id).toSorted();
-    for (const way of await loadSolutions(id)) expect(Object.keys(way).toSorted()).toEqual(steps);
+    for (const solution of await loadSolutions(id))
+      expect(Object.keys(solution).toSorted()).toEqual(steps);
   }
   await expect(loadLesson('nowhere')).rejects.toThrow('there is no lesson "nowhere"');
 });
 
-it('the end of one course leads into the next', () => {
+it('the last lesson of a course is followed by the first of the next', () => {
   const [first, second] = courses;
   expect(lessonAfter(first.lessons.at(-1)?.id ?? '')).toBe(second?.lessons[0]);
   expect(lessonAfter('in-no-course')).toBeUndefined();

@@ -1,17 +1,17 @@
-/** Lessons out of their files: what is in them, and what is said of broken ones. */
+/** Parsing lesson files, and the errors for invalid ones. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { formatProblem, readCourse, readLesson } from '../../src/lesson/read/index.ts';
-import { broken, readSample, sample, textAt, withFile } from './fixture.ts';
+import { sampleWithChanges, readSample, sample, textAt, withFile } from './fixture.ts';
 
-const found = ({ problems }: ReturnType<typeof readLesson>): string[] =>
+const formatProblems = ({ problems }: ReturnType<typeof readLesson>): string[] =>
   problems.map((problem) => formatProblem(problem));
 
-describe('a lesson', () => {
+describe('a valid lesson', () => {
   const { value, problems } = readLesson(readSample, sample);
   it('has no problems', () => expect(problems).toEqual([]));
-  it('is data', () => {
+  it('is parsed into steps, goals and solutions', () => {
     expect(value?.lesson.steps.map(({ id }) => id)).toEqual(['let-it-go', 'take-it-back']);
     expect(value?.lesson.setup.apply[0]?.path).toBe('start/shop.yaml');
     expect(value?.lesson.setup.apply[0]?.text).toMatch(/^apiVersion: apps\/v1\n/);
@@ -27,7 +27,7 @@ describe('a lesson', () => {
       { command: 'kubectl label pod {shop} app-' },
     ]);
   });
-  it('has words', () => {
+  it('has its text parsed in both languages', () => {
     const { en, zh } = value?.words ?? {};
     expect(en?.title).toBe('One Pod walks off');
     expect(en?.steps['let-it-go']?.task).toEqual([
@@ -50,8 +50,8 @@ describe('a lesson', () => {
   });
 });
 
-/** File, what is replaced, by what, and what is said of that line (or of another one). */
-const mistakes: readonly (readonly [string, string, string, string, string?])[] = [
+/** Each case: file, old text, new text, expected error, and the offset of the error's line. */
+const invalidEdits: readonly (readonly [string, string, string, string, string?])[] = [
   ['lesson.yaml', 'minutes: 3', 'minute: 3', 'the file has no "minute" (is it "minutes"?)'],
   ['lesson.yaml', 'minutes: 3', 'minutes: soon', 'minutes must be a whole number'],
   ['lesson.yaml', 'id: one-pod-walks-off', 'id: Other', '"Other" is no id'],
@@ -192,42 +192,44 @@ const mistakes: readonly (readonly [string, string, string, string, string?])[] 
   ['zh-CN.md', '## end', '### end', '"### end" should be `### predict ID`'],
 ];
 
-describe('a broken lesson', () => {
-  const all = mistakes.map(([file, old, by, cause, shift = '0']) => ({
+describe('an invalid lesson', () => {
+  const all = invalidEdits.map(([file, old, by, cause, shift = '0']) => ({
     file,
     old,
     by,
     cause,
     shift,
   }));
-  it.each(all)('$file: $old → $by', ({ file, old, by, cause, shift }) => {
-    const { read, lines } = broken(file, [[old, by]]);
+  it.each(all)('reports replacing $old with $by in $file', ({ file, old, by, cause, shift }) => {
+    const { read, lines } = sampleWithChanges(file, [[old, by]]);
     const expected = `${sample}/${file}:${Number(lines[0]) + Number(shift)}: ${cause}`;
-    const said = found(readLesson(read, sample));
+    const messages = formatProblems(readLesson(read, sample));
     expect(
-      said.filter((each) => each.startsWith(expected)),
-      said.join('\n'),
+      messages.filter((each) => each.startsWith(expected)),
+      messages.join('\n'),
     ).toHaveLength(1);
   });
-  it('is told of a heading once, not of all below it', () => {
-    const { read } = broken('en.md', [['## step let-it-go', '## stepp let-it-go']]);
-    expect(found(readLesson(read, sample))).toEqual([
+  it('reports a wrong heading once, not for every section below it', () => {
+    const { read } = sampleWithChanges('en.md', [['## step let-it-go', '## stepp let-it-go']]);
+    expect(formatProblems(readLesson(read, sample))).toEqual([
       `${sample}/en.md:5: "## stepp let-it-go" should be \`## step ID\`, \`## recap\` or \`## end\``,
       `${sample}/en.md:1: "## step let-it-go" is missing`,
     ]);
   });
-  it('is told what a language lacks', () => {
-    const { read } = broken('zh-CN.md', [['### goal two-again\n\n小店有两个 Pod\n', '']]);
-    expect(found(readLesson(read, sample))).toEqual([
+  it('reports sections and files that a language lacks', () => {
+    const { read } = sampleWithChanges('zh-CN.md', [
+      ['### goal two-again\n\n小店有两个 Pod\n', ''],
+    ]);
+    expect(formatProblems(readLesson(read, sample))).toEqual([
       `${sample}/zh-CN.md:5: "### goal two-again" is missing`,
     ]);
-    expect(found(readLesson(withFile('zh-CN.md', undefined), sample))).toEqual([
+    expect(formatProblems(readLesson(withFile('zh-CN.md', undefined), sample))).toEqual([
       `${sample}/zh-CN.md:1: there is no file ${sample}/zh-CN.md`,
     ]);
   });
 });
 
-describe('files as people save them', () => {
+describe('file encodings', () => {
   const text = textAt(`${sample}/zh-CN.md`);
   const wide = (swap: boolean, mark: string): Uint8Array => {
     const bytes = new Uint8Array(Buffer.from(mark + text, 'utf16le'));
@@ -236,10 +238,10 @@ describe('files as people save them', () => {
   const forms: Record<string, string | Uint8Array> = {
     'a byte order mark': `\ufeff${text}`,
     'UTF-16': wide(false, '\ufeff'),
-    'UTF-16, the other way round': wide(true, '\ufeff'),
+    'big-endian UTF-16': wide(true, '\ufeff'),
     'UTF-16 without a mark': wide(false, ''),
-    'line ends of Windows': text.replaceAll('\n', '\r\n'),
-    'spaces of other kinds': text
+    'Windows line endings': text.replaceAll('\n', '\r\n'),
+    'Unicode spaces': text
       .replaceAll('## step ', '## step\u3000')
       .replaceAll('- two: ', '- two:\u00a0'),
     'invisible characters': text
@@ -247,21 +249,21 @@ describe('files as people save them', () => {
       .replaceAll('Pod', 'P\u2060od'),
   };
   const { words } = readLesson(readSample, sample).value ?? {};
-  it.each(Object.entries(forms))('%s', (_name, content) => {
+  it.each(Object.entries(forms))('reads a file with %s', (_name, content) => {
     const { value, problems } = readLesson(withFile('zh-CN.md', content), sample);
     expect(problems).toEqual([]);
     expect(value?.words).toEqual(words);
   });
-  it('says which line is in another encoding', () => {
+  it('reports the line that is not Unicode', () => {
     const bytes = new Uint8Array([...Buffer.from('# A\n\n'), 0xc4, 0xe3, 0xba, 0xc3]);
-    expect(found(readLesson(withFile('zh-CN.md', bytes), sample))[0]).toMatch(
+    expect(formatProblems(readLesson(withFile('zh-CN.md', bytes), sample))[0]).toMatch(
       `${sample}/zh-CN.md:3: this line is in no Unicode`,
     );
   });
 });
 
-describe('modules', () => {
-  it('are lessons and courses', async () => {
+describe('YAML files imported as modules', () => {
+  it('export the parsed lesson or course', async () => {
     const lessons = import.meta.glob('../fixtures/lessons/*/lesson.yaml', { import: 'default' });
     const { lesson, words, par } = readLesson(readSample, sample).value ?? {};
     expect(await lessons[`../fixtures/lessons/${sample}/lesson.yaml`]?.()).toEqual({
@@ -288,7 +290,7 @@ describe('modules', () => {
       sandboxes: [],
     });
   });
-  it('name a course’s lesson that is not there', () => {
+  it("report a course's missing lesson", () => {
     const { problems } = readCourse(
       (path) => (path === `${sample}/lesson.yaml` ? undefined : readSample(path)),
       'sample',
@@ -299,7 +301,7 @@ describe('modules', () => {
   });
 });
 
-it('the manual shows a lesson that can be read', () => {
+it("the manual's example lesson is valid", () => {
   const manual = readFileSync('docs/lessons.md', 'utf8');
   const block = (start: RegExp): string => start.exec(manual)?.[1] ?? '';
   const words = block(/^````markdown\n(.*?)^````/ms);
@@ -311,5 +313,5 @@ it('the manual shows a lesson that can be read', () => {
   };
   const id = 'a-pod-drifts-away';
   const read = (path: string) => bytesOf(files[path.replace(`${id}/`, '')] ?? '');
-  expect(found(readLesson(read, id))).toEqual([]);
+  expect(formatProblems(readLesson(read, id))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** What learners hand in: the table that a teacher reads, and a replay that believes nobody. */
+/** The table of learners' results for a teacher, and their verification by replay. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { defaultEpoch } from '../../src/world/definition.ts';
 import type { ResultFile } from '../../src/lesson/result.ts';
 import { worldByName } from '../../src/world/index.ts';
 
-it('tells who reached what, and what a replay does not reach', async () => {
+it("lists each learner's solved steps, and reports those that a replay does not solve", async () => {
   const openAt = worldByName('three-nodes')?.openAt ?? 0;
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-results-'));
   const command = { type: 'line', terminal: 'console', text: 'kubectl run web --image=nginx' };
@@ -33,7 +33,7 @@ it('tells who reached what, and what a replay does not reach', async () => {
     printed += String(text);
     return true;
   });
-  const complaint = vi.spyOn(console, 'error').mockReturnValue(undefined);
+  const errorLog = vi.spyOn(console, 'error').mockReturnValue(undefined);
   try {
     expect(await printResults(files, 'lessons', false)).toBe(0);
     expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +2 of 4 +2026-03-01 09:30 /m);
@@ -41,9 +41,9 @@ it('tells who reached what, and what a replay does not reach', async () => {
     printed = '';
     expect(await printResults(files.slice(0, 1), 'lessons', true)).toBe(1);
     expect(printed).toContain(' 1 of 4 ');
-    expect(complaint).toHaveBeenCalledWith(`${files[0]} does not reach kill-the-program`);
+    expect(errorLog).toHaveBeenCalledWith(`${files[0]} does not reach kill-the-program`);
   } finally {
     out.mockRestore();
-    complaint.mockRestore();
+    errorLog.mockRestore();
   }
 }, 60_000);

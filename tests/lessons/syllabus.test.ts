@@ -1,4 +1,4 @@
-/** What lessons say of each other, what a step allows, and clusters that are only to play with. */
+/** Lesson prerequisites, step restrictions and sandboxes. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { coverageOf } from '../../src/cli/lesson/author/coverage.ts';
@@ -7,7 +7,7 @@ import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { type ReadFile, readCourse } from '../../src/lesson/read/index.ts';
 
-/** The lessons that are shipped, with a piece of one of them replaced. */
+/** Returns a reader for the shipped lessons, with part of one lesson replaced. */
 const changed =
   (id: string, old: string, by: string): ReadFile =>
   (path) => {
@@ -22,7 +22,7 @@ it('lessons/COVERAGE.md is what `lesson coverage` prints', () => {
   );
 });
 
-it('a course has no lesson before one that it requires', () => {
+it('a course is invalid if a lesson comes before its prerequisite', () => {
   const read = changed('one-too-many', '[a-pod-drifts-away]', '[cut-off]');
   expect(readCourse(read, 'a-cluster-that-heals-itself').problems).toMatchObject([
     { cause: '"one-too-many" requires "cut-off", which comes after it' },
@@ -38,7 +38,7 @@ it.each([
   ['one-goes-one-comes', "where, when: '", "where, when: 'false && ", 'this cue never comes'],
   ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox has no "solutions"'],
   ['a-small-shop', '--tail', '--tale', 'unknown flag: --tale'],
-])('%s: %j becomes %j', (id, old, by, cause) => {
+])('in %s, replacing %j with %j is reported', (id, old, by, cause) => {
   const options = { seeds: 0, hasMutants: false };
   expect(checkLesson(changed(id, old, by), id, options).problems[0]?.cause).toContain(cause);
 });

@@ -1,4 +1,4 @@
-/** Time and power: paused and slow worlds answer, and an API server that is down is refused. */
+/** Paused and slow simulations still answer requests. A stopped API server refuses connections. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -35,7 +35,7 @@ async function serve(speed: number) {
   return { rig, paced, url: api.url };
 }
 
-/** What a client sees: a status, or its system's word. */
+/** Returns the response's status, or the system error code. */
 async function ask(url: string, path = '/readyz'): Promise<string> {
   try {
     const answer = await fetch(url + path, { headers: { connection: 'close' } });
@@ -65,7 +65,7 @@ test.each([0, 0.001, 1_000])('at speed %f hundreds of requests are answered', as
   expect(rig.list('/api/v1/namespaces/default/configmaps').length).toBeGreaterThanOrEqual(200);
 });
 
-test('a paused world rests while nobody asks', async () => {
+test('a paused simulation does not advance without requests', async () => {
   const { rig, url } = await serve(0);
   await ask(url);
   const before = rig.shard.now;
@@ -73,7 +73,7 @@ test('a paused world rests while nobody asks', async () => {
   expect(rig.shard.now).toBe(before);
 });
 
-test('an API server that has ended refuses connections, until there is one again', async () => {
+test('connections are refused until a killed API server restarts', async () => {
   const { rig, url } = await serve(1);
   await until(url, '200');
   const watch = await fetch(`${url}/api/v1/pods?watch=true`);
@@ -88,7 +88,7 @@ test('an API server that has ended refuses connections, until there is one again
   await until(url, '200');
 });
 
-test('so does a machine without power: nobody waits for an answer that cannot come', async () => {
+test('powering off the machine ends open requests and refuses new connections', async () => {
   const { rig, url } = await serve(1);
   await until(url, '200');
   const pending = fetch(`${url}/api/v1/pods?watch=true`).then((answer) => answer.text());

@@ -1,4 +1,6 @@
-/** What no client should send: each gets the real server's answer, and the world goes on. */
+/**
+ * Invalid and unusual requests get the real server's response, and the simulation keeps running.
+ */
 import net, { type Socket } from 'node:net';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -17,14 +19,14 @@ afterEach(async () => {
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
 
-/** Bytes as they are; everything that comes back until the server closes. */
+/** Sends raw bytes, and returns everything received until the server closes the connection. */
 async function raw(text: string | readonly Buffer[], keepsOpen = false): Promise<string> {
   const socket = net.connect({ port: rig.port, allowHalfOpen: true });
   return await new Promise((resolve) => {
-    let heard = '';
-    socket.on('data', (chunk) => (heard += String(chunk)));
-    socket.on('error', () => resolve(heard));
-    socket.on('close', () => resolve(heard));
+    let received = '';
+    socket.on('data', (chunk) => (received += String(chunk)));
+    socket.on('error', () => resolve(received));
+    socket.on('close', () => resolve(received));
     socket.on('end', () => socket.end());
     for (const part of typeof text === 'string' ? [text] : text) socket.write(part);
     if (!keepsOpen) socket.end();
@@ -38,7 +40,7 @@ const post = (body: string, more = ''): string =>
   `POST ${configMaps} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
   `content-length: ${Buffer.byteLength(body)}\r\n${more}\r\n${body}`;
 
-const ask = async (
+const sendRequest = async (
   method: string,
   path: string,
   headers: Record<string, string> = {},
@@ -55,97 +57,105 @@ const ask = async (
 
 const statusOf = ({ text }: { text: string }) => JSON.parse(text) as Record<string, any>;
 
-describe('what is no HTTP', () => {
+describe('invalid HTTP', () => {
   test.each([
-    ['no request at all', 'hello\r\n\r\n', '400 Bad Request'],
-    ['a length that is no number', post('{}').replace('length: 2', 'length: x'), '400 Bad Request'],
-    ['two lengths', post('{}', 'content-length: 3\r\n'), '400 Bad Request'],
-    ['a length and chunks', post('{}', 'transfer-encoding: chunked\r\n'), '400 Bad Request'],
+    ['a malformed request line', 'hello\r\n\r\n', '400 Bad Request'],
+    [
+      'a non-numeric Content-Length',
+      post('{}').replace('length: 2', 'length: x'),
+      '400 Bad Request',
+    ],
+    ['a duplicate Content-Length', post('{}', 'content-length: 3\r\n'), '400 Bad Request'],
+    [
+      'Content-Length with chunked encoding',
+      post('{}', 'transfer-encoding: chunked\r\n'),
+      '400 Bad Request',
+    ],
     [
       'a chunk without a length',
       post('', 'transfer-encoding: chunked\r\n').replace('content-length: 0\r\n', '') + 'zz\r\n',
       '400 Bad Request',
     ],
-    ['no host', 'GET / HTTP/1.1\r\n\r\n', '400 Bad Request'],
+    ['a missing Host header', 'GET / HTTP/1.1\r\n\r\n', '400 Bad Request'],
     [
-      'a head without end',
+      'an oversized header',
       get('/', `x-a: ${'a'.repeat(200_000)}\r\n`),
       '431 Request Header Fields Too Large',
     ],
-  ])('%s is told so, and the connection is over', async (_, text, expected) => {
+  ])('%s gets an error, and the connection is closed', async (_, text, expected) => {
     expect(await raw(text, true)).toContain(`HTTP/1.1 ${expected}`);
   });
 
-  test('a TLS client on a plain port', async () => {
+  test('a TLS handshake on the plain port gets 400', async () => {
     expect(await raw([Buffer.from([22, 3, 1, 0, 5, 1, 0, 0, 1, 0])])).toContain('400 Bad Request');
   });
 });
 
-describe('other ways to say the same', () => {
-  test('a whole URL as the target, as proxies write it', async () => {
-    const heard = await raw(get(`http://127.0.0.1:${rig.port}/readyz`, 'connection: close\r\n'));
-    expect(heard).toMatch(/200 OK[^]*\r\n\r\nok$/);
+describe('unusual but valid requests', () => {
+  test('an absolute URL is accepted as the request target', async () => {
+    const received = await raw(get(`http://127.0.0.1:${rig.port}/readyz`, 'connection: close\r\n'));
+    expect(received).toMatch(/200 OK[^]*\r\n\r\nok$/);
   });
 
-  test("media types have no case; Java's own client offers HTTP/2, and takes HTTP/1.1", async () => {
+  test('media types are case-insensitive, and an h2c upgrade is answered with HTTP/1.1', async () => {
     const body = '{"metadata": {"name": "offered"}}';
     const offer = 'connection: Upgrade, HTTP2-Settings\r\nupgrade: h2c\r\nhttp2-settings: AA\r\n';
     const text = post(body, offer).replace('application/json', 'Application/JSON');
-    const heard = await raw(text + get('/readyz', 'connection: close\r\n'));
-    expect(heard).toMatch(/^HTTP\/1\.1 201 Created[^]*\r\n\r\nok$/);
+    const received = await raw(text + get('/readyz', 'connection: close\r\n'));
+    expect(received).toMatch(/^HTTP\/1\.1 201 Created[^]*\r\n\r\nok$/);
   });
 });
 
 describe('slow and half-closed clients', () => {
-  test('a head that does not end in time closes the connection', async () => {
+  test('the connection is closed when the headers time out', async () => {
     expect(await raw('GET / HTTP/1.1\r\nhost: 127.0.0.1\r\n', true)).toBe('');
   });
 
-  test('so does a body', async () => {
+  test('the connection is closed when the body times out', async () => {
     expect(await raw(post('{}').slice(0, -1), true)).toBe('');
   });
 
-  test('a client that has said all it wants hears the answer', async () => {
+  test('a half-closed client still receives the response', async () => {
     expect(await raw(get('/readyz', 'connection: close\r\n'))).toMatch(/200 OK[^]*\r\n\r\nok$/);
     expect(await raw(get('/readyz'))).toMatch(/200 OK[^]*\r\n\r\nok$/);
   });
 
-  test('but nobody waits at the end of a watch', async () => {
-    const heard = await raw(get(`${configMaps}?watch=true&resourceVersion=0`));
-    expect(heard).toMatch(/^HTTP\/1\.1 200 OK/);
-    expect(heard).toMatch(/0\r\n\r\n$/);
+  test('a watch ends when its client half-closes', async () => {
+    const received = await raw(get(`${configMaps}?watch=true&resourceVersion=0`));
+    expect(received).toMatch(/^HTTP\/1\.1 200 OK/);
+    expect(received).toMatch(/0\r\n\r\n$/);
   });
 
-  test('a body that is cut off is no request', async () => {
+  test('a truncated body creates nothing', async () => {
     expect(await raw(post('{"metadata": {"name": "half"}}').slice(0, -5))).not.toContain('201');
-    expect((await ask('GET', `${configMaps}/half`)).status).toBe(404);
+    expect((await sendRequest('GET', `${configMaps}/half`)).status).toBe(404);
   });
 });
 
-test('requests in a row on one connection are answered in their order', async () => {
+test('pipelined requests are answered in order', async () => {
   const names = Array.from({ length: 20 }, (_, i) => `row-${i}`);
   const bodies = names.map((name) => post(JSON.stringify({ metadata: { name } })));
-  const heard = await raw(`${bodies.join('')}${get('/version', 'connection: close\r\n')}`, true);
-  const made = [...heard.matchAll(/"name":"(row-\d+)"/g)].map(([, name]) => name);
+  const received = await raw(`${bodies.join('')}${get('/version', 'connection: close\r\n')}`, true);
+  const made = [...received.matchAll(/"name":"(row-\d+)"/g)].map(([, name]) => name);
   expect(made).toEqual(names);
-  expect(heard).toContain('"gitVersion"');
+  expect(received).toContain('"gitVersion"');
 });
 
-test('a chunked body is a body', async () => {
+test('a chunked body is accepted', async () => {
   const body = '{"metadata": {"name": "chunked"}}';
   const chunks = `${body.length.toString(16)}\r\n${body}\r\n0\r\n\r\n`;
-  const heard = await raw(
+  const received = await raw(
     `POST ${configMaps} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
       `connection: close\r\ntransfer-encoding: chunked\r\n\r\n${chunks}`,
     true,
   );
-  expect(heard).toContain('201 Created');
+  expect(received).toContain('201 Created');
 });
 
-test('a hundred megabytes are refused at the first sight of them', async () => {
+test('a 100 MB body is rejected before it has been sent', async () => {
   const socket = net.connect(rig.port);
   let sent = 0;
-  const heard = await new Promise<string>((resolve) => {
+  const received = await new Promise<string>((resolve) => {
     let text = '';
     socket.on('data', (chunk) => (text += String(chunk)));
     socket.on('error', () => resolve(text));
@@ -161,22 +171,22 @@ test('a hundred megabytes are refused at the first sight of them', async () => {
     };
     more();
   });
-  expect(heard).toContain('413 Payload Too Large');
-  expect(heard).toContain('Request entity too large: limit is 3145728');
+  expect(received).toContain('413 Payload Too Large');
+  expect(received).toContain('Request entity too large: limit is 3145728');
   expect(sent).toBeLessThan(50_000_000);
 });
 
-test('chunks without end are refused when they are too many', async () => {
+test('a chunked body is rejected when it exceeds the size limit', async () => {
   const chunk = `10000\r\n${'x'.repeat(65_536)}\r\n`;
-  const heard = await raw(
+  const received = await raw(
     `POST ${configMaps} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
       `transfer-encoding: chunked\r\n\r\n${chunk.repeat(60)}`,
     true,
   );
-  expect(heard).toContain('413 Payload Too Large');
+  expect(received).toContain('413 Payload Too Large');
 });
 
-describe('requests that the server understands, and refuses', () => {
+describe('valid HTTP that the API server rejects', () => {
   test.each([
     ['GET', '/nothing', 404, '404 page not found\n'],
     ['GET', '/api/v1/nothing', 404, 'the server could not find the requested resource'],
@@ -198,26 +208,26 @@ describe('requests that the server understands, and refuses', () => {
     ],
     ['HEAD', configMaps, 405, ''],
     ['HEAD', '/readyz', 200, ''],
-  ])('%s %s is %i', async (method, path, status, message) => {
-    const answer = await ask(method, path);
+  ])('%s %s returns %i', async (method, path, status, message) => {
+    const answer = await sendRequest(method, path);
     const said = answer.text.startsWith('{') ? statusOf(answer)['message'] : answer.text;
     expect({ status: answer.status, said }).toEqual({ status, said: message });
   });
 
-  test('a path that cannot be read names nothing', async () => {
+  test('a path with an invalid escape returns 400 or 404', async () => {
     expect(
       (await raw(get('/api/v1/namespaces/%zz', 'connection: close\r\n'), true)).slice(0, 12),
     ).toMatch(/40[04]/);
   });
 
-  test('query values that cannot be read are left out, as Go does', async () => {
+  test('a query with an invalid escape returns 200 or 400', async () => {
     expect(await raw(get(`${configMaps}?limit=%zz&a=b`, 'connection: close\r\n'), true)).toMatch(
       /^HTTP\/1\.1 (200|400)/,
     );
   });
 
-  test('a form that we do not write', async () => {
-    const answer = await ask('GET', `${configMaps}/a`, { accept: 'application/xml' });
+  test('an unsupported Accept header returns 406 and creates nothing', async () => {
+    const answer = await sendRequest('GET', `${configMaps}/a`, { accept: 'application/xml' });
     expect(answer.status).toBe(406);
     expect(statusOf(answer)).toMatchObject({
       reason: 'NotAcceptable',
@@ -225,20 +235,20 @@ describe('requests that the server understands, and refuses', () => {
         '406: Not Acceptable\n\nAvailable representations: ' +
         'application/json, application/yaml, application/vnd.kubernetes.protobuf',
     });
-    const made = await ask(
+    const made = await sendRequest(
       'POST',
       configMaps,
       { accept: 'text/html', 'content-type': 'application/json' },
       '{"metadata":{"name":"unseen"}}',
     );
     expect(made.status).toBe(406);
-    expect((await ask('GET', `${configMaps}/unseen`)).status).toBe(404);
+    expect((await sendRequest('GET', `${configMaps}/unseen`)).status).toBe(404);
   });
 
   test.each(['application/xml', 'text/plain', 'application/x-www-form-urlencoded'])(
-    'a body of %s',
+    'a body of type %s returns 415',
     async (type) => {
-      const answer = await ask('POST', configMaps, { 'content-type': type }, 'a=b');
+      const answer = await sendRequest('POST', configMaps, { 'content-type': type }, 'a=b');
       expect(answer.status).toBe(415);
       expect(statusOf(answer)['message']).toBe(
         'the body of the request was in an unknown format - accepted media types include: ' +
@@ -260,15 +270,15 @@ describe('requests that the server understands, and refuses', () => {
     ['application/vnd.kubernetes.protobuf', 'no protobuf', 400],
     ['application/vnd.kubernetes.protobuf', 'k8s\0\u00ff\u00ff\u00ff', 400],
   ])('%s %.20s is a bad request', async (type, body, status) => {
-    const answer = await ask('POST', configMaps, { 'content-type': type }, body);
+    const answer = await sendRequest('POST', configMaps, { 'content-type': type }, body);
     expect(answer.status).toBe(status);
     expect(statusOf(answer)).toMatchObject({ kind: 'Status', reason: 'BadRequest', code: 400 });
   });
 });
 
-describe('what stands twice, and YAML', () => {
+describe('duplicate fields and YAML', () => {
   const make = (type: string, body: string, query = '') =>
-    ask('POST', `${configMaps}?dryRun=All${query}`, { 'content-type': type }, body);
+    sendRequest('POST', `${configMaps}?dryRun=All${query}`, { 'content-type': type }, body);
 
   test.each([
     [
@@ -281,19 +291,22 @@ describe('what stands twice, and YAML', () => {
       'metadata: {name: d}\ndata:\n  k: a\n  k: b\n',
       'yaml: unmarshal errors:\n  line 4: key "k" already set in map',
     ],
-  ])('a field of %s: the last counts, and who is strict is told', async (type, body, problem) => {
-    const strict = await make(type, body, '&fieldValidation=Strict');
-    expect(strict.status).toBe(400);
-    expect(statusOf(strict)['message']).toBe(
-      `ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: ${problem}`,
-    );
-    const usual = await make(type, body);
-    expect(usual.status).toBe(201);
-    expect(usual.headers.get('warning')).toContain('k');
-    expect((await make(type, body, '&fieldValidation=Ignore')).headers.get('warning')).toBeNull();
-  });
+  ])(
+    'a duplicate field in %s is a warning, or an error with strict validation',
+    async (type, body, problem) => {
+      const strict = await make(type, body, '&fieldValidation=Strict');
+      expect(strict.status).toBe(400);
+      expect(statusOf(strict)['message']).toBe(
+        `ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: ${problem}`,
+      );
+      const usual = await make(type, body);
+      expect(usual.status).toBe(201);
+      expect(usual.headers.get('warning')).toContain('k');
+      expect((await make(type, body, '&fieldValidation=Ignore')).headers.get('warning')).toBeNull();
+    },
+  );
 
-  test('dates and times are texts; what is none is refused with its line', async () => {
+  test('YAML dates and times stay strings, and a syntax error names its line', async () => {
     const day = await make(
       'application/yaml',
       'metadata: {name: d}\ndata: {a: 2031-12-31, b: 22:22}',
@@ -306,42 +319,42 @@ describe('what stands twice, and YAML', () => {
   });
 });
 
-describe('forms of an answer', () => {
-  test('kind first; items of a list without theirs', async () => {
-    await ask(
+describe('response formats', () => {
+  test('kind comes first, and list items have no kind', async () => {
+    await sendRequest(
       'POST',
       configMaps,
       { 'content-type': 'application/json' },
       '{"metadata":{"name":"shape"},"data":{"a":"<b>&"}}',
     );
-    const one = await ask('GET', `${configMaps}/shape`);
+    const one = await sendRequest('GET', `${configMaps}/shape`);
     expect(one.text).toMatch(/^\{"kind":"ConfigMap","apiVersion":"v1","metadata":\{/);
     expect(one.text).toMatch(/\}\n$/);
     expect(one.text).toContain('"\\u003cb\\u003e\\u0026"');
-    const list = await ask('GET', configMaps);
+    const list = await sendRequest('GET', configMaps);
     expect(list.text).toMatch(/^\{"kind":"ConfigMapList","apiVersion":"v1","metadata":\{/);
     const { items } = JSON.parse(list.text) as { items: Record<string, unknown>[] };
     expect(items.length).toBeGreaterThan(0);
     for (const item of items) expect(Object.keys(item)).not.toContain('kind');
-    const partial = await ask('GET', configMaps, {
+    const partial = await sendRequest('GET', configMaps, {
       accept: 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io',
     });
     expect(JSON.parse(partial.text).items[0]).toMatchObject({ kind: 'PartialObjectMetadata' });
   });
 
-  test('people get it over many lines, and YAML is written for who asks', async () => {
-    const curl = await ask('GET', `${configMaps}/shape`, { 'user-agent': 'curl/8.0' });
+  test('JSON is indented for curl and ?pretty, and YAML is returned on request', async () => {
+    const curl = await sendRequest('GET', `${configMaps}/shape`, { 'user-agent': 'curl/8.0' });
     expect(curl.text).toMatch(/^\{\n {2}"kind": "ConfigMap",\n {2}"apiVersion": "v1",\n/);
     expect(curl.text).toMatch(/\n\}$/);
-    expect((await ask('GET', `${configMaps}/shape?pretty=true`)).text).toBe(curl.text);
-    const yaml = await ask('GET', `${configMaps}/shape`, { accept: 'application/yaml' });
+    expect((await sendRequest('GET', `${configMaps}/shape?pretty=true`)).text).toBe(curl.text);
+    const yaml = await sendRequest('GET', `${configMaps}/shape`, { accept: 'application/yaml' });
     expect(yaml.headers.get('content-type')).toBe('application/yaml');
     expect(yaml.text).toMatch(/^apiVersion: v1\ndata:\n {2}a: <b>&\nkind: ConfigMap\n/);
   });
 
-  test('long answers are packed for who can unpack them', async () => {
+  test('large responses are gzipped if the client accepts it', async () => {
     const data = { a: 'x'.repeat(200_000) };
-    await ask(
+    await sendRequest(
       'POST',
       configMaps,
       { 'content-type': 'application/json' },
@@ -360,21 +373,21 @@ describe('forms of an answer', () => {
     expect(short.head).not.toContain('content-encoding');
   });
 
-  test('every answer has a number, or the one that its client gave', async () => {
-    const { headers } = await ask('GET', '/version');
+  test('every response has an Audit-ID, which the client can set', async () => {
+    const { headers } = await sendRequest('GET', '/version');
     expect(headers.get('audit-id')).toMatch(/^[0-9a-f-]{36}$/);
-    const given = await ask('GET', '/nothing', { 'audit-id': 'mine' });
+    const given = await sendRequest('GET', '/nothing', { 'audit-id': 'mine' });
     expect(given.headers.get('audit-id')).toBe('mine');
     expect(given.headers.get('cache-control')).toBe('no-cache, private');
   });
 
-  test('no other site is invited', async () => {
-    const { headers } = await ask('GET', '/version', { origin: rig.url });
+  test('responses have no CORS header', async () => {
+    const { headers } = await sendRequest('GET', '/version', { origin: rig.url });
     expect(headers.get('access-control-allow-origin')).toBeNull();
   });
 });
 
-/** Head and bytes of one answer. */
+/** Sends a request and returns the response's headers and body bytes. */
 async function rawBytes(text: string): Promise<{ head: string; body: Buffer }> {
   const socket: Socket = net.connect(rig.port);
   const chunks: Buffer[] = [];

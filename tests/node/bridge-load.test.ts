@@ -1,4 +1,6 @@
-/** Too many, too much, too slow: the bridge bounds what it holds, and says so as upstream does. */
+/**
+ * The bridge limits concurrent requests, connections and buffered bytes, with upstream's responses.
+ */
 import net, { type Socket } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
@@ -13,14 +15,14 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close();
 });
 
-/** A world of our own: it keeps what it was asked, and says what we let it. */
-class Silent implements ApiLink {
+/** A fake API server that records requests and responds only when the test tells it to. */
+class FakeApiLink implements ApiLink {
   readonly asked: { request: ClientMessage; answer: (message: ServerMessage) => void }[] = [];
   gone = 0;
 
-  open(hear: (message: ServerMessage) => void) {
+  open(onMessage: (message: ServerMessage) => void) {
     return {
-      send: (request: ClientMessage) => void this.asked.push({ request, answer: hear }),
+      send: (request: ClientMessage) => void this.asked.push({ request, answer: onMessage }),
       close: () => void (this.gone += 1),
     };
   }
@@ -40,16 +42,16 @@ const until = async (is: () => boolean): Promise<void> => {
   while (!is()) await new Promise((resolve) => setTimeout(resolve, 5));
 };
 
-/** A client that sends this, and what it has heard. */
+/** Connects, sends this text and collects the response. */
 function client(port: number, text: string) {
   const socket: Socket = net.connect(port, '127.0.0.1');
-  const heard = { socket, text: '', isClosed: false };
-  socket.on('data', (chunk) => (heard.text += String(chunk)));
+  const state = { socket, text: '', isClosed: false };
+  socket.on('data', (chunk) => (state.text += String(chunk)));
   socket.on('error', () => undefined);
-  socket.on('close', () => (heard.isClosed = true));
+  socket.on('close', () => (state.isClosed = true));
   socket.write(text);
   closing.push(() => socket.destroy());
-  return heard;
+  return state;
 }
 
 const get = (path: string) => `GET ${path} HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n`;
@@ -57,8 +59,8 @@ const post = (length: number) =>
   `POST /api/v1/namespaces/default/pods HTTP/1.1\r\nhost: 127.0.0.1\r\n` +
   `content-type: application/json\r\ncontent-length: ${length}\r\n\r\n`;
 
-test('more requests at once than are allowed are told to come again', async () => {
-  const world = new Silent();
+test('requests over the concurrency limit get 429 with Retry-After', async () => {
+  const world = new FakeApiLink();
   const { port } = await listening(world, { reading: 3, writing: 1 });
   const first = [1, 2, 3].map(() => client(port, get('/api/v1/pods')));
   await until(() => world.asked.length === 3);
@@ -67,22 +69,22 @@ test('more requests at once than are allowed are told to come again', async () =
   expect(fourth.text).toMatch(/^HTTP\/1\.1 429 Too Many Requests\r\n/);
   expect(fourth.text).toMatch(/retry-after: 1\r\n/i);
   expect(fourth.text).toMatch(/\r\n\r\nToo many requests, please try again later\.\n$/);
-  // Writes and streams are counted apart.
+  // Writes and streams have separate limits.
   client(port, `${post(2)}{}`);
   client(port, get('/api/v1/pods?watch=true'));
   client(port, get('/api/v1/namespaces/a/pods/b/log?follow=true'));
   await until(() => world.asked.length === 6);
   const write = client(port, `${post(2)}{}`);
   await until(() => write.text.includes('429'));
-  // Whoever goes makes room.
+  // A client that disconnects frees its slot.
   first[0]!.socket.resetAndDestroy();
   await until(() => world.gone === 1);
   fourth.socket.write(get('/api/v1/pods'));
   await until(() => world.asked.filter(({ request }) => request.type === 'request').length === 7);
 });
 
-test('an answer makes room, and the connection stays', async () => {
-  const world = new Silent();
+test('a response frees its slot and keeps the connection open', async () => {
+  const world = new FakeApiLink();
   const { port } = await listening(world, { reading: 1 });
   const one = client(port, get('/version'));
   for (let i = 1; i <= 5; i += 1) {
@@ -96,8 +98,8 @@ test('an answer makes room, and the connection stays', async () => {
   expect(one.isClosed).toBe(false);
 });
 
-test('bodies that come in together are bounded, too', async () => {
-  const world = new Silent();
+test('the total size of bodies being received is limited', async () => {
+  const world = new FakeApiLink();
   const { port } = await listening(world, { bodyBytes: 100_000 });
   client(port, post(200_000) + 'x'.repeat(150_000));
   const probe = async () => {
@@ -115,7 +117,7 @@ test('bodies that come in together are bounded, too', async () => {
   expect(text).toContain('Too many requests');
 });
 
-test('connections beyond the bound are closed; the others are served', async () => {
+test('connections over the limit are closed, and the others are served', async () => {
   const rig = await startBridge({ limits: { connections: 5 } });
   closing.push(() => rig.close());
   const all = Array.from({ length: 12 }, () => client(rig.port, get('/readyz')));
@@ -132,7 +134,7 @@ test('connections beyond the bound are closed; the others are served', async () 
   expect(later.text).toContain('200 OK');
 });
 
-test('a flood of thousands is answered, every one, and the world goes on', async () => {
+test('3,000 concurrent requests are all answered, and the server stays ready', async () => {
   const rig = await startBridge();
   closing.push(() => rig.close());
   const each = 50;
@@ -153,8 +155,8 @@ test('a flood of thousands is answered, every one, and the world goes on', async
   expect((await fetch(`${rig.url}/readyz`)).status).toBe(200);
 }, 30_000);
 
-test('who does not read is dropped when all together hold too much', async () => {
-  const world = new Silent();
+test('clients that do not read are dropped when the buffer limit is reached', async () => {
+  const world = new FakeApiLink();
   const { port } = await listening(world, { waitingBytes: 4_000_000 });
   const readers = Array.from({ length: 8 }, () => client(port, get('/api/v1/pods?watch=true')));
   await until(() => world.asked.length === 8);

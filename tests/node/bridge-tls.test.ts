@@ -1,4 +1,4 @@
-/** The API over TLS: who comes in, as whom, and what is written for clients. */
+/** The API over TLS: authentication, and the kubeconfig and certificates written for clients. */
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import https from 'node:https';
 import http from 'node:http';
@@ -40,7 +40,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-const usual: ApiOptions = {
+const defaultOptions: ApiOptions = {
   host: '127.0.0.1',
   port: 0,
   isHttp: false,
@@ -51,29 +51,38 @@ const usual: ApiOptions = {
 
 async function serve(options: Partial<ApiOptions> = {}): Promise<ServedApi> {
   const kubeconfig = path.join(folder, `config-${served.length}`);
-  const api = await serveApi({ ...usual, kubeconfig, ...options }, world.paced, (_, out, whose) => {
-    if (out.req.url !== '/whose') return false;
-    out.end(JSON.stringify(whose ?? null));
-    return true;
-  });
+  const api = await serveApi(
+    { ...defaultOptions, kubeconfig, ...options },
+    world.paced,
+    (_, out, whose) => {
+      if (out.req.url !== '/whose') return false;
+      out.end(JSON.stringify(whose ?? null));
+      return true;
+    },
+  );
   served.push(api);
   return api;
 }
 
-interface Asking {
+interface RequestOptions {
   readonly method?: string;
   readonly headers?: Record<string, string>;
   readonly body?: object;
 }
 
-type Who = Pick<ServerAccess, 'ca' | 'pair' | 'token'>;
+type Credentials = Pick<ServerAccess, 'ca' | 'pair' | 'token'>;
 
-/** One request on a connection of its own. */
-async function ask(api: ServedApi, path: string, who: Who = {}, asking: Asking = {}) {
+/** Sends one request on a new connection. */
+async function sendRequest(
+  api: ServedApi,
+  path: string,
+  credentials: Credentials = {},
+  requestOptions: RequestOptions = {},
+) {
   const url = new URL(path, api.url);
-  const { ca, pair, token } = who;
+  const { ca, pair, token } = credentials;
   const options = {
-    method: asking.method ?? 'GET',
+    method: requestOptions.method ?? 'GET',
     agent: false as const,
     rejectUnauthorized: ca !== undefined,
     ...(ca === undefined ? {} : { ca }),
@@ -81,7 +90,7 @@ async function ask(api: ServedApi, path: string, who: Who = {}, asking: Asking =
     headers: {
       'content-type': 'application/json',
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
-      ...asking.headers,
+      ...requestOptions.headers,
     },
   };
   return await new Promise<{ status: number; body: any }>((resolve, reject) => {
@@ -93,7 +102,9 @@ async function ask(api: ServedApi, path: string, who: Who = {}, asking: Asking =
       resolve({ status: answer.statusCode ?? 0, body: isJson ? JSON.parse(text) : text });
     });
     request.on('error', reject);
-    request.end(asking.body === undefined ? undefined : JSON.stringify(asking.body));
+    request.end(
+      requestOptions.body === undefined ? undefined : JSON.stringify(requestOptions.body),
+    );
   });
 }
 
@@ -103,7 +114,7 @@ const review = {
 };
 const reviews = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
 
-/** Another context of the same file. */
+/** Returns the credentials of another context in the kubeconfig. */
 async function as(api: ServedApi, name: string): Promise<ServerAccess> {
   const text = await readFile(api.kubeconfig, 'utf8');
   const other = path.join(folder, `as-${name}`);
@@ -120,23 +131,23 @@ describe('on loopback', () => {
   test("the kubeconfig's first user is kubeadm's administrator, and trusts the server", async () => {
     const access = await readAccess(api.kubeconfig);
     expect(access.server).toBe(api.url);
-    const { status, body } = await ask(api, reviews, access, review);
+    const { status, body } = await sendRequest(api, reviews, access, review);
     expect(status).toBe(201);
     expect(body.status.userInfo).toMatchObject({
       username: 'kubernetes-admin',
       groups: ['kubeadm:cluster-admins', 'system:authenticated'],
     });
-    expect((await ask(api, '/api/v1/secrets', access)).status).toBe(200);
+    expect((await sendRequest(api, '/api/v1/secrets', access)).status).toBe(200);
   });
 
-  test('another user is who the certificate names, with what RBAC gives', async () => {
+  test('another user is identified by their certificate and limited by RBAC', async () => {
     const jane = await as(api, 'jane');
-    const { body } = await ask(api, reviews, jane, review);
+    const { body } = await sendRequest(api, reviews, jane, review);
     expect(body.status.userInfo).toMatchObject({
       username: 'jane',
       groups: ['class', 'guests', 'system:authenticated'],
     });
-    expect(await ask(api, '/api/v1/namespaces/default/secrets', jane)).toMatchObject({
+    expect(await sendRequest(api, '/api/v1/namespaces/default/secrets', jane)).toMatchObject({
       status: 403,
       body: {
         reason: 'Forbidden',
@@ -145,15 +156,15 @@ describe('on loopback', () => {
           'in the namespace "default"',
       },
     });
-    const { body: kim } = await ask(api, reviews, await as(api, 'kim'), review);
+    const { body: kim } = await sendRequest(api, reviews, await as(api, 'kim'), review);
     expect(kim.status.userInfo).toMatchObject({
       username: 'kim',
       groups: ['system:authenticated'],
     });
   });
 
-  test('who shows nothing is system:anonymous', async () => {
-    expect(await ask(api, '/api/v1/pods')).toMatchObject({
+  test('a client without credentials is system:anonymous', async () => {
+    expect(await sendRequest(api, '/api/v1/pods')).toMatchObject({
       status: 403,
       body: {
         message:
@@ -161,49 +172,49 @@ describe('on loopback', () => {
           'at the cluster scope',
       },
     });
-    expect(await ask(api, '/livez')).toEqual({ status: 200, body: 'ok' });
-    expect((await ask(api, '/whose')).body).toBeNull();
+    expect(await sendRequest(api, '/livez')).toEqual({ status: 200, body: 'ok' });
+    expect((await sendRequest(api, '/whose')).body).toBeNull();
   });
 
-  test("a token is the world's business", async () => {
+  test('bearer tokens are checked by the simulated API server', async () => {
     const tokens = '/api/v1/namespaces/default/serviceaccounts/default/token';
     const admin = await readAccess(api.kubeconfig);
     const request = { method: 'POST', body: { spec: {} } };
-    const { body } = await ask(api, tokens, admin, request);
-    const mine = await ask(api, reviews, { token: body.status.token }, review);
+    const { body } = await sendRequest(api, tokens, admin, request);
+    const mine = await sendRequest(api, reviews, { token: body.status.token }, review);
     expect(mine.body.status.userInfo.username).toBe('system:serviceaccount:default:default');
-    expect(await ask(api, '/api/v1/pods', { token: 'invented' })).toMatchObject({
+    expect(await sendRequest(api, '/api/v1/pods', { token: 'invented' })).toMatchObject({
       status: 401,
       body: { reason: 'Unauthorized', message: 'Unauthorized' },
     });
-    // A certificate comes before a token, as upstream asks its authenticators.
-    const both = await ask(api, reviews, { ...admin, token: 'invented' }, review);
+    // A certificate takes precedence over a token, as upstream.
+    const both = await sendRequest(api, reviews, { ...admin, token: 'invented' }, review);
     expect(both.body.status.userInfo.username).toBe('kubernetes-admin');
   });
 
-  test("another authority's certificate is nobody's", async () => {
+  test('a certificate from another CA gets 401', async () => {
     const stranger = await openAuthority(undefined);
     const pair = await stranger.client({
       commonName: 'kubernetes-admin',
       organizations: ['system:masters'],
     });
-    expect(await ask(api, '/version', { pair })).toMatchObject({ status: 401 });
+    expect(await sendRequest(api, '/version', { pair })).toMatchObject({ status: 401 });
   });
 
-  test('who forgets the s of https is told so', async () => {
+  test("an HTTP request to the HTTPS port gets Go's error message", async () => {
     const socket = net.connect(Number(new URL(api.url).port), '127.0.0.1');
     socket.write('GET /api HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n');
-    let heard = '';
-    for await (const chunk of socket) heard += String(chunk);
-    expect(heard).toBe(
+    let received = '';
+    for await (const chunk of socket) received += String(chunk);
+    expect(received).toBe(
       'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n',
     );
   });
 
-  test('names that point here from elsewhere, and pages of other sites, are refused', async () => {
+  test('requests with a foreign Host or Origin get 403', async () => {
     const admin = await readAccess(api.kubeconfig);
     const from = async (headers: Record<string, string>) =>
-      (await ask(api, '/version', { pair: admin.pair! }, { headers })).status;
+      (await sendRequest(api, '/version', { pair: admin.pair! }, { headers })).status;
     expect(await from({ host: 'evil.test:6443' })).toBe(403);
     expect(await from({ origin: 'https://evil.test' })).toBe(403);
     expect(await from({ origin: 'http://127.0.0.1:8080' })).toBe(200);
@@ -212,64 +223,68 @@ describe('on loopback', () => {
 });
 
 describe('plain HTTP', () => {
-  test('whoever says nothing is the administrator, another user has a token', async () => {
+  test('a client without credentials is the administrator, and other users have tokens', async () => {
     const api = await serve({ isHttp: true, users: [readUser('jane:class')] });
     expect(api.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/);
-    expect((await ask(api, '/whose')).body).toMatchObject({ commonName: 'kubernetes-admin' });
+    expect((await sendRequest(api, '/whose')).body).toMatchObject({
+      commonName: 'kubernetes-admin',
+    });
     const jane = await as(api, 'jane');
-    const { body } = await ask(api, reviews, jane, review);
+    const { body } = await sendRequest(api, reviews, jane, review);
     expect(body.status.userInfo).toMatchObject({
       username: 'jane',
       groups: ['class', 'system:authenticated'],
     });
-    expect((await ask(api, '/api/v1/pods', { token: 'x' })).status).toBe(401);
+    expect((await sendRequest(api, '/api/v1/pods', { token: 'x' })).status).toBe(401);
   });
 
-  test('is for this machine alone', () => {
-    expect(() => validateApiOptions({ ...usual, isHttp: true, host: '0.0.0.0' })).toThrow(
+  test('is allowed only on loopback addresses', () => {
+    expect(() => validateApiOptions({ ...defaultOptions, isHttp: true, host: '0.0.0.0' })).toThrow(
       'TLS or not at all',
     );
-    expect(() => validateApiOptions({ ...usual, isHttp: true, host: '127.0.0.2' })).not.toThrow();
-    expect(() => validateApiOptions({ ...usual, host: '0.0.0.0' })).not.toThrow();
+    expect(() =>
+      validateApiOptions({ ...defaultOptions, isHttp: true, host: '127.0.0.2' }),
+    ).not.toThrow();
+    expect(() => validateApiOptions({ ...defaultOptions, host: '0.0.0.0' })).not.toThrow();
   });
 });
 
-describe('beyond loopback', () => {
+describe('on a non-loopback address', () => {
   let api: ServedApi;
   beforeAll(async () => {
     api = await serve({ host: '0.0.0.0' });
   });
 
-  test('nobody comes in without a certificate or the token', async () => {
+  test('every request needs a certificate or the access token', async () => {
     const access = await readAccess(api.kubeconfig);
     const here = { ...api, url: api.url.replace(/\/\/.*:/, '//127.0.0.1:') };
     for (const path of ['/', '/livez', '/version', '/api/v1/pods', '/whose']) {
-      expect(await ask(here, path)).toMatchObject({
+      expect(await sendRequest(here, path)).toMatchObject({
         status: 401,
         body: { reason: 'Unauthorized' },
       });
     }
-    expect((await ask(here, '/whose', access)).body).toMatchObject({
+    expect((await sendRequest(here, '/whose', access)).body).toMatchObject({
       commonName: 'kubernetes-admin',
     });
-    expect((await ask(here, '/whose', { token: api.token! })).status).toBe(200);
-    expect((await ask(here, '/version', { token: `${api.token}x` })).status).toBe(401);
+    expect((await sendRequest(here, '/whose', { token: api.token! })).status).toBe(200);
+    expect((await sendRequest(here, '/version', { token: `${api.token}x` })).status).toBe(401);
   });
 
-  test("the world's own tokens do not open it: their keys are no secret", async () => {
+  test('simulated ServiceAccount tokens are rejected, because their keys are not secret', async () => {
     const tokens = '/api/v1/namespaces/default/serviceaccounts/default/token';
     const { status } = world.rig.create<any>(tokens, { spec: {} });
-    expect((await ask(api, '/version', { token: status.token })).status).toBe(401);
+    expect((await sendRequest(api, '/version', { token: status.token })).status).toBe(401);
   });
 
-  test('the certificate holds for the address in the kubeconfig', async () => {
+  test('the server certificate is valid for the address in the kubeconfig', async () => {
     const access = await readAccess(api.kubeconfig);
-    expect((await ask(api, '/version', access)).status).toBe(200);
+    expect((await sendRequest(api, '/version', access)).status).toBe(200);
   });
 });
 
-describe('what is kept', () => {
-  test('an authority in a folder is the same the next time, its key is not for others', async () => {
+describe('saved files', () => {
+  test('a saved CA is reused, and only its owner can read the key', async () => {
     const certs = path.join(folder, 'certs');
     const first = await openAuthority(certs);
     const again = await openAuthority(certs);
@@ -281,7 +296,7 @@ describe('what is kept', () => {
     await expect(openAuthority(certs)).rejects.toThrow('only one is there');
   });
 
-  test("a kubeconfig that is not ours is left alone; ours is written anew, for its owner's eyes", async () => {
+  test('only a kubeconfig that kubarium wrote is overwritten, and only its owner can read it', async () => {
     const foreign = path.join(folder, 'theirs');
     await writeFile(foreign, 'apiVersion: v1\nkind: Config\n');
     await expect(saveKubeconfig(foreign, { server: 'x', users: [] })).rejects.toThrow(
@@ -310,7 +325,7 @@ test.each([
   expect(isLoopback(host)).toBe(is);
 });
 
-test('an address of IPv6 is in brackets in a URL', () => {
+test('an IPv6 address is bracketed in a URL', () => {
   expect(hostInUrl('::1')).toBe('[::1]');
   expect(hostInUrl('0.0.0.0')).not.toBe('0.0.0.0');
 });
@@ -319,6 +334,6 @@ test.each([
   ['jane', 'jane', []],
   ['jane:class', 'jane', ['class']],
   ['jane:system:masters,b', 'jane', ['system:masters', 'b']],
-])('--user %s', (text, commonName, organizations) => {
+])('--user %s is parsed into a name and groups', (text, commonName, organizations) => {
   expect(readUser(text)).toEqual({ commonName, organizations });
 });

@@ -20,20 +20,20 @@ const send = (method: string, path: string, body?: unknown, type = 'application/
 
 const json = async (answer: Response) => (await answer.json()) as Record<string, any>;
 
-test('an object goes in and comes out', async () => {
+test('a created object can be read back', async () => {
   const made = await send('POST', configMaps, { metadata: { name: 'a' }, data: { k: 'v' } });
   expect(made.status).toBe(201);
   const got = await json(await send('GET', `${configMaps}/a`));
   expect(got).toMatchObject({ kind: 'ConfigMap', data: { k: 'v' } });
 });
 
-test('YAML is taken as kubectl never sends it', async () => {
+test('a YAML body is accepted', async () => {
   const yaml = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: from-yaml}\ndata: {a: "1"}\n';
   const made = await send('POST', configMaps, yaml, 'application/yaml');
   expect(made.status).toBe(201);
 });
 
-test('a table is asked for by its media type', async () => {
+test('the Table media type returns a Table', async () => {
   const answer = await fetch(rig.url + configMaps, {
     headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
   });
@@ -44,7 +44,7 @@ test.each([
   ['{"a": }', "invalid character '}' looking for beginning of value", '{"a": }'],
   ['{"a": 1', 'unexpected end of JSON input', '{"a": 1'],
   ['not json', "invalid character 'o' in literal null (expecting 'u')", '6e6f74206a736f6e'],
-])('broken JSON %s is a BadRequest in the real words', async (body, problem, summary) => {
+])('invalid JSON %s gets the real BadRequest message', async (body, problem, summary) => {
   const answer = await send('POST', configMaps, body);
   expect(answer.status).toBe(400);
   expect(await json(answer)).toMatchObject({
@@ -56,7 +56,7 @@ test.each([
   });
 });
 
-test('a body over 3 MiB is too large, and the server goes on', async () => {
+test('a body over 3 MiB gets 413, and the server keeps running', async () => {
   const answer = await send('POST', configMaps, 'x'.repeat(3 * 1024 * 1024 + 1));
   expect(answer.status).toBe(413);
   expect(await json(answer)).toMatchObject({
@@ -66,23 +66,23 @@ test('a body over 3 MiB is too large, and the server goes on', async () => {
   expect((await send('GET', '/version')).status).toBe(200);
 });
 
-test('a media type that nobody reads is 415', async () => {
+test('an unsupported media type gets 415', async () => {
   const answer = await send('POST', configMaps, '<a/>', 'application/xml');
   expect(answer.status).toBe(415);
   expect(await json(answer)).toMatchObject({ reason: 'UnsupportedMediaType' });
 });
 
-test('a page of another site is refused', async () => {
+test('a request from another origin gets 403', async () => {
   const answer = await fetch(`${rig.url}/version`, { headers: { origin: 'https://evil.test' } });
   expect(answer.status).toBe(403);
 });
 
-test('a wrong token is nobody', async () => {
+test('an invalid token gets 401', async () => {
   const answer = await fetch(`${rig.url}/api/v1/pods`, { headers: { authorization: 'Bearer x' } });
   expect(answer.status).toBe(401);
 });
 
-/** Lines of a stream until there are `count`. */
+/** Reads and parses `count` JSON lines from a stream. */
 async function lines(answer: Response, count: number): Promise<Record<string, any>[]> {
   const found: Record<string, any>[] = [];
   let text = '';
@@ -97,7 +97,7 @@ async function lines(answer: Response, count: number): Promise<Record<string, an
   return found;
 }
 
-test('a watch tells of each write as it happens, and ends with its client', async () => {
+test('a watch streams an event for each write', async () => {
   const { metadata } = await json(await send('GET', configMaps));
   const path = `${configMaps}?watch=true&resourceVersion=${metadata.resourceVersion}`;
   const watch = await send('GET', path);
@@ -122,7 +122,7 @@ test('a watch ends at timeoutSeconds', async () => {
   expect(rig.rig.shard.now - startedAt).toBeGreaterThanOrEqual(1_000);
 });
 
-test('fifty clients at once each get their own answer', async () => {
+test('fifty concurrent clients each get their own response', async () => {
   const names = Array.from({ length: 50 }, (_, i) => `many-${i}`);
   const made = await Promise.all(
     names.map((name) => send('POST', configMaps, { metadata: { name } })),
@@ -131,6 +131,6 @@ test('fifty clients at once each get their own answer', async () => {
   expect(bodies.map(({ metadata }) => metadata.name)).toEqual(names);
 });
 
-test('what came in is data that a session can keep', () => {
+test('the recorded inputs survive a JSON round trip', () => {
   expect(JSON.parse(JSON.stringify(rig.paced.inputs))).toEqual(rig.paced.inputs);
 });

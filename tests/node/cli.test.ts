@@ -1,4 +1,4 @@
-/** The program itself, as a process. */
+/** Tests the kubarium command as a child process. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -11,21 +11,21 @@ const bin = path.resolve(import.meta.dirname, '../../bin/kubarium.js');
 const folder = mkdtempSync(path.join(tmpdir(), 'kubarium-cli-'));
 const inFolder = (name: string) => path.join(folder, name);
 
-interface Ended {
+interface ProcessResult {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-const start = (words: readonly string[]) =>
-  spawn(process.execPath, [bin, ...words], {
+const start = (args: readonly string[]) =>
+  spawn(process.execPath, [bin, ...args], {
     cwd: folder,
     env: { ...process.env, TMPDIR: folder },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
 
-async function kubarium(words: readonly string[], stdin = ''): Promise<Ended> {
-  const child = start(words);
+async function kubarium(args: readonly string[], stdin = ''): Promise<ProcessResult> {
+  const child = start(args);
   child.stdin.end(stdin);
   const text = { stdout: '', stderr: '' };
   for (const stream of ['stdout', 'stderr'] as const) {
@@ -35,14 +35,14 @@ async function kubarium(words: readonly string[], stdin = ''): Promise<Ended> {
   return { code, ...text };
 }
 
-// The first one builds.
+// The first run builds the command.
 beforeAll(async () => {
   expect((await kubarium(['--help'])).code).toBe(0);
 }, 180_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const names = ['run', 'replay', 'serve', 'exec', 'lesson', 'chaos', 'bench'];
-test.each(names)('%s --help', { timeout: 180_000 }, async (name) => {
+test.each(names)('%s --help prints its usage', { timeout: 180_000 }, async (name) => {
   const { code, stdout } = await kubarium([name, '--help']);
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -55,13 +55,13 @@ const script = [
   'sleep 60',
   'kubectl get deploy web --no-headers | cut -c1-10',
   'kubectl get deploy nope',
-  // Its prose is told to the world from outside: threads must have it, too.
+  // Field descriptions are loaded separately, and worker threads must get them too.
   'kubectl explain pod.spec.nodeName | tail -n +4 | wc -w',
   'exit 3',
 ].join('\n');
 
 describe('run', { timeout: 180_000 }, () => {
-  test('prints what the console would show, and passes the exit code on', async () => {
+  test("prints the script's output and returns its exit code", async () => {
     writeFileSync(inFolder('script.sh'), script);
     const ended = await kubarium(['run', 'script.sh', '--save', 'session.json']);
     expect(ended).toEqual({
@@ -75,7 +75,7 @@ describe('run', { timeout: 180_000 }, () => {
     expect(await kubarium(['run', '-'], 'echo $((6 * 7))')).toMatchObject({ stdout: '42\n' });
   });
 
-  test('what it saved replays to one hash, in one thread and in several', async () => {
+  test('a saved session replays to the same hash with any number of threads', async () => {
     const hashes = [];
     for (const workers of [[], ['--workers', '1'], ['--workers', '3']]) {
       const { stdout, code } = await kubarium(['replay', 'session.json', ...workers]);
@@ -86,7 +86,7 @@ describe('run', { timeout: 180_000 }, () => {
     expect(new Set(hashes).size).toBe(1);
   });
 
-  test('a replay shows its console, and what a command says there afterwards', async () => {
+  test('replay --console prints the console, and --then runs a command afterwards', async () => {
     const line = { type: 'line', terminal: 'console', text: 'echo "I was here" > notes.txt' };
     const session = JSON.parse(readFileSync(inFolder('session.json'), 'utf8'));
     const at = session.until + 1_000;
@@ -100,7 +100,7 @@ describe('run', { timeout: 180_000 }, () => {
     });
   });
 
-  test('another seed is another history', async () => {
+  test('a different seed gives a different history', async () => {
     await kubarium(['run', 'script.sh', '--seed', '2', '--save', 'other.json']);
     const [one, other] = await Promise.all(
       ['session.json', 'other.json'].map((file) => kubarium(['replay', file])),
@@ -109,7 +109,7 @@ describe('run', { timeout: 180_000 }, () => {
   });
 });
 
-describe('mistakes are told in plain words', { timeout: 180_000 }, () => {
+describe('errors have a readable message and no stack trace', { timeout: 180_000 }, () => {
   beforeAll(() => {
     writeFileSync(inFolder('damaged.json'), '{"format":');
     const whole = {
@@ -147,14 +147,14 @@ describe('mistakes are told in plain words', { timeout: 180_000 }, () => {
     [['serve', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: it is not JSON'],
     [['serve', 'damaged.json', '--seed', '2'], 2, 'kubarium: damaged.json has its own world'],
     [['exec', '--', 'ls'], 2, 'kubarium: usage: kubarium exec'],
-  ])('%j', async (words, code, message) => {
-    const ended = await kubarium(words);
+  ])('%j', async (args, code, message) => {
+    const ended = await kubarium(args);
     expect(ended.code).toBe(code);
     expect(ended.stderr.startsWith(message), ended.stderr).toBe(true);
     expect(ended.stderr).not.toContain('    at ');
   });
 
-  test('an address at which nothing listens any more', async () => {
+  test('exec reports a server that is not listening', async () => {
     const gone = createServer().listen(0, '127.0.0.1');
     await new Promise((resolve) => gone.once('listening', resolve));
     const address = `http://127.0.0.1:${(gone.address() as AddressInfo).port}`;
@@ -164,7 +164,7 @@ describe('mistakes are told in plain words', { timeout: 180_000 }, () => {
     expect(stderr).toBe(`kubarium: cannot reach ${address}: nothing listens there\n`);
   });
 
-  test('a port in use', async () => {
+  test('serve reports a port that is in use', async () => {
     const blocker = createServer().listen(0, '127.0.0.1');
     await new Promise((resolve) => blocker.once('listening', resolve));
     const { port } = blocker.address() as AddressInfo;
@@ -175,9 +175,9 @@ describe('mistakes are told in plain words', { timeout: 180_000 }, () => {
   });
 });
 
-/** Starts `serve`, and waits until it does. */
-async function serve(...words: string[]) {
-  const served = start(['serve', '--api-port', '0', '--port', '0', ...words]);
+/** Starts `serve` and waits until it is ready. */
+async function serve(...args: string[]) {
+  const served = start(['serve', '--api-port', '0', '--port', '0', ...args]);
   let printed = '';
   await new Promise<void>((resolve, reject) => {
     served.once('close', () => reject(new Error(printed)));
@@ -189,7 +189,7 @@ async function serve(...words: string[]) {
   return { served, printed, config: /^kubeconfig +(\S+)$/m.exec(printed)?.[1] ?? '' };
 }
 
-/** Ctrl-C, and its end. */
+/** Sends SIGINT and waits for the process to exit. */
 async function stop(served: ChildProcess): Promise<void> {
   served.removeAllListeners('close');
   const ended = new Promise((resolve) => served.once('close', resolve));
@@ -204,22 +204,22 @@ describe('serve and exec', { timeout: 180_000 }, () => {
   beforeAll(async () => {
     ({ served, config, printed } = await serve('--save', 'served.json'));
   }, 180_000);
-  // Also when the test that ends it was left out.
+  // Needed when the test that stops it is skipped.
   afterAll(() => void served.kill('SIGINT'));
 
-  const exec = (...words: string[]) => kubarium(['exec', '--kubeconfig', config, ...words]);
+  const exec = (...args: string[]) => kubarium(['exec', '--kubeconfig', config, ...args]);
 
-  test('a kubeconfig is written that names the address', () => {
+  test('serve writes a kubeconfig with its address', () => {
     const server = /^API +(https:\S+)$/m.exec(printed)?.[1];
     expect(readFileSync(config, 'utf8')).toContain(`server: ${server}`);
   });
 
-  test('the clock of the world is the real one', async () => {
+  test('the simulated clock matches the real time', async () => {
     const { stdout } = await exec('--', 'date', '-u', '+%s');
     expect(Math.abs(Number(stdout) - Date.now() / 1_000)).toBeLessThan(20);
   });
 
-  test('words stay words, one word is a line for the shell', async () => {
+  test('exec keeps several arguments intact, and runs a single one as a shell command', async () => {
     expect(await exec('--', 'echo', 'a  b', "it's")).toMatchObject({ stdout: "a  b it's\n" });
     expect(await exec('--', 'echo out; echo err >&2; exit 7')).toEqual({
       code: 7,
@@ -228,10 +228,10 @@ describe('serve and exec', { timeout: 180_000 }, () => {
     });
   });
 
-  test('standard input goes along with -i', async () => {
+  test('exec -i forwards standard input', async () => {
     const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: from-stdin}\n';
-    const words = ['exec', '--kubeconfig', config, '-i', '--', 'kubectl', 'apply', '-f', '-'];
-    expect(await kubarium(words, manifest)).toMatchObject({
+    const args = ['exec', '--kubeconfig', config, '-i', '--', 'kubectl', 'apply', '-f', '-'];
+    expect(await kubarium(args, manifest)).toMatchObject({
       stdout: 'configmap/from-stdin created\n',
     });
     const { stdout } = await exec('--', 'kubectl get configmap from-stdin -o name');
@@ -247,7 +247,7 @@ describe('serve and exec', { timeout: 180_000 }, () => {
   });
 
   test(
-    'a world that an earlier release served goes on where it was',
+    'serve continues a session that an earlier release saved',
     { timeout: 180_000 },
     async () => {
       const saved = path.resolve(import.meta.dirname, '../sessions/37c7164/served.json');
@@ -263,13 +263,13 @@ describe('serve and exec', { timeout: 180_000 }, () => {
     },
   );
 
-  test('a history that cannot be saved where it should be is saved elsewhere', async () => {
+  test('a session is saved elsewhere if the --save path is not writable', async () => {
     const { served } = await serve('--rig', '--save', 'no/served.json');
-    let said = '';
-    served.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
+    let stderr = '';
+    served.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
     await stop(served);
     const [, file = ''] =
-      /^kubarium: cannot write no\/served.json: .*; it is in (.*)$/m.exec(said) ?? [];
+      /^kubarium: cannot write no\/served.json: .*; it is in (.*)$/m.exec(stderr) ?? [];
     expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ world: 'rig' });
   });
 });

@@ -1,4 +1,6 @@
-/** The app on a served world: one present for all pages, a past for each. */
+/**
+ * The app with a served simulation: all pages share the present, and each can rewind on its own.
+ */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -16,13 +18,13 @@ import { worldByName } from '../../src/world/index.ts';
 const dist = mkdtempSync(path.join(tmpdir(), 'kubarium-dist-'));
 beforeAll(() => writeFileSync(path.join(dist, 'index.html'), '<title>the page</title>'));
 
-let ending: (() => void)[] = [];
+let cleanups: (() => void)[] = [];
 afterEach(() => {
-  for (const end of ending) end();
-  ending = [];
+  for (const end of cleanups) end();
+  cleanups = [];
 });
 
-/** A one-node world, served on a port of its own, at ten times the real speed. */
+/** Serves a one-node cluster on a free port, at ten times real speed. */
 async function served(token?: string): Promise<{ address: string; world: SharedWorld }> {
   const definition = worldByName('one-node');
   if (definition === undefined) throw new Error('no world');
@@ -36,7 +38,7 @@ async function served(token?: string): Promise<{ address: string; world: SharedW
   const server: Server = appServer(dist, options);
   await new Promise<void>((resolve) => server.listen(0, host, resolve));
   paced.start();
-  ending.push(() => {
+  cleanups.push(() => {
     present.stop();
     paced.stop();
     server.closeAllConnections();
@@ -45,7 +47,7 @@ async function served(token?: string): Promise<{ address: string; world: SharedW
   return { world, address: `127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-/** A page: what it has seen, and its calls. */
+/** A fake page that records its updates and sends calls. */
 class Page {
   readonly pods = new Map<string, string>();
   text = '';
@@ -58,24 +60,24 @@ class Page {
 
   constructor(address: string, headers: Record<string, string> = {}) {
     this.socket = new WebSocket(`ws://${address}/live`, { headers });
-    this.socket.on('message', (data) => this.hear(JSON.parse(String(data)) as ServedMessage));
+    this.socket.on('message', (data) => this.onMessage(JSON.parse(String(data)) as ServedMessage));
     this.socket.on('close', (code) => (this.closed = code));
     this.socket.on('error', () => (this.closed = 0));
-    ending.push(() => this.socket.terminate());
+    cleanups.push(() => this.socket.terminate());
   }
 
   async call(call: string, ...words: unknown[]): Promise<unknown> {
     this.lastId += 1;
     const id = this.lastId;
     const answered = new Promise<ServedMessage>((resolve) => this.asked.set(id, resolve));
-    this.say(JSON.stringify({ id, call, with: words }));
+    this.send(JSON.stringify({ id, call, with: words }));
     const message = await answered;
     if (!('id' in message)) throw new Error('no answer');
     if (message.failed !== undefined) throw new Error(message.failed);
     return message.value;
   }
 
-  say(text: string): void {
+  send(text: string): void {
     this.socket.send(text);
   }
 
@@ -83,14 +85,14 @@ class Page {
     return this.call('act', { type: 'line', terminal: 'console', text });
   }
 
-  private hear(message: ServedMessage): void {
+  private onMessage(message: ServedMessage): void {
     if (!('update' in message)) return this.asked.get(message.id)?.(message);
-    this.take(message.update);
+    this.applyUpdate(message.update);
     this.playback = message.playback;
-    this.say(JSON.stringify({ heard: message.count }));
+    this.send(JSON.stringify({ heard: message.count }));
   }
 
-  private take(update: ViewUpdate): void {
+  private applyUpdate(update: ViewUpdate): void {
     if (update.reset) {
       this.pods.clear();
       this.text = '';
@@ -110,8 +112,8 @@ async function until(what: () => boolean): Promise<void> {
   await expect.poll(what, { timeout: 30_000, interval: 20 }).toBe(true);
 }
 
-describe('a served world', () => {
-  it('is one for all its pages, and each may look back alone', async () => {
+describe('a served simulation', () => {
+  it('is shared by all pages, and each page can rewind on its own', async () => {
     const { address, world } = await served();
     const [anne, bob] = [new Page(address), new Page(address)];
     await until(() => anne.has(/^etcd-/) && bob.has(/^etcd-/));
@@ -126,19 +128,19 @@ describe('a served world', () => {
     expect(anne.playback?.isPlaying).toBe(false);
     expect(anne.playback?.until).toBeGreaterThan(before);
 
-    // To the end as the page knows it: that is the present, which has gone on.
+    // Seeking to the end that the page knows returns to the present, which has moved on.
     const end = anne.playback?.until ?? 0;
     await until(() => world.now > end + 1_000);
     await anne.call('seek', end);
     await until(() => anne.has(/^web /) && anne.now > end + 1_000);
     await anne.call('step', -1);
 
-    // What one does while one looks back is done in the present.
+    // A command typed while rewound runs in the present.
     await anne.type('kubectl delete pod web --now');
     await until(() => anne.text.includes('pod "web" deleted') && anne.now > before);
   });
 
-  it('hands out its history, and pauses for all', async () => {
+  it('exports its history, pauses for all pages and rejects invalid calls', async () => {
     const { address } = await served();
     const [anne, bob] = [new Page(address), new Page(address)];
     await until(() => anne.pods.size > 0 && bob.pods.size > 0);
@@ -157,19 +159,19 @@ describe('a served world', () => {
   });
 
   it.each(['nonsense', '{"id":1,"call":"constructor","with":[]}', '[]', '{"id":1}'])(
-    'drops a page that says %s, and goes on',
-    async (said) => {
+    'disconnects a page that sends %s, and keeps running',
+    async (text) => {
       const { address, world } = await served();
       const [bad, good] = [new Page(address), new Page(address)];
       await until(() => bad.pods.size > 0 && good.pods.size > 0);
-      bad.say(said);
+      bad.send(text);
       await until(() => bad.closed === 1007);
       const { now } = world;
       await until(() => good.now > now);
     },
   );
 
-  it('is for its own page alone', async () => {
+  it('rejects WebSockets from other origins, and serves its own page', async () => {
     const { address } = await served();
     const stranger = new Page(address, { origin: 'https://elsewhere.example' });
     await until(() => stranger.closed !== undefined);
@@ -179,7 +181,7 @@ describe('a served world', () => {
   });
 
   it.each(['//', '///?served', '/%zz', '//[', '/live/..//'])(
-    'goes on after %s was asked for',
+    'keeps running after a request for %s',
     async (typed) => {
       const { address, world } = await served();
       expect((await fetch(`http://${address}${typed}`)).status).toBeLessThan(500);
@@ -188,12 +190,12 @@ describe('a served world', () => {
     },
   );
 
-  it('asks for a token, where it has one', async () => {
+  it('requires the token if one is set', async () => {
     const { address } = await served('s3cret');
     expect((await fetch(`http://${address}/?served`)).status).toBe(403);
     expect((await fetch(`http://${address}/?token=wrong`)).status).toBe(403);
     const moved = await fetch(`http://${address}/?token=s3cret`, { redirect: 'manual' });
-    // Clicked in a course's page, the link must work, too.
+    // The link must also work when it is clicked on another site.
     expect(moved.headers.get('set-cookie')).toContain('SameSite=Lax');
     const cookie = (moved.headers.get('set-cookie') ?? '').split(';')[0] ?? '';
     const page = new Page(address, { cookie });

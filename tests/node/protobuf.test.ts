@@ -1,4 +1,4 @@
-/** Bodies that kubectl 1.33 sent, and what it sends as JSON for the same commands. */
+/** Protobuf bodies that kubectl 1.33 sent, with the JSON that it sends for the same commands. */
 import { expect, test } from 'vitest';
 import { decodeProtobuf, ProtobufError } from '../../src/cli/bridge/protobuf.ts';
 
@@ -14,7 +14,7 @@ const cases: readonly (readonly [string, string, object])[] = [
       apiVersion: 'apps/v1',
       metadata: { name: 'web', creationTimestamp: null, labels: { app: 'web' } },
       spec: {
-        // Nought replicas are said, not left out.
+        // Zero replicas is kept, not omitted.
         replicas: 0,
         selector: { matchLabels: { app: 'web' } },
         template: {
@@ -81,7 +81,7 @@ const cases: readonly (readonly [string, string, object])[] = [
   ],
 ];
 
-test.each(cases)('%s', (_command, body, object) => {
+test.each(cases)('decodes the body of `kubectl %s`', (_command, body, object) => {
   expect(decodeProtobuf(Buffer.from(body, 'base64'))).toEqual(object);
 });
 
@@ -89,6 +89,6 @@ test.each([
   ['no magic', '{}'],
   ['cut short', Buffer.from(cases[0]?.[1] ?? '', 'base64').subarray(0, 60)],
   ['no such kind', Buffer.from('k8s\0\n\x08\x0a\x02v1\x12\x02Zz')],
-])('a body that is none is refused: %s', (_name, body) => {
+])('rejects an invalid body: %s', (_name, body) => {
   expect(() => decodeProtobuf(Buffer.from(body))).toThrow(ProtobufError);
 });

@@ -1,4 +1,4 @@
-/** A bridge over the apiserver's rig: no nodes, no controllers, answers at once. */
+/** A bridge to a test API server without nodes or controllers. */
 import type { AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
 import { type BridgeOptions, createBridge } from '../../src/cli/bridge/bridge.ts';
@@ -18,7 +18,7 @@ export interface BridgeRig extends PacedRig {
   close(): Promise<void>;
 }
 
-/** An API server in a world that runs beside the real clock. */
+/** Creates an API server whose simulated time follows the real clock. */
 export function startPaced(options: RigOptions = {}, speed = 1): PacedRig {
   const rig = startRig(options);
   const port = new ApiPort(rig.machine, rig.server, (client, message) =>

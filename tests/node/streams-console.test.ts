@@ -18,7 +18,7 @@ beforeAll(() => {
 
 const run = (script: string) => world.script(`cd /root\n${script}`, 60_000);
 
-test('cp: bytes there and back, directories, names', () => {
+test('cp copies binary files and directories in both directions', () => {
   expect(run('kubectl cp every box:/tmp/')).toEqual({ stdout: '', stderr: '', code: 0 });
   expect(run('kubectl exec box -- wc -c /tmp/every').stdout).toContain('70000');
   expect(run('kubectl cp default/box:tmp/every back && cmp every back && echo same')).toEqual({
@@ -61,11 +61,11 @@ test.each([
     1,
   ],
   ['kubectl port-forward box 80 --address=x', 'error: x is not a valid IP\n', 1],
-])('%s', (script, stderr, code) => {
+])('`%s` fails with the real error message', (script, stderr, code) => {
   expect(run(script)).toMatchObject({ stderr, code });
 });
 
-test('cp: an image without tar says so', () => {
+test('cp reports an image without tar', () => {
   const { stderr, code } = run('kubectl cp every bare:/x');
   expect(stderr).toMatch(
     /^error: Internal error occurred: .*exec: "tar": executable file not found in \$PATH: unknown\n$/,
@@ -73,7 +73,7 @@ test('cp: an image without tar says so', () => {
   expect(code).toBe(1);
 });
 
-test('port-forward: a Service, its Pod, a port of its own', () => {
+test('port-forward reaches a Service and a Deployment, on a given or a free port', () => {
   const { stdout } = run(`
     kubectl port-forward svc/web 9000:8080 & sleep 1
     kubectl port-forward deploy/web :80 > free & sleep 1
@@ -88,7 +88,7 @@ test('port-forward: a Service, its Pod, a port of its own', () => {
   );
 });
 
-test('port-forward: nobody listens; the port is taken', () => {
+test('port-forward reports a closed Pod port and a local port in use', () => {
   const refused = run(
     'kubectl port-forward box 9100:81 & sleep 1; curl localhost:9100; echo $?; wait',
   );
@@ -107,7 +107,7 @@ test('port-forward: nobody listens; the port is taken', () => {
   });
 });
 
-test('proxy: the API on a port of the laptop', () => {
+test('proxy serves the API on a port of the laptop', () => {
   const { stdout } = run(`
     kubectl proxy & sleep 1
     curl -s localhost:8001/api/v1/namespaces/default/pods/box | grep '"name": "box"'

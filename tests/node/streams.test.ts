@@ -1,4 +1,4 @@
-/** exec, logs and watches over the bridge of a whole world. */
+/** exec, logs and watches through the bridge to a full cluster. */
 import http from 'node:http';
 import type net from 'node:net';
 import type { AddressInfo } from 'node:net';
@@ -35,17 +35,21 @@ afterAll(() => {
 
 const pod = '/api/v1/namespaces/default/pods/box';
 
-interface Talk {
+interface ExecResult {
   readonly protocol: string;
-  /** What came on each channel. */
+  /** The text received on each channel. */
   readonly heard: Readonly<Record<number, string>>;
   readonly closeCode: number;
 }
 
-async function talk(query: string, protocols: string[], say: Buffer[] = []): Promise<Talk> {
+async function execOverWebSocket(
+  query: string,
+  protocols: string[],
+  toSend: Buffer[] = [],
+): Promise<ExecResult> {
   const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, protocols);
   const heard: Record<number, string> = {};
-  socket.on('open', () => say.forEach((frame) => socket.send(frame)));
+  socket.on('open', () => toSend.forEach((frame) => socket.send(frame)));
   socket.on('message', (frame: Buffer) => {
     const channel = frame[0] ?? -1;
     heard[channel] = (heard[channel] ?? '') + frame.subarray(1).toString();
@@ -59,10 +63,10 @@ async function talk(query: string, protocols: string[], say: Buffer[] = []): Pro
 
 const v5 = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 
-test('exec: output, error output and the exit code each have a channel', async () => {
+test('exec uses separate channels for stdout, stderr and the exit status', async () => {
   const query =
     'stdout=true&stderr=true&command=sh&command=-c&command=echo+out;echo+err+>%262;exit+3';
-  const { protocol, heard, closeCode } = await talk(query, v5);
+  const { protocol, heard, closeCode } = await execOverWebSocket(query, v5);
   expect(protocol).toBe('v5.channel.k8s.io');
   expect(heard[1]).toBe('out\n');
   expect(heard[2]).toBe('err\n');
@@ -74,11 +78,11 @@ test('exec: output, error output and the exit code each have a channel', async (
   expect(closeCode).toBe(1000);
 });
 
-/** Every message as it came; texts as text. */
-async function messagesOf(path: string, protocols: string[], say: (Buffer | string)[] = []) {
+/** Returns all WebSocket messages, prefixed with `b:` for binary or `t:` for text. */
+async function messagesOf(path: string, protocols: string[], toSend: (Buffer | string)[] = []) {
   const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`, protocols);
   const messages: string[] = [];
-  socket.on('open', () => say.forEach((message) => socket.send(message)));
+  socket.on('open', () => toSend.forEach((message) => socket.send(message)));
   socket.on('message', (data, isBinary) =>
     messages.push(`${isBinary ? 'b' : 't'}:${String(data)}`),
   );
@@ -88,7 +92,7 @@ async function messagesOf(path: string, protocols: string[], say: (Buffer | stri
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-test('exec, as the kubelet has it for clients without the fifth version', async () => {
+test('exec supports the protocols before v5', async () => {
   const failing = `${pod}/exec?stdout=true&stderr=true&command=sh&command=-c&command=echo+out;exit+3`;
   const problem = 'command terminated with non-zero exit code: ';
   for (const name of ['', 'channel.k8s.io']) {
@@ -98,7 +102,7 @@ test('exec, as the kubelet has it for clients without the fifth version', async 
       messages: ['b:\u0001', 'b:\u0001out\n', expect.stringContaining(`b:\u0003${problem}`)],
     });
   }
-  // Headlamp's terminal offers all that it knows; the first that is known here counts.
+  // Headlamp's terminal offers all its protocols. The first supported one is chosen.
   const offered = ['v9.channel.k8s.io', 'v4.base64.channel.k8s.io', 'v4.channel.k8s.io'];
   const { protocol, messages } = await messagesOf(failing, offered);
   expect([protocol, ...messages.slice(0, 2)]).toEqual([
@@ -113,7 +117,7 @@ test('exec, as the kubelet has it for clients without the fifth version', async 
   expect(echoed.messages).toEqual(['t:1', `t:1${base64('héllo\n')}`]);
 });
 
-test('logs over WebSocket: bytes, or base64 as Headlamp wants them', async () => {
+test('logs over WebSocket are sent as bytes or as base64', async () => {
   expect(await messagesOf(`${pod}/log`, [])).toEqual({
     protocol: '',
     messages: ['b:', 'b:one\ntwo\n'],
@@ -124,7 +128,7 @@ test('logs over WebSocket: bytes, or base64 as Headlamp wants them', async () =>
 });
 
 test.each([[[]], [['base64.binary.k8s.io']]])(
-  'a watch over WebSocket, a text an event: %s',
+  'a watch over WebSocket sends one message per event, with protocols %j',
   async (protocols: string[]) => {
     const url = `ws://127.0.0.1:${port}/api/v1/namespaces/default/pods?watch=true`;
     const socket = new WebSocket(`${url}&fieldSelector=metadata.name%3Dbox`, protocols);
@@ -137,7 +141,7 @@ test.each([[[]], [['base64.binary.k8s.io']]])(
   },
 );
 
-test('exec for one answer is refused before anything runs', async () => {
+test('exec without an upgrade is rejected before the command runs', async () => {
   const url = `http://127.0.0.1:${port}${pod}/exec?stdout=true&command=touch&command=/ran`;
   for (const method of ['GET', 'POST']) {
     const answer = await fetch(url, { method });
@@ -146,40 +150,43 @@ test('exec for one answer is refused before anything runs', async () => {
       { reason: 'BadRequest', message: 'Upgrade request required' },
     ]);
   }
-  const { heard } = await talk('stdout=true&stderr=true&command=ls&command=/ran', v5);
+  const { heard } = await execOverWebSocket('stdout=true&stderr=true&command=ls&command=/ran', v5);
   expect(heard[1]).toBeUndefined();
 });
 
-test('exec: standard input, split inside a character, until its channel is closed', async () => {
+test('exec reads stdin that is split inside a character, until its channel closes', async () => {
   const text = Buffer.from('héllo\n');
-  const say = [
+  const toSend = [
     Buffer.concat([Buffer.from([0]), text.subarray(0, 2)]),
     Buffer.concat([Buffer.from([0]), text.subarray(2)]),
     Buffer.from([255, 0]),
   ];
-  const { heard } = await talk('stdin=true&stdout=true&command=cat', v5, say);
+  const { heard } = await execOverWebSocket('stdin=true&stdout=true&command=cat', v5, toSend);
   expect(heard[1]).toBe('héllo\n');
   expect(JSON.parse(heard[3] ?? '')).toMatchObject({ status: 'Success' });
 });
 
-test('exec: any bytes, and a container that does not run', async () => {
+test('exec passes binary data, and reports a container that is not running', async () => {
   const bytes = Buffer.from(Array.from({ length: 512 }, (_, i) => i & 255));
-  const say = [Buffer.concat([Buffer.from([0]), bytes]), Buffer.from([255, 0])];
+  const toSend = [Buffer.concat([Buffer.from([0]), bytes]), Buffer.from([255, 0])];
   const socket = new WebSocket(
     `ws://127.0.0.1:${port}${pod}/exec?stdin=true&stdout=true&command=cat`,
     v5,
   );
   const pieces: Buffer[] = [];
-  socket.on('open', () => say.forEach((frame) => socket.send(frame)));
+  socket.on('open', () => toSend.forEach((frame) => socket.send(frame)));
   socket.on('message', (frame: Buffer) => frame[0] === 1 && pieces.push(frame.subarray(1)));
   await new Promise((resolve) => socket.on('close', resolve));
   expect(Buffer.concat(pieces).equals(bytes)).toBe(true);
-  // Who speaks v5 has been given its stream already; the others get an answer.
+  // A v5 client gets the error on its stream. Other clients get an HTTP error.
   const gone = pod.replace('/box', '/gone');
   const url = `127.0.0.1:${port}${gone}/exec?stdout=true&command=ls`;
-  const told = new WebSocket(`ws://${url}`, v5);
+  const execSocket = new WebSocket(`ws://${url}`, v5);
   const verdict = await new Promise<string>((resolve) =>
-    told.on('message', (frame: Buffer) => frame[0] === 3 && resolve(frame.subarray(1).toString())),
+    execSocket.on(
+      'message',
+      (frame: Buffer) => frame[0] === 3 && resolve(frame.subarray(1).toString()),
+    ),
   );
   expect(JSON.parse(verdict)).toMatchObject({
     code: 500,
@@ -190,7 +197,7 @@ test('exec: any bytes, and a container that does not run', async () => {
   expect([status, body]).toEqual([500, 'container not found ("gone")']);
 });
 
-test('exec: the connection ends behind its last frame, also for who does not answer that', async () => {
+test('exec closes the connection even if the client does not answer the close frame', async () => {
   const request = http.request({
     port,
     host: '127.0.0.1',
@@ -216,7 +223,7 @@ test('exec: the connection ends behind its last frame, also for who does not ans
   expect(heard.subarray(-4).toString('hex')).toBe('880203e8');
 });
 
-test('exec: a large output comes whole, in messages of the size that Go makes', async () => {
+test('exec sends large output completely, in 32 KiB messages as Go does', async () => {
   const url = `ws://127.0.0.1:${port}${pod}/exec?stdout=true&command=dd&command=if=/dev/zero&command=bs=1M&command=count=12`;
   const socket = new WebSocket(url, v5);
   let [sum, most] = [0, 0];
@@ -229,7 +236,7 @@ test('exec: a large output comes whole, in messages of the size that Go makes', 
   expect([code, sum, most]).toEqual([1000, 12 * 1024 * 1024, 32 * 1024]);
 });
 
-/** Asks for SPDY and gives what came instead. */
+/** Requests a SPDY upgrade, and returns the socket or the error response. */
 const spdy = (path: string, protocol = 'v4.channel.k8s.io') =>
   new Promise<{ status: number | undefined; body: string; socket?: net.Socket }>((resolve) => {
     const request = http.request({
@@ -254,7 +261,7 @@ const spdy = (path: string, protocol = 'v4.channel.k8s.io') =>
     request.end();
   });
 
-test('SPDY: another protocol is refused; nonsense ends the connection, and only that', async () => {
+test('SPDY rejects an unknown protocol, and an invalid frame closes only its connection', async () => {
   const path = `${pod}/exec?stdout=true&command=ls`;
   expect(await spdy(path, 'v9.channel.k8s.io')).toMatchObject({
     status: 403,
@@ -265,7 +272,7 @@ test('SPDY: another protocol is refused; nonsense ends the connection, and only 
   const closed = new Promise((resolve) => socket?.on('close', resolve));
   socket?.resume().write(Buffer.from('80010001000000000000', 'hex'));
   await closed;
-  const { heard } = await talk('stdout=true&command=echo&command=alive', v5);
+  const { heard } = await execOverWebSocket('stdout=true&command=echo&command=alive', v5);
   expect(heard[1]).toBe('alive\n');
 });
 
@@ -274,7 +281,7 @@ test.each([
   ['ports=', 'query parameter "port" cannot be empty'],
   ['ports=80,x', 'unable to parse "x" as a port: strconv.ParseUint: parsing "x": invalid syntax'],
   ['ports=0', 'port "0" must be > 0'],
-])('port-forward over WebSocket: ?%s', async (query, text) => {
+])('port-forward over WebSocket rejects the query ?%s', async (query, text) => {
   const body = await new Promise<string>((resolve) => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/portforward?${query}`, v5);
     socket.on('error', () => undefined);
@@ -287,7 +294,7 @@ test.each([
   expect(body).toBe(text);
 });
 
-test('exec: what cannot be begun is refused with a Status', async () => {
+test('exec in an unknown container is rejected with a Status', async () => {
   const query = 'stdout=true&container=nope&command=ls';
   const body = await new Promise<string>((resolve) => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, v5);
@@ -305,13 +312,13 @@ test('exec: what cannot be begun is refused with a Status', async () => {
   });
 });
 
-test('logs are text', async () => {
+test('logs are returned as plain text', async () => {
   const answer = await fetch(`http://127.0.0.1:${port}${pod}/log`);
   expect(answer.headers.get('content-type')).toMatch(/^text\/plain/);
   expect(await answer.text()).toBe('one\ntwo\n');
 });
 
-test('logs that are followed come as they are written, and end with their reader', async () => {
+test('followed logs are streamed', async () => {
   const gone = new AbortController();
   const answer = await fetch(`http://127.0.0.1:${port}${pod}/log?follow=true`, {
     signal: gone.signal,
@@ -322,35 +329,31 @@ test('logs that are followed come as they are written, and end with their reader
   gone.abort();
 });
 
-test(
-  'a reader that reads nothing is let go, and memory stays bounded',
-  { timeout: 60_000 },
-  async () => {
-    const maps = '/api/v1/namespaces/default/configmaps';
-    const request = http.get({ port, host: '127.0.0.1', path: `${maps}?watch=true` });
-    const answer = await new Promise<http.IncomingMessage>((resolve) =>
-      request.on('response', resolve),
-    );
-    answer.pause();
-    const ended = new Promise<void>((resolve) => answer.on('close', resolve));
-    const data = { big: 'x'.repeat(900_000) };
-    for (let i = 0; i < 14; i += 1) {
-      const made = await fetch(`http://127.0.0.1:${port}${maps}`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ metadata: { name: `big-${i}` }, data }),
-      });
-      expect(made.status).toBe(201);
-    }
-    // What had been sent is still whole: the stream ends between two events.
-    let text = '';
-    answer.setEncoding('utf8').on('data', (more: string) => (text += more));
-    answer.resume();
-    await ended;
-    const lines = text.split('\n');
-    expect(lines.pop()).toBe('');
-    const events = lines.map((line) => (JSON.parse(line) as { type: string }).type);
-    expect(events.length).toBeGreaterThan(0);
-    expect(events.length).toBeLessThan(14);
-  },
-);
+test('a watch whose client does not read is closed', { timeout: 60_000 }, async () => {
+  const maps = '/api/v1/namespaces/default/configmaps';
+  const request = http.get({ port, host: '127.0.0.1', path: `${maps}?watch=true` });
+  const answer = await new Promise<http.IncomingMessage>((resolve) =>
+    request.on('response', resolve),
+  );
+  answer.pause();
+  const ended = new Promise<void>((resolve) => answer.on('close', resolve));
+  const data = { big: 'x'.repeat(900_000) };
+  for (let i = 0; i < 14; i += 1) {
+    const made = await fetch(`http://127.0.0.1:${port}${maps}`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ metadata: { name: `big-${i}` }, data }),
+    });
+    expect(made.status).toBe(201);
+  }
+  // The stream ends between two events, so the data sent is complete.
+  let text = '';
+  answer.setEncoding('utf8').on('data', (more: string) => (text += more));
+  answer.resume();
+  await ended;
+  const lines = text.split('\n');
+  expect(lines.pop()).toBe('');
+  const events = lines.map((line) => (JSON.parse(line) as { type: string }).type);
+  expect(events.length).toBeGreaterThan(0);
+  expect(events.length).toBeLessThan(14);
+});

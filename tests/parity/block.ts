@@ -1,8 +1,14 @@
-/** Command lines as a block of text: one a line; `~` before those that wait for the world. */
-import type { Line } from './cases.ts';
+/**
+ * Parses a block of text into command lines. A leading `~` marks a command that waits for the
+ * cluster.
+ */
+import type { CommandLine } from './cases.ts';
 
-/** `~` sets simulated time to 20 times real time; `~45s ` also ends the line after so long. */
-export const block = (text: string): readonly Line[] =>
+/**
+ * `~` runs simulated time at 20 times real time. `~45s ` also interrupts the command after that
+ * long.
+ */
+export const block = (text: string): readonly CommandLine[] =>
   text
     .split('\n')
     .filter((line) => line.trim() !== '')

@@ -1,4 +1,6 @@
-/** Command lines that the real kubectl and the console's must answer alike, by state of the world. */
+/**
+ * Commands whose output must be the same in the real kubectl and ours, grouped by cluster state.
+ */
 
 import type { Fault } from '../../src/world/index.ts';
 import { config } from './config-cases.ts';
@@ -12,28 +14,28 @@ import { printing } from './printing-cases.ts';
 import { emptyNamespace, rollingSets } from './sets-cases.ts';
 import { usage, usageLast, usageMore } from './usage-cases.ts';
 
-export interface State {
+export interface ParityCase {
   readonly name: string;
   /** The version of the real kubectl to compare with. Default 1.33. */
   readonly kubectl?: string;
   /** Files in the folder that commands run in. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Brings a fresh world into the state; runs on the console. */
+  /** A script that brings a new cluster into this state. */
   readonly setup: string;
-  /** What is done to it then. */
+  /** Faults to inject after the setup. */
   readonly faults?: readonly Fault[];
   readonly settleMs: number;
-  readonly commands: readonly Line[];
+  readonly commands: readonly CommandLine[];
 }
 
-/** A command line; `speed` and `mostMs` are for those that wait. */
-export type Line =
+/** A command line. `speed` and `mostMs` are for commands that wait. */
+export type CommandLine =
   string | { readonly line: string; readonly speed: number; readonly mostMs?: number };
 
-const waits = (line: string): Line => ({ line, speed: 20 });
+const waits = (line: string): CommandLine => ({ line, speed: 20 });
 
 /** Interrupted after a minute of simulated time. */
-const watches = (line: string): Line => ({ line, speed: 30, mostMs: 2_000 });
+const watches = (line: string): CommandLine => ({ line, speed: 30, mostMs: 2_000 });
 
 const nginx = `apiVersion: apps/v1
 kind: Deployment
@@ -90,7 +92,7 @@ const broken: Record<string, string> = {
     'apiVersion: v1\nkind: Pod\nmetadata:\n  name: Bad_Name\nspec:\n  containers:\n  - name: c\n    image: nginx\n',
 };
 
-const fresh: State = {
+const fresh: ParityCase = {
   name: 'fresh',
   setup: 'true',
   settleMs: 1_000,
@@ -179,7 +181,7 @@ const fresh: State = {
   ],
 };
 
-const rolledOut: State = {
+const rolledOut: ParityCase = {
   name: 'deployment',
   setup:
     'kubectl apply -f nginx.yaml; kubectl apply -f solo.yaml; kubectl expose deploy nginx-deployment',
@@ -279,7 +281,7 @@ const rolledOut: State = {
   ],
 };
 
-const failing: State = {
+const failing: ParityCase = {
   name: 'failing',
   setup: [
     'kubectl create deployment typo --image=nginx:1.161',
@@ -311,7 +313,7 @@ const failing: State = {
   ],
 };
 
-const nodeLost: State = {
+const nodeLost: ParityCase = {
   name: 'node-lost',
   setup: 'kubectl create deployment web --image=nginx:1.16.1 --replicas=2; sleep 15',
   faults: [{ do: 'power-off', machine: 'worker-2' }],
@@ -333,7 +335,7 @@ const nodeLost: State = {
   ],
 };
 
-const watching: State = {
+const watching: ParityCase = {
   name: 'watching',
   setup: 'kubectl create deployment web --image=nginx:1.16.1; sleep 15',
   settleMs: 10_000,
@@ -349,7 +351,7 @@ const watching: State = {
   ],
 };
 
-const forbidden: State = {
+const forbidden: ParityCase = {
   name: 'forbidden',
   setup: 'kubectl create ns team',
   settleMs: 3_000,
@@ -369,7 +371,7 @@ const forbidden: State = {
   ],
 };
 
-export const states: readonly State[] = [
+export const states: readonly ParityCase[] = [
   fresh,
   rolledOut,
   failing,

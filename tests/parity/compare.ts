@@ -1,26 +1,29 @@
-/** Runs a state's commands on the console, and beside it by the real kubectl or from its record. */
-import type { Line, State } from './cases.ts';
+/**
+ * Runs a case's commands with our kubectl, and compares them with the real kubectl or its
+ * recording.
+ */
+import type { CommandLine, ParityCase } from './cases.ts';
 import { asText } from './normal.ts';
 import { BridgedWorld, ConsoleWorld } from './worlds.ts';
 
-export interface Compared {
+export interface Comparison {
   readonly line: string;
-  /** When it began, in simulated ms. */
+  /** The start time, in simulated ms. */
   readonly at: number;
   readonly real: string;
   readonly ours: string;
 }
 
-interface Shape {
+interface TimedCommand {
   readonly line: string;
   readonly speed: number;
   readonly mostMs: number;
 }
 
-const shape = (line: Line): Shape =>
+const withTiming = (line: CommandLine): TimedCommand =>
   typeof line === 'string' ? { line, speed: 1, mostMs: 30_000 } : { mostMs: 30_000, ...line };
 
-function bring(world: ConsoleWorld, state: State): void {
+function setUp(world: ConsoleWorld, state: ParityCase): void {
   for (const [name, text] of Object.entries(state.files ?? {})) world.file(name, text);
   world.script(state.setup);
   for (const fault of state.faults ?? []) world.enter({ type: 'fault', fault });
@@ -29,14 +32,17 @@ function bring(world: ConsoleWorld, state: State): void {
 
 const isReading = /^kubectl (get|describe|logs|events|top)/;
 
-/** Both live, each on a world of its own, of one history. */
-export async function compareLive(state: State, binary: string): Promise<readonly Compared[]> {
+/** Runs the real kubectl and ours, each on its own cluster with the same setup. */
+export async function compareLive(
+  state: ParityCase,
+  binary: string,
+): Promise<readonly Comparison[]> {
   const real = await BridgedWorld.start(binary);
   const ours = new ConsoleWorld();
-  bring(real, state);
-  bring(ours, state);
-  const compared: Compared[] = [];
-  const both = async (each: Shape, at: number): Promise<Compared> => {
+  setUp(real, state);
+  setUp(ours, state);
+  const compared: Comparison[] = [];
+  const both = async (each: TimedCommand, at: number): Promise<Comparison> => {
     real.world.runUntil(at);
     ours.world.runUntil(at);
     const { line, speed, mostMs } = each;
@@ -44,11 +50,11 @@ export async function compareLive(state: State, binary: string): Promise<readonl
     return { line, at, real: printed, ours: asText(ours.script(line, mostMs * speed)) };
   };
   for (const line of state.commands) {
-    const each = shape(line);
-    // Both begin at one moment, so that ages agree.
+    const each = withTiming(line);
+    // Both start at the same time, so that ages match.
     const now = Math.ceil(Math.max(real.world.now, ours.world.now)) + 2_000;
     const first = await both(each, now);
-    // The two worlds spend time differently: near a change, only one may have seen it.
+    // The two clusters drift in time, so only one may have seen a recent change. Retry later.
     const isNear = first.real !== first.ours && isReading.test(each.line);
     compared.push(isNear ? await both(each, now + 7_000) : first);
   }
@@ -56,15 +62,15 @@ export async function compareLive(state: State, binary: string): Promise<readonl
   return compared;
 }
 
-/** Against the record of a real kubectl: runs anywhere. */
-export function compareRecorded(state: State, record: string): readonly Compared[] {
+/** Compares with a recording, which needs no real kubectl. */
+export function compareRecorded(state: ParityCase, record: string): readonly Comparison[] {
   const ours = new ConsoleWorld();
-  bring(ours, state);
+  setUp(ours, state);
   const recorded = readRecord(record);
   let next = 0;
   return state.commands.map((line) => {
-    const each = shape(line);
-    // The same line may come again: each answer is read once.
+    const each = withTiming(line);
+    // A command can occur several times, so each recorded output is used once.
     const found = recorded.findIndex((one, i) => i >= next && one.line === each.line);
     if (found >= 0) next = found + 1;
     const { at, text } = recorded[found] ?? missing;
@@ -74,21 +80,21 @@ export function compareRecorded(state: State, record: string): readonly Compared
   });
 }
 
-interface Recorded {
+interface RecordedCommand {
   readonly line: string;
   readonly at: number;
   readonly text: string;
 }
 
-const missing: Recorded = { line: '', at: 0, text: 'not recorded: run with REWRITE=1\n' };
+const missing: RecordedCommand = { line: '', at: 0, text: 'not recorded: run with REWRITE=1\n' };
 
-export const writeRecord = (version: string, compared: readonly Compared[]): string =>
+export const writeRecord = (version: string, compared: readonly Comparison[]): string =>
   `# What kubectl ${version} printed. Rewrite: REWRITE=1 npx vitest run tests/parity\n` +
   compared.map(({ line, at, real }) => `@ ${at}\n$ ${line}\n${real}`).join('');
 
-function readRecord(record: string): readonly Recorded[] {
+function readRecord(record: string): readonly RecordedCommand[] {
   const parts = record.split(/^@ (\d+)\n\$ (.*)\n/m).slice(1);
-  const recorded: Recorded[] = [];
+  const recorded: RecordedCommand[] = [];
   for (let i = 0; i + 2 < parts.length; i += 3) {
     const [at, line = '', text = ''] = parts.slice(i, i + 3);
     recorded.push({ line, at: Number(at), text });

@@ -1,6 +1,6 @@
-/** `kubectl config`, cluster-info, and what else lives in kubeconfig files. */
+/** Cases for `kubectl config` and `cluster-info`. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const one = `apiVersion: v1
 kind: Config
@@ -59,7 +59,7 @@ contexts:
   context: {cluster: south, user: bob}
 `;
 
-export const config: State = {
+export const config: ParityCase = {
   name: 'config',
   setup: 'true',
   settleMs: 500,

@@ -1,5 +1,5 @@
-/** What `describe` makes of kinds that the other states do not have. */
-import type { State } from './cases.ts';
+/** Cases for `kubectl describe` on kinds that the other cases lack. */
+import type { ParityCase } from './cases.ts';
 
 const jobs = `apiVersion: batch/v1
 kind: Job
@@ -174,8 +174,8 @@ rules:
 - {nonResourceURLs: [/healthz, /metrics], verbs: [get]}
 `;
 
-/** Says what a controller would have said, so that each layout is seen with a status. */
-const told = (what: string, status: object): string =>
+/** Returns a command that patches an object's status, as its controller would. */
+const patchStatus = (what: string, status: object): string =>
   `kubectl patch ${what} --subresource=status --type=merge -p '${JSON.stringify({ status })}'`;
 
 const condition = {
@@ -186,7 +186,7 @@ const condition = {
   lastTransitionTime: '2026-01-01T12:00:00Z',
 };
 
-export const describing: State = {
+export const describing: ParityCase = {
   name: 'describing',
   setup: 'true',
   settleMs: 1_000,
@@ -204,7 +204,7 @@ export const describing: State = {
     { line: 'kubectl rollout status deploy/web', speed: 20 },
     'kubectl create -f jobs.yaml',
     'kubectl describe job once',
-    told('job once', {
+    patchStatus('job once', {
       active: 1,
       ready: 1,
       succeeded: 1,
@@ -213,7 +213,7 @@ export const describing: State = {
       startTime: '2026-01-01T12:00:00Z',
     }),
     'kubectl describe job once',
-    told('cronjob nightly', {
+    patchStatus('cronjob nightly', {
       lastScheduleTime: '2026-01-01T03:00:00Z',
       active: [
         { apiVersion: 'batch/v1', kind: 'Job', name: 'a', namespace: 'default' },
@@ -224,14 +224,14 @@ export const describing: State = {
     'kubectl create -f network.yaml',
     'kubectl describe ingressclass plain',
     'kubectl describe ingress site',
-    told('ingress all', {
+    patchStatus('ingress all', {
       loadBalancer: { ingress: [{ ip: '192.0.2.7' }, { hostname: 'lb.example.com' }] },
     }),
     'kubectl describe ingress all',
     'kubectl describe netpol guard',
     'kubectl describe netpol open',
     'kubectl create -f storage.yaml',
-    told('pvc small', {
+    patchStatus('pvc small', {
       phase: 'Bound',
       accessModes: ['ReadWriteOnce', 'ReadOnlyMany'],
       capacity: { storage: '1Gi' },
@@ -251,7 +251,7 @@ export const describing: State = {
     'kubectl describe pvc waits',
     'kubectl create -f scaling.yaml',
     'kubectl describe hpa web',
-    told('hpa web', {
+    patchStatus('hpa web', {
       currentReplicas: 2,
       desiredReplicas: 3,
       conditions: [condition],
@@ -264,7 +264,7 @@ export const describing: State = {
       ],
     }),
     'kubectl describe hpa web',
-    told('pdb web', {
+    patchStatus('pdb web', {
       disruptionsAllowed: 1,
       currentHealthy: 2,
       desiredHealthy: 1,

@@ -1,6 +1,6 @@
 /** `get`, `describe` and `explain` of every kind that a server has, whether or not something acts on it. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const objects = `apiVersion: storage.k8s.io/v1
 kind: CSIDriver
@@ -317,7 +317,7 @@ kubectl get serviceaccounts default -o name
 kubectl describe deploy,rs -n kube-system --show-events=false | grep -c Name:
 `);
 
-export const kinds: State = {
+export const kinds: ParityCase = {
   name: 'kinds',
   setup: `kubectl create ns team; kubectl create deployment web --image=nginx:1.16.1\n${creating}`,
   settleMs: 20_000,

@@ -1,6 +1,6 @@
 /** Worlds in the middle of something: a rollout that is stuck, Pods that start or end slowly, a drain. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const deployment = (image: string): string => `apiVersion: apps/v1
 kind: Deployment
@@ -15,7 +15,7 @@ spec:
       containers: [{name: nginx, image: "${image}", ports: [{containerPort: 80}]}]
 `;
 
-export const stuck: State = {
+export const stuck: ParityCase = {
   name: 'stuck',
   setup:
     'kubectl apply -f web.yaml; kubectl rollout status deploy/web; kubectl apply -f bad.yaml; kubectl expose deploy web',
@@ -176,7 +176,7 @@ spec:
   - {name: main, image: "nginx:1.16.1", env: [{name: A, valueFrom: {secretKeyRef: {name: nosuch, key: k}}}]}
 `;
 
-export const lives: State = {
+export const lives: ParityCase = {
   name: 'lives',
   setup:
     'kubectl create -f pods.yaml; kubectl create ns kept; kubectl create cm hold -n kept; kubectl patch cm hold -n kept -p \'{"metadata":{"finalizers":["example.com/x"]}}\'; sleep 20; kubectl delete pod held stubborn --wait=false; kubectl delete ns kept --wait=false',
@@ -276,7 +276,7 @@ spec:
   volumes: [{name: e, emptyDir: {}}]
 `;
 
-export const draining: State = {
+export const draining: ParityCase = {
   name: 'draining',
   setup:
     'kubectl create deployment web --image=nginx:1.16.1 --replicas=2; kubectl apply -f budget.yaml; sleep 15; kubectl cordon worker-1',

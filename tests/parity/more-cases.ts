@@ -1,7 +1,7 @@
 /** Further command lines: the corners of commands that learners meet. */
-import type { Line, State } from './cases.ts';
+import type { CommandLine, ParityCase } from './cases.ts';
 
-const waits = (line: string): Line => ({ line, speed: 20 });
+const waits = (line: string): CommandLine => ({ line, speed: 20 });
 
 const guestbook = `apiVersion: v1
 kind: Service
@@ -75,7 +75,7 @@ spec:
       - {name: agent, image: "busybox:1.36", command: [sleep, "100000"]}
 `;
 
-export const creating: State = {
+export const creating: ParityCase = {
   name: 'creating',
   setup: 'true',
   settleMs: 1_000,
@@ -184,7 +184,7 @@ export const creating: State = {
   ],
 };
 
-export const changing: State = {
+export const changing: ParityCase = {
   name: 'changing',
   setup: 'kubectl apply -f guestbook.yaml; kubectl apply -f daemons.yaml',
   settleMs: 30_000,

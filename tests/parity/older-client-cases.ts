@@ -1,9 +1,9 @@
 /** Everyday commands with kubectl 1.31, which is two minor versions older than the server. */
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const waits = (line: string) => ({ line, speed: 20 });
 
-export const olderClient: State = {
+export const olderClient: ParityCase = {
   name: 'older-client',
   kubectl: '1.31',
   setup: 'true',

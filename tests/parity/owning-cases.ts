@@ -1,6 +1,6 @@
 /** Who may do what, and who owns which field: RBAC, server-side apply, pruning, quotas. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const conf = (data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata: {${data}}\n`;
@@ -21,7 +21,7 @@ metadata: {name: extra, labels: {set: one}}
 data: {a: b}
 `;
 
-export const owning: State = {
+export const owning: ParityCase = {
   name: 'owning',
   setup: 'kubectl apply -f conf.yaml --server-side --field-manager=first',
   settleMs: 1_000,

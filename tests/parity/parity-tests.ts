@@ -7,20 +7,20 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { type State, states } from './cases.ts';
-import { type Compared, compareLive, compareRecorded, writeRecord } from './compare.ts';
+import { type ParityCase, states } from './cases.ts';
+import { type Comparison, compareLive, compareRecorded, writeRecord } from './compare.ts';
 import { knownDifferences } from './known-differences.ts';
 import { isRewriting } from '../rewriting.ts';
 import { shardOf } from '../shards.ts';
 import { findKubectl } from './worlds.ts';
 
 const { env } = process;
-const versionOf = (state: State): string => env['PARITY_KUBECTL'] ?? state.kubectl ?? '1.33';
+const versionOf = (state: ParityCase): string => env['PARITY_KUBECTL'] ?? state.kubectl ?? '1.33';
 const isRecording = isRewriting();
 const isLive = isRecording || env['PARITY'] === 'live';
-const recordOf = ({ name }: State) => path.join(import.meta.dirname, 'golden', `${name}.txt`);
+const recordOf = ({ name }: ParityCase) => path.join(import.meta.dirname, 'golden', `${name}.txt`);
 
-async function compare(state: State): Promise<readonly Compared[]> {
+async function compare(state: ParityCase): Promise<readonly Comparison[]> {
   if (!isLive) return compareRecorded(state, readFileSync(recordOf(state), 'utf8'));
   const version = versionOf(state);
   const binary = findKubectl(version);
@@ -33,7 +33,7 @@ async function compare(state: State): Promise<readonly Compared[]> {
   return compared;
 }
 
-function report(state: State, compared: readonly Compared[]): void {
+function report(state: ParityCase, compared: readonly Comparison[]): void {
   const different = compared.filter(({ real, ours }) => real !== ours);
   console.log(`parity ${state.name}: ${compared.length - different.length}/${compared.length}`);
   const file = env['PARITY_REPORT'];

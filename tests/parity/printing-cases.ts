@@ -1,8 +1,8 @@
 /** Output formats, sorting, raw paths and global flags on one small world. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
-export const printing: State = {
+export const printing: ParityCase = {
   name: 'printing',
   setup: [
     'kubectl create deployment web --image=nginx:1.16.1 --replicas=2',

@@ -1,6 +1,6 @@
 /** An empty namespace, and rollouts of DaemonSets and StatefulSets; what `delete` asks and says. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
 const sets = (image: string): string => `apiVersion: apps/v1
 kind: DaemonSet
@@ -23,7 +23,7 @@ spec:
     spec: {containers: [{name: c, image: "${image}"}]}
 `;
 
-export const emptyNamespace: State = {
+export const emptyNamespace: ParityCase = {
   name: 'empty-namespace',
   setup: 'kubectl create ns void',
   settleMs: 2_000,
@@ -79,7 +79,7 @@ kubectl get ns void
 `),
 };
 
-export const rollingSets: State = {
+export const rollingSets: ParityCase = {
   name: 'sets',
   setup: 'kubectl apply -f sets.yaml; kubectl create service clusterip db --clusterip=None',
   settleMs: 30_000,

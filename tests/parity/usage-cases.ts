@@ -1,8 +1,8 @@
 /** Wrong usage: each command's complaint about its words and flags, and `--help`. */
 import { block } from './block.ts';
-import type { State } from './cases.ts';
+import type { ParityCase } from './cases.ts';
 
-export const usage: State = {
+export const usage: ParityCase = {
   name: 'usage',
   setup:
     'kubectl create deployment web --image=nginx:1.16.1; kubectl run solo --image=nginx:1.16.1',
@@ -212,7 +212,7 @@ kubectl create token default --audience=x -o name
 `),
 };
 
-export const usageMore: State = {
+export const usageMore: ParityCase = {
   ...usage,
   name: 'usage-more',
   commands: block(String.raw`
@@ -399,7 +399,7 @@ kubectl set subject clusterrolebinding cluster-admin --serviceaccount=x
 `),
 };
 
-export const usageLast: State = {
+export const usageLast: ParityCase = {
   ...usage,
   name: 'usage-last',
   commands: block(String.raw`

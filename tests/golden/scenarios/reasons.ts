@@ -1,4 +1,4 @@
-/** Why some transcripts differ from the recorded ones, by their numbers. */
+/** Why some transcripts differ from the recorded ones, by transcript number. */
 
 const fastKubelet =
   'the recording had a fake kubelet that needs no time: the same, a moment earlier';
@@ -39,5 +39,5 @@ const reasons: Readonly<Record<number, string>> = {
   112: 'another address',
 };
 
-/** @param name begins with the transcript's number. */
+/** Returns the reason for a transcript whose name starts with its number, or an empty string. */
 export const reasonOf = (name: string): string => reasons[Number.parseInt(name, 10)] ?? '';

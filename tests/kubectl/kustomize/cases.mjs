@@ -1,4 +1,4 @@
-/** Reads cases.txt: `{ name, words, files }` each. */
+/** Parses cases.txt into a list of `{ name, words, files }`. */
 export function readCases(text) {
   return text
     .split(/^=== /m)

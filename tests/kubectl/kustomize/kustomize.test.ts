@@ -1,4 +1,4 @@
-/** `kubectl kustomize`, case by case as the real one did it (record.mjs). */
+/** Compares `kubectl kustomize` with recorded output of the real one (record.mjs). */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { KubectlRig } from '../rig.ts';
@@ -16,10 +16,10 @@ const goldens = JSON.parse(readFileSync(`${here}golden.json`, 'utf8')) as Readon
 >;
 const cases = readCases(readFileSync(`${here}cases.txt`, 'utf8'));
 
-/** Where things lie in memory is no part of an answer. */
+/** Replaces memory addresses, which differ between runs. */
 const clean = (text: string): string => text.replace(/0xc[0-9a-f]+/g, '0xc000000000');
 
-describe('kustomize', () => {
+describe('kubectl kustomize prints the same as the real one', () => {
   it.each(cases.map((one) => [one.name, one] as const))('%s', (name, { words, files }) => {
     const rig = new KubectlRig();
     rig.rig.machine.files.makeDirectory('/root/here');

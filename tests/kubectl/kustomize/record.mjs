@@ -1,6 +1,6 @@
 /**
- * Records what the real kubectl makes of the kustomizations in cases.txt:
- * `node tests/kubectl/kustomize/record.mjs [path of kubectl]`. Not run by the tests.
+ * Records the real kubectl's output for the kustomizations in cases.txt: `node
+ * tests/kubectl/kustomize/record.mjs [path of kubectl]`. Not run by the tests.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';

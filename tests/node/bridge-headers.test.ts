@@ -1,20 +1,25 @@
-/** What users write gets into headers: each answer arrives whole, and nobody else notices. */
+/** User-supplied text in HTTP headers is encoded or sanitised, and never breaks the response. */
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ApiLink } from '../../src/cli/bridge/api-link.ts';
 import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
 
-/** An API server that gives one answer to all. */
+/** Starts a bridge whose API server gives the same response to every request. */
 async function answering(response: ApiResponse, isStream = false) {
   const requests: ApiRequest[] = [];
   const link: ApiLink = {
-    open: (hear) => ({
+    open: (onMessage) => ({
       send: (message) => {
         if (message.type !== 'request') return;
         requests.push(message.request);
-        hear({ type: 'response', id: message.id, response, ...(isStream ? { isStream } : {}) });
-        if (isStream) hear({ type: 'end', id: message.id });
+        onMessage({
+          type: 'response',
+          id: message.id,
+          response,
+          ...(isStream ? { isStream } : {}),
+        });
+        if (isStream) onMessage({ type: 'end', id: message.id });
       },
       close: () => undefined,
     }),
@@ -29,7 +34,7 @@ async function answering(response: ApiResponse, isStream = false) {
   return { url, requests };
 }
 
-/** A header's bytes are UTF-8; fetch shows each as a character. */
+/** Decodes a header as UTF-8. fetch returns one character per byte. */
 const textOf = (value: string | null): string =>
   Buffer.from(value ?? '', 'latin1').toString('utf8');
 
@@ -37,18 +42,18 @@ test.each([
   ['a typographic apostrophe', '299 - "that name isn’t nice"', '299 - "that name isn’t nice"'],
   ['Chinese', '299 - "名字不好"', '299 - "名字不好"'],
   ['a letter of Latin-1', '299 - "é"', '299 - "é"'],
-  ['a line of its own', 'one\r\nx-made-up: yes\u0000', 'one x-made-up: yes'],
-])('a warning with %s', async (_, warning, heard) => {
+  ['a line break', 'one\r\nx-made-up: yes\u0000', 'one x-made-up: yes'],
+])('a Warning header with %s arrives as one valid header', async (_, warning, expected) => {
   for (const isStream of [false, true]) {
     const { url } = await answering({ status: 201, headers: { warning }, body: '' }, isStream);
     const answer = await fetch(url);
     expect(answer.status).toBe(201);
-    expect(textOf(answer.headers.get('warning'))).toBe(heard);
+    expect(textOf(answer.headers.get('warning'))).toBe(expected);
     expect(answer.headers.get('x-made-up')).toBeNull();
   }
 });
 
-test('what a proxied server calls a header, or a status', async () => {
+test('invalid header names from a proxied server are dropped, and an invalid status becomes 502', async () => {
   const headers = { 'no name': 'x', trailer: 'x-later', 'x-good': 'yes' };
   const { url } = await answering({ status: 42, headers, body: 'hello' });
   const answer = await fetch(url);
@@ -59,7 +64,7 @@ test('what a proxied server calls a header, or a status', async () => {
   ]);
 });
 
-test('a name that a client writes in UTF-8 is read as it was meant', async () => {
+test('request headers are decoded as UTF-8', async () => {
   const { url, requests } = await answering({ status: 200, body: '' });
   const bytes = Buffer.from('安妮', 'utf8').toString('latin1');
   await fetch(url, { headers: { 'impersonate-user': bytes } });
