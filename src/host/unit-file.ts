@@ -1,7 +1,9 @@
 /**
  * Unit files and their drop-ins, as systemd.unit(5), systemd.service(5) and systemd.exec(5)
- * describe them. Simplified: systemd supports only service units, and only the settings that a
- * node's units use.
+ * describe them.
+ *
+ * Simplified (Linux): systemd has only service units, and only the settings that a node's units
+ * use.
  */
 import type { Files } from './files.ts';
 

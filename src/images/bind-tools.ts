@@ -2,7 +2,7 @@
  * BIND's nslookup, host and dig (bin/dig/nslookup.c, dig.c). They use the search list of
  * /etc/resolv.conf (dig only with +search).
  *
- * Simplified: dig omits the EDNS (OPT) section.
+ * Simplified (Network tools): `dig` does not print the EDNS (OPT) section.
  */
 import type { Process, Program } from '../host/index.ts';
 import { isIp } from '../host/net/address.ts';

@@ -3,7 +3,7 @@
  * node every second. It stores its identity and its peers in its data directory. Upstream:
  * org.apache.cassandra gms/Gossiper.java, service/StorageService.java, tools/nodetool/Status.java.
  *
- * Simplified: Cassandra has no tables and no CQL.
+ * Simplified (Container images): Cassandra forms a ring, but has no tables and no CQL.
  */
 import { type Connection, type Process, type Program, sleep, defaultPath } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';

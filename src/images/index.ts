@@ -1,4 +1,10 @@
-/** The container images, each defined by one literal. */
+/**
+ * The container images, each defined by one literal.
+ *
+ * Simplified (Container images): Containers do not run real binaries. Each image is a small
+ * imitation of a well-known one, such as nginx, busybox or redis. Pulling any other image fails,
+ * and you cannot build your own.
+ */
 import type { Image } from '../host/runtime/index.ts';
 import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';
 import {

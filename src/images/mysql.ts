@@ -1,4 +1,9 @@
-/** MySQL and MariaDB, with a small SQL (sql/session.ts). Replication is not simulated. */
+/**
+ * MySQL and MariaDB, with a small SQL (sql/session.ts).
+ *
+ * Simplified (Container images): MySQL and MariaDB understand a small subset of SQL, and have no
+ * replication.
+ */
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { mysql, mysqladmin } from './mysql-client.ts';
 import { type MysqlFlavor, mysqlServer } from './mysql-server.ts';

@@ -1,4 +1,8 @@
-/** PostgreSQL, with a small SQL (sql/session.ts). */
+/**
+ * PostgreSQL, with a small SQL (sql/session.ts).
+ *
+ * Simplified (Container images): PostgreSQL understands a small subset of SQL.
+ */
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
 import { postgresServer } from './postgres-server.ts';

@@ -1,8 +1,9 @@
 /**
  * Python: `http.server`, and the short scripts found in manifests.
  *
- * Simplified: Python has numbers, strings, lists, conditions, loops, and a little of os, sys, time
- * and random. It has no user-defined functions and no interactive prompt.
+ * Simplified (Container images): Python has numbers, strings, lists, conditions, loops, and a
+ * little of os, sys, time and random. You cannot define functions or classes, and there is no
+ * interactive prompt.
  */
 import { Inbox, normalizePath, type Process, type Program, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';

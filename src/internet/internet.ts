@@ -1,6 +1,10 @@
 /**
  * The internet behind the router: DNS, hosts that answer pings, and web servers. The servers have
  * the pages of `web.ts`, and reply to other URLs that they are not simulated.
+ *
+ * Simplified (The internet and the browser): Nothing reaches the real internet. The simulated one
+ * has package repositories, the manifests of a few add-ons, and the examples of the Kubernetes
+ * documentation.
  */
 import type { Machine, Reachability } from '../host/machine.ts';
 import { isPublic } from '../host/net/address.ts';

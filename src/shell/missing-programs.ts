@@ -1,6 +1,9 @@
 /**
  * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
  * the shell prints it below the error.
+ *
+ * Simplified (Other commands): There is no Helm, and Docker runs no containers. For these and some
+ * other missing programs, the shell suggests what to use instead.
  */
 import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';

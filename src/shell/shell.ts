@@ -1,8 +1,12 @@
 /**
  * `sh` and `bash`: interactive on a terminal, otherwise a script from `-c`, a file or standard
- * input. Simplified: the shell has no `coproc`, no `lastpipe` and no DEBUG or RETURN traps. `sh`
- * accepts all bash syntax. Brace expansion produces at most 200,000 words, and a machine runs at
- * most 2,048 processes.
+ * input.
+ *
+ * Simplified (Shell): bash has no `coproc`, no `lastpipe`, and no DEBUG or RETURN traps. `sh`
+ * accepts all bash syntax.
+ *
+ * Simplified (Shell): A brace expansion produces at most 200,000 words, and a machine runs at most
+ * 2,048 processes.
  */
 import { type Process, type Program, normalizePath } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';

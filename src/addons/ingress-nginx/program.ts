@@ -3,8 +3,11 @@
  * it, and writes its address into each Ingress's status. Upstream:
  * github.com/kubernetes/ingress-nginx (internal/ingress/controller/nginx.go, controller.go).
  *
- * Simplified: the Ingress controller reloads nginx when Pods change, where the real one updates
- * them through Lua. It has no admission webhook and no leader election: every replica writes the
+ * Simplified (Ingress): The ingress-nginx controller reloads nginx when Pods change. The real one
+ * updates the list of Pods without a reload.
+ *
+ * Simplified (Ingress): The ingress-nginx controller has no admission webhook, so it does not
+ * reject an Ingress when you create it. It has no leader election either: every replica writes the
  * status.
  */
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';

@@ -4,8 +4,8 @@
  * Upstream: github.com/rancher/local-path-provisioner (provisioner.go), and the library
  * kubernetes-sigs/sig-storage-lib-external-provisioner (controller.go).
  *
- * Simplified: local-path-provisioner runs no helper Pods. The kubelet creates a volume's directory,
- * and it is never cleaned up.
+ * Simplified (Volumes): The local-path-provisioner add-on runs no helper Pods. The kubelet creates
+ * a volume's directory, and the directory stays after the volume is deleted.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import { keyOf } from '../../api/object.ts';

@@ -4,8 +4,9 @@
  * to it. Upstream: github.com/kubernetes-sigs/metrics-server (pkg/server, pkg/scraper,
  * pkg/storage).
  *
- * Simplified: metrics-server does not authorize requests itself and does not verify kubelet
- * certificates, so it works without the `--kubelet-insecure-tls` that a real kubeadm cluster needs.
+ * Simplified (Metrics and autoscaling): metrics-server does not verify the kubelets' certificates,
+ * so it works without the `--kubelet-insecure-tls` that a real kubeadm cluster needs. It does not
+ * authorize requests itself.
  */
 import {
   type Connection,

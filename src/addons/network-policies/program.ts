@@ -2,8 +2,8 @@
  * kube-network-policies: enforces NetworkPolicies for a node's Pods, alongside a network plugin
  * that does not, such as flannel. Upstream: github.com/kubernetes-sigs/kube-network-policies.
  *
- * Simplified: NetworkPolicies are enforced by packet filter rules. The real program inspects the
- * first packet of each connection itself, through a kernel queue.
+ * Simplified (NetworkPolicies): The kube-network-policies add-on enforces policies with packet
+ * filter rules. The real program inspects the first packet of each connection itself.
  */
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';

@@ -1,7 +1,8 @@
 /**
- * Translates Go's regular expressions (RE2 syntax) to JavaScript's. Simplified: regular expressions
- * support the syntax that Go and JavaScript share, plus leading flags, `\A`, `\z`, `\Q…\E` and
- * POSIX classes.
+ * Translates Go's regular expressions (RE2 syntax) to JavaScript's.
+ *
+ * Simplified (Custom resources): A `pattern` may use the regular expression syntax that Go and
+ * JavaScript share, plus leading flags, `\A`, `\z`, `\Q…\E` and POSIX classes.
  */
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 

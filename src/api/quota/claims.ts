@@ -1,7 +1,9 @@
 /**
  * The quota usage of PersistentVolumeClaims, in total and by storage class. Follows
- * pkg/quota/v1/evaluator/core/persistent_volume_claims.go. Simplified: quotas do not support the
- * VolumeAttributesClass scope (its feature gate is off in 1.33).
+ * pkg/quota/v1/evaluator/core/persistent_volume_claims.go.
+ *
+ * Simplified (Quotas and limits): A ResourceQuota cannot have the scope VolumeAttributesClass. A
+ * real 1.33 cluster needs a feature gate for it.
  */
 import { type Quantity, compareQuantities, parseQuantity, quantityOf } from '../quantity.ts';
 import type { PersistentVolumeClaim } from '../types.gen.ts';

@@ -1,6 +1,8 @@
 /**
- * The AppArmor profiles loaded in the kernel. Simplified: in an AppArmor profile, only a rule that
- * denies all writes has an effect, and it does not apply to volumes.
+ * The AppArmor profiles loaded in the kernel.
+ *
+ * Simplified (Pod security): The only AppArmor rule that has an effect is one that denies all
+ * writes, and it does not apply to volumes.
  */
 import type { Files } from '../files.ts';
 

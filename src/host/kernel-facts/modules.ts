@@ -1,6 +1,8 @@
 /**
  * The kernel modules that a node needs. They are listed in /proc/modules, and some add sysctls.
- * Simplified: loaded kernel modules are stored in ordinary files under /proc, which root can edit.
+ *
+ * Simplified (Linux): The loaded kernel modules are stored in ordinary files under /proc, which
+ * root can edit.
  */
 import type { Files } from '../files.ts';
 

@@ -1,8 +1,9 @@
 /**
  * CNI's portmap plugin, which forwards a host port to a Pod. Upstream: containernetworking/plugins,
- * plugins/meta/portmap/portmap_iptables.go. Simplified: hostPort uses one iptables rule for each
- * port instead of `multiport`, and a Pod's chain is named after its sandbox id, not the id's
- * SHA-512.
+ * plugins/meta/portmap/portmap_iptables.go.
+ *
+ * Simplified (Pod network): A `hostPort` gets one iptables rule for each port, not one `multiport`
+ * rule. The Pod's chain is named after its sandbox id, not after a hash of it.
  */
 import type { HostPort } from '../runtime/config.ts';
 import { jump, type IptablesRule, type Iptables } from './rule.ts';

@@ -1,6 +1,8 @@
 /**
  * Resolves host names: first /etc/hosts, then the name servers in /etc/resolv.conf, with its search
- * list and `ndots`. Follows resolver(5). Simplified: programs look up only IPv4 addresses in DNS.
+ * list and `ndots`. Follows resolver(5).
+ *
+ * Simplified (DNS): Programs look up only IPv4 addresses.
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import { Inbox } from '../inbox.ts';

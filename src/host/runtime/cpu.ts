@@ -1,6 +1,9 @@
 /**
  * The CPU usage of containers: a constant base set by the image, plus the work that their programs
- * report. Usage is capped at the container's limit, but throttling does not slow a program down.
+ * report.
+ *
+ * Simplified (Pods): A CPU limit caps the usage that is reported for a container, but does not slow
+ * its program down.
  */
 import type { ContainerConfig } from './config.ts';
 import type { Image } from './image.ts';

@@ -1,7 +1,9 @@
 /**
  * Checks that a container's AppArmor and seccomp profiles exist on its machine, with containerd's
- * errors. Simplified: a seccomp profile filters nothing, because simulated programs make no system
- * calls.
+ * errors.
+ *
+ * Simplified (Pod security): A seccomp profile must exist on the node, but it blocks nothing,
+ * because simulated programs make no system calls.
  */
 import type { Files } from '../files.ts';
 import { loadedProfiles } from '../kernel-facts/apparmor.ts';

@@ -1,6 +1,7 @@
 /**
- * A machine's CPU and memory usage, and the /proc files that report it. Simplified: the 1, 5 and 15
- * minute load averages all show the current load.
+ * A machine's CPU and memory usage, and the /proc files that report it.
+ *
+ * Simplified (Linux): The load averages for 1, 5 and 15 minutes all show the current load.
  */
 import { kernelRelease, swapsOf } from '../kernel-facts/index.ts';
 import type { Machine } from '../machine.ts';

@@ -2,7 +2,8 @@
  * agnhost: the image that Kubernetes' own tests run, with many small programs in one. Follows
  * test/images/agnhost.
  *
- * Simplified: agnhost has only the commands that upstream’s tests and tutorials use.
+ * Simplified (Container images): agnhost has only the commands that Kubernetes' tests and tutorials
+ * use.
  */
 import type { Daemon, Process, Program } from '../../host/index.ts';
 import { bindNslookup, dig } from '../bind-tools.ts';

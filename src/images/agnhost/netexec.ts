@@ -3,7 +3,7 @@
  * HTTP and UDP and, on request, dials other servers, runs commands or exits. Follows
  * test/images/agnhost/netexec.
  *
- * Simplified: agnhost's netexec has no file upload and no SCTP.
+ * Simplified (Container images): `agnhost netexec` has no file upload and no SCTP.
  */
 import { type Connection, type Daemon, type Process, take } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';

@@ -1,7 +1,8 @@
 /**
- * The packages of Ubuntu's archive that a node needs. Simplified: the newest containerd in Ubuntu's
- * package archive has the same version as Docker's, while the real archive is a release behind. Its
- * etcdctl is the one from etcd's image.
+ * The packages of Ubuntu's archive that a node needs.
+ *
+ * Simplified (Packages): Ubuntu's newest containerd has the same version as Docker's, while the
+ * real one is a release behind. Ubuntu's etcdctl is the one from etcd's image.
  */
 import { executable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';

@@ -1,8 +1,10 @@
 /**
  * Audit logging (`--audit-policy-file`, `--audit-log-path`): one line of JSON for each stage of a
- * request. The first matching rule applies. Simplified: audit events go only to the log file; there
- * is no webhook backend and no batching. Upstream: apiserver pkg/audit (policy/checker.go,
+ * request. The first matching rule applies. Upstream: apiserver pkg/audit (policy/checker.go,
  * request.go), plugin/pkg/audit/log.
+ *
+ * Simplified (Auditing and encryption): Audit events go only to the log file. There is no webhook
+ * backend and no batching.
  */
 import type { Json } from '../../lib/json.ts';
 import type { YamlError } from '../../lib/yaml/index.ts';

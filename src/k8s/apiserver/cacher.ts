@@ -1,8 +1,9 @@
 /**
  * One resource's watch cache: its state at a revision, its recent changes, and its watchers.
- * Follows apiserver pkg/storage/cacher/{cacher,watch_cache}.go. Simplified: one connection carries
- * all of etcd's events and responses in order, so every watch cache is always as fresh as etcd's
- * latest response.
+ * Follows apiserver pkg/storage/cacher/{cacher,watch_cache}.go.
+ *
+ * Simplified (API server): The watch cache is always as new as etcd's latest response, because one
+ * connection carries all events and responses in order. A real cache can lag behind.
  */
 import { Actor, type Site } from '../../kernel/index.ts';
 import type { StoreEvent } from '../etcd/index.ts';

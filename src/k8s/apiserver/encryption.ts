@@ -1,8 +1,10 @@
 /**
  * Encryption at rest (`--encryption-provider-config`): which resources are encrypted in etcd, and
- * with which key. Simplified: encrypted data can be read with any configuration, even without its
- * key, and there are no KMS plugins. Upstream: apiserver pkg/server/options/encryptionconfig,
+ * with which key. Upstream: apiserver pkg/server/options/encryptionconfig,
  * pkg/apis/apiserver/validation.
+ *
+ * Simplified (Auditing and encryption): Data that is encrypted at rest stays readable even if you
+ * remove its key from the configuration. There are no KMS plugins.
  */
 import { bytesOfBase64 } from '../../lib/base64.ts';
 import type { YamlError } from '../../lib/yaml/index.ts';

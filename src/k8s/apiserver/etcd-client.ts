@@ -1,8 +1,9 @@
 /**
  * The API server's etcd client: one connection that carries many requests and watches. Upstream
- * uses etcd's client/v3 under apiserver pkg/storage/etcd3. Simplified: while etcd is unreachable,
- * the API server's requests wait in one queue, and requests in flight fail at once when the
- * connection breaks.
+ * uses etcd's client/v3 under apiserver pkg/storage/etcd3.
+ *
+ * Simplified (API server): While etcd is unreachable, new requests wait in one queue. Requests in
+ * progress fail as soon as the connection to etcd breaks.
  */
 import type {
   CloseReason,

@@ -1,7 +1,9 @@
 /**
  * Lets the API servers of a cluster find each other: each stores its address in etcd, under a lease
- * that expires soon after it stops. Follows pkg/controlplane/reconcilers/lease.go. Simplified: an
- * API server with a single-member etcd assumes that it is the only one, and keeps no lease.
+ * that expires soon after it stops. Follows pkg/controlplane/reconcilers/lease.go.
+ *
+ * Simplified (API server): If etcd has one member, the API server assumes that it is the only API
+ * server, and does not register itself in etcd.
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Operation, type Txn, prefixEnd } from '../etcd/index.ts';

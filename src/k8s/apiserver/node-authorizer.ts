@@ -1,8 +1,10 @@
 /**
  * The Node authorizer. Kubelets get the rules of `system:node`, but only for those Secrets,
  * ConfigMaps, claims and ServiceAccounts that Pods on their own node refer to. Follows
- * plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go. Simplified: the Node authorizer
- * checks the node's Pods on each request instead of maintaining a graph.
+ * plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go.
+ *
+ * Simplified (Authentication and authorization): The Node authorizer looks at a node's Pods on each
+ * request. The real one keeps a graph of them.
  */
 import type { PolicyRule } from '../../api/types.gen.ts';
 import type { AccessAttributes } from './authorization.ts';

@@ -1,7 +1,9 @@
 /**
  * The errors that keep kube-apiserver from starting: invalid flag values and missing files.
- * Upstream: cmd/kube-apiserver/app/options/validation.go, apiserver/pkg/server/options. Simplified:
- * `--runtime-config` is only checked for syntax, and does not enable or disable any API.
+ * Upstream: cmd/kube-apiserver/app/options/validation.go, apiserver/pkg/server/options.
+ *
+ * Simplified (API server): `--runtime-config` is only checked for syntax. It does not enable or
+ * disable any API.
  */
 import type { Files } from '../../host/index.ts';
 import { missingFileError } from '../client/start-up.ts';

@@ -1,8 +1,9 @@
 /**
  * Checks the server's and the clients' certificates. The files are reread when they change.
- * Simplified: there is no TLS handshake; a connection's first request carries what the client would
- * verify. Programs in Pods verify no certificates, and curl verifies only the API server's and
- * etcd's.
+ *
+ * Simplified (Certificates and TLS): There is no TLS handshake: certificates are checked with a
+ * connection's first request. Programs in Pods do not verify certificates, and `curl` verifies only
+ * those of the API server and etcd.
  */
 import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
 import type { NetworkFailure } from '../client/network-failure.ts';

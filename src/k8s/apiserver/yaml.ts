@@ -1,7 +1,9 @@
 /**
- * YAML request bodies, which the server accepts wherever it accepts JSON. Simplified: the API
- * server rounds integers of more than 53 bits; kubectl prints those in a local file exactly.
- * Upstream: sigs.k8s.io/yaml.
+ * YAML request bodies, which the server accepts wherever it accepts JSON. Upstream:
+ * sigs.k8s.io/yaml.
+ *
+ * Simplified (API server): Integers of more than 53 bits are rounded. kubectl prints them exactly
+ * when they come from a local file.
  */
 import { isTooDeep } from '../../lib/depth.ts';
 import type { Json } from '../../lib/json.ts';

@@ -3,7 +3,8 @@
  * concurrent requests on one connection, has a rate limiter (QPS and burst) and timeouts, and obeys
  * Retry-After. Upstream: client-go/rest/request.go, client-go/rest/with_retry.go.
  *
- * Simplified: API clients use neither protobuf nor compression.
+ * Simplified (API server): The cluster's components and kubectl use neither protobuf nor
+ * compression.
  */
 import { type Endpoint, Inbox, type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';

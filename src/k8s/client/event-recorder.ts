@@ -3,7 +3,8 @@
  * order. A repeated Event is patched with a higher count. Upstream: client-go/tools/record/event.go
  * and, for the scheduler's `series` (events.k8s.io), client-go/tools/events/event_broadcaster.go.
  *
- * Simplified: all components write core v1 Events, including those that use events.k8s.io upstream.
+ * Simplified (API server): All components write their Events through the core v1 API. The real
+ * scheduler uses events.k8s.io.
  */
 import type { ApiObject } from '../../api/object.ts';
 import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';

@@ -1,7 +1,8 @@
 /**
  * `--feature-gates`: the names that Kubernetes 1.33 knows, as its programs list them.
  *
- * Simplified: feature gates are validated but have no effect, except for WatchList.
+ * Simplified (API server): `--feature-gates` is validated, here and on the other components, but
+ * only WatchList has an effect.
  */
 
 const unlockedGates =

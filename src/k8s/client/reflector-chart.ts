@@ -1,7 +1,6 @@
 /**
  * Keeps a cache in sync with the server: lists once, then watches. Lists again when the
- * resourceVersion is too old. Simplified: informers do not use streaming lists.
- * Upstream: client-go/tools/cache/reflector.go.
+ * resourceVersion is too old. Upstream: client-go/tools/cache/reflector.go.
  *
  *   listing ──listed──▶ watching ──ended──▶ (watching again)
  *      │ failed ▲          │  │ refused ▲
@@ -9,6 +8,9 @@
  *    resting ◀──┘ broken ──┘ pausing ───┘
  *
  * `resting` and `pausing` are both backoffs: the first is followed by a list, the second by a watch.
+ *
+ * Simplified (API server): Components fill their caches with a list and then a watch, never with a
+ * streaming list.
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';

@@ -1,9 +1,9 @@
 /**
  * The past templates of a DaemonSet or StatefulSet, kept as ControllerRevisions for `kubectl
- * rollout undo`.
+ * rollout undo`. Upstream: pkg/controller/history/controller_history.go.
  *
- * Simplified: hash collisions between ControllerRevision names are not handled. Upstream:
- * pkg/controller/history/controller_history.go.
+ * Simplified (StatefulSets): If two templates have the same hash, their ControllerRevisions get the
+ * same name. The real controller picks another name. This also applies to DaemonSets.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';

@@ -1,8 +1,9 @@
 /**
- * Assigns each node a part of the cluster's Pod network: a /24 from --cluster-cidr.
- *
- * Simplified: a node's Pod CIDR is always an IPv4 /24. Upstream:
+ * Assigns each node a part of the cluster's Pod network: a /24 from --cluster-cidr. Upstream:
  * pkg/controller/nodeipam/ipam/range_allocator.go.
+ *
+ * Simplified (Pod network): A node's Pod CIDR is always an IPv4 /24, so the usual /16 cluster range
+ * has room for 256 nodes.
  */
 import { keyOf } from '../../api/object.ts';
 import type { Node } from '../../api/types.gen.ts';

@@ -3,7 +3,8 @@
  * deletes those whose account does not exist. Upstream:
  * pkg/controller/serviceaccount/tokens_controller.go.
  *
- * Simplified: legacy service account tokens are not cleaned up after a year without use.
+ * Simplified (Authentication and authorization): Legacy ServiceAccount tokens are not cleaned up
+ * after a year without use.
  */
 import { encodeBase64 } from '../../lib/base64.ts';
 import { keyOf } from '../../api/object.ts';

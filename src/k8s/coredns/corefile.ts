@@ -2,7 +2,7 @@
  * Parses a Corefile: server blocks with zones and plugins, each plugin with arguments and an
  * optional block. Upstream: coredns core/dnsserver and its Caddyfile parser.
  *
- * Simplified: a Corefile cannot use imports, snippets or environment variables.
+ * Simplified (DNS): A Corefile cannot use imports, snippets or environment variables.
  */
 
 /** A directive: a plugin, or an option within one. */

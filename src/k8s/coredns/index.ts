@@ -2,7 +2,8 @@
  * CoreDNS 1.12, the cluster's name server. It follows its Corefile, and supports everything in
  * kubeadm's. Upstream: github.com/coredns/coredns.
  *
- * Simplified: CoreDNS serves only UDP, and its `reload` plugin has no jitter.
+ * Simplified (DNS): The `reload` plugin of CoreDNS checks the Corefile at a fixed interval, without
+ * jitter.
  */
 import type { Daemon, Datagram, Process, Program, Signal, UdpSocket } from '../../host/index.ts';
 import { isDnsQuery } from '../../host/net/dns.ts';

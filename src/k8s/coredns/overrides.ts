@@ -7,7 +7,8 @@ import { readHosts } from '../../host/net/hosts-file.ts';
 /**
  * Returns the name to look up instead. Upstream: plugin/rewrite.
  *
- * Simplified: only name rules are supported, without regular expressions.
+ * Simplified (DNS): The `rewrite` plugin of CoreDNS rewrites only names, and without regular
+ * expressions.
  */
 export function rewriteName(plugins: readonly Directive[], name: string): string {
   for (const { name: plugin, args } of plugins) {

@@ -3,7 +3,7 @@
  * addresses, following the DNS-Based Service Discovery specification 1.1.0. Upstream: coredns
  * plugin/kubernetes/kubernetes.go, parse.go, reverse.go.
  *
- * Simplified: cluster DNS has only IPv4 records and no zone transfers.
+ * Simplified (DNS): Services and Pods have only IPv4 records. There are no zone transfers.
  */
 import type { EndpointSlice, Namespace, Service } from '../../api/types.gen.ts';
 import { isIp } from '../../host/net/address.ts';

@@ -2,8 +2,8 @@
  * CoreDNS's plugin chain for one server block: cache, rewrite, hosts, kubernetes, forward and
  * loadbalance. Upstream: coredns plugin/{cache,rewrite,hosts,kubernetes,forward}.
  *
- * Simplified: CoreDNS has no DNS over TCP, DNSSEC or prefetch, and its `prometheus` plugin does
- * nothing.
+ * Simplified (DNS): CoreDNS answers only over UDP. It has no DNSSEC and no prefetching, and its
+ * `prometheus` plugin does nothing.
  */
 import type { Datagram, Process, UdpSocket } from '../../host/index.ts';
 import type { DnsAnswer, DnsQuery, DnsRecord, ResponseCode } from '../../host/net/dns.ts';

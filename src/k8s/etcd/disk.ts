@@ -4,8 +4,8 @@
  * names its content, and the content lives in an `EtcdDisk` that the world owns. Removing the
  * directory makes the database unreachable, as it should.
  *
- * Simplified: an etcd data directory works only on the machine that created it. Use a snapshot to
- * move data to another machine.
+ * Simplified (etcd): A data directory works only on the machine that created it. Use a snapshot to
+ * move the data to another machine.
  */
 import type { FileTable, Process } from '../../host/index.ts';
 import { Database, type DatabaseImage } from './database.ts';

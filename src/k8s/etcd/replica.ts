@@ -3,8 +3,8 @@
  * message is sent during a disk write, so a slow disk can cost a leader its leadership. Upstream:
  * server/etcdserver/raft.go.
  *
- * Simplified: a single etcd member does not tick and keeps no applied entries in its Raft log. A
- * joining member always starts from a snapshot.
+ * Simplified (etcd): A member that is alone runs no Raft timers and keeps no applied entries in its
+ * log. A new member always starts from a snapshot.
  */
 import type { Process } from '../../host/index.ts';
 import { Actor } from '../../kernel/index.ts';

@@ -2,7 +2,8 @@
  * The client-facing server of one etcd member. As in server/etcdserver, writes go through Raft,
  * reads are linearizable and watch events are pushed.
  *
- * Simplified: etcd has no users or roles, and a watch stays open while its member has no leader.
+ * Simplified (etcd): There are no users or roles. A watch stays open while its member has no
+ * leader.
  */
 import type {
   Connection,

@@ -1,7 +1,7 @@
 /**
  * A snapshot as a self-contained file that can be copied to any machine.
  *
- * Simplified: an etcd snapshot file is JSON, and has only the latest version of each key.
+ * Simplified (etcd): A snapshot file is JSON, and has only the latest version of each key.
  */
 import { freeze } from '../../api/freeze.ts';
 import { fnv32a } from '../../api/names.ts';

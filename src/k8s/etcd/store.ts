@@ -2,8 +2,7 @@
  * etcd's multi-version store (server/storage/mvcc): a revision counter, every key's versions since
  * the last compaction, and the log of changes that watches replay. Pure: no clock, no host.
  *
- * Simplified: etcd keeps values by reference and never serializes them, and there is no B+tree
- * file.
+ * Simplified (etcd): Values are kept as objects in memory. There is no real database file.
  */
 import { assert } from '../../kernel/index.ts';
 import {

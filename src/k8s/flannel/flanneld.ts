@@ -3,7 +3,8 @@
  * its Node's annotations are its lease, and the other Nodes' annotations become its routes.
  * Upstream: flannel main.go, pkg/subnet/kube/kube.go.
  *
- * Simplified: flannel supports only IPv4 and iptables mode.
+ * Simplified (Pod network): flannel is the only network plugin. It supports only IPv4, and uses
+ * iptables, not nftables.
  */
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { Daemon, Process } from '../../host/index.ts';

@@ -3,7 +3,8 @@
  * node, so that the kernel never has to send an ARP request. Upstream:
  * pkg/backend/vxlan/vxlan_network.go, device.go.
  *
- * Simplified: flannel's VXLAN backend has no direct routing and supports only IPv4.
+ * Simplified (Pod network): flannel always sends traffic between nodes through VXLAN: there is no
+ * direct routing.
  */
 import type { Node } from '../../api/types.gen.ts';
 import { randomMac } from '../../host/net/bridge.ts';

@@ -3,8 +3,8 @@
  * writes the same rules as text for iptables-restore. Upstream: pkg/proxy/iptables/proxier.go,
  * syncProxyRules.
  *
- * Simplified: Services support only IPv4 and no SCTP, and node ports listen on all of a node's
- * addresses.
+ * Simplified (Services): Services support only IPv4, and no SCTP. A node port always listens on all
+ * addresses of a node.
  */
 import type { IptablesRule, RuleTarget } from '../../host/net/rule.ts';
 import { jump } from '../../host/net/rule.ts';

@@ -3,7 +3,8 @@
  * that this node may use. Upstream: pkg/proxy/servicechangetracker.go, endpointslicecache.go,
  * topology.go.
  *
- * Simplified: kube-proxy supports only IPv4 and ignores topology hints.
+ * Simplified (Services): kube-proxy ignores topology hints, so it does not prefer endpoints in the
+ * same zone.
  */
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../api/types.gen.ts';

@@ -2,7 +2,8 @@
  * Decides whether a node admits a Pod that was bound to it. Upstream:
  * pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl/{allowlist,safe_sysctls}.go.
  *
- * Simplified: when the kubelet rejects a Pod, it reports only the first reason.
+ * Simplified (Nodes): When the kubelet rejects a Pod for several reasons, it reports only the
+ * first.
  */
 import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/queries.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';

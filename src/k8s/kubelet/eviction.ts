@@ -3,8 +3,8 @@
  * checked every ten seconds. Upstream: pkg/kubelet/eviction/eviction_manager.go
  * (localStorageEviction).
  *
- * Simplified: logs do not count towards ephemeral storage, and the kubelet evicts no Pods when the
- * node itself runs out of memory or disk.
+ * Simplified (Nodes): The kubelet evicts a Pod that exceeds its own ephemeral storage limit, but
+ * none when the node runs out of memory or disk. Logs do not count as ephemeral storage.
  */
 import { formatQuantity, quantityOf, quantityValue } from '../../api/quantity.ts';
 import { podLimits } from '../../api/kinds/pod/queries.ts';

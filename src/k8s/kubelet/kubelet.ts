@@ -4,7 +4,8 @@
  * and container changes from the runtime (noticed once a second, as the PLEG does). Upstream:
  * pkg/kubelet/kubelet.go, pkg/kubelet/pleg/generic.go, pkg/kubelet/config.
  *
- * Simplified: the kubelet has no device plugins, cgroups or checkpoints.
+ * Simplified (Nodes): The kubelet has no device plugins (so no GPUs), creates no cgroups, and
+ * cannot checkpoint containers.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';

@@ -2,7 +2,7 @@
  * The Node that a kubelet registers, and its status. Upstream: pkg/kubelet/kubelet_node_status.go,
  * pkg/kubelet/nodestatus/setters.go.
  *
- * Simplified: nodes never report memory, disk or PID pressure, and all are amd64.
+ * Simplified (Nodes): A node never reports memory, disk or PID pressure. All nodes are amd64.
  */
 import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';

@@ -3,7 +3,8 @@
  * containers to start and kill (upstream: computePodActions in
  * pkg/kubelet/kuberuntime/kuberuntime_manager.go). Pure.
  *
- * Simplified: a sidecar container is not restarted when its image changes.
+ * Simplified (Pods): A sidecar (an init container with `restartPolicy: Always`) is not restarted
+ * when you change its image.
  */
 import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';

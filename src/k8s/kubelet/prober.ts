@@ -2,8 +2,10 @@
  * Runs probes, with one statechart per probe and container. Upstream: pkg/kubelet/prober
  * (worker.go, prober.go, results/results_manager.go).
  *
- * Simplified: gRPC probes ignore the service name. A control plane Pod's readiness probe pauses
- * after a success until another probe of that control plane fails.
+ * Simplified (Probes): A gRPC probe ignores its `service` field.
+ *
+ * Simplified (Probes): The readiness probe of a control plane Pod pauses after a success, until
+ * another probe of that control plane fails.
  */
 import type { Container as ContainerSpec, Pod, Probe } from '../../api/types.gen.ts';
 import type { Container } from '../../host/runtime/index.ts';

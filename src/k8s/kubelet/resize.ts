@@ -2,7 +2,7 @@
  * In-place resizing: changes the requests and limits of running containers. Upstream:
  * pkg/kubelet/allocation, kuberuntime_manager.go (computePodResizeAction).
  *
- * Simplified: a feasible in-place resize is applied at once.
+ * Simplified (Pods): An in-place resize that fits on the node is applied at once.
  */
 import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/queries.ts';
 import { isDeepEqual } from '../../api/equal.ts';

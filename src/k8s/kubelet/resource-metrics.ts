@@ -2,8 +2,8 @@
  * /metrics/resource: the CPU and memory usage of containers, as text for metrics-server. Upstream:
  * pkg/kubelet/metrics/collectors/resource_metrics.go.
  *
- * Simplified: there are no swap metrics. Reported CPU usage is capped at a container's limit, but
- * the container is not throttled.
+ * Simplified (Metrics and autoscaling): The kubelet reports CPU and memory usage, but no swap
+ * metrics.
  */
 import { amountOf } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';

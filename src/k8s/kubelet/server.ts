@@ -3,7 +3,8 @@
  * messages of client/wire.ts. Upstream: pkg/kubelet/server/server.go; there, containerd serves the
  * streams (streaming/).
  *
- * Simplified: the kubelet's API allows everything to a client with any certificate or token.
+ * Simplified (Authentication and authorization): The kubelet's own API (port 10250) allows
+ * everything to a client that has any certificate or token.
  */
 import { badRequest, notFound } from '../../api/status.ts';
 import type { Connection } from '../../host/index.ts';

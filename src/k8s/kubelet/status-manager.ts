@@ -2,8 +2,8 @@
  * Writes Pod statuses to the API when they change, retries failed writes, and finally deletes
  * terminated Pods. Upstream: pkg/kubelet/status/status_manager.go.
  *
- * Simplified: the kubelet's status patch contains the changed fields and all the conditions that it
- * owns.
+ * Simplified (Pods): When the kubelet patches a Pod's status, it sends all of its conditions, not
+ * only those that changed.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';

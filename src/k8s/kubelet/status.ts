@@ -3,7 +3,7 @@
  * Pure. Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus, getPhase,
  * convertStatusToAPIStatus) and pkg/kubelet/status/generate.go.
  *
- * Simplified: a Pod has only one IP address family.
+ * Simplified (Pods): A Pod has one IPv4 address. There is no IPv6 or dual-stack networking.
  */
 import { formatTime } from '../../kernel/calendar.ts';
 import { isSidecar } from '../../api/kinds/pod/queries.ts';

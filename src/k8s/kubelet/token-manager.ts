@@ -2,7 +2,8 @@
  * Requests and caches the service account tokens of Pods, and renews them when most of their
  * lifetime has passed. Upstream: pkg/kubelet/token/token_manager.go.
  *
- * Simplified: service account tokens are renewed without jitter.
+ * Simplified (Authentication and authorization): The kubelet renews a Pod's ServiceAccount token at
+ * a fixed point of its lifetime, without jitter.
  */
 import type { Pod, TokenRequest } from '../../api/types.gen.ts';
 import type { Site, Coroutine } from '../../kernel/index.ts';

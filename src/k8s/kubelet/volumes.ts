@@ -3,8 +3,8 @@
  * pkg/kubelet/volumemanager, pkg/volume/{configmap,secret,projected,downwardapi,
  * emptydir,hostpath,local}.
  *
- * Simplified: only hostPath and local PersistentVolumes can be mounted, and mounting a Pod's
- * volumes takes one fixed delay.
+ * Simplified (Volumes): Only `hostPath` and `local` PersistentVolumes can be mounted: there are no
+ * NFS or CSI volumes. Mounting a Pod's volumes always takes the same time.
  */
 import type {
   ConfigMapVolumeSource,

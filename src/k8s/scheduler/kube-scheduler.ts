@@ -1,10 +1,11 @@
 /**
  * kube-scheduler: assigns every Pod to a node. It schedules one Pod at a time and binds
  * concurrently. A scheduled Pod counts at once as being on its node (assumed), before the API
- * server has the binding.
+ * server has the binding. Upstream: cmd/kube-scheduler, pkg/scheduler (scheduler.go,
+ * schedule_one.go, eventhandlers.go).
  *
- * Simplified: the scheduler has one profile, no extenders and no Permit phase. Upstream:
- * cmd/kube-scheduler, pkg/scheduler (scheduler.go, schedule_one.go, eventhandlers.go).
+ * Simplified (Scheduling): The scheduler has only the default profile. It has no extenders and no
+ * Permit phase.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import {

@@ -1,9 +1,10 @@
 /**
  * Preemption: finds the lower-priority Pods to evict, and the node where that does the least harm.
- * Disruption budgets are respected where possible.
- *
- * Simplified: preemption evaluates all nodes and uses no extenders. Upstream:
+ * Disruption budgets are respected where possible. Upstream:
  * pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption.
+ *
+ * Simplified (Scheduling): Preemption considers every node. In a large cluster, the real scheduler
+ * considers only some.
  */
 import { isPodTerminating, podCondition } from '../../api/kinds/pod/queries.ts';
 import { parseTime } from '../../kernel/calendar.ts';

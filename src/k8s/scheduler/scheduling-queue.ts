@@ -2,8 +2,8 @@
  * The Pods that wait for a node: to be scheduled now (active), after a delay (backoff), or after a
  * change that may help (unschedulable). Upstream: pkg/scheduler/backend/queue/scheduling_queue.go.
  *
- * Simplified: an unschedulable Pod is retried based only on the plugin that rejected it and the
- * kind of change, without QueueingHints.
+ * Simplified (Scheduling): An unschedulable Pod is retried after any change of a kind that could
+ * help it. The real scheduler looks at the changed object first (QueueingHints).
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Site, TimerHandle } from '../../kernel/index.ts';

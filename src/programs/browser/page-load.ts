@@ -1,8 +1,10 @@
 /**
  * Loads a page as Chromium does: resolves the name, connects, sends the request, follows redirects,
- * then fetches stylesheets and images. Simplified: the laptop's browser opens a new connection for
- * each request, while Chromium reuses connections and so reaches the same Pod again. It has no
- * cache, requests no favicon, and runs no scripts.
+ * then fetches stylesheets and images.
+ *
+ * Simplified (The internet and the browser): The laptop's browser opens a new connection for each
+ * request, so a reload may reach another Pod. A real browser reuses its connection. There are no
+ * scripts, no cache and no favicon requests.
  */
 import type { Process, Program } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';

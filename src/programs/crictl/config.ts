@@ -1,6 +1,8 @@
 /**
- * `crictl config`. Simplified: crictl stores and shows its settings, but ignores them, because
- * there is only one runtime socket.
+ * `crictl config`.
+ *
+ * Simplified (Other commands): `crictl config` stores and shows settings, but they have no effect,
+ * because there is only one runtime socket.
  */
 import type { Process } from '../../host/index.ts';
 import { CrictlError } from './errors.ts';

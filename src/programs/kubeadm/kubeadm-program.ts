@@ -1,7 +1,9 @@
 /**
  * `kubeadm`: makes a machine a control plane or a node, and undoes that. Follows
- * cmd/kubeadm/app/cmd. Simplified: kubeadm always runs etcd on the control planes (stacked), never
- * externally. Its feature gates, `--rootfs` and logging flags have no effect.
+ * cmd/kubeadm/app/cmd.
+ *
+ * Simplified (kubeadm): etcd always runs on the control plane nodes: there is no external etcd.
+ * Feature gates, `--rootfs` and the logging flags have no effect.
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';

@@ -1,8 +1,9 @@
 /**
  * `--record` stores the command in the annotation that `rollout history` shows. It is deprecated
  * and hidden, but many tutorials use it. Follows cli-runtime pkg/genericclioptions/record_flags.go.
- * Simplified: `kubectl --record` adds its annotation to each write request; only `scale` sends a
- * separate request for it.
+ *
+ * Simplified (kubectl --record): The annotation is added to the request that changes the object.
+ * Only `kubectl scale` sends a separate request for it.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { FlagTable } from '../../lib/flags.ts';

@@ -1,6 +1,7 @@
 /**
- * bc, the arbitrary-precision calculator. Follows POSIX.1-2017, bc. Simplified: bc has no functions
- * or loops, and works only in base ten.
+ * bc, the arbitrary-precision calculator. Follows POSIX.1-2017, bc.
+ *
+ * Simplified (Other commands): `bc` has no functions or loops, and works only in base ten.
  */
 import { type Program, normalizePath } from '../../host/index.ts';
 import { command, forEachInputLine, splitLines } from '../command.ts';

@@ -1,6 +1,8 @@
 /**
- * `cp`, `mv` and `ln`. Simplified: `cp -i` and `mv -i` do not prompt, and `ln` makes a copy instead
- * of a hard link.
+ * `cp`, `mv` and `ln`.
+ *
+ * Simplified (Other commands): `cp -i` and `mv -i` do not ask before they overwrite. `ln` without
+ * `-s` makes a copy, not a hard link.
  */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';

@@ -1,6 +1,7 @@
 /**
- * `dd`, with the messages of coreutils and of BusyBox's coreutils/dd.c. Simplified: the random
- * bytes that dd reads repeat after a while.
+ * `dd`, with the messages of coreutils and of BusyBox's coreutils/dd.c.
+ *
+ * Simplified (Other commands): The random bytes that `dd` reads repeat after a while.
  */
 import { type Process, type Program, normalizePath, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';

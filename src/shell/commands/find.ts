@@ -1,6 +1,8 @@
 /**
- * POSIX `find` with the common GNU extensions. Simplified: find has no `-ls`, its `-printf` has no
- * time formats, and it does not follow links.
+ * POSIX `find` with the common GNU extensions.
+ *
+ * Simplified (Other commands): `find` has no `-ls`, has no time formats in `-printf`, and does not
+ * follow symbolic links.
  */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';

@@ -1,5 +1,7 @@
 /**
- * grep, following GNU grep 3.8. Simplified: grep has no colours and does not detect binary files.
+ * grep, following GNU grep 3.8.
+ *
+ * Simplified (Text tools): `grep` has no colours, and does not detect binary files.
  */
 import type { Files, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';

@@ -1,6 +1,8 @@
 /**
- * The `TZ` variable, for `date`. Simplified: `date` knows only fixed offsets and a few Asian time
- * zones. For others it prints a notice and uses UTC.
+ * The `TZ` variable, for `date`.
+ *
+ * Simplified (Other commands): `date` knows only fixed offsets and a few Asian time zones. For
+ * others, it prints a notice and uses UTC.
  */
 import type { Process } from '../../host/index.ts';
 import { isGnu } from './gnu.ts';

@@ -1,6 +1,8 @@
 /**
- * `top`, with the output of procps or BusyBox. Simplified: top always prints one table after
- * another, as with `-b`. A container's whole usage is shown on its first process.
+ * `top`, with the output of procps or BusyBox.
+ *
+ * Simplified (Other commands): `top` always prints one table after another, as with `-b`. It shows
+ * a container's whole usage on its first process.
  */
 import { type Process, select, sleep } from '../../host/index.ts';
 import {

@@ -1,7 +1,10 @@
 /**
  * Checks who may approve and sign certificates for a signer, and forbids requests for
  * system:masters. Follows plugin/pkg/admission/certificates (approval, signing, subjectrestriction,
- * util.go). Simplified: admission reads only the organizations in a certificate request's subject.
+ * util.go).
+ *
+ * Simplified (Certificates and TLS): When it admits a CertificateSigningRequest, the API server
+ * reads only the organizations in the subject.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { isDeepEqual } from '../../../api/equal.ts';

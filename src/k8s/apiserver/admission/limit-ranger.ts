@@ -1,7 +1,9 @@
 /**
  * Applies a namespace's LimitRanges: containers get default requests and limits, and values outside
- * the range are rejected. Follows plugin/pkg/admission/limitranger/admission.go. Simplified:
- * LimitRange errors are sorted by resource name; the real order is random.
+ * the range are rejected. Follows plugin/pkg/admission/limitranger/admission.go.
+ *
+ * Simplified (Quotas and limits): The errors of a LimitRange are sorted by resource name. The real
+ * order is random.
  */
 import { aggregateText } from '../../../api/field.ts';
 import type { ApiObject } from '../../../api/object.ts';

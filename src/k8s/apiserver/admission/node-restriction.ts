@@ -1,7 +1,10 @@
 /**
  * Lets a kubelet change only its own Node and the Pods bound to it. Follows
- * plugin/pkg/admission/noderestriction/admission.go. Simplified: NodeRestriction leaves Pod token
- * requests to the Node authorizer, and lets a kubelet write any field of a claim's status.
+ * plugin/pkg/admission/noderestriction/admission.go.
+ *
+ * Simplified (Authentication and authorization): The NodeRestriction plugin lets a kubelet write
+ * any field of a PersistentVolumeClaim's status. Only the Node authorizer checks a kubelet's token
+ * requests.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import { goQuote } from '../../../lib/go/text.ts';

@@ -2,7 +2,9 @@
  * Enforces a namespace's ResourceQuotas. A request's usage is first added to the quotas' status by
  * compare-and-swap. Requests that arrive meanwhile wait and are charged as one batch. Follows
  * apiserver pkg/admission/plugin/resourcequota (admission.go, controller.go, resource_access.go).
- * Simplified: no resource requires a quota by default (kubeadm configures no `limitedResources`).
+ *
+ * Simplified (Quotas and limits): You cannot make a resource require a quota (`limitedResources`).
+ * kubeadm does not configure that either.
  */
 import { evaluatorOf } from '../../../api/quota/evaluator.ts';
 import { areEqual, readResources, writeResources } from '../../../api/quota/resource-lists.ts';

@@ -2,8 +2,10 @@
  * Keeps the served custom resources in line with their definitions, and runs the definitions'
  * controllers: accept the names, establish, serve, and on deletion remove the resources first.
  * Follows apiextensions-apiserver pkg/controller/{status,establish,apiapproval,finalizer} and
- * pkg/apiserver/customresource_handler.go. Simplified: the four CustomResourceDefinition
- * controllers share one work queue.
+ * pkg/apiserver/customresource_handler.go.
+ *
+ * Simplified (Custom resources): One work queue accepts, establishes and deletes
+ * CustomResourceDefinitions. The real API server has four controllers for this.
  */
 import { customKinds, isConditionTrue } from '../../../api/crd/custom-kind.ts';
 import { isDeepEqual } from '../../../api/equal.ts';

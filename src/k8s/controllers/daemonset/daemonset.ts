@@ -1,9 +1,10 @@
 /**
  * The DaemonSet controller: runs one Pod on every eligible node. Node affinity ties each Pod to its
- * node, so the scheduler binds it like any other Pod.
+ * node, so the scheduler binds it like any other Pod. Upstream: pkg/controller/daemon
+ * (daemon_controller.go, update.go, util/daemonset_util.go).
  *
- * Simplified: a DaemonSet replaces a failed Pod at once, without a backoff per node. Upstream:
- * pkg/controller/daemon (daemon_controller.go, update.go, util/daemonset_util.go).
+ * Simplified (DaemonSets): A failed Pod is replaced at once. The real controller waits longer after
+ * each failure on the same node.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';

@@ -1,9 +1,9 @@
 /**
  * A DaemonSet's rolling update: deletes a few old Pods at a time, and the next reconcile creates
- * new ones.
+ * new ones. Upstream: pkg/controller/daemon/update.go (rollingUpdate).
  *
- * Simplified: a DaemonSet's maxSurge is ignored and treated as 0. Upstream:
- * pkg/controller/daemon/update.go (rollingUpdate).
+ * Simplified (DaemonSets): `maxSurge` is ignored: a rolling update always deletes a node's old Pod
+ * before it creates the new one.
  */
 import { isPodAvailable, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import type { DaemonSet, Node, Pod } from '../../../api/types.gen.ts';

@@ -1,9 +1,10 @@
 /**
  * The Deployment controller: creates a ReplicaSet for each template, moves replicas from the old
  * ones to the new one within maxSurge and maxUnavailable, and keeps a history for rollbacks.
+ * Upstream: pkg/controller/deployment (deployment_controller.go, sync.go, recreate.go).
  *
- * Simplified: a Deployment's long-deprecated rollbackTo is ignored (kubectl performs rollbacks
- * itself). Upstream: pkg/controller/deployment (deployment_controller.go, sync.go, recreate.go).
+ * Simplified (Deployments): The deprecated `rollbackTo` is ignored. `kubectl rollout undo` does not
+ * need it, and works.
  */
 import { isPodFinished } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';

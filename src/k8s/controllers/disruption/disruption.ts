@@ -2,8 +2,9 @@
  * The disruption controller: writes into each PodDisruptionBudget's status how many of its Pods may
  * be evicted now. Upstream: pkg/controller/disruption/disruption.go.
  *
- * Simplified: a PodDisruptionBudget does not use the scale subresource of custom resources. If
- * several budgets match a Pod, all of them are updated, not an arbitrary one.
+ * Simplified (PodDisruptionBudgets): A budget cannot read the replica count of a custom resource
+ * that owns the Pods. If several budgets match a Pod, all of them are updated; the real controller
+ * picks one.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';

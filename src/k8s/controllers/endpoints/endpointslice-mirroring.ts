@@ -1,9 +1,10 @@
 /**
  * Copies manually written Endpoints of a Service without a selector into EndpointSlices, which
- * kube-proxy and CoreDNS read.
+ * kube-proxy and CoreDNS read. Upstream: pkg/controller/endpointslicemirroring
+ * (endpointslicemirroring_controller.go, utils.go).
  *
- * Simplified: EndpointSlice mirroring supports only IPv4 and creates one slice per subset.
- * Upstream: pkg/controller/endpointslicemirroring (endpointslicemirroring_controller.go, utils.go).
+ * Simplified (Services): Endpoints that you write by hand are mirrored into one EndpointSlice for
+ * each subset, with IPv4 addresses only.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';

@@ -1,9 +1,9 @@
 /**
  * The EndpointSlice controller: lists the Pods that match each Service's selector, up to a hundred
- * per slice. Endpoints stay in their slice, so that few slices are written.
- *
- * Simplified: EndpointSlices have only IPv4 addresses and no topology hints. Upstream:
+ * per slice. Endpoints stay in their slice, so that few slices are written. Upstream:
  * pkg/controller/endpointslice, staging k8s.io/endpointslice/reconciler.go.
+ *
+ * Simplified (Services): EndpointSlices have only IPv4 addresses, and no topology hints.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';

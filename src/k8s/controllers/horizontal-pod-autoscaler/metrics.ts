@@ -2,8 +2,8 @@
  * Computes the replicas for each metric of an autoscaler, and takes the highest. Upstream:
  * pkg/controller/podautoscaler/horizontal.go (computeReplicasForMetrics…).
  *
- * Simplified: there is no custom or external metrics API, so an autoscaler reports an error for
- * such metrics.
+ * Simplified (Metrics and autoscaling): There is no custom or external metrics API, so a
+ * HorizontalPodAutoscaler reports an error for such metrics.
  */
 import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type {

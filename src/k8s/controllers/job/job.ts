@@ -1,8 +1,9 @@
 /**
- * The Job controller: runs Pods until enough have succeeded or too many have failed.
- *
- * Simplified: a Job's backoff after failures is computed from the Pods that still exist. A Job with
+ * The Job controller: runs Pods until enough have succeeded or too many have failed. A Job with
  * another `managedBy` is ignored. Upstream: pkg/controller/job/job_controller.go.
+ *
+ * Simplified (Jobs): The delay before a retry is computed from the failed Pods that still exist, so
+ * deleting them shortens it.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';

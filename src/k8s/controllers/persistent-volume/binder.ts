@@ -1,10 +1,10 @@
 /**
  * Binds claims to volumes, and reclaims volumes whose claim is gone. An unbound claim is retried
- * every 15 s.
+ * every 15 s. Upstream: pkg/controller/volume/persistentvolume/pv_controller.go.
  *
- * Simplified: the volume controller has no built-in provisioners and does not recycle volumes. When
- * it deletes a hostPath volume under /tmp, it removes only the API object. Upstream:
- * pkg/controller/volume/persistentvolume/pv_controller.go.
+ * Simplified (Volumes): No provisioner is built in: install the local-path-provisioner add-on for
+ * dynamic provisioning. The reclaim policy `Recycle` is not supported. `Delete` on a hostPath
+ * volume under /tmp removes the PersistentVolume, but not its files.
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';

@@ -2,7 +2,8 @@
  * Plans the next step of a StatefulSet: one Pod at a time and in order or, with Parallel, all at
  * once. Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatefulSet).
  *
- * Simplified: a StatefulSet's maxUnavailable is ignored (its feature gate is off by default).
+ * Simplified (StatefulSets): `maxUnavailable` is ignored, so a rolling update replaces one Pod at a
+ * time. A real 1.33 cluster needs a feature gate for it.
  */
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';

@@ -1,9 +1,10 @@
 /**
  * The StatefulSet controller: Pods with stable names and their own claims, created in order and
- * updated in reverse order.
+ * updated in reverse order. Upstream: pkg/controller/statefulset (stateful_set.go,
+ * stateful_set_control.go).
  *
- * Simplified: a StatefulSet's changed claim template is not compared with existing claims.
- * Upstream: pkg/controller/statefulset (stateful_set.go, stateful_set_control.go).
+ * Simplified (StatefulSets): Existing PersistentVolumeClaims are not compared with a changed
+ * `volumeClaimTemplates`.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';

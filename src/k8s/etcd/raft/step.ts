@@ -2,8 +2,8 @@
  * Raft as pure steps. Each takes a member's state and one event, and records in that state what to
  * send, save and report. There is no clock, network or disk here. Modelled on etcd-io/raft.
  *
- * Simplified: etcd's membership changes one member at a time (no joint consensus), and Raft
- * messages have no size limit.
+ * Simplified (etcd): Members are added or removed one at a time (no joint consensus). Raft messages
+ * have no size limit.
  */
 import type { SeededRandom } from '../../../kernel/index.ts';
 import { handleVoteRequest, campaign, poll, ignoresVote } from './election.ts';

@@ -2,7 +2,7 @@
  * etcdctl and etcdutl: the key, member and snapshot commands that a cluster administrator needs.
  * Upstream: etcdctl/ctlv3/command, etcdutl/etcdutl.
  *
- * Simplified: etcdctl has no watch, txn, lease or user commands.
+ * Simplified (etcd): `etcdctl` has no `watch`, `txn`, `lease` or `user` commands.
  */
 import type { Program } from '../../../host/index.ts';
 import type { EtcdDisk } from '../disk.ts';

@@ -3,7 +3,8 @@
  * over channels. Upstream: pkg/kubelet/kubelet_pods.go (GetExec, GetAttach) and containerd's
  * internal/cri/server/container_{exec,attach}.go.
  *
- * Simplified: in exec and attach, the client edits terminal input and sends whole lines.
+ * Simplified (kubectl exec, attach and cp): Terminal input is sent to the container one line at a
+ * time, not key by key.
  */
 import { Inbox, type Tty, interrupt } from '../../../host/index.ts';
 import type { Container } from '../../../host/runtime/index.ts';

@@ -5,7 +5,7 @@
  * kubelet/cri/streaming/portforward and containerd's
  * internal/cri/server/sandbox_portforward_linux.go.
  *
- * Simplified: forwarded ports carry only HTTP or text.
+ * Simplified (kubectl port-forward and proxy): A forwarded port carries only HTTP or text.
  */
 import type { Connection, NetNamespace, Process } from '../../../host/index.ts';
 import { RequestReader, textOfPayload } from '../../../host/net/http-text.ts';

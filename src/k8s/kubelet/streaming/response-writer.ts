@@ -1,7 +1,10 @@
 /**
  * The kubelet's response to one request: either complete, or a stream with channels that ends with
  * a Status on the error channel. Upstream: kubelet/cri/streaming/remotecommand and apimachinery
- * pkg/util/remotecommand; simplified: always the fourth version of that protocol.
+ * pkg/util/remotecommand.
+ *
+ * Simplified (kubectl exec, attach and cp): The kubelet always uses version 4 of the streaming
+ * protocol.
  */
 import type { Json } from '../../../lib/json.ts';
 import type { Connection } from '../../../host/index.ts';

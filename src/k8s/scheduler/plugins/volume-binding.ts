@@ -3,7 +3,8 @@
  * waits for its first consumer gets a volume that is usable on the node, or one provisioned for it.
  * Upstream: plugins/volumebinding (volume_binding.go, binder.go).
  *
- * Simplified: the scheduler ignores a StorageClass's allowedTopologies and CSI storage capacity.
+ * Simplified (Volumes): The scheduler ignores a StorageClass's `allowedTopologies`, and CSI storage
+ * capacity.
  */
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import {

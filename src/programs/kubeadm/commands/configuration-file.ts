@@ -1,7 +1,9 @@
 /**
  * Parses the `--config` file: documents of kubeadm.k8s.io/v1beta4, or of v1beta3, whose extra
- * arguments differ. Unknown fields cause a warning, as upstream (util/config/strict). Simplified:
- * kubeadm ignores the two timeouts of a v1beta3 configuration file instead of converting them.
+ * arguments differ. Unknown fields cause a warning, as upstream (util/config/strict).
+ *
+ * Simplified (kubeadm): The two timeouts of a v1beta3 configuration file are ignored, not
+ * converted.
  */
 import { readYaml } from '../../../k8s/client/index.ts';
 import { isObject } from '../../../lib/json.ts';

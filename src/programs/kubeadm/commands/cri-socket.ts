@@ -1,6 +1,7 @@
 /**
- * Selects the container runtime's socket. Follows cmd/kubeadm/app/util/runtime. Simplified: kubeadm
- * works only with containerd, not with other container runtimes.
+ * Selects the container runtime's socket. Follows cmd/kubeadm/app/util/runtime.
+ *
+ * Simplified (kubeadm): containerd is the only container runtime.
  */
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { containerdSocket } from '../phases/kubelet-start.ts';

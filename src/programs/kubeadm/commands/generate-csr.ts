@@ -1,7 +1,9 @@
 /**
  * `kubeadm certs generate-csr`: creates keys and signing requests for an external CA. Follows
- * cmd/kubeadm/app/cmd/certs.go. Simplified: the requests of `kubeadm certs generate-csr` contain
- * only the subject, and no alternative names.
+ * cmd/kubeadm/app/cmd/certs.go.
+ *
+ * Simplified (kubeadm): The requests of `kubeadm certs generate-csr` contain only the subject, and
+ * no alternative names.
  */
 import { encodeCertificateRequest } from '../../../k8s/client/index.ts';
 import { certificates, keyFile } from '../phases/certificates.ts';

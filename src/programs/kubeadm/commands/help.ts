@@ -1,6 +1,8 @@
 /**
- * `--help` and `completion`. Simplified: kubeadm's help has one line for each command and flag, in
- * different words from the real one.
+ * `--help` and `completion`.
+ *
+ * Simplified (kubeadm): `--help` has one line for each command and flag, in other words than the
+ * real text.
  */
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import { type Command, commandTree, phasesBelow } from './command-tree.ts';

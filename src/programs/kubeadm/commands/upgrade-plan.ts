@@ -1,7 +1,8 @@
 /**
  * `kubeadm upgrade plan`, and the checks of `apply`. Follows cmd/kubeadm/app/phases/upgrade.
- * Simplified: before an upgrade, kubeadm checks only that the control plane Nodes are Ready. The
- * real one also runs a test Job.
+ *
+ * Simplified (kubeadm): Before an upgrade, kubeadm checks only that the control plane nodes are
+ * Ready. The real one also runs a test Job.
  */
 import type { Node, Pod } from '../../../api/types.gen.ts';
 import { isOk, releaseOf } from '../../../k8s/client/index.ts';

@@ -1,7 +1,9 @@
 /**
  * `kubeadm upgrade apply` on the first control plane, and `upgrade node` on all other machines.
- * Follows cmd/kubeadm/app/cmd/upgrade. Simplified: `kubeadm upgrade` knows only the releases 1.33.0
- * and 1.33.1, and `upgrade diff` always shows three lines of context.
+ * Follows cmd/kubeadm/app/cmd/upgrade.
+ *
+ * Simplified (kubeadm): `kubeadm upgrade` knows only the releases 1.33.0 and 1.33.1. `upgrade diff`
+ * always shows three lines of context.
  */
 import {
   type ClientConfig,

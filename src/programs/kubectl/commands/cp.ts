@@ -1,7 +1,9 @@
 /**
  * `kubectl cp`: a tar stream over exec, in either direction. Follows kubectl pkg/cmd/cp/cp.go and
- * filespec.go. Simplified: `kubectl cp` does not expand wildcards in local names, and never needs
- * to retry.
+ * filespec.go.
+ *
+ * Simplified (kubectl exec, attach and cp): `kubectl cp` does not expand wildcards in local file
+ * names, and never retries.
  */
 import type { Pod } from '../../../api/types.gen.ts';
 import { Inbox, type Process, normalizePath, parentOf } from '../../../host/index.ts';

@@ -1,7 +1,9 @@
 /**
  * `kubectl port-forward`: forwards local ports to a Pod. Follows kubectl pkg/cmd/portforward and
- * client-go tools/portforward. Simplified: there is no IPv6, so `kubectl port-forward` reports
- * listening on ::1 but does not. Forwarded connections carry only HTTP or text.
+ * client-go tools/portforward.
+ *
+ * Simplified (kubectl port-forward and proxy): `kubectl port-forward` prints that it also listens
+ * on `[::1]`, but there is no IPv6.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';

@@ -1,7 +1,9 @@
 /**
  * `kubectl proxy`: serves the API on a local port, with the user's credentials. Follows kubectl
- * pkg/cmd/proxy and pkg/proxy/proxy_server.go. Simplified: `kubectl proxy` buffers each response,
- * so a watch arrives only when it ends. It does not support Unix sockets.
+ * pkg/cmd/proxy and pkg/proxy/proxy_server.go.
+ *
+ * Simplified (kubectl port-forward and proxy): `kubectl proxy` waits for the whole response, so a
+ * watch arrives only when it ends. It cannot listen on a Unix socket.
  */
 import type { Json } from '../../../lib/json.ts';
 import { type Connection, Inbox, normalizePath, select } from '../../../host/index.ts';

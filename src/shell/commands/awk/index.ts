@@ -1,6 +1,8 @@
 /**
- * POSIX awk. Simplified: in awk, commands from `system()` and pipes run after the program ends, so
- * it cannot use their results. In BEGIN, `getline` reads only named files.
+ * POSIX awk.
+ *
+ * Simplified (Text tools): `awk` runs `system()` and output pipes after its program ends, and
+ * cannot read a command's output. In `BEGIN`, `getline` reads only named files.
  */
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

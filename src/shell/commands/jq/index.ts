@@ -1,4 +1,8 @@
-/** The jq 1.6 command line. Simplified: jq has no modules, streaming or colours. */
+/**
+ * The jq 1.6 command line.
+ *
+ * Simplified (Text tools): `jq` has no modules, streaming or colours.
+ */
 import { type Json, isObject, isList } from '../../../lib/json.ts';
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';

@@ -1,7 +1,9 @@
 /**
  * firewalld (1.3). A packet's source or interface selects its zone. Traffic that the zone does not
- * allow is rejected with "no route to host". Simplified: firewalld has no rich rules, policies or
- * port forwarding. Masquerading is stored but does not change packets.
+ * allow is rejected with "no route to host".
+ *
+ * Simplified (Firewalls and SELinux): firewalld has no rich rules, policies or port forwarding.
+ * Masquerading can be turned on, but does not change packets.
  */
 import { endOnSignal, type Files, type Machine, type Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';

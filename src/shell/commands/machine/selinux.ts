@@ -1,6 +1,8 @@
 /**
- * `getenforce`, `setenforce` and `sestatus`. Simplified: SELinux has its modes but never denies
- * anything. By default, containerd does not label containers anyway.
+ * `getenforce`, `setenforce` and `sestatus`.
+ *
+ * Simplified (Firewalls and SELinux): You can change the SELinux mode, but SELinux never denies
+ * anything.
  */
 import type { Files, Program } from '../../../host/index.ts';
 import { configuredSelinux, enforcePath } from '../../../host/kernel-facts/index.ts';

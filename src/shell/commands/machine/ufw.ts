@@ -1,7 +1,9 @@
 /**
  * `ufw` (0.36), which Ubuntu installs disabled. When enabled, it drops traffic that it does not
- * allow. Simplified: a ufw rule can only match the port or source of incoming traffic, and
- * `iptables` does not list these rules.
+ * allow.
+ *
+ * Simplified (Firewalls and SELinux): A `ufw` rule can match only the port or source of incoming
+ * traffic. `iptables` does not list these rules.
  */
 import type { Files, Machine, Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';

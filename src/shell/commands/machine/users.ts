@@ -1,7 +1,8 @@
 /**
  * `useradd`, `usermod` and related commands (shadow 4.13), which edit /etc/passwd and /etc/group.
- * Simplified: users have no passwords, every login shell is bash, and a user listed in sudoers may
- * run any command.
+ *
+ * Simplified (Linux): Users have no passwords, and every login shell is bash. A user who is listed
+ * in sudoers may run any command.
  */
 import type { Files, Process, Program } from '../../../host/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';

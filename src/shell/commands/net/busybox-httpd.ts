@@ -1,6 +1,7 @@
 /**
- * BusyBox's `httpd`, which serves the files of a directory. Simplified: BusyBox httpd has no CGI
- * and no httpd.conf.
+ * BusyBox's `httpd`, which serves the files of a directory.
+ *
+ * Simplified (Container images): BusyBox's `httpd` has no CGI and no httpd.conf.
  */
 import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';

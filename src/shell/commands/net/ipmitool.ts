@@ -1,6 +1,8 @@
 /**
  * `ipmitool -H MACHINE power on|off|cycle|reset|soft|status`: remote power control, with the
- * messages of ipmitool 1.8. Simplified: with ipmitool, a machine's BMC needs no password.
+ * messages of ipmitool 1.8.
+ *
+ * Simplified (Network tools): `ipmitool` needs no password to power a machine on or off.
  */
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../../host/net/index.ts';

@@ -1,7 +1,8 @@
 /**
  * `ifconfig`, `netstat`, `route` and `telnet`, which people still use despite iproute2 and nc.
- * BusyBox uses the format of net-tools before version 2. Simplified: ifconfig and netstat show no
- * packet counters.
+ * BusyBox uses the format of net-tools before version 2.
+ *
+ * Simplified (Network tools): `ifconfig` and `netstat` show no packet counters.
  */
 import type { Process, Program } from '../../../host/index.ts';
 import { broadcastOf, parseCidr } from '../../../host/net/address.ts';

@@ -1,6 +1,7 @@
 /**
- * `scp`: copies files to and from another machine over `ssh`. Simplified: scp does not copy
- * directories.
+ * `scp`: copies files to and from another machine over `ssh`.
+ *
+ * Simplified (SSH): `scp` does not copy directories.
  */
 import { type Process, type Program, normalizePath, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

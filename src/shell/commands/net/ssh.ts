@@ -1,7 +1,8 @@
 /**
- * `ssh`: a shell or one command on another machine, with the messages of OpenSSH 9.2. Simplified:
- * ssh reads only `User` from ~/.ssh/config, supports only the options `-l`, `-p` and `-t`, and does
- * not verify host keys.
+ * `ssh`: a shell or one command on another machine, with the messages of OpenSSH 9.2.
+ *
+ * Simplified (SSH): `ssh` does not verify host keys, and reads only `User` from `~/.ssh/config`.
+ * The options `-l`, `-p` and `-t` work; others, such as `-i` and `-o`, are ignored.
  */
 import { isPort } from './nc.ts';
 import {

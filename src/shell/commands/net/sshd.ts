@@ -1,7 +1,8 @@
 /**
  * `sshd`: runs a login shell or one command for a client whose key the account authorizes.
- * Simplified: SSH is not encrypted, and the two sides exchange plain messages. The client names its
- * public key instead of proving that it has the private key.
+ *
+ * Simplified (SSH): Connections are not encrypted. The client names its public key, and does not
+ * have to prove that it has the private key.
  */
 import {
   type Connection,

@@ -1,4 +1,8 @@
-/** Alpine's `apk`. Simplified: apk installs dependencies only for curl. */
+/**
+ * Alpine's `apk`.
+ *
+ * Simplified (Packages): `apk` installs dependencies only for curl.
+ */
 import { executable, type Process, type Program, sleep } from '../../../host/index.ts';
 
 /** Packages of Alpine 3.21, as `name version: commands`. */

@@ -1,8 +1,10 @@
 /**
  * `apt-get` and `apt` in containers, for installing debugging tools. Here a package is just the
  * commands that it provides, and it disappears with its container. Machines install from
- * repositories instead (machine/apt.ts). Simplified: in containers, Ubuntu's archive has Debian's
- * packages, and removing a package does not remove its dependencies.
+ * repositories instead (machine/apt.ts).
+ *
+ * Simplified (Packages): In containers, `apt` offers Debian's packages also on Ubuntu, and removing
+ * a package does not remove its dependencies.
  */
 import { executable, type Process, type Program, sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -1,4 +1,8 @@
-/** sed, following GNU sed 4.9. Simplified: sed has no `e` command and does not run `#!` scripts. */
+/**
+ * sed, following GNU sed 4.9.
+ *
+ * Simplified (Text tools): `sed` has no `e` command, and does not run `#!` scripts.
+ */
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { checkOptions, failWith, parseArgs } from '../../command.ts';

@@ -271,7 +271,11 @@ export const comm = command(
   },
 );
 
-/** Joins the lines of two files on a common field. Simplified: join has no `-o` or `-a`. */
+/**
+ * Joins the lines of two files on a common field.
+ *
+ * Simplified (Text tools): `join` has no `-o` or `-a`.
+ */
 export const join = command(
   'join',
   { flags: '', unsupported: 'aeiovz', valued: 't12j' },

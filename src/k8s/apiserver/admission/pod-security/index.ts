@@ -1,8 +1,10 @@
 /**
  * Pod Security admission: a namespace's labels restrict what its Pods may do. Follows
  * plugin/pkg/admission/security/podsecurity/admission.go and pod-security-admission
- * admission/admission.go. Simplified: Pod Security admission has no exemptions (kubeadm configures
- * none), writes no audit annotations, and checks a namespace's existing Pods without a time limit.
+ * admission/admission.go.
+ *
+ * Simplified (Pod security): Pod Security admission has no exemptions (kubeadm configures none) and
+ * writes no audit annotations. It checks a namespace's existing Pods without a time limit.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { StatusError, invalidObject } from '../../../../api/status.ts';

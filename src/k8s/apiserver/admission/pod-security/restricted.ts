@@ -1,7 +1,9 @@
 /**
  * The checks that the restricted level adds to the baseline. Follows pod-security-admission
- * policy/check_*.go. Simplified: the restricted level is not relaxed for Pods in user namespaces
- * (UserNamespacesPodSecurityStandards is off in 1.33).
+ * policy/check_*.go.
+ *
+ * Simplified (Pod security): The `restricted` level is not relaxed for Pods in user namespaces. A
+ * real 1.33 cluster needs a feature gate for that.
  */
 import type { Volume } from '../../../../api/types.gen.ts';
 import { badSeccomp } from './baseline.ts';

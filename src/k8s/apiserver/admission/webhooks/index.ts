@@ -1,8 +1,10 @@
 /**
  * MutatingAdmissionWebhook and ValidatingAdmissionWebhook, which call users' servers before an
  * object is stored. Follows apiserver pkg/admission/plugin/webhook (mutating/dispatcher.go,
- * validating/dispatcher.go). Simplified: validating webhooks are called one after another, not in
- * parallel, and ignored failures are not logged.
+ * validating/dispatcher.go).
+ *
+ * Simplified (Admission webhooks): Validating webhooks are called one after another, not in
+ * parallel. Ignored failures are not logged.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { goQuote } from '../../../../lib/go/text.ts';

@@ -1,7 +1,9 @@
 /**
  * Decides which requests a webhook matches. Follows apiserver pkg/admission/plugin/webhook
- * (predicates/rules/rules.go, generic/webhook.go). Simplified: a webhook matches only the API
- * versions that it lists (`matchPolicy: Equivalent` has no effect).
+ * (predicates/rules/rules.go, generic/webhook.go).
+ *
+ * Simplified (Admission webhooks): A webhook matches only the API versions that it lists:
+ * `matchPolicy: Equivalent` has no effect.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { matches, toSelector } from '../../../../api/selectors.ts';

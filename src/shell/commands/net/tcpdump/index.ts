@@ -1,7 +1,9 @@
 /**
- * tcpdump 4.99: prints packets as they pass a device. Simplified: tcpdump prints addresses and
- * ports as numbers, and shows no sequence numbers, windows or ARP. It omits ssh and the cluster's
- * own traffic (API, probes, etcd), and cannot write capture files.
+ * tcpdump 4.99: prints packets as they pass a device.
+ *
+ * Simplified (Network tools): `tcpdump` prints addresses and ports as numbers, and shows no
+ * sequence numbers, windows or ARP. It leaves out SSH and the cluster's own traffic (API, probes,
+ * etcd), and cannot write capture files.
  */
 import { Inbox, isCapable, type Process, take } from '../../../../host/index.ts';
 import type { Namespace } from '../../../../host/net/namespace.ts';

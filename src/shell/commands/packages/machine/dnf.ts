@@ -1,4 +1,8 @@
-/** `dnf` (4.14) and its alias `yum`. Simplified: dnf has no groups, modules, search or history. */
+/**
+ * `dnf` (4.14) and its alias `yum`.
+ *
+ * Simplified (Packages): `dnf` has no groups, modules, search or history.
+ */
 import type { Process, Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, type ParsedArgs } from '../../../command.ts';

@@ -1,6 +1,7 @@
 /**
- * Dependency resolution, shared by apt and dnf. Simplified: package dependencies name a package,
- * without a version constraint.
+ * Dependency resolution, shared by apt and dnf.
+ *
+ * Simplified (Packages): A package depends on other packages by name only, not on their versions.
  */
 import { linearRegExp } from '../../../../kernel/regexp/linear.ts';
 import { sortPackages, type InstalledPackage } from './database.ts';

@@ -1,6 +1,7 @@
 /**
- * `rpm` (4.16): queries installed packages and imports signing keys. Simplified: rpm cannot install
- * packages; use dnf.
+ * `rpm` (4.16): queries installed packages and imports signing keys.
+ *
+ * Simplified (Packages): `rpm` cannot install packages. Use `dnf`.
  */
 import { normalizePath, type Process } from '../../../../host/index.ts';
 import { command } from '../../../command.ts';
