@@ -18,7 +18,7 @@ const prettierAlias = {
   replacement: fileURLToPath(new URL('./src/app/editor/no-prettier.ts', import.meta.url)),
 };
 
-/** d3-zoom names d3-transition, which the camera does without: some 10 kB that nothing calls. */
+/** d3-zoom imports d3-transition, about 10 kB that the camera never calls. */
 const transitionAlias = {
   find: /^d3-transition$/,
   replacement: fileURLToPath(new URL('./src/app/stage/no-transition.ts', import.meta.url)),
@@ -26,7 +26,10 @@ const transitionAlias = {
 
 const visit = firstVisit('src/app/state/opening.ts');
 
-/** That the rehearsal takes most of a build is known; a newcomer need not read pages about it. */
+/**
+ * Hides the warning about slow plugins: the first-visit plugin is known to take most of the build
+ * time.
+ */
 const checks = { bundlerTimings: false };
 
 export default defineConfig({
@@ -38,9 +41,9 @@ export default defineConfig({
     plugins: () => [visit.worker],
     rolldownOptions: {
       checks,
-      // It tells which module each part of a bundle is from.
+      // Marks which module each part of a bundle comes from.
       experimental: { attachDebugInfo: 'simple' },
-      // Nobody bundles a worker again: hints for that are only weight.
+      // Workers are not bundled again, so annotation comments would only add size.
       output: { minify: true, comments: { annotation: false } },
     },
   },
@@ -51,14 +54,14 @@ export default defineConfig({
     include: ['monaco-yaml/yaml.worker.js'],
   },
   build: {
-    // What these lack is in src/worker/builtins.ts and src/app/older-browsers; whoever has less is told
-    // so by public/browser-check.js.
+    // Polyfills for these are in src/worker/builtins.ts and src/app/older-browsers. Older browsers
+    // get a message from public/browser-check.js.
     target: ['chrome109', 'firefox115', 'safari16.4'],
     sourcemap: false,
     chunkSizeWarningLimit: 4000,
     rolldownOptions: {
       checks,
-      // What the first picture needs is one file, whoever else uses it: a dozen small ones weigh more.
+      // Put all code for the first render into one file: a dozen small files are larger in total.
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },

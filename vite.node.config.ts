@@ -16,7 +16,7 @@ function simulationHash(): string {
   return hash.digest('hex');
 }
 
-/** The command line's program and its thread in dist-node/, which bin/kubarium.js builds. */
+/** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
   define: { SIMULATION_HASH: JSON.stringify(simulationHash()) },
   build: {
@@ -39,8 +39,8 @@ export default defineConfig({
       },
     },
   },
-  // Few files start sooner than a thousand; `ws` looks for optional parts of itself at run time,
-  // and only `serve` needs certificates.
+  // A bundle starts faster than a thousand files. `ws` loads optional modules at run time, and only
+  // `serve` needs certificates.
   ssr: {
     noExternal: true,
     external: ['ws', 'playwright', '@axe-core/playwright', 'vite', '@peculiar/x509'],

@@ -5,7 +5,7 @@ import { lessons } from './build/lessons.ts';
 
 /** Whole clusters that live for minutes. Vitest remembers what takes long, but not on a fresh clone. */
 const long =
-  /tests\/(lessons\/(lessons|gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|story)|src\/worker\/(director|shards|playback\/lesson)/;
+  /tests\/(lessons\/(lessons|gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
 
 /** What takes long begins first: at the end every core has something to do. */
 class LongestFirst extends BaseSequencer {

@@ -21,16 +21,16 @@ function isFresh() {
   const isLight =
     /^(exec|help|-h|--help)$/.test(process.argv[2] ?? 'help') || process.argv[3] === '--help';
   const sources = [isLight ? 'src/cli' : 'src', 'vite.node.config.ts', 'package-lock.json'];
-  return sources.every((source) => newestIn(path.join(root, source)) < builtAt);
+  return sources.every((source) => latestModifiedTime(path.join(root, source)) < builtAt);
 }
 
 /** Returns the latest modification time of a file, or of any file in a folder. */
-function newestIn(file) {
+function latestModifiedTime(file) {
   const found = statSync(file);
   if (!found.isDirectory()) return found.mtimeMs;
   // The app and the scene are not part of the command.
   const entries = readdirSync(file).filter((name) => !/\.test\.ts$|^(app|scene)$/.test(name));
-  return Math.max(0, ...entries.map((name) => newestIn(path.join(file, name))));
+  return Math.max(0, ...entries.map((name) => latestModifiedTime(path.join(file, name))));
 }
 
 function build() {

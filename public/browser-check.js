@@ -3,7 +3,7 @@
  * app, and uses only syntax that old browsers can parse.
  */
 (function () {
-  function knowsModuleWorkers() {
+  function supportsModuleWorkers() {
     var isAsked = false;
     try {
       new Worker('', {
@@ -19,28 +19,28 @@
     return false;
   }
 
-  function works() {
+  function isBrowserSupported() {
     try {
       // Chrome 108, Firefox 114, Safari 16.4: the page needs no newer feature.
       new RegExp('(?<=a)b');
-      return CSS.supports('height', '1dvh') && knowsModuleWorkers();
+      return CSS.supports('height', '1dvh') && supportsModuleWorkers();
     } catch (error) {
       return false;
     }
   }
 
   /** True in a sandboxed frame or on a file: URL, where scripts cannot be fetched. */
-  var isSealed = self.origin === 'null';
-  if (works() && !isSealed) return;
+  var hasOpaqueOrigin = self.origin === 'null';
+  if (isBrowserSupported() && !hasOpaqueOrigin) return;
   var page = document.getElementById('app');
-  var words = document.createElement('div');
-  words.setAttribute('role', 'alert');
-  words.style.cssText =
+  var message = document.createElement('div');
+  message.setAttribute('role', 'alert');
+  message.style.cssText =
     'max-width: 32em; margin: 15% auto; padding: 0 1em; font-size: 18px; line-height: 1.7';
-  words.innerHTML = isSealed
+  message.innerHTML = hasOpaqueOrigin
     ? '<p lang="en">Kubarium needs a web server; and in a frame with <code>sandbox</code>, the words <code>allow-scripts allow-same-origin</code>.</p>' +
       '<p lang="zh-CN">Kubarium 需要由网页服务器提供；框架若带有 <code>sandbox</code>，还要写上 <code>allow-scripts allow-same-origin</code>。</p>'
     : '<p lang="en">Kubarium needs a newer browser: Chrome or Edge 109, Firefox 115, Safari 16.4, or later.</p>' +
       '<p lang="zh-CN">你的浏览器版本太旧，无法运行 Kubarium。请使用 Chrome 或 Edge 109、Firefox 115、Safari 16.4 或更新的版本。</p>';
-  page.parentNode.replaceChild(words, page);
+  page.parentNode.replaceChild(message, page);
 })();

@@ -1,6 +1,6 @@
 /**
- * Whether recorded answers are written anew instead of compared: with `REWRITE=1` alone. Every other
- * value, `0` and `false` too, compares.
+ * Whether tests update their recorded output instead of comparing it. Only `REWRITE=1` enables
+ * this.
  */
 export const isRewriting = ({ REWRITE }: NodeJS.ProcessEnv = process.env): boolean =>
   REWRITE === '1';

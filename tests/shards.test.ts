@@ -5,7 +5,7 @@ import { shardOf } from './shards.ts';
 it.each([
   ['lessons', 'lessons'],
   ['parity', 'parity'],
-  ['transcripts', 'stories'],
+  ['transcripts', 'transcripts'],
 ])('the shards in tests/%s take each item once', (folder, name) => {
   const items = Array.from({ length: 50 }, (_, index) => index);
   const shards = readdirSync(`tests/${folder}`)

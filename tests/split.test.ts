@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { openConstants } from '../build/constants.ts';
 import { type HasRun, split } from '../build/split.ts';
 
-/** As src/worker/deferred/missing-code.ts has it. */
+/** The same declaration as in src/worker/deferred/missing-code.ts. */
 const prelude = `const parts = Array.from({ length: Number('__PARTS__') || 0 }, () => () => { throw new Error('absent'); });\n`;
 
-/** All but those that begin with IDLE have run. */
+/** Treats all functions as executed, except those that start with IDLE. */
 const hasRun =
   (code: string): HasRun =>
   ({ node }) =>
@@ -14,12 +14,12 @@ const hasRun =
 interface Program {
   readonly first: string;
   readonly rest: string;
-  /** Runs an expression in the program, before and after the rest has come. */
+  /** Evaluates an expression in the program, before or after the second file has loaded. */
   readonly early: (expression: string) => unknown;
   readonly late: (expression: string) => unknown;
 }
 
-function divided(text: string): Program {
+function splitProgram(text: string): Program {
   const code = prelude + text;
   const { first, rest } = split(
     code,
@@ -39,9 +39,9 @@ function divided(text: string): Program {
   };
 }
 
-describe('a program in two files', () => {
-  it('keeps what has run, and calls what comes later', () => {
-    const program = divided(`
+describe('splitting a program into two files', () => {
+  it('keeps executed functions in the first file, and defers the others', () => {
+    const program = splitProgram(`
       const table = { greeting: 'hello' };
       const onlyLate = { answer: 42 };
       function used() { return table.greeting; }
@@ -53,8 +53,8 @@ describe('a program in two files', () => {
     expect(program.late(`later('you')`)).toBe('hello you 42');
   });
 
-  it('moves methods, accessors, generators and arrows, each as it was', () => {
-    const program = divided(`
+  it('defers methods, accessors, generators and arrow functions without changing them', () => {
+    const program = splitProgram(`
       class Counter {
         count = 1;
         more(by) { /* IDLE ${'.'.repeat(120)} */ this.count += by; return this; }
@@ -72,8 +72,8 @@ describe('a program in two files', () => {
     expect(program.late(`tools.sum(...tools.each([1, 2, 3]))`)).toBe(6);
   });
 
-  it('leaves where it is what cannot go: variables that change, private names, super', () => {
-    const program = divided(`
+  it('keeps functions that use mutable variables, private names or super', () => {
+    const program = splitProgram(`
       let count = 0;
       function next() { /* IDLE ${'.'.repeat(120)} */ count += 1; return count; }
       const isFirst = () => /* IDLE ${'.'.repeat(120)} */ count === 0;
@@ -87,8 +87,8 @@ describe('a program in two files', () => {
     expect(program.early('new Heir().name()')).toBe('base7');
   });
 
-  it('knows a local name from one of the program', () => {
-    const program = divided(`
+  it('distinguishes local names from top-level names', () => {
+    const program = splitProgram(`
       const text = 'outer';
       const heavy = 'heavy';
       function live(heavy) { { const text = 'inner'; heavy += text; } return heavy + text; }
@@ -99,9 +99,9 @@ describe('a program in two files', () => {
     expect(program.late('later()')).toBe('heavy');
   });
 
-  it('moves what stands in a function that has run, and hands it what it uses there', () => {
+  it('defers nested functions and passes them their captured variables', () => {
     const rest = `/* IDLE ${'.'.repeat(120)} */`;
-    const program = divided(
+    const program = splitProgram(
       `
       class Heavy { constructor(of) { this.of = of; } }
       function make(kind, { size }) {
@@ -125,11 +125,11 @@ describe('a program in two files', () => {
     expect(program.late('made.bound()')).toEqual([6]);
   });
 
-  it('prepares a library in the file that first needs it', () => {
+  it('initialises a library in the file that first needs it', () => {
     const library = (name: string) => `
       const ${name} = [/* LIBRARY ${name} */];
       for (const n of [1, 2]) /* LIBRARY ${name} */ ${name}.push(n);`;
-    const program = divided(`${library('soon')}${library('rarely')}
+    const program = splitProgram(`${library('soon')}${library('rarely')}
       globalThis.doors = [soon, () => /* IDLE */ rarely];`);
     expect(program.first).not.toContain('rarely');
     expect(program.early('doors[0]')).toEqual([1, 2]);
@@ -137,27 +137,27 @@ describe('a program in two files', () => {
   });
 
   it.each([
+    ['a local variable named parts', 'const parts = [1].map(() => IDLE n); return parts[0];'],
+    ['a captured variable named a', 'const a = n; return (() => IDLE a)();'],
     [
-      'a local that is called as the list is',
-      'const parts = [1].map(() => IDLE n); return parts[0];',
-    ],
-    ['any name among what is handed over', 'const a = n; return (() => IDLE a)();'],
-    [
-      'a constant that comes later',
+      'a constant that is declared later',
       'const get = ((it) => IDLE () => late)(); const late = n; return get();',
     ],
-    ['one that is still being made', 'const own = ((it) => IDLE () => own && n)(); return own();'],
+    [
+      'a constant that refers to itself',
+      'const own = ((it) => IDLE () => own && n)(); return own();',
+    ],
     [
       'a function that calls itself',
       'return (function down(i) { IDLE return i ? down(i - 1) : n; })(2);',
     ],
-  ])('does the same with %s', (_, body) => {
+  ])('preserves behaviour with %s', (_, body) => {
     const idle = body.replace('IDLE', `/* IDLE ${'.'.repeat(120)} */`);
-    const program = divided(`globalThis.doors = function (n) {${' '.repeat(60)}${idle}};`);
+    const program = splitProgram(`globalThis.doors = function (n) {${' '.repeat(60)}${idle}};`);
     expect(program.late('doors(7)')).toBe(7);
   });
 
-  it('leaves constants for later that nobody has looked at, and makes each once', () => {
+  it('defers unread constants, and creates each only once', () => {
     const long = (word: string) => `[${Array.from({ length: 40 }, () => `'${word}'`).join()}]`;
     const { code, constants } = openConstants(
       `${prelude}const words = { seen: ${long('seen')}, idle: ${long('idle')}, short: 1,

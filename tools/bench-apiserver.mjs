@@ -1,4 +1,4 @@
-// Microseconds a write through apiserver and etcd, with three watchers. Bundle and run:
+// Measures microseconds per write through the API server and etcd, with three watchers. Bundle and run:
 // npx rolldown tools/bench-apiserver.mjs --format esm --platform node -o /tmp/bench.mjs && node /tmp/bench.mjs
 import { startRig } from '../src/k8s/apiserver/testing.ts';
 function measure(count, round) {

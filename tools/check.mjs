@@ -1,12 +1,15 @@
-/** `npm run check`, which `npm test` begins with: types, lint and form. Tests need no types. */
+/**
+ * `npm run check`, the first part of `npm test`: types, lint and formatting. Tests are not
+ * type-checked.
+ */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './set-up.mjs';
 import { begin, step } from './step.mjs';
 
-// svelte-check goes on checking what it wrote there for files that are gone since.
+// svelte-check would keep checking its cached output for files that have been deleted.
 rmSync(join(root, '.svelte-check'), { recursive: true, force: true });
-const isFormed = begin('form', 'prettier/bin/prettier.cjs', [
+const waitForFormatCheck = begin('form', 'prettier/bin/prettier.cjs', [
   '--check',
   '--cache',
   '--log-level',
@@ -25,4 +28,4 @@ step('types of the page', 'svelte-check/bin/svelte-check', [
   'human',
 ]);
 step('lint', 'oxlint/bin/oxlint', ['--deny-warnings']);
-await isFormed();
+await waitForFormatCheck();

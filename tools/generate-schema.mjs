@@ -1,4 +1,4 @@
-// Makes src/api/schema/*.json and src/api/types.gen.ts out of Kubernetes' own OpenAPI (v2, 1.33).
+// Generates src/api/schema/*.json and src/api/types.gen.ts from Kubernetes' OpenAPI (v2, 1.33).
 //
 //   node tools/generate-schema.mjs SWAGGER_JSON
 //
@@ -7,7 +7,7 @@
 // structure.json     what the simulation needs of every definition of the stable groups: types,
 //                    required fields, list and map types, merge keys. Format: see src/api/schema.ts.
 // structure-more.json  the same for kinds that come later (webhooks, CRDs, certificates, …).
-// descriptions.json  the prose, for `explain` and the editor; loaded when first asked for.
+// descriptions.json  field descriptions, for `explain` and the editor; loaded on demand.
 // types.gen.ts       readonly interfaces.
 //
 // go-facts.json beside this file adds what OpenAPI leaves out (see go-facts.mjs).
@@ -44,7 +44,7 @@ const scalarRefs = {
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool': 'a',
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray': 'a',
 };
-// Defaults that OpenAPI v3 states and v2 does not; keys of lists need them (server-side apply).
+// Defaults that only OpenAPI v3 states. Server-side apply needs them for list keys.
 const defaults = {
   'core.v1.ContainerPort protocol': 'TCP',
   'core.v1.ServicePort protocol': 'TCP',
@@ -194,7 +194,9 @@ writeFileSync(
 // --- types.gen.ts ---
 
 const taken = new Map();
-/** Bare names; where two groups share one, core's keeps it and the others wear their group's. */
+/**
+ * Chooses type names. If two groups share a name, core keeps it and the others get a group prefix.
+ */
 function nameTypes() {
   const order = (name) =>
     name.startsWith('core.') ? 0 : name.startsWith('autoscaling.v1.') ? 2 : 1;

@@ -1,4 +1,4 @@
-// What OpenAPI does not say of Kubernetes' Go structs, and JSON shows: whether a field is always
+// Extracts facts about Kubernetes' Go structs that OpenAPI omits: whether a field is always
 // there, or left out when it is zero, and what its Go type is called in error texts.
 //
 //   node tools/go-facts.mjs API_GIT_DIR APIMACHINERY_GIT_DIR [TAG]  > tools/go-facts.json

@@ -1,4 +1,4 @@
-// Every recorded document against the simulated server: what differs, by kind of difference.
+// Sends every recorded document to the simulated server, and groups the differences.
 // npx rolldown tools/golden-dryrun.mjs --format esm --platform node -o /tmp/golden.mjs && node /tmp/golden.mjs [-v]
 import { readFileSync } from 'node:fs';
 import { startRig } from '../src/k8s/apiserver/testing.ts';

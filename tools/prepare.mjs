@@ -1,7 +1,7 @@
 /**
- * What npm runs before a package is packed, and before it is installed from a git address: then the
- * page and the command line must be built. It also runs it after each install in a checkout, where
- * there is nothing to do: `npm start` and `kubarium` build what they need.
+ * npm's `prepare` script. Builds the page and the command line before packing, or before an install
+ * from a git URL. After an install in a checkout it does nothing: `npm start` and `kubarium` build
+ * what they need.
  */
 import { root, tool } from './set-up.mjs';
 

@@ -1,11 +1,11 @@
 /**
- * Records sessions for `tests/sessions`, so that later releases can prove that they open them: plays
- * what people do (`tools/sessions/scenarios/`), and writes down their sessions, what became of them, links
+ * Records sessions for `tests/sessions`, so that later releases can test that they open. Plays
+ * the scenarios (`tools/sessions/scenarios/`), and saves their sessions, their outcomes, links
  * and a browser's store.
  *
  *     node tools/record-sessions.mjs tests/sessions/COMMIT [NAME...] [--checkout DIR]
  *
- * What is in the folder already stays. An older release can be asked, too: a checkout of it, with its
+ * Existing files are kept. To record an older release, pass a checkout of it with its
  * packages and its page built.
  */
 import { existsSync } from 'node:fs';
@@ -23,7 +23,7 @@ const [folder, ...names] = positionals;
 if (folder === undefined)
   fail('usage: node tools/record-sessions.mjs FOLDER [NAME...] [--checkout DIR]');
 
-/** Whatever an older program has too is taken from there. */
+/** A Vite plugin that loads each module from the older checkout, if it exists there. */
 const ofCheckout = {
   name: 'of-checkout',
   enforce: 'pre',
@@ -36,7 +36,7 @@ const ofCheckout = {
   },
 };
 
-// It stays until the end: the program fetches parts of itself when it needs them.
+// The server runs until the end, because the program loads modules on demand.
 const server = await createServer({
   root,
   configFile: false,

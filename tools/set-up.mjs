@@ -1,4 +1,6 @@
-/** What a fresh machine needs before anything can run. Plain Node: nothing is installed yet. */
+/**
+ * Installs what a new machine needs. Uses only Node's own modules, since nothing is installed yet.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
@@ -22,7 +24,7 @@ export function fail(message) {
   process.exit(1);
 }
 
-/** Runs a tool out of node_modules. */
+/** Runs a tool from node_modules. */
 export const tool = (name, args, options) =>
   run(process.execPath, [join(root, 'node_modules', ...name.split('/')), ...args], options);
 
@@ -46,7 +48,7 @@ export function installPackages() {
 
 const browsers = [
   process.env.CHROMIUM,
-  // The same engine without the browser's own windows, which each test would have to wait for.
+  // The headless shell starts faster, because it has no browser windows.
   '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
@@ -58,7 +60,10 @@ const browsers = [
 
 const findBrowser = () => browsers.find((path) => path && existsSync(path));
 
-/** The path of a Chromium: the one that is there, Debian's package, or Playwright's download. */
+/**
+ * Returns the path of Chromium. If none is installed, installs Debian's package or Playwright's
+ * download.
+ */
 export function installBrowser() {
   const found = findBrowser();
   if (found) return found;

@@ -27,7 +27,7 @@ const server = spawn(
 server.on('exit', (code) => process.exit(code ?? 0));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.kill(signal));
 
-/** However long the server takes: it ends this program when it cannot start. */
+/** The wait below needs no timeout: this process exits if the server fails to start. */
 const url = `http://127.0.0.1:${port}/`;
 while (
   !(await fetch(url).then(
@@ -39,7 +39,7 @@ while (
 }
 console.log(`\nKubarium is running: ${url}\n(Ctrl-C stops it)`);
 
-/** The first port from this one on that nobody listens on. */
+/** Returns the first free port, starting at `from`. */
 async function freePort(from) {
   for (let at = from; ; at += 1) {
     const probe = createServer();

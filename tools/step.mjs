@@ -3,10 +3,10 @@ import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, tool } from './set-up.mjs';
 
-/** The names of the steps that failed so far: the process then ends with 1. */
+/** The names of the steps that have failed. If there are any, the process exits with 1. */
 export const failures = [];
 
-/** Runs a tool out of node_modules under a headline; the next step runs even if this one fails. */
+/** Runs a tool from node_modules under a heading. The next step runs even if this one fails. */
 export function step(name, command, args) {
   const began = performance.now();
   console.log(`\n── ${name}`);
@@ -22,7 +22,7 @@ export function begin(name, command, args) {
   const folder = join(root, 'node_modules', '.kubarium');
   mkdirSync(folder, { recursive: true });
   const log = join(folder, `${name.replaceAll(' ', '-')}.log`);
-  // A file, because nobody would empty a pipe while `step` blocks this process.
+  // Use a file, because a pipe would fill up while `step` blocks this process.
   const output = openSync(log, 'w');
   const began = performance.now();
   const child = spawn(

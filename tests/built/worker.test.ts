@@ -11,12 +11,12 @@ import {
   RemoteShardRunner,
 } from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
-import { playerOf, play } from '../transcripts/play.ts';
+import { playerOf, playTranscript } from '../transcripts/play.ts';
 
 const { BUILT } = process.env;
-const folder = 'tests/transcripts/stories';
+const folder = 'tests/transcripts/cases';
 const some = /^(reference|newcomer|custom-resources|docs-install-kubeadm)\.txt$/;
-const stories = readdirSync(folder).filter((name) => BUILT === 'all' || some.test(name));
+const transcripts = readdirSync(folder).filter((name) => BUILT === 'all' || some.test(name));
 
 describe.skipIf(BUILT === undefined)('the built worker', () => {
   let shard: ShardHandle;
@@ -32,7 +32,7 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     // A replay takes an input before all else of its moment: that moment must not have begun.
     const enter = player.plan.bind(player);
     player.plan = ({ at, input }) => enter({ at: at + timeResolution, input });
-    play(text, player);
+    playTranscript(text, player);
     const { definition, plan, now, hash } = player.world;
     await shard.replay({ ...plan, world: definition.name, inputs: player.inputs }, now);
     const { port, nextAt } = await shard.narrow(plan.sites);
@@ -40,7 +40,9 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     expect(await new LockstepCoordinator([member], [], plan.lookahead).hash()).toBe(hash);
   }
 
-  it.each(stories)('%s', (name) => expectSameHistory(readFileSync(`${folder}/${name}`, 'utf8')));
+  it.each(transcripts)('%s', (name) =>
+    expectSameHistory(readFileSync(`${folder}/${name}`, 'utf8')),
+  );
 
   it('the lines of bash', () => {
     const lines = readFileSync('tests/shell/bash.txt', 'utf8').match(/(?<=^\$ ).*/gm) ?? [];

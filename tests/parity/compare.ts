@@ -3,7 +3,7 @@
  * recording.
  */
 import type { CommandLine, ParityCase } from './cases.ts';
-import { asText } from './normal.ts';
+import { formatOutput } from './normalise.ts';
 import { BridgedWorld, ConsoleWorld } from './worlds.ts';
 
 export interface Comparison {
@@ -46,8 +46,8 @@ export async function compareLive(
     real.world.runUntil(at);
     ours.world.runUntil(at);
     const { line, speed, mostMs } = each;
-    const printed = asText(await real.real(line, speed, mostMs * speed));
-    return { line, at, real: printed, ours: asText(ours.script(line, mostMs * speed)) };
+    const printed = formatOutput(await real.real(line, speed, mostMs * speed));
+    return { line, at, real: printed, ours: formatOutput(ours.script(line, mostMs * speed)) };
   };
   for (const line of state.commands) {
     const each = withTiming(line);
@@ -75,7 +75,7 @@ export function compareRecorded(state: ParityCase, record: string): readonly Com
     if (found >= 0) next = found + 1;
     const { at, text } = recorded[found] ?? missing;
     if (at > ours.world.now) ours.world.runUntil(at);
-    const printed = asText(ours.script(each.line, each.mostMs * each.speed));
+    const printed = formatOutput(ours.script(each.line, each.mostMs * each.speed));
     return { line: each.line, at, real: text, ours: printed };
   });
 }

@@ -1,4 +1,4 @@
-/** `get`, `describe` and `explain` of every kind that a server has, whether or not something acts on it. */
+/** Cases for `get`, `describe` and `explain` on every served kind, with or without a controller. */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 
@@ -227,7 +227,7 @@ const files = Object.fromEntries(
   documents.map((text, i) => [`object-${String(i).padStart(2, '0')}.yaml`, text]),
 );
 
-/** Each by its own command: one that is refused does not hide another. */
+/** One command per object, so that a rejected object does not hide the others. */
 const creating = Object.keys(files)
   .map((name) => `kubectl create -f ${name}`)
   .join('\n');

@@ -1,8 +1,8 @@
 /**
- * The console's kubectl must print what the real one prints in the same world. By default against
- * its record; `PARITY=live` runs the real one (1.33; another with `PARITY_KUBECTL=1.31`) against a
- * served world, `REWRITE=1` records it anew, `PARITY_STATE=name` runs one state, and
- * `PARITY_REPORT=FILE` appends every difference there.
+ * Our kubectl must print the same as the real one on the same cluster. By default it is compared
+ * with a recording. `PARITY=live` runs the real kubectl (1.33, or the version in `PARITY_KUBECTL`),
+ * `REWRITE=1` updates the recording, `PARITY_STATE=name` runs one case, and `PARITY_REPORT=FILE`
+ * appends every difference to a file.
  */
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** Output formats, sorting, raw paths and global flags on one small world. */
+/** Cases for output formats, sorting, raw paths and global flags. */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 

@@ -1,4 +1,7 @@
-/** An empty namespace, and rollouts of DaemonSets and StatefulSets; what `delete` asks and says. */
+/**
+ * Cases for an empty namespace, DaemonSet and StatefulSet rollouts, and the prompts and output of
+ * `delete`.
+ */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 

@@ -1,4 +1,4 @@
-/** Wrong usage: each command's complaint about its words and flags, and `--help`. */
+/** Cases for each command's usage errors and `--help`. */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Two worlds of one history: on one the real kubectl is let loose through the bridge, on the other
- * the console's own. What they print must be the same.
+ * Two clusters with the same setup. The real kubectl uses one through the bridge, and our kubectl
+ * uses the other. Their output must be the same.
  */
 import { spawn } from 'node:child_process';
 import {
@@ -26,18 +26,18 @@ import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
 import { kubectl } from '../../src/programs/kubectl/lazy.ts';
 import { type ApiResponder, type Input, World, worldByName } from '../../src/world/index.ts';
 
-export interface Printed {
+export interface CommandOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number;
 }
 
-/** The exit code of what was interrupted because its time was over. */
+/** The exit code of a command that timed out. */
 const timedOut = 124;
 
 export const epoch = 1_767_268_680_000;
 
-/** A world whose console runs one script after another, as fast as it will go. */
+/** A cluster that runs scripts one after another, at full speed. */
 export class ConsoleWorld {
   readonly world: World;
   protected readonly scripts: ScriptRunner;
@@ -64,8 +64,8 @@ export class ConsoleWorld {
     this.world.runUntil(this.world.now + ms);
   }
 
-  /** Runs a script to its end, or for `mostMs`, whichever is sooner. */
-  script(text: string, mostMs = 300_000): Printed {
+  /** Runs a script until it exits, for at most `mostMs`. */
+  script(text: string, mostMs = 300_000): CommandOutput {
     let stdout = '';
     let stderr = '';
     let code: number | undefined;
@@ -87,8 +87,8 @@ export class ConsoleWorld {
   }
 }
 
-/** Knows when the clients of a link only wait. */
-class Listening implements ApiLink {
+/** An ApiLink that detects when its clients are idle. */
+class IdleDetector implements ApiLink {
   private readonly link: ApiLink;
   private readonly streams = new Set<string>();
   private lastLine = 0;
@@ -98,33 +98,33 @@ class Listening implements ApiLink {
     this.link = link;
   }
 
-  /** A stream is open, or nothing has been said for a while. */
+  /** Whether a stream is open, or no message has been sent for a while. */
   get isWaiting(): boolean {
     return this.streams.size > 0 || performance.now() - this.saidAt > 800;
   }
 
-  /** A command begins: as long as it has said nothing, it only takes its time to start. */
+  /** Marks the start of a command. It does not count as waiting before its first message. */
   begin(): void {
     this.saidAt = Infinity;
   }
 
-  private heard(): void {
+  private recordActivity(): void {
     this.saidAt = performance.now();
   }
 
-  open(hear: (message: ServerMessage) => void): ApiConnection {
+  open(onMessage: (message: ServerMessage) => void): ApiConnection {
     const name = (this.lastLine += 1);
     const ended = (id: number) => this.streams.delete(`${name}/${id}`);
     const line = this.link.open((message) => {
-      this.heard();
+      this.recordActivity();
       if (message.type === 'response' && message.isStream === true) {
         this.streams.add(`${name}/${message.id}`);
       } else if (message.type === 'end') ended(message.id);
-      hear(message);
+      onMessage(message);
     });
     return {
       send: (message) => {
-        this.heard();
+        this.recordActivity();
         if (message.type === 'cancel') ended(message.id);
         line.send(message);
       },
@@ -136,24 +136,24 @@ class Listening implements ApiLink {
   }
 }
 
-/** The same, with a bridge, and a real kubectl in the PATH of its commands. */
+/** A ConsoleWorld with a bridge, and a real kubectl in the PATH of its commands. */
 export class BridgedWorld extends ConsoleWorld {
   private readonly paced: PacedWorld;
-  private readonly listening: Listening;
+  private readonly listening: IdleDetector;
   private readonly bridge: Server;
   readonly folder = mkdtempSync(path.join(tmpdir(), 'parity-'));
-  /** A file with a byte for each kubectl whose start has not taken simulated time yet. */
+  /** A file with one byte for each kubectl start that has not been given simulated time yet. */
   private readonly starts = path.join(this.folder, '.starts');
 
   private constructor(binary: string) {
     super((client, message) => this.paced.answer(client, message));
     this.paced = new PacedWorld(this.world, 0);
-    this.listening = new Listening(this.paced);
+    this.listening = new IdleDetector(this.paced);
     this.bridge = createBridge(this.listening);
     this.bridge.on('connection', () => this.passStarts());
     writeFileSync(this.starts, '');
     const wrapper = path.join(this.folder, 'kubectl');
-    // It names itself in some of its messages.
+    // kubectl prints its own name in some messages.
     writeFileSync(wrapper, `#!/bin/bash\necho >>${this.starts}\nexec -a kubectl ${binary} "$@"\n`);
     chmodSync(wrapper, 0o755);
   }
@@ -168,7 +168,10 @@ export class BridgedWorld extends ConsoleWorld {
     return made;
   }
 
-  /** The world stands still while the real kubectl starts: it is given the time that ours takes. */
+  /**
+   * Advances the clock by our kubectl's start-up time, since it is stopped while the real one
+   * starts.
+   */
   private passStarts(): void {
     this.run(statSync(this.starts).size * (kubectl.startMs ?? 0));
     writeFileSync(this.starts, '');
@@ -180,11 +183,11 @@ export class BridgedWorld extends ConsoleWorld {
   }
 
   /**
-   * Runs a command line here, on the real machine. Simulated time passes only while it waits.
+   * Runs a command line on the real machine. Simulated time passes only while it waits.
    * @param speed simulated ms per real ms.
    * @param mostMs simulated ms after which it is interrupted.
    */
-  async real(line: string, speed: number, mostMs: number): Promise<Printed> {
+  async real(line: string, speed: number, mostMs: number): Promise<CommandOutput> {
     this.listening.begin();
     let wasWaiting = false;
     const until = this.world.now + mostMs;
@@ -203,7 +206,7 @@ export class BridgedWorld extends ConsoleWorld {
         KUBECONFIG: path.join(folder, 'config'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
-      // A group of its own: what the line started ends with it.
+      // Use a process group, so that child processes are stopped too.
       detached: true,
     });
     let isLate = false;
@@ -252,7 +255,7 @@ contexts:
 current-context: kubernetes-admin@kubernetes
 `;
 
-/** A real kubectl of this version beside the real file of `kubectl`, if this machine has one. */
+/** Returns the path of `kubectl.VERSION` next to the installed kubectl, if it exists. */
 export function findKubectl(version: string): string | undefined {
   const folders = (process.env['PATH'] ?? '').split(':');
   const plain = folders

@@ -23,7 +23,10 @@ const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file),
 const lessonOf = (session: SessionFile): Lesson =>
   loadLesson('lessons', session.lesson?.id ?? '').lesson;
 
-/** Returns the steps that one replay solves. `replayed` plays twice, to migrate the session first. */
+/**
+ * Returns the steps that one replay solves. `verifySolvedSteps` plays twice, to migrate the session
+ * first.
+ */
 function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly string[] {
   const { seed, epoch, until } = session;
   const definition = worldByName(session.world)!;

@@ -1,4 +1,4 @@
-/** A recorded session, and what of it must come out again. */
+/** Reads recorded sessions and their expected outcomes. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -6,25 +6,25 @@ import {
   parseSession,
   type SessionFile,
 } from '../../src/session/session-file.ts';
-import { type Outcome, readState } from '../../tools/sessions/outcome.ts';
+import { type SessionOutcome, readState } from '../../tools/sessions/outcome.ts';
 
-/** Folders of releases. */
+/** The release folders. */
 export const releases: readonly string[] = readdirSync(import.meta.dirname, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-/** What a release recorded, by name. */
+/** Returns the names of a release's recorded sessions. */
 export const sessionsOf = (release: string): string[] =>
   readdirSync(join(import.meta.dirname, release)).flatMap(
     (file) => /^(.*)\.state\.txt$/.exec(file)?.[1] ?? [],
   );
 
-export interface Recorded {
+export interface RecordedSession {
   readonly session: SessionFile;
-  readonly outcome: Outcome;
+  readonly outcome: SessionOutcome;
 }
 
-export function readRecorded(release: string, name: string): Recorded {
+export function readRecorded(release: string, name: string): RecordedSession {
   const read = (end: string) =>
     readFileSync(join(import.meta.dirname, release, `${name}.${end}`), 'utf8');
   const session = parseSession(read('json'));
@@ -33,16 +33,19 @@ export function readRecorded(release: string, name: string): Recorded {
   return { session, outcome: { commands, ...readState(read('state.txt')) } };
 }
 
-/** An outcome without what may differ. */
-export function comparable({ commands, objects, ...rest }: Outcome, typedIn: SessionFile): Outcome {
+/** Removes the details of an outcome that may differ between releases. */
+export function comparable(
+  { commands, objects, ...rest }: SessionOutcome,
+  typedIn: SessionFile,
+): SessionOutcome {
   const typed = JSON.stringify(typedIn.inputs);
   return {
     ...rest,
-    // Which way a command failed may be told better one day.
+    // The exit code of a failed command may change in a later release.
     commands: commands.map((line) =>
       line.replace(/^0 /, 'succeeds: ').replace(/^[1-9]\d?\d? (?![A-Z]+ \/)/, 'fails: '),
     ),
-    // A suffix that chance gave, and that nobody typed, may be another one.
+    // A random suffix may differ, unless the user typed it.
     objects: objects
       .map((line) =>
         line.replace(/(\S+-)([b-df-hj-np-tv-xz2-9]{5})(?= )/, (name, stem: string) =>

@@ -1,6 +1,6 @@
 /**
- * The console's bash and its commands print what bash 5 and GNU's do. `bash.txt` is their record:
- * `REWRITE=1` asks those of this computer anew.
+ * The console's bash and its commands print the same as bash 5 and the GNU tools, as recorded in
+ * `bash.txt`. `REWRITE=1` records it again with this computer's tools.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ const record = path.join(import.meta.dirname, 'bash.txt');
 const env = { PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' };
 const programs = new Map([shell('sh'), shell('bash'), ...commands].map((one) => [one.name, one]));
 
-/** Each line finds the same few files. */
+/** Wraps a line in a script that first creates a few files. */
 const scriptOf = (line: string): string =>
   String.raw`umask 022; mkdir -p d/e; printf 'b 2\na 10\nc 3\na 1\n' >f; printf 'a\nb\n' >g; echo x >d/e/x.txt
   { bash -c ${singleQuoted(line)} </dev/null; echo "[$?]"; } 2>&1 | cat`;
@@ -67,4 +67,6 @@ const cases = readFileSync(record, 'utf8')
 if (isRewriting())
   writeFileSync(record, cases.map(({ line, printed }) => `$ ${line}\n${printed}`).join(''));
 
-test.each(cases)('$line', ({ line, printed }) => expect(ours(line)).toBe(printed));
+test.each(cases)('$line prints the same as in bash', ({ line, printed }) =>
+  expect(ours(line)).toBe(printed),
+);

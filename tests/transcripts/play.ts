@@ -1,7 +1,7 @@
 /**
- * Plays a transcript: what a learner types and does to a cluster, and all that is printed.
+ * Plays a transcript: a learner's commands and faults, with their output.
  *
- *     # prose, first a title               seed 3            world one-node
+ *     # title, or a comment                seed 3            world one-node
  *     $ kubectl get pods                   typed on the laptop; played until the prompt is back
  *     $ kubectl get pods -w  # ^C after 20s
  *     $ kubectl exec -it web -- sh  # stays    is not waited for; the next lines are typed into it
@@ -11,29 +11,29 @@
  *     fault power-off worker-2             also: fault kill-container web-0 nginx, fault kill-pause web-0
  *     write broken.yaml                    saves a file in the editor; its lines follow, each with `| `
  *
- * All else is output. A second passes before each command, as for somebody who types.
+ * All other lines are output. One second passes before each command, as if it were typed.
  */
 import { durationMs, Player } from '../../src/session/player.ts';
 
-/** When the clock of a transcript's world begins: on a Monday morning in January 2026. */
+/** The start time of a transcript's cluster: a Monday morning in January 2026. */
 const epoch = 1_767_600_000_000;
 
-/** A line that does something, with the lines of its file. */
-export interface Step {
+/** An action line, with the file's lines if it is a `write`. */
+export interface TranscriptStep {
   readonly line: string;
   readonly file?: readonly string[];
 }
 
 const stepLine = /^(< |([a-z0-9-]+\/\d+)?\$ |(advance|seed|world) \S+$|fault [a-z-]+ |write \S+$)/;
 
-/** The steps of a transcript, without what it expects; an empty line stays as one. */
-export function stepsOf(text: string): Step[] {
+/** Returns a transcript's steps and comments, without the expected output. */
+export function stepsOf(text: string): TranscriptStep[] {
   const steps: { line: string; file?: string[] }[] = [];
   let before = '';
   for (const line of text.split('\n')) {
     const file = steps.at(-1)?.file;
     if (file !== undefined && /^\|( |$)/.test(line)) file.push(line.slice(2));
-    // What a command prints may begin with a hash: prose stands behind an empty line.
+    // Output can start with `#` too, so a comment must follow an empty line or another comment.
     else if (line.startsWith('#') ? /^(#|$)/.test(before) : stepLine.test(line)) {
       steps.push({ line, ...(line.startsWith('write ') ? { file: [] } : {}) });
     }
@@ -42,7 +42,7 @@ export function stepsOf(text: string): Step[] {
   return steps;
 }
 
-/** At the keyboard of the world that a transcript asks for. */
+/** Creates a Player for the world and seed that a transcript names. */
 export function playerOf(text: string): Player {
   const steps = stepsOf(text);
   const setting = (name: string) =>
@@ -54,8 +54,8 @@ export function playerOf(text: string): Player {
   });
 }
 
-/** The transcript with what is really printed. */
-export function play(text: string, player = playerOf(text)): string {
+/** Runs a transcript and returns it with the actual output. */
+export function playTranscript(text: string, player = playerOf(text)): string {
   const blocks: string[] = [];
   let isComment = false;
   for (const step of stepsOf(text)) {
@@ -68,7 +68,7 @@ export function play(text: string, player = playerOf(text)): string {
   return blocks.join('\n');
 }
 
-function outcome(player: Player, { line, file }: Step): string {
+function outcome(player: Player, { line, file }: TranscriptStep): string {
   const [, terminal = 'console', command] = /^(\S+\/\d+)?\$ (.*)$/.exec(line) ?? [];
   if (command !== undefined) return withNewline(player.command(terminal, command));
   if (line.startsWith('< ')) return withNewline(player.answer('console', line.slice(2)));

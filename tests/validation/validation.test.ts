@@ -1,6 +1,6 @@
 /**
- * Sound objects (`objects.txt`) with one field changed, and what kube-apiserver 1.33.4 answered to a
- * dry run of each (`answers.txt`: `$ METHOD OBJECT FIELD VALUE`, where null takes the field away).
+ * Valid objects (`objects.txt`) with one field changed, and kube-apiserver 1.33.4's response to a
+ * dry run of each (`answers.txt`: `$ METHOD OBJECT FIELD VALUE`, where null removes the field).
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -68,4 +68,6 @@ const cases = read('answers.txt')
   .slice(1)
   .map((block) => block.trimEnd().split(/\n(.*)/s, 2));
 
-test.each(cases)('%s', (line, answer) => expect(answerTo(line)).toBe(answer));
+test.each(cases)("%s gets the real API server's response", (line, answer) =>
+  expect(answerTo(line)).toBe(answer),
+);

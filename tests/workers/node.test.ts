@@ -1,4 +1,4 @@
-/** The same session inline, and in 2 and 4 worker threads: one history. */
+/** A session has the same history hash inline and in worker threads. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ beforeAll(async () => {
   script = join(outDir, 'shard.mjs');
 }, 60_000);
 
-/** Plays in this thread up to a moment, and from there on with the nodes in others. */
+/** Runs inline up to a time, then moves the nodes to worker threads. Returns the final hash. */
 async function handedOver(at: number, shards: number): Promise<string> {
   const { seed, epoch, inputs } = session;
   const definition = worldByName(session.world)!;
@@ -50,14 +50,14 @@ async function handedOver(at: number, shards: number): Promise<string> {
   return parallel!.hash();
 }
 
-describe('one history, wherever the machines run', () => {
+describe('the history hash', () => {
   const alone = replay(session, session.until)?.hash;
 
-  it('is the one that is written down', async () => {
+  it('matches the recorded hash when the session runs inline', async () => {
     await expect(`${alone}\n`).toMatchFileSnapshot('./session.hash');
   });
   it.each([2, 4])(
-    '%i worker threads',
+    'is the same in %i worker threads',
     async (shards) => {
       expect(await playParallel(session, session.until, shards, startShard)).toBe(alone);
     },
@@ -67,7 +67,7 @@ describe('one history, wherever the machines run', () => {
     [1, 121_000],
     [2, 150_000],
   ])(
-    'nodes in %i worker threads from %i on',
+    'is the same when the nodes move to %i worker threads at %i ms',
     async (shards, at) => {
       expect(await handedOver(at, shards)).toBe(alone);
     },

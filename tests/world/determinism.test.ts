@@ -8,12 +8,12 @@ import type { SessionFile } from '../../src/session/session-file.ts';
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('three-nodes')!;
 
-/** A story with commands and faults in it. */
-const story = (seed: number) =>
+/** Runs a session with random commands and faults. */
+const runRandomSession = (seed: number) =>
   runChaos({ definition, seed, epoch, forMs: 2 * minute, healMs: minute });
 
-/** The same story with its machines spread over shards. */
-function placed(
+/** Replays a session with its machines spread over shards, and returns its hash. */
+function replayOnShards(
   session: SessionFile,
   shardOf: (machine: string) => number,
   shards: number,
@@ -36,18 +36,18 @@ function placed(
 const names = definition.machines.map(({ name }) => name);
 
 describe.each([21, 22])('SEED=%i', (seed) => {
-  const { session, hash } = story(seed);
+  const { session, hash } = runRandomSession(seed);
 
-  it('has one history: the same session, the same hash', () => {
+  it('the same session replays to the same hash', () => {
     expect(replay(session, session.until)!.hash).toBe(hash);
   }, 60_000);
 
-  it('has another history with another seed', () => {
+  it('a different seed gives a different hash', () => {
     const other = { ...session, seed: seed + 1_000 };
     expect(replay(other, session.until)!.hash).not.toBe(hash);
   }, 60_000);
 
-  it('does not depend on where it stops on the way', () => {
+  it('the hash does not depend on where the run is paused', () => {
     const world = replay(session, session.until / 3)!;
     const rest = session.inputs.filter(({ at }) => at > session.until / 3);
     for (const timed of rest) world.enter(timed);
@@ -56,10 +56,10 @@ describe.each([21, 22])('SEED=%i', (seed) => {
     expect(world.hash).toBe(hash);
   }, 60_000);
 
-  it('does not depend on placement', () => {
-    const oneEach = placed(session, (machine) => names.indexOf(machine), names.length);
+  it('the hash does not depend on how machines are assigned to shards', () => {
+    const oneEach = replayOnShards(session, (machine) => names.indexOf(machine), names.length);
     expect(oneEach).toBe(hash);
-    const two = placed(session, (machine) => (machine === 'control-plane' ? 0 : 1), 2);
+    const two = replayOnShards(session, (machine) => (machine === 'control-plane' ? 0 : 1), 2);
     expect(two).toBe(hash);
   }, 120_000);
 });

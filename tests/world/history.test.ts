@@ -1,9 +1,12 @@
-/** The stage draws what history tells: a write that is missing there is a Pod that never goes. */
+/**
+ * The cluster view is drawn from the trace, so a write that is missing there leaves a stale Pod on
+ * screen.
+ */
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/index.ts';
 import { Player } from '../../src/session/player.ts';
 
-test('seed 700170: history has a write whose API server dies before it hears of it', () => {
+test('the trace records a write even if the API server dies before etcd confirms it', () => {
   const written: unknown[] = [];
   let isAsked = false;
   const sink = ({ record: { type, key, verb, path } }: TraceEntry) => {

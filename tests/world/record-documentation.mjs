@@ -1,7 +1,7 @@
 /**
- * Writes src/internet/documentation.json: the objects of the documentation's manifests that
- * `kubectl apply -f https://k8s.io/examples/…` finds, out of the recorded ones in
- * tests/golden/examples-dryrun.jsonl. Objects only: no comments, none with long scripts.
+ * Writes src/internet/documentation.json, the manifests that `kubectl apply -f
+ * https://k8s.io/examples/…` finds, from tests/golden/examples-dryrun.jsonl. It keeps only the
+ * objects: no comments, and no files with long scripts.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 
@@ -54,7 +54,7 @@ application/mysql/mysql-statefulset.yaml
 `
   .trim()
   .split(/\s+/);
-/** Where the recording put what has another namespace of its own. */
+/** The original namespaces of the objects that the recording moved. */
 const elsewhere = {
   'controllers/daemonset.yaml': 'kube-system',
   'controllers/fluentd-daemonset.yaml': 'kube-system',
@@ -90,12 +90,12 @@ const rows = readFileSync(here('../golden/examples-dryrun.jsonl'), 'utf8').trim(
 for (const { src, i, in: object } of rows.map((row) => JSON.parse(row))) {
   const path = /^website:content\/en\/examples\/(.*)$/.exec(src)?.[1];
   if (path === undefined || object === undefined || !isWanted(path)) continue;
-  // The recording put what has no namespace into one of its own.
+  // The recording put objects without a namespace into `golden`.
   if (object.metadata?.namespace === 'golden') delete object.metadata.namespace;
   if (elsewhere[path] !== undefined) object.metadata.namespace = elsewhere[path];
   (found[path] ??= [])[i] = object;
 }
-// Every document of a file, or none of it.
+// Keep a file only if all its documents were recorded.
 for (const [path, list] of Object.entries(found)) {
   if (list.includes(undefined) || JSON.stringify(list).length > 6000) delete found[path];
 }

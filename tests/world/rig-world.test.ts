@@ -1,4 +1,4 @@
-/** The world for upstream's own API tests: an API server and controllers, and nothing else. */
+/** The world for upstream's API tests: only an API server and controllers. */
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ApiRequest, ApiResponse, ServerMessage } from '../../src/k8s/client/wire.ts';
 import { World, worldByName } from '../../src/world/index.ts';
@@ -17,7 +17,7 @@ const world = new World({
 });
 let id = 0;
 
-/** What the API server answers to a request of a client outside. */
+/** Sends a request from an external client, and returns the API server's response. */
 function ask(request: ApiRequest): { status: number; body: any } {
   id += 1;
   const message = { type: 'request', id, request } as const;
@@ -33,8 +33,8 @@ const names = (path: string): string[] =>
 
 beforeAll(() => world.runUntil(definition.openAt));
 
-describe('the rig', () => {
-  it('is ready when it opens, and has one Node that nobody reports for', () => {
+describe('the rig world', () => {
+  it('is ready when it opens, and has one Node without a kubelet', () => {
     expect(get('/readyz')).toMatchObject({ status: 200 });
     const { items } = get('/api/v1/nodes').body;
     expect(items).toHaveLength(1);
@@ -46,7 +46,7 @@ describe('the rig', () => {
     expect(ready).toMatchObject({ status: 'Unknown', reason: 'NodeStatusNeverUpdated' });
   });
 
-  it('settles: no Pods, no add-ons, the system namespaces only', () => {
+  it('has no Pods or add-ons, and only the system namespaces', () => {
     expect(names('/api/v1/pods')).toEqual([]);
     expect(names('/apis/apps/v1/daemonsets')).toEqual([]);
     expect(names('/api/v1/namespaces')).toEqual([
@@ -57,13 +57,13 @@ describe('the rig', () => {
     ]);
   });
 
-  it('gives Services addresses out of 10.0.0.0/24', () => {
+  it('allocates Service addresses from 10.0.0.0/24', () => {
     expect(get('/api/v1/namespaces/default/services/kubernetes').body.spec.clusterIP).toBe(
       '10.0.0.1',
     );
   });
 
-  it("knows upstream's token, refuses others, and lets everybody do everything", () => {
+  it("accepts upstream's token, rejects other tokens and authorizes every request", () => {
     const path = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
     const asked = ask({ method: 'POST', path, body, credential: token });

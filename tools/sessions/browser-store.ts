@@ -1,12 +1,12 @@
-/** What a browser keeps of somebody who has opened a link, and has typed something there. */
+/** Records the browser's storage after a user opens a link and types a command. */
 import { chromium, type Page } from 'playwright';
 import { preview } from 'vite';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../../build/chromium.ts';
 
-/** All that the page has left there. */
+/** Everything that the page has stored. */
 export interface BrowserStore {
   readonly version: number;
-  /** IndexedDB's, each with its keys and their values. */
+  /** The IndexedDB object stores, with their keys and values. */
   readonly stores: Readonly<
     Record<string, { readonly keys: readonly unknown[]; readonly values: readonly unknown[] }>
   >;
@@ -15,8 +15,8 @@ export interface BrowserStore {
 
 const command = 'echo kept';
 
-/** @param checkout whose page it is; it must be built. */
-export async function keptInBrowser(link: string, checkout: string): Promise<BrowserStore> {
+/** Opens a link in the built page of `checkout`, types a command and returns the storage. */
+export async function recordBrowserStore(link: string, checkout: string): Promise<BrowserStore> {
   const server = await preview({
     root: checkout,
     configFile: false,
@@ -32,15 +32,15 @@ export async function keptInBrowser(link: string, checkout: string): Promise<Bro
     await page.locator('.xterm-accessibility-tree', { hasText: '$' }).waitFor({ timeout: 0 });
     await page.locator('.xterm-helper-textarea').focus();
     await page.keyboard.type(`${command}\n`);
-    return await store(page);
+    return await waitForStore(page);
   } finally {
     await browser.close();
     await server.close();
   }
 }
 
-/** When what was typed is in it. */
-async function store(page: Page): Promise<BrowserStore> {
+/** Waits until the typed command has been stored, and returns the storage. */
+async function waitForStore(page: Page): Promise<BrowserStore> {
   for (;;) {
     const found = await page.evaluate(readStore);
     if (JSON.stringify(found.stores).includes(command)) return found;
@@ -50,13 +50,16 @@ async function store(page: Page): Promise<BrowserStore> {
 
 /** Runs in the page. */
 async function readStore(): Promise<BrowserStore> {
-  const asked = <T>(request: IDBRequest<T>): Promise<T> =>
+  const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
     new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
-  const db = await asked(indexedDB.open('kubarium'));
+  const db = await resultOf(indexedDB.open('kubarium'));
   const stores: Record<string, { keys: unknown[]; values: unknown[] }> = {};
   for (const name of db.objectStoreNames) {
-    const shelf = db.transaction(name).objectStore(name);
-    stores[name] = { keys: await asked(shelf.getAllKeys()), values: await asked(shelf.getAll()) };
+    const objectStore = db.transaction(name).objectStore(name);
+    stores[name] = {
+      keys: await resultOf(objectStore.getAllKeys()),
+      values: await resultOf(objectStore.getAll()),
+    };
   }
   db.close();
   return { version: db.version, stores, local: { ...localStorage } };

@@ -1,4 +1,4 @@
-/** How the commands of a session ended: those that were typed, scripts, and requests of API clients. */
+/** Collects the results of a session's typed commands, scripts and API requests. */
 import type { ClientMessage, ServerMessage } from '../../src/k8s/client/wire.ts';
 import { type TraceEntry, timeResolution } from '../../src/kernel/index.ts';
 import type { TimedInput } from '../../src/world/index.ts';
@@ -8,30 +8,30 @@ interface Command {
   readonly at: number;
   readonly terminal?: string;
   text: string;
-  /** An exit code, or the status of an answer. */
+  /** An exit code or an HTTP status. */
   status?: number;
-  /** When the shell waited for the next one. */
+  /** The time of the next prompt. */
   endedAt?: number;
-  /** What its terminal showed meanwhile, with the prompt at its end. */
+  /** The terminal's output during the command, including the next prompt. */
   shown: string;
 }
 
-/** A terminal, as its shell sees it. */
+/** The state of a terminal's shell. */
 interface Shell {
   isAtPrompt: boolean;
-  /** What runs there, or ended there last. */
+  /** The running command, or the last one. */
   command?: Command;
-  /** What was shown since the prompt: a line that had been typed ahead. */
+  /** The output since the prompt: a line that was typed ahead. */
   ahead: string;
 }
 
-/** Follows a history, and keeps its commands. */
+/** Collects the commands from a trace. */
 export class CommandLog {
   private readonly commands: Command[] = [];
   /** Lines that no shell has read yet. */
   private readonly typed: TimedInput[];
   private readonly shells = new Map<string, Shell>();
-  /** What is done without a terminal, by its number. */
+  /** Scripts and API requests, by their number. */
   private readonly others = new Map<string, Command>();
 
   constructor({ inputs }: SessionFile) {
@@ -46,7 +46,7 @@ export class CommandLog {
     }
   }
 
-  /** What the API server answers to a client from outside. */
+  /** Records the API server's response to an external client. */
   answer(client: number, message: ServerMessage): void {
     if (message.type !== 'response') return;
     const command = this.others.get(`request ${client}/${message.id}`);
@@ -77,7 +77,7 @@ export class CommandLog {
     }
   }
 
-  /** A line for each command: how it ended (`-`: it did not; `?`: nobody knows), and what it was. */
+  /** One line per command: its status (`-` if unfinished, `?` if unknown) and its text. */
   get lines(): readonly string[] {
     return this.commands
       .toSorted((a, b) => a.at - b.at)
@@ -88,16 +88,16 @@ export class CommandLog {
       });
   }
 
-  /** Whether history itself says how typed commands ended; older programs' does not. */
-  get isTold(): boolean {
+  /** Whether the trace has the exit codes of typed commands. Older releases did not record them. */
+  get hasExitCodes(): boolean {
     return this.ended.every(({ status }) => status !== undefined);
   }
 
-  /** `echo $?` behind each typed command, as soon as its shell waits for the next one. */
-  get questions(): readonly TimedInput[] {
+  /** Inputs that run `echo $?` after each typed command. */
+  get exitCodeQueries(): readonly TimedInput[] {
     return this.ended.flatMap((command) => {
       const { terminal = '', endedAt = 0 } = command;
-      // What had been typed ahead comes first: then there is nobody to ask.
+      // Skip a command if the next one was typed ahead, because that runs first.
       const isHurried = this.commands.some(
         (other) => other !== command && other.terminal === terminal && other.at === endedAt,
       );
@@ -106,8 +106,8 @@ export class CommandLog {
     });
   }
 
-  /** Takes the answers out of the same history with those questions in it. */
-  learnFrom(asked: CommandLog): void {
+  /** Copies the exit codes from a replay that included `exitCodeQueries`. */
+  copyExitCodesFrom(asked: CommandLog): void {
     for (const command of this.ended) {
       const answer = asked.commands.find(
         ({ at, terminal }) =>
@@ -118,7 +118,7 @@ export class CommandLog {
     }
   }
 
-  /** Typed commands that have come to their end. */
+  /** The typed commands that have finished. */
   private get ended(): readonly Command[] {
     return this.commands.filter(({ endedAt }) => endedAt !== undefined);
   }
@@ -129,7 +129,7 @@ export class CommandLog {
         typedAt === at && input.type === 'line' && input.terminal === terminal,
     );
     const [line] = typed < 0 ? [] : this.typed.splice(typed, 1);
-    // Of several that were pasted each has its turn: the terminal shows it then.
+    // When several lines are pasted, the terminal shows each one as it starts.
     const shown = line?.input.type === 'line' ? line.input.text : shell.ahead;
     const text = shown.split('\n', 1)[0] ?? '';
     const { command } = shell;
@@ -149,5 +149,5 @@ export class CommandLog {
   }
 }
 
-/** The shell asks for the rest: a quote or a loop is open. */
+/** Whether the shell shows a continuation prompt, because a quote or a loop is open. */
 const isUnfinished = ({ shown }: Command): boolean => /(^|\n)> $/.test(shown);

@@ -1,6 +1,6 @@
 /**
- * What a session comes to: how each command that was typed in it ended, and what the user has one
- * simulated minute after its end. The recorder writes both down; the tests compare.
+ * A session's outcome: the exit code of each command, and the user's objects and files one
+ * simulated minute after its end. The recorder saves it and the tests compare it.
  */
 import type { ApiObject } from '../../src/api/object.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
@@ -10,23 +10,23 @@ import type { SessionFile } from '../../src/session/session-file.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { CommandLog } from './command-log.ts';
 
-export interface Outcome {
+export interface SessionOutcome {
   /** A line for each command: its exit code, then the command. */
   readonly commands: readonly string[];
   /** A line for each of the user's objects: kind, namespace, name, replicas, images, phase. */
   readonly objects: readonly string[];
   /** Names in the user's home directory. */
   readonly files: readonly string[];
-  /** What the user wrote down in `notes.txt`. */
+  /** The contents of `notes.txt`. */
   readonly notes: string;
 }
 
-/** Objects line by line, then the names of the files, then the notes. */
-export const stateText = ({ objects, files, notes }: Outcome): string =>
+/** Formats the objects, one per line, then the file names, then the notes. */
+export const stateText = ({ objects, files, notes }: SessionOutcome): string =>
   `${[...objects, files.join('  ')].join('\n')}\n${notes}`;
 
-/** The same again. Those who wrote it down with a console left its prompt at the end. */
-export function readState(text: string): Omit<Outcome, 'commands'> {
+/** Parses the output of `stateText`. Older recordings end with a prompt. */
+export function readState(text: string): Omit<SessionOutcome, 'commands'> {
   const lines = text.replace(/learner@laptop:~\$ $/, '').split('\n');
   const objects = lines.filter((line) => /^[A-Z]\w+ \S+ \S+ \S+ \S+ \S+$/.test(line));
   const files = (lines[objects.length] ?? '').split(/\s+/);
@@ -35,7 +35,7 @@ export function readState(text: string): Omit<Outcome, 'commands'> {
 
 const minute = 60_000;
 
-export function outcomeOf(session: SessionFile): Outcome {
+export function outcomeOf(session: SessionFile): SessionOutcome {
   const cluster = new ClusterState();
   const log = new CommandLog(session);
   const until = session.until + minute;
@@ -48,25 +48,27 @@ export function outcomeOf(session: SessionFile): Outcome {
     },
   });
   if (world === undefined) throw new Error(`there is no world named ${session.world}`);
-  if (!log.isTold) ask(session, log);
-  const objects = [...cluster.objects.values()].filter(isUsers).map(lineOf).sort();
+  if (!log.hasExitCodes) queryExitCodes(session, log);
+  const objects = [...cluster.objects.values()].filter(isUserObject).map(lineOf).sort();
   return { commands: log.lines, objects, ...filesOf(world) };
 }
 
-/** Lets an older program say how commands ended: it is asked on the same terminals. */
-function ask(session: SessionFile, log: CommandLog): void {
-  const inputs = [...session.inputs, ...log.questions].sort((a, b) => a.at - b.at);
+/**
+ * Gets an older release's exit codes by replaying the session with `echo $?` after each command.
+ */
+function queryExitCodes(session: SessionFile, log: CommandLog): void {
+  const inputs = [...session.inputs, ...log.exitCodeQueries].sort((a, b) => a.at - b.at);
   const asked = { ...session, inputs };
   const answers = new CommandLog(asked);
   replay(asked, session.until + minute, { descriptions, sink: (entry) => answers.take(entry) });
-  log.learnFrom(answers);
+  log.copyExitCodesFrom(answers);
 }
 
-/** What the cluster keeps for itself. */
+/** The kinds and names of objects that belong to the cluster, not the user. */
 const kinds = /^(Event|Endpoints|EndpointSlice|Lease|ControllerRevision)$/;
 const names = /^kube-|^kubernetes$/;
 
-function isUsers({ kind, metadata: { name, namespace } }: ApiObject): boolean {
+function isUserObject({ kind, metadata: { name, namespace } }: ApiObject): boolean {
   if (namespace === undefined) return kind === 'Namespace' && !names.test(name);
   return !names.test(namespace) && !names.test(name) && !kinds.test(kind);
 }
@@ -89,7 +91,7 @@ function lineOf(object: ApiObject): string {
 
 const home = '/home/learner';
 
-function filesOf({ machines }: World): Pick<Outcome, 'files' | 'notes'> {
+function filesOf({ machines }: World): Pick<SessionOutcome, 'files' | 'notes'> {
   const files = machines.get('laptop')?.files;
   const shown = files?.list(home)?.filter((file) => !file.startsWith('.')) ?? [];
   return { files: [...shown].sort(), notes: files?.read(`${home}/notes.txt`) ?? '' };

@@ -1,7 +1,7 @@
 /** Plays a scenario on the page's own director, and exports its session as the page does. */
 import type { SessionFile } from '../../src/session/session-file.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
-import { Person } from './person.ts';
+import { SimulatedUser } from './simulated-user.ts';
 import type { Scenario } from './scenario.ts';
 
 /** Simulated ms per ms on the page's clock. */
@@ -10,9 +10,9 @@ const pace = 5;
 export async function playOnPage({ world, seed, steps }: Scenario): Promise<SessionFile> {
   const bench = new DirectorHarness();
   const { director } = bench;
-  const person = new Person({ director, pass: (ms) => bench.pass(ms / pace) });
+  const user = new SimulatedUser({ director, pass: (ms) => bench.pass(ms / pace) });
   await director.subscribe(
-    (update) => person.see(update),
+    (update) => user.handleUpdate(update),
     ({ message }) => {
       throw new Error(message);
     },
@@ -20,6 +20,6 @@ export async function playOnPage({ world, seed, steps }: Scenario): Promise<Sess
   const refusal = await director.open({ world, seed });
   if (refusal !== undefined) throw new Error(refusal.detail);
   await director.setPace(pace);
-  for (const step of steps) await person.do(step);
+  for (const step of steps) await user.do(step);
   return await director.export();
 }

@@ -1,4 +1,4 @@
-/** Has `kubarium run` run a scenario that is a script; the session is the file that `--save` leaves. */
+/** Runs a script scenario with `kubarium run`, and returns the session that `--save` writes. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,10 +8,10 @@ import type { Scenario } from './scenario.ts';
 export function playScript({ world, seed, steps }: Scenario, checkout: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
   const file = join(folder, 'session.json');
-  const words = ['run', '-', `--world=${world}`, `--seed=${seed}`, `--save=${file}`];
+  const args = ['run', '-', `--world=${world}`, `--seed=${seed}`, `--save=${file}`];
   const input = steps[0]?.text ?? '';
   try {
-    spawnSync(process.execPath, [join(checkout, 'bin/kubarium.js'), ...words], { input });
+    spawnSync(process.execPath, [join(checkout, 'bin/kubarium.js'), ...args], { input });
     return readFileSync(file, 'utf8');
   } finally {
     rmSync(folder, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * Plays a scenario on a cluster that `kubarium serve` serves: with a client of its API, and at its page.
- * The session is the file that `--save` leaves.
+ * Plays a scenario against `kubarium serve`, through its API and its page. Returns the session that
+ * `--save` writes.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -11,33 +11,33 @@ import { WebSocket } from 'ws';
 import { parse } from 'yaml';
 import { durationMs } from '../../src/session/player.ts';
 import type { PageMessage, ServedMessage } from '../../src/worker/protocol.ts';
-import { Person } from './person.ts';
+import { SimulatedUser } from './simulated-user.ts';
 import type { Step, Scenario } from './scenario.ts';
 
 /** Simulated ms per real ms. */
 const speed = 5;
 
-/** @param checkout whose `kubarium serve` it is; its page must be built. */
+/** @param checkout the checkout whose `kubarium serve` is used. Its page must be built. */
 export async function playServed(
   { world, seed, steps }: Scenario,
   checkout: string,
 ): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
   const file = join(folder, 'session.json');
-  const words = ['--http', '--port=0', '--api-port=0', `--world=${world}`, `--seed=${seed}`];
+  const args = ['--http', '--port=0', '--api-port=0', `--world=${world}`, `--seed=${seed}`];
   const places = [`--speed=${speed}`, `--save=${file}`, `--kubeconfig=${join(folder, 'config')}`];
   const program = join(checkout, 'bin/kubarium.js');
-  const server = spawn(process.execPath, [program, 'serve', ...words, ...places], {
+  const server = spawn(process.execPath, [program, 'serve', ...args, ...places], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = new Promise((resolve) => server.once('exit', resolve));
   try {
-    const said = await begun(server);
-    const page = new WebSocket(new URL('live', placeIn(said, 'app').replace('http', 'ws')));
-    const person = await arrived(page);
+    const output = await waitUntilServing(server);
+    const page = new WebSocket(new URL('live', urlIn(output, 'app').replace('http', 'ws')));
+    const user = await connectUser(page);
     for (const step of steps) {
-      if (isRequest(step)) await ask(placeIn(said, 'API'), step, person);
-      else await person.do(step);
+      if (isRequest(step)) await sendRequest(urlIn(output, 'API'), step, user);
+      else await user.do(step);
     }
     page.close();
     server.kill('SIGINT');
@@ -49,29 +49,29 @@ export async function playServed(
   }
 }
 
-/** What the server says when it serves. */
-async function begun(server: ChildProcess): Promise<string> {
-  let said = '';
+/** Waits until the server is ready, and returns its output. */
+async function waitUntilServing(server: ChildProcess): Promise<string> {
+  let output = '';
   for await (const piece of server.stdout ?? []) {
-    said += String(piece);
-    if (said.includes('Ctrl-C')) return said;
+    output += String(piece);
+    if (output.includes('Ctrl-C')) return output;
   }
-  throw new Error(`it does not serve: ${said}`);
+  throw new Error(`it does not serve: ${output}`);
 }
 
-function placeIn(said: string, what: string): string {
-  const [, place] = new RegExp(`^${what} +(http\\S+)`, 'm').exec(said) ?? [];
-  if (place === undefined) throw new Error(`it serves no ${what}: ${said}`);
+function urlIn(output: string, what: string): string {
+  const [, place] = new RegExp(`^${what} +(http\\S+)`, 'm').exec(output) ?? [];
+  if (place === undefined) throw new Error(`it serves no ${what}: ${output}`);
   return place;
 }
 
-/** Somebody at the served page, which speaks as the page does. */
-async function arrived(socket: WebSocket): Promise<Person> {
+/** Returns a simulated user who sends the page's messages over the socket. */
+async function connectUser(socket: WebSocket): Promise<SimulatedUser> {
   let calls = 0;
-  const say = (message: PageMessage) => socket.send(JSON.stringify(message));
-  const call = async (door: 'act' | 'seek', given: unknown) =>
-    say({ id: (calls += 1), call: door, with: [given] });
-  const person = new Person({
+  const send = (message: PageMessage) => socket.send(JSON.stringify(message));
+  const call = async (method: 'act' | 'seek', given: unknown) =>
+    send({ id: (calls += 1), call: method, with: [given] });
+  const user = new SimulatedUser({
     director: { act: (input) => call('act', input), seek: (at) => call('seek', at) },
     pass: (ms) => setTimeout(ms / speed),
   });
@@ -79,21 +79,21 @@ async function arrived(socket: WebSocket): Promise<Person> {
     const message = JSON.parse(String(data)) as ServedMessage;
     if ('failed' in message) throw new Error(message.failed);
     if (!('update' in message)) return;
-    person.see(message.update);
-    say({ heard: message.count });
+    user.handleUpdate(message.update);
+    send({ heard: message.count });
   });
   await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));
-  return person;
+  return user;
 }
 
 const request = /^(GET|POST|PUT|PATCH|DELETE) (\S+)(?: {2}# \^C after (\w+))?$/;
 
 const isRequest = ({ line }: Step): boolean => /^[A-Z]+ \//.test(line);
 
-async function ask(server: string, step: Step, person: Person): Promise<void> {
-  const line = person.filled(step.line);
+async function sendRequest(server: string, step: Step, user: SimulatedUser): Promise<void> {
+  const line = user.fillPatterns(step.line);
   const [, method = '', path = '', after] = request.exec(line) ?? [];
-  const body = step.text === '' ? null : JSON.stringify(parse(person.filled(step.text)));
+  const body = step.text === '' ? null : JSON.stringify(parse(user.fillPatterns(step.text)));
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   const aborter = new AbortController();
   const answer = await fetch(`${server}${path}`, {
@@ -102,7 +102,7 @@ async function ask(server: string, step: Step, person: Person): Promise<void> {
     headers: { 'content-type': type },
     body,
   });
-  if (after === undefined) return person.look(`${line}\n${await answer.text()}`);
+  if (after === undefined) return user.addOutput(`${line}\n${await answer.text()}`);
   await setTimeout(durationMs(after) / speed);
   aborter.abort();
 }

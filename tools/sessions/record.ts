@@ -1,4 +1,4 @@
-/** Plays scenarios, and writes down their sessions and what those come to. */
+/** Plays scenarios, and saves their sessions and outcomes. */
 import {
   appendFileSync,
   existsSync,
@@ -14,17 +14,17 @@ import { playScript } from './play-script.ts';
 import { playOnPage } from './play-on-page.ts';
 import { playServed } from './play-served.ts';
 import { outcomeOf, stateText } from './outcome.ts';
-import { keptInBrowser } from './browser-store.ts';
+import { recordBrowserStore } from './browser-store.ts';
 import { readScenario, type Scenario } from './scenario.ts';
 
 export interface RecordOptions {
-  /** Whose program plays them. */
+  /** The checkout whose code plays the scenarios. */
   readonly checkout: string;
-  /** Where the scenarios are. */
+  /** The folder with the scenarios. */
   readonly scenarios: string;
   /** The release's folder. */
   readonly folder: string;
-  /** Those to record; all that are not there yet when empty. */
+  /** The scenarios to record. If empty, all that are not recorded yet. */
   readonly names: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export async function record({ checkout, scenarios, folder, names }: RecordOptio
     if (existsSync(path)) continue;
     console.log(name);
     const scenario = readScenario(readFileSync(join(scenarios, `${name}.txt`), 'utf8'));
-    const text = await played(scenario, checkout);
+    const text = await playScenario(scenario, checkout);
     const session = parseSession(text);
     if (isSessionProblem(session)) throw new Error(session.detail);
     const outcome = outcomeOf(session);
@@ -49,13 +49,13 @@ export async function record({ checkout, scenarios, folder, names }: RecordOptio
     if (link === undefined) continue;
     if (scenario.isShared) appendFileSync(join(folder, 'links.txt'), `${name} ${link}\n`);
     if (scenario.isKept) {
-      const store = JSON.stringify(await keptInBrowser(link, checkout), undefined, 1);
+      const store = JSON.stringify(await recordBrowserStore(link, checkout), undefined, 1);
       writeFileSync(join(folder, 'browser-store.json'), `${store}\n`);
     }
   }
 }
 
-async function played(scenario: Scenario, checkout: string): Promise<string> {
+async function playScenario(scenario: Scenario, checkout: string): Promise<string> {
   if (scenario.isServed) return playServed(scenario, checkout);
   if (scenario.steps[0]?.line === 'script') return playScript(scenario, checkout);
   return `${JSON.stringify(await playOnPage(scenario))}\n`;

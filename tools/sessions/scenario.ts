@@ -1,5 +1,5 @@
 /**
- * What a person does, as text: `tools/sessions/scenarios/NAME.txt`.
+ * Parses a scenario, the actions of a user: `tools/sessions/scenarios/NAME.txt`.
  *
  *     # prose
  *     world one-node                     which one; also `seed 3`
@@ -13,19 +13,19 @@
  *     < exit                             a line for the program that runs; `< ^C` and `< ^D` are keys
  *     worker-1/1$ crictl ps              typed in a shell of that machine
  *     wait 30s                           lets time pass
- *     fault power-off worker-2           by hand, on the stage
+ *     fault power-off worker-2           injects a fault
  *     write shop.yaml                    saves a file; its lines follow, each with `| `
  *     edit replicas: 1 -> replicas: 2    changes and saves what a program has opened in the editor
- *     back 30s                           looks at an earlier moment: what is done there is another branch
+ *     back 30s                           rewinds; the next action starts a new branch
  *     POST /api/v1/namespaces            a client of the served API; its YAML follows, each line with `| `
- *     script                             all that there is: lines with `| ` that `kubarium run` is given
+ *     script                             the only step: lines with `| ` that are passed to `kubarium run`
  *
  * `{/web-\S+/}` is read off the screen: the first such words of the newest output that has them, or their
  * group.
  */
 export interface Step {
   readonly line: string;
-  /** Lines that follow. */
+  /** The following lines that start with `|`. */
   readonly text: string;
 }
 

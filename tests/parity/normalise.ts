@@ -1,9 +1,12 @@
-import type { Printed } from './worlds.ts';
+import type { CommandOutput } from './worlds.ts';
 
 const alphabet = '[bcdfghjklmnpqrstvwxz2456789]';
 
-/** What two runs of the same story need not share: ages, uids, times, random suffixes, addresses. */
-export function normal(text: string): string {
+/**
+ * Replaces the values that differ between two runs: ages, UIDs, times, random suffixes and
+ * addresses.
+ */
+export function normaliseOutput(text: string): string {
   return (
     text
       .replaceAll(/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<uid>')
@@ -22,12 +25,12 @@ export function normal(text: string): string {
       .replaceAll(/\u001b\[[\d;]*m/g, '')
       .replaceAll(/\/tmp\/(LIVE|MERGED)-\d+/g, '/tmp/$1-<random>')
       .replaceAll(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \+0000/g, '<time>')
-      // The worlds begin in another year than the one that the real kubectl lives in.
+      // The simulated clock is in a different year than the real kubectl's clock.
       .replaceAll('lasts <invalid>', 'lasts <age>')
-      // `5s`, `2m10s (x3 over 1m)`: how long ago.
+      // Ages, such as `5s` or `2m10s (x3 over 1m)`.
       .replaceAll(/(?<![\w.-])\d+(\.\d+)?(ms|[smhd])(\d+(\.\d+)?[smh])?(?![\w-]|\.\w)/g, '<age>')
       .replaceAll(/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d/g, '<time>')
-      // A template's hash follows the clock after `rollout restart`.
+      // After `rollout restart`, a template's hash depends on the time.
       .replaceAll(new RegExp(`-${alphabet}{8,10}-${alphabet}{5}\\b`, 'g'), '-<hash>-<random>')
       .replaceAll(new RegExp(`([-=])${alphabet}{8,10}\\b`, 'g'), '$1<hash>')
       .replaceAll(new RegExp(`-${alphabet}{5}\\b`, 'g'), '-<random>')
@@ -35,16 +38,16 @@ export function normal(text: string): string {
       .replaceAll(/\b10\.244\.\d+\.\d+\b/g, '<pod-ip>')
       .replaceAll(/\b10\.(9[6-9]|10\d|11[01])\.\d+\.\d+\b/g, '<service-ip>')
       .replaceAll(/worker-[12]/g, 'worker-<n>')
-      // Widths follow what was replaced.
+      // Column widths depend on the replaced values.
       .replaceAll(/ {2,}/g, '  ')
       .replaceAll(/ +$/gm, '')
   );
 }
 
-/** As one text, the way that the recorded files hold it. */
-export function asText({ stdout, stderr, code }: Printed): string {
-  const parts = [stdout === '' ? '' : normal(stdout)];
-  if (stderr !== '') parts.push(`[stderr]\n${normal(stderr)}`);
+/** Formats a command's output and exit code as in the recorded files. */
+export function formatOutput({ stdout, stderr, code }: CommandOutput): string {
+  const parts = [stdout === '' ? '' : normaliseOutput(stdout)];
+  if (stderr !== '') parts.push(`[stderr]\n${normaliseOutput(stderr)}`);
   if (code !== 0) parts.push(`[exit ${code}]\n`);
   return parts.map((part) => (part === '' || part.endsWith('\n') ? part : `${part}\n`)).join('');
 }

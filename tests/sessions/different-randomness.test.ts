@@ -1,7 +1,7 @@
 /**
- * Later programs draw other numbers: a new controller, one more object, and every name that comes
- * after it is another one. In this one each number that chance draws is another one: names, addresses,
- * places, how long everything takes. It tells the recorded stories all the same.
+ * Any change to the simulation, such as a new controller, shifts its random numbers and so its
+ * generated names. This test changes every random number, and checks that migrated sessions still
+ * have their recorded outcome.
  */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../src/kernel/index.ts';
@@ -17,11 +17,11 @@ beforeAll(() => {
 });
 afterAll(() => vi.restoreAllMocks());
 
-/** Each is played several times. Among them they type all that chance gives. */
+/** Each is replayed several times. Together they type every kind of randomly generated value. */
 const names = ['addresses', 'editor', 'machines', 'served'];
 
-describe('a program that draws other numbers', () => {
-  test.each(names)('%s tells the same story', (name) => {
+describe('with different random numbers', () => {
+  test.each(names)('the migrated session %s has its recorded outcome', (name) => {
     const { session, outcome } = readRecorded('37c7164', name);
     const now = outcomeOf(migrateSession(session));
     expect(comparable(now, session)).toEqual(comparable(outcome, session));

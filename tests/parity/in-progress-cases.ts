@@ -1,4 +1,4 @@
-/** Worlds in the middle of something: a rollout that is stuck, Pods that start or end slowly, a drain. */
+/** Cases for work in progress: a stuck rollout, Pods that start or stop slowly, and a drain. */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 

@@ -1,4 +1,7 @@
-/** Looks at the stage with each sentence of a plot: at every size, and in both languages. */
+/**
+ * Checks the cluster view's layout after each narrated sentence, at every size and in both
+ * languages.
+ */
 import { expect } from 'vitest';
 import { sectionsOf } from '../../src/app/stage/setup-outline.ts';
 import { setupMessages as inEnglish } from '../../src/app/words/setup.en.ts';
@@ -13,7 +16,10 @@ import { createOverlay } from '../../src/scene/overlay/overlay.ts';
 import { widthOf } from '../../src/scene/overlay/shapes.ts';
 import type { Observer } from '../../src/worker/observer/observer.ts';
 
-/** The stage on a desktop, a small laptop, a tablet both ways, a phone both ways, a small phone. */
+/**
+ * The view's size on a desktop, a small laptop, a tablet and a phone (both orientations), and a
+ * small phone.
+ */
 const sizes = [
   [1088, 563],
   [928, 430],
@@ -24,7 +30,7 @@ const sizes = [
   [360, 230],
 ] as const;
 
-export class Onlooker {
+export class LayoutChecker {
   private readonly model = emptyModel();
   private readonly observer: Observer;
   private readonly flaws = new Set<string>();
@@ -35,14 +41,14 @@ export class Onlooker {
   }
 
   take(entry: TraceEntry): void {
-    // A sentence is read with the picture that stands before the next one.
-    if (this.observer.narrator.startsSentence(entry)) this.look();
+    // Check the view as it is just before the next sentence starts.
+    if (this.observer.narrator.startsSentence(entry)) this.checkLayout();
     this.observer.take(entry);
   }
 
-  /** What the inspector says of a machine. Fails if any picture so far had a flaw. */
+  /** Returns the inspector's text for a machine. Fails if any layout so far had a problem. */
   describe(name: string): string[] {
-    this.look();
+    this.checkLayout();
     expect([...this.flaws]).toEqual([]);
     const { machines } = this.model;
     return sectionsOf(machines.get(name)!, [...machines.values()], inEnglish).flatMap(
@@ -56,7 +62,7 @@ export class Onlooker {
     );
   }
 
-  private look(): void {
+  private checkLayout(): void {
     const { model, observer } = this;
     do applyUpdate(model, observer.update(observer.cluster.now, false));
     while (observer.hasMore);
@@ -68,13 +74,13 @@ export class Onlooker {
     for (const [width, height] of sizes) {
       const view = { x: 0, y: 0, width, height };
       for (const words of [inEnglish, inChinese]) {
-        const attention = {
+        const viewState = {
           expanded: new Set<string>(),
           messages: ENGLISH,
           overlay: createOverlay(words),
         };
-        const frame = compose(model, { width, height, scale: 1, view }, attention);
-        for (const flaw of flawsOf(frame)) this.flaws.add(`${width}x${height}: ${flaw}`);
+        const frame = compose(model, { width, height, scale: 1, view }, viewState);
+        for (const flaw of layoutProblemsOf(frame)) this.flaws.add(`${width}x${height}: ${flaw}`);
       }
     }
   }
@@ -86,8 +92,8 @@ function boxOf({ words = '', x, y, class: look }: Shape): Box {
   return { x: Number(x) - left, y: Number(y) - 9, width, height: 11 };
 }
 
-/** Words that lie over other words or things, cross a tank's wall, or leave the picture. */
-function* flawsOf({ figures = [], bounds, machines, owners, components }: Frame) {
+/** Yields the labels that overlap something, cross a machine's border or leave the view. */
+function* layoutProblemsOf({ figures = [], bounds, machines, owners, components }: Frame) {
   const texts = figures.flatMap(({ key, shapes }) =>
     shapes
       .filter(({ words }) => words)

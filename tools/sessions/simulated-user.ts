@@ -1,4 +1,4 @@
-/** Somebody at the page: reads what it shows, types, waits for prompts, breaks things. */
+/** A simulated user who reads the console, types commands, waits for prompts and injects faults. */
 import { parseFault } from '../../src/world/inputs/parse-fault.ts';
 import { durationMs } from '../../src/session/player.ts';
 import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
@@ -11,27 +11,27 @@ export interface Page {
   pass(ms: number): Promise<void>;
 }
 
-/** Simulated ms between two looks at the page, before somebody types, and the longest wait. */
-const lookMs = 100;
+/** In simulated ms: the polling interval, the pause before typing, and the longest wait. */
+const pollMs = 100;
 const thinkMs = 1_500;
-const patienceMs = 20 * 60_000;
+const timeoutMs = 20 * 60_000;
 
-export class Person {
+export class SimulatedUser {
   private readonly page: Page;
   private readonly prompts = new Map<string, boolean>();
   private openFiles: ViewUpdate['openFiles'] = [];
   private now = 0;
   /** When the world opened. */
   private openAt: number | undefined;
-  /** What was read, the newest last: of each command its own. */
+  /** The output of each command, oldest first. */
   private readonly outputs: string[] = [''];
 
   constructor(page: Page) {
     this.page = page;
   }
 
-  /** The page shows something new. */
-  see({ now, terminals, openFiles }: ViewUpdate): void {
+  /** Handles an update of the page. */
+  handleUpdate({ now, terminals, openFiles }: ViewUpdate): void {
     this.now = now;
     this.openAt ??= now;
     this.openFiles = openFiles ?? this.openFiles;
@@ -41,29 +41,29 @@ export class Person {
     }
   }
 
-  /** Reads something else: a line that was asked, and the answer. */
-  look(text: string): void {
+  /** Adds other output, such as an API request and its response. */
+  addOutput(text: string): void {
     this.outputs.push(text);
   }
 
-  /** Words with what stands on the screen in them. */
-  filled(text: string): string {
+  /** Replaces each `{/pattern/}` in a text with its match in the most recent output. */
+  fillPatterns(text: string): string {
     return text.replace(/\{\/(.*?)\/\}/g, (_all, pattern: string) => {
       for (const output of this.outputs.toReversed()) {
-        // What was typed stands in the first line.
+        // Skip the first line, which is the command itself.
         const answer = output.slice(output.indexOf('\n') + 1);
         const [all, group = all] = new RegExp(pattern, 'm').exec(answer) ?? [];
         if (group !== undefined) return group;
       }
-      throw new Error(`nothing on the screen is like ${pattern}:\n${this.outputs.join('\n---\n')}`);
+      throw new Error(`no output matches ${pattern}:\n${this.outputs.join('\n---\n')}`);
     });
   }
 
   async do(step: Step): Promise<void> {
-    const line = this.filled(step.line);
+    const line = this.fillPatterns(step.line);
     const [, terminal = 'console', typed] = /^(\S+\/\d+)?\$ (.*)$/.exec(line) ?? [];
     const rest = line.slice(line.indexOf(' ') + 1);
-    if (typed !== undefined) return this.command(terminal, typed, this.filled(step.text));
+    if (typed !== undefined) return this.command(terminal, typed, this.fillPatterns(step.text));
     await this.page.pass(thinkMs);
     switch (line.split(' ')[0]) {
       case '<':
@@ -73,13 +73,13 @@ export class Person {
       case 'fault':
         return this.act({ type: 'fault', fault: parseFault(rest) });
       case 'write':
-        return this.act({ type: 'file', path: rest, text: this.filled(step.text) });
+        return this.act({ type: 'file', path: rest, text: this.fillPatterns(step.text) });
       case 'edit':
         return this.edit(rest);
       case 'back':
         return this.page.director.seek(Math.max(this.openAt ?? 0, this.now - durationMs(rest)));
       default:
-        throw new Error(`nobody knows how to do this: ${line}`);
+        throw new Error(`unknown step: ${line}`);
     }
   }
 
@@ -121,10 +121,10 @@ export class Person {
     await this.until(() => this.prompts.get('console') === true, 'the end of the editor');
   }
 
-  private async until(isSo: () => boolean, what: string): Promise<void> {
-    for (let waited = 0; !isSo(); waited += lookMs) {
-      if (waited > patienceMs) throw new Error(`it does not come: ${what}`);
-      await this.page.pass(lookMs);
+  private async until(condition: () => boolean, what: string): Promise<void> {
+    for (let waited = 0; !condition(); waited += pollMs) {
+      if (waited > timeoutMs) throw new Error(`timed out waiting for: ${what}`);
+      await this.page.pass(pollMs);
     }
   }
 }

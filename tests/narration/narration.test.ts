@@ -1,8 +1,8 @@
 /**
- * Whole plots, as the page tells them in both languages. A plot is `# prose`, `$ what is typed`,
- * `world bare`, `fault power-off worker-1` or `advance 30s`, with the sentences that follow.
- * `look worker-1` is followed by what the inspector says of a machine. LEADER is the machine on
- * which etcd leads. REWRITE=1 writes them anew.
+ * Tests the narration of whole scenarios in both languages. A scenario's lines are `# comment`, `$
+ * command`, `world bare`, `fault power-off worker-1` or `advance 30s`, each followed by the
+ * expected sentences. `look worker-1` is followed by the inspector's text for that machine. LEADER
+ * stands for the machine of the etcd leader. REWRITE=1 updates the files.
  */
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,30 +16,30 @@ import { createSentences as chinese } from '../../src/app/words/narration.zh.ts'
 import { Observer } from '../../src/worker/observer/observer.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { Player, durationMs } from '../../src/session/player.ts';
-import { Onlooker } from './onlooker.ts';
+import { LayoutChecker } from './layout-checker.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const names = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt'));
 const inEnglish = english(reasonInEnglish);
 const inChinese = chinese(reasonInChinese);
 
-describe('the story of', () => {
-  it.each(names)('%s', { timeout: 120_000 }, (name) => {
+describe('the narration', () => {
+  it.each(names)('has the sentences recorded in %s', { timeout: 120_000 }, (name) => {
     const path = join(import.meta.dirname, name);
     const expected = readFileSync(path, 'utf8');
-    const told = tell(expected);
-    if (isRewriting()) writeFileSync(path, told);
-    expect(told).toBe(readFileSync(path, 'utf8'));
+    const actual = narrate(expected);
+    if (isRewriting()) writeFileSync(path, actual);
+    expect(actual).toBe(readFileSync(path, 'utf8'));
   });
 });
 
-function tell(plot: string): string {
-  const definition = worldByName(/^world (.*)/m.exec(plot)?.[1] ?? 'three-nodes')!;
+function narrate(scenario: string): string {
+  const definition = worldByName(/^world (.*)/m.exec(scenario)?.[1] ?? 'three-nodes')!;
   const observer = new Observer(definition, 0);
-  const onlooker = new Onlooker(observer);
-  const sink = onlooker.take.bind(onlooker);
+  const checker = new LayoutChecker(observer);
+  const sink = checker.take.bind(checker);
   const player = new Player({ world: definition.name, seed: 1, epoch: 0, sink });
-  const steps = plot
+  const steps = scenario
     .split('\n')
     .filter((line) => /^(# |world |look |\$ |fault |advance )/.test(line));
   const leader = () => [...observer.machines].find(([, { raft }]) => raft?.role === 'leader')![0];
@@ -47,20 +47,20 @@ function tell(plot: string): string {
   return steps
     .map((step) => {
       const [verb = '', ...rest] = step.replace('LEADER', leader).split(' ');
-      if (verb === 'look') return [step, ...onlooker.describe(rest.join(' ')), ''].join('\n');
+      if (verb === 'look') return [step, ...checker.describe(rest.join(' ')), ''].join('\n');
       if (verb === '$') player.command('console', rest.join(' '), 600_000);
       else if (verb === 'fault') player.fault(rest.join(' '));
       else if (verb === 'advance') player.advance(durationMs(rest.join(' ')));
       const news = observer.narrator.update(true).filter(({ id }) => id > last);
       last = news.at(-1)?.id ?? last;
       const lines = news.flatMap((activity) => [
-        `${formatClock(activity.at, 1).padStart(8)}  ${written(inEnglish[activity.did](activity), ': ', '.')}`,
-        `${' '.repeat(10)}${written(inChinese[activity.did](activity), '：', '。')}`,
+        `${formatClock(activity.at, 1).padStart(8)}  ${formatSentence(inEnglish[activity.did](activity), ': ', '.')}`,
+        `${' '.repeat(10)}${formatSentence(inChinese[activity.did](activity), '：', '。')}`,
       ]);
       return [step, ...lines, ''].join('\n');
     })
     .join('\n');
 }
 
-const written = ({ what, why }: Sentence, colon: string, stop: string): string =>
+const formatSentence = ({ what, why }: Sentence, colon: string, stop: string): string =>
   `${plain(what)}${why === undefined ? '' : colon + plain(why)}${stop}`;

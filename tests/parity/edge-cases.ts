@@ -1,4 +1,4 @@
-/** Further command lines: the corners of commands that learners meet. */
+/** Edge cases of the commands that learners use. */
 import type { CommandLine, ParityCase } from './cases.ts';
 
 const waits = (line: string): CommandLine => ({ line, speed: 20 });

@@ -1,4 +1,4 @@
-/** Who may do what, and who owns which field: RBAC, server-side apply, pruning, quotas. */
+/** Cases for RBAC, server-side apply, pruning and quotas. */
 import { block } from './block.ts';
 import type { ParityCase } from './cases.ts';
 
