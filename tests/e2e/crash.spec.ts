@@ -1,9 +1,9 @@
-/** A mistake in the simulation itself: said clearly, nothing is lost, and there is a way on. */
+/** A bug in the simulation is reported, loses nothing, and lets the user continue. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { consoleText, inClusterView, openHeld, run, startCommand } from './page.ts';
 
-/** Whoever reads this line in a worker throws. */
+/** Injected code that makes a worker throw when it reads `echo boom`. */
 const trap = `{
   const { trim } = String.prototype;
   String.prototype.trim = function () {
@@ -12,7 +12,7 @@ const trap = `{
   };
 }`;
 
-test('a worker that throws: a message, the session as a file, and the last good moment', async ({
+test('a worker crash shows a dialog that downloads the session or continues from before the error', async ({
   page,
 }) => {
   await page.route('**/*.worker*.js', async (route) => {

@@ -5,10 +5,10 @@ import { advanceUntil, collectErrors, consoleText, holdClock, inClusterView, run
 let serving: ChildProcess | undefined;
 test.afterEach(() => serving?.kill('SIGINT'));
 
-/** Starts `kubarium serve`; gives the lines that it prints, by their first word. */
+/** Starts `kubarium serve`, and returns its output lines by their first word. */
 function serve(): Promise<Map<string, string>> {
-  const words = ['bin/kubarium.js', 'serve', '--http', '--port', '0', '--api-port', '0'];
-  const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const args = ['bin/kubarium.js', 'serve', '--http', '--port', '0', '--api-port', '0'];
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   serving = child;
   return new Promise((resolve, reject) => {
     let printed = '';
@@ -22,14 +22,14 @@ function serve(): Promise<Map<string, string>> {
   });
 }
 
-test('the page beside a served API shows that world, live and in the past', async ({ page }) => {
+test('the page shows the served cluster and shares changes with API clients', async ({ page }) => {
   const printed = await serve();
-  const heard = collectErrors(page);
+  const errors = collectErrors(page);
   await page.goto(printed.get('app') ?? '');
   await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
   await expect.poll(() => consoleText(page)).toContain('$');
 
-  // Somebody else writes: the page sees it.
+  // The page shows an API client's changes.
   const pods = `${printed.get('API')}/api/v1/namespaces/default/pods`;
   const body = JSON.stringify({
     apiVersion: 'v1',
@@ -42,7 +42,7 @@ test('the page beside a served API shows that world, live and in the past', asyn
   expect(answer.status).toBe(201);
   await expect(inClusterView(page, /^Pod from-outside.*Running/)).toBeAttached();
 
-  // The page acts: the API sees it.
+  // API clients see the page's changes.
   await run(page, 'kubectl delete pod from-outside --now');
   await expect.poll(async () => (await fetch(`${pods}/from-outside`)).status).toBe(404);
   await expect(inClusterView(page, /^Pod from-outside/)).toHaveCount(0);
@@ -51,24 +51,24 @@ test('the page beside a served API shows that world, live and in the past', asyn
   await page.getByRole('button', { name: 'Back to the latest moment' }).click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
   serving?.kill('SIGINT');
   await expect(page.locator('.notice')).toContainText('connection to the cluster is lost');
 });
 
-test('a lesson that is begun beside a served world has a world of its own', async ({ page }) => {
+test('a lesson that is started from a served page runs in its own cluster', async ({ page }) => {
   const printed = await serve();
   await page.goto(printed.get('app') ?? '');
   const [own] = await Promise.all([
     page.waitForEvent('popup'),
     page.getByRole('link', { name: 'Begin' }).click(),
   ]);
-  const heard = collectErrors(own);
+  const errors = collectErrors(own);
   await expect(own.locator('.reader .pager')).toBeVisible();
   await holdClock(own);
   await run(own, 'kubectl run web --image=nginx');
   await advanceUntil(own, inClusterView(own, /^Pod web.*Running/));
   const pods = await fetch(`${printed.get('API')}/api/v1/namespaces/default/pods`);
   expect(await pods.json()).toMatchObject({ items: [] });
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
 });

@@ -12,7 +12,7 @@ import {
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a shared link opens the same history elsewhere', async ({ page, browser }) => {
+test('a shared link opens the same session in another browser', async ({ page, browser }) => {
   await openHeld(page);
   await run(page, 'kubectl create deployment shared --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment shared/)).toBeAttached();
@@ -25,7 +25,7 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await other.goto(link);
   await expect(inClusterView(other, /^Deployment shared/)).toBeAttached();
 
-  // From an earlier moment it shows what happened from there on.
+  // A link that is shared after a rewind plays from that time.
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(inClusterView(page, /^Deployment shared/)).toHaveCount(0);
@@ -36,7 +36,7 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await expect(inClusterView(other, /^Deployment shared/)).toBeAttached();
   await elsewhere.close();
 
-  // What some chats cut off is said to be long.
+  // A notice warns about links that some chat apps truncate.
   const numbers = Array.from({ length: 900 }, (_, i) => ((i * 7919) % 65521).toString(36)).join('');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `echo ${numbers}`);
   await consoleField(page).focus();
@@ -47,10 +47,10 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await expect(page.locator('.notice')).toContainText('cut off links this long');
 });
 
-test.describe('a link that cannot be opened leaves the own session as it is', () => {
-  for (const [name, hash, said] of [
-    ['damaged', '#s=1AAAA', 'damaged'],
-    ['of another version', '#s=9AAAA', 'another version'],
+test.describe("an invalid link shows a notice and keeps the user's session", () => {
+  for (const [name, hash, notice] of [
+    ['when the link is corrupt', '#s=1AAAA', 'damaged'],
+    ['when the link is from another version', '#s=9AAAA', 'another version'],
   ] as const) {
     test(name, async ({ page }) => {
       await openHeld(page);
@@ -59,7 +59,7 @@ test.describe('a link that cannot be opened leaves the own session as it is', ()
       await waitUntilStored(page, 'deployment mine');
       await page.goto('about:blank');
       await page.goto(`./${hash}`);
-      await expect(page.locator('.notice')).toContainText(said);
+      await expect(page.locator('.notice')).toContainText(notice);
       await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
     });
   }
@@ -75,12 +75,12 @@ test('language and theme change without touching anything else', async ({ page }
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect.poll(() => consoleText(page)).toContain('kubectl get no');
-  // The address asked for English; what was chosen since is what is kept.
+  // The URL asked for English, but the user's later choice is the one that is stored.
   await page.goto('./');
   await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
 });
 
-test('works without a network once it was opened', async ({ page, context }) => {
+test('the page works offline after the first visit', async ({ page, context }) => {
   await openPage(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await page.reload();

@@ -1,12 +1,14 @@
-/** In front of a class, and in the pages of others. */
+/** Presenting to a class, and embedding in other pages. */
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { collectErrors } from './page.ts';
 
-test('a demo in two windows: a remote plays it, and plays it again', async ({ page }) => {
-  const heard = collectErrors(page);
+test("a presenter's remote steps a demo forwards and back in the projector window", async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
   await page.goto('./?lang=en&theme=abyss#lesson=one-goes-one-comes');
   const onward = page.locator('.foot .big');
   await expect(onward).toContainText('Run');
@@ -14,10 +16,10 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open a window for the class' }).click();
   const projector = await opened;
-  const seen = collectErrors(projector);
+  const projectorErrors = collectErrors(projector);
   const caption = projector.locator('.caption');
   await expect(caption).toContainText('a website that stays available');
-  // The window that was clicked last hears the remote.
+  // The remote's keys go to the window that has the focus.
   await projector.bringToFront();
   await projector.keyboard.press('PageDown');
   await expect(projector.locator('.typed')).toContainText('kubectl create deployment web');
@@ -30,10 +32,10 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   await expect(deployment).toHaveCount(0);
   await expect(onward).toContainText('Run');
   await expect(projector.locator('body')).not.toContainText('Who started');
-  expect([...heard, ...seen]).toEqual([]);
+  expect([...errors, ...projectorErrors]).toEqual([]);
 });
 
-/** As browsers do it to frames of other sites, when they are told to. */
+/** Makes storage throw, as browsers do in third-party frames when cookies are blocked. */
 function refuseStorage(): void {
   const refuse = {
     get: () => {
@@ -47,7 +49,10 @@ function refuseStorage(): void {
   navigator.locks.request = () => Promise.reject(new DOMException('denied', 'SecurityError'));
 }
 
-test('a lesson in another page, as the guide shows it', async ({ page, baseURL }) => {
+test("the guide's example embeds a lesson in another page and controls it with messages", async ({
+  page,
+  baseURL,
+}) => {
   const own = baseURL ?? '';
   const guide = readFileSync('lessons/README.md', 'utf8');
   const example = /```html\n(<button[^]*?)```/.exec(guide)?.[1] ?? '';
@@ -56,7 +61,7 @@ test('a lesson in another page, as the guide shows it', async ({ page, baseURL }
     .replaceAll('https://school.example', own);
   const wiki = createServer((_, out) => out.setHeader('content-type', 'text/html').end(body));
   await new Promise<void>((listening) => wiki.listen(0, 'localhost', listening));
-  const heard = collectErrors(page);
+  const errors = collectErrors(page);
   await page.addInitScript(refuseStorage);
   await page.goto(`http://localhost:${(wiki.address() as AddressInfo).port}/`);
   const progress = page.locator('#progress');
@@ -95,8 +100,8 @@ test('a lesson in another page, as the guide shows it', async ({ page, baseURL }
   ]);
   await expect(progress).toHaveText(/^1 of \d steps$/);
   await expect(frame.locator('html')).toHaveAttribute('lang', /^zh/);
-  // That nothing is kept here is no reader's business.
+  // An embedded lesson shows no warning about missing storage.
   await expect(frame.locator('.notice')).toHaveCount(0);
-  expect(heard).toEqual([]);
+  expect(errors).toEqual([]);
   wiki.close();
 });
