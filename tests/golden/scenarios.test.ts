@@ -75,7 +75,7 @@ describe('the recorded transcripts', () => {
     expect(text).toBe(readFileSync(file, 'utf8'));
   });
 
-  it('number 118', () => expect(recorded).toHaveLength(118));
+  it('contain all 118 commands', () => expect(recorded).toHaveLength(118));
 
   it.each(recorded.map(({ command }, i) => `${i + 1}. ${command}`))(
     '%s: matches, or has a reason for its difference',

@@ -1,5 +1,5 @@
 /**
- * Records what the real kubectl answers to commands that need no server, or only discovery:
+ * Records the real kubectl's output for commands that need no server, or only discovery:
  * `node tests/kubectl/record-goldens.mjs PATH_OF_KUBECTL_1.33`. Not run by the tests.
  */
 import { spawn, spawnSync } from 'node:child_process';

@@ -204,7 +204,7 @@ describe('without playing', () => {
     );
     const mutants = mutantsOf(source);
     const attempts = new Map(mutants.map(({ attempt: way }) => [attemptKey(way), unsolved]));
-    const found = runGates(source, { attempts: attempts });
+    const found = runGates(source, { attempts });
     expect(formatFindings(found)).toContainEqual(
       expect.stringMatching(/^G8 en.md: step "one-more" is not solved without "3", and the text/),
     );
