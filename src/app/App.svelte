@@ -40,7 +40,7 @@
   let tab = $state<Tab>('stage');
   let pane = $state<Pane>('console');
   let menu = $state.raw<{ key: string; x: number; y: number } | undefined>();
-  let stage: Stage;
+  let clusterView: ClusterView;
   let dock: Dock;
   let isEditorLarge = $state(false);
   let barHeight = $state(0);
@@ -68,7 +68,7 @@
     menu = undefined;
     if (action.startsPresenting === true) return void (isPresenting = true);
     if (action.fault !== undefined) return void world.act({ type: 'fault', fault: action.fault });
-    if (action.look !== undefined) return stage.lookAt(action.look);
+    if (action.look !== undefined) return clusterView.lookAt(action.look);
     if (action.visit !== undefined) {
       tab = 'console';
       return dock.openAddress(action.visit);
@@ -109,7 +109,7 @@
     theme: () => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss'),
     language: () => (settings.language = settings.language === 'en' ? 'zh' : 'en'),
     help: () => (isHelpOpen = true),
-    fit: () => stage.showAll(),
+    fit: () => clusterView.showAll(),
     break: () => {
       const key = world.focused ?? world.selected;
       if (key !== undefined) menu = { key, x: innerWidth / 2, y: innerHeight / 3 };
@@ -183,7 +183,7 @@
     <!-- Dimmed while only the saved snapshot is shown and the session is still replaying. -->
     <div class="sea" class:waiting={!world.isOpen && world.playback.isSeeking}>
       <ClusterView
-        bind:this={stage}
+        bind:this={clusterView}
         covered={isCovering ? INSPECTOR_WIDTH : 0}
         onmenu={(key, at) => (menu = { key, ...at })}
       />
@@ -204,7 +204,7 @@
           <Inspector
             key={world.selected}
             onact={act}
-            onzoom={(key) => stage.zoomTo(key)}
+            onzoom={(key) => clusterView.zoomTo(key)}
             onedit={(path, text) => dock.openEditor({ path, text })}
           />
         {/if}
@@ -229,7 +229,7 @@
       {key}
       onact={act}
       onclose={() => (menu = undefined)}
-      onzoom={(key) => stage.zoomTo(key)}
+      onzoom={(key) => clusterView.zoomTo(key)}
     />
   {/await}
 {/if}

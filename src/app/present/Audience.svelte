@@ -19,7 +19,7 @@
   import { remoteCommandOf } from './remote.ts';
   import { messages } from './messages.ts';
 
-  let stage: Stage;
+  let clusterView: ClusterView;
   let isFull = $state(false);
   /** The state of the presenter's page. */
   let presenter = $state.raw<PresenterState | undefined>();
@@ -54,7 +54,7 @@
   });
 
   function act({ look }: Action): void {
-    if (look !== undefined) stage.lookAt(look);
+    if (look !== undefined) clusterView.lookAt(look);
   }
 
   function toggleFullScreen(): void {
@@ -81,7 +81,9 @@
 
 <div class="class">
   {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
-  <div class="sea"><ClusterView bind:this={stage} covered={0} onmenu={() => undefined} /></div>
+  <div class="sea">
+    <ClusterView bind:this={clusterView} covered={0} onmenu={() => undefined} />
+  </div>
   <div class="typed" id="pane-console">
     <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
   </div>

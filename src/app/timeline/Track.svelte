@@ -26,7 +26,7 @@
   let timer: ReturnType<typeof setTimeout> | undefined;
   let previewTimer: ReturnType<typeof setTimeout> | undefined;
   let slider: HTMLElement;
-  let branchList = $state<Strands | undefined>();
+  let branchList = $state<BranchLines | undefined>();
 
   const PAD = 8;
   const RAIL = 24;
@@ -197,8 +197,8 @@
   </div>
   {#if strands.length > 0}
     <div class="strands" style:left="{PAD}px" style:width="{room}px">
-      {#await import('./BranchLines.svelte') then { default: Branches }}
-        <Branches
+      {#await import('./BranchLines.svelte') then { default: Lines }}
+        <Lines
           bind:this={branchList}
           {strands}
           {scale}
