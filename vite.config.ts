@@ -26,10 +26,7 @@ const transitionAlias = {
 
 const visit = firstVisit('src/app/state/opening.ts');
 
-/**
- * Hides the warning about slow plugins: the first-visit plugin is known to take most of the build
- * time.
- */
+/** Profiling the worker takes most of a build. The bundler need not warn about it. */
 const checks = { bundlerTimings: false };
 
 export default defineConfig({

@@ -1,71 +1,81 @@
 /**
- * Makes large constants of a program functions that give them, so that a rehearsal shows which are never
- * looked at: `long: '…'` becomes `get long() { return '…' }`. Each is still made once only.
+ * Finds large constant properties, such as help texts and tables. The profiled copy of the bundle has a
+ * getter for each, so that code coverage shows which ones are never read.
  */
-import { childrenOf, isFunction, type Node, statementsOf } from './syntax.ts';
+import type { Bundle } from './bundle.ts';
+import { childrenOf, indexFrom, isFunction, type Node, type Span } from './syntax.ts';
 
-/** What was put before or behind one: where it is in the new text, and what stood there. */
-export interface Constant {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
+/** A property of an object literal that is outside any function and has a constant value. */
+export interface Constant extends Span {
+  readonly key: Node;
+  readonly value: Node;
 }
 
-/** Shorter ones are not worth it. */
-const least = 40;
+/** Characters. A shorter property is no larger than its getter. */
+const minLength = 40;
 
-const keeper = `var $kept=[];function $once(i,make){return $kept[i]??=make()}\n`;
-
-export function openConstants(text: string): { code: string; constants: readonly Constant[] } {
+/** Returns the constants sorted by offset, nested ones included. */
+export function findConstants({ statements }: Bundle): readonly Constant[] {
   const constants: Constant[] = [];
-  let code = keeper;
-  let at = 0;
-  let count = 0;
-  const replace = (from: number, to: number, opened: string): void => {
-    code += text.slice(at, from);
-    constants.push({
-      start: code.length,
-      end: code.length + opened.length,
-      text: text.slice(from, to),
-    });
-    code += opened;
-    at = to;
-  };
-  // One inside the other, too: of a table that nobody has looked at, not even the keys need to stay.
-  const open = (node: Node): void => {
+  const visit = (node: Node): void => {
     if (isFunction(node) || /^(PropertyDefinition|StaticBlock|ObjectPattern)$/.test(node.type))
       return;
-    if (!isLarge(node))
-      return [...childrenOf(node)].toSorted((a, b) => a.start - b.start).forEach(open);
-    const [key, value] = [node['key'] as Node, node['value'] as Node];
-    replace(
-      node.start,
-      value.start,
-      `get ${text.slice(key.start, key.end)}(){return $once(${count},()=>(`,
-    );
-    count += 1;
-    open(value);
-    replace(value.end, node.end, '))}');
+    const { start, end, key, value } = node as Node & Constant;
+    if (isDataProperty(node) && end - start >= minLength && isConstant(value)) {
+      constants.push({ start, end, key, value });
+    }
+    childrenOf(node).forEach(visit);
   };
-  statementsOf(text).forEach(open);
-  return { code: code + text.slice(at), constants };
+  statements.forEach(visit);
+  return constants.toSorted((a, b) => a.start - b.start);
 }
 
-const isLarge = (node: Node): boolean =>
-  isPlain(node) && node.end - node.start >= least && isConstant(node['value'] as Node);
+export interface InstrumentedCode {
+  readonly code: string;
+  /** Converts an offset in the instrumented code to one in the bundle. */
+  readonly originalOffset: (offset: number) => number;
+}
 
-const isPlain = (node: Node): boolean =>
+/** Returns the bundle as a script in which each `key: value` is a getter that evaluates it once. */
+export function withGetters(original: string, constants: readonly Constant[]): InstrumentedCode {
+  const edits = constants
+    .flatMap(({ key, value, end }, index) => [
+      { start: key.start, end: key.start, text: 'get ' },
+      { start: key.end, end: value.start, text: `(){return $constants[${index}]??=(` },
+      { start: value.end, end, text: ')}' },
+    ])
+    .toSorted((a, b) => a.start - b.start);
+  let code = `'use strict';(()=>{const $constants=[];`;
+  let copied = 0;
+  /** The unchanged stretches of the instrumented code, and where each starts in the original. */
+  const stretches: (Span & { readonly origin: number })[] = [];
+  for (const { start, end, text } of [...edits, { start: Infinity, end: Infinity, text: '' }]) {
+    const unchanged = original.slice(copied, start);
+    stretches.push({ start: code.length, end: code.length + unchanged.length, origin: copied });
+    code += unchanged + text;
+    copied = end;
+  }
+  return {
+    code: `${code}\n})();`,
+    originalOffset(offset) {
+      const stretch = stretches[indexFrom(stretches, offset + 1) - 1];
+      return stretch ? stretch.origin + Math.min(offset, stretch.end) - stretch.start : 0;
+    },
+  };
+}
+
+const isDataProperty = (node: Node): boolean =>
   node.type === 'Property' &&
   node['kind'] === 'init' &&
   !['method', 'shorthand', 'computed'].some((field) => node[field] === true);
 
-/** Made of letters, numbers and names only. */
+/** Returns whether an expression consists of literals and variables only. */
 function isConstant(node: Node): boolean {
-  if (!kinds.has(node.type)) return false;
-  return node.type === 'MemberExpression' || [...childrenOf(node)].every(isConstant);
+  if (!constantTypes.has(node.type)) return false;
+  return node.type === 'MemberExpression' || childrenOf(node).every(isConstant);
 }
 
-const kinds = new Set([
+const constantTypes = new Set([
   'Literal',
   'TemplateLiteral',
   'TemplateElement',

@@ -1,32 +1,47 @@
 /**
- * What a first visit need not wait for. While the director's worker is built it is tried out: it opens
- * the default world and answers a first command. The page gets a recording of that opening, to show it
- * before the world is here. The worker's first file gets the functions that ran; the others come after
- * it. Nobody keeps a list, and nothing can be out of date.
+ * Shortens the first visit. The build runs the director's worker, opens the default world and types a
+ * first command. The page gets a recording of that opening, to show until the worker has started. The
+ * worker's first file gets the code that ran; all other code goes into chunks that load on demand.
  */
 import { createHash } from 'node:crypto';
 import { minifySync, type Plugin } from 'vite';
-import { openConstants } from './constants.ts';
-import { type Rehearsal, rehearse } from './rehearsal.ts';
-import { type HasRun, type LibraryOf, marker, split } from './split.ts';
+import type { ChunkManifest } from '../src/worker/deferred/chunk-loader.ts';
+import { parseBundle } from './bundle.ts';
+import { type Chunk, groupIntoChunks } from './chunks.ts';
+import { findConstants, withGetters } from './constants.ts';
+import { emit } from './emit.ts';
+import { everydayCommands, firstCommand } from './everyday-commands.ts';
+import { profile } from './profile.ts';
+import { Split } from './split.ts';
+
+/** The variable through which src/worker/deferred/worker-chunks.ts reads the list of chunks. */
+const manifestName = '__CHUNKS__';
+
+/** The director, its engines and its connection to the page must work when a chunk fails to load. */
+const essentialModules = [
+  /^src\/worker\/(director|engine|builtins|queries\/queries)/,
+  /^src\/worker\/(deferred|playback|shards)\//,
+  /^src\/session\/timeline-entry/,
+  /node_modules\/comlink\//,
+];
+
+interface SplitWorker {
+  readonly opening: unknown;
+  readonly first: string;
+  /** The source of each chunk, by file name. */
+  readonly chunks: ReadonlyMap<string, string>;
+}
 
 /**
- * What may come later: worlds can be played again when they miss something, and so can what watches
- * them; answers are worked out once the whole program is here. The director, where it is asked, and
- * its line to the page cannot.
+ * Returns one plugin for the page and one for its workers.
+ * @param recording the module that the recorded opening replaces.
  */
-const simulation =
-  /src\/(kernel|api|host|k8s|images|shell|world|lesson|worker\/(observer|queries(?!\/queries)))\/|node_modules\/(?!comlink)/;
-
-/** One plugin for the page and one for its workers. */
 export function firstVisit(recording: string): { readonly page: Plugin; readonly worker: Plugin } {
-  let isRehearsed: (rehearsal: Rehearsal) => void;
-  let isBroken: (problem: unknown) => void;
-  const rehearsal = new Promise<Rehearsal>((resolve, reject) => {
-    [isRehearsed, isBroken] = [resolve, reject];
-  });
-  // Whoever waits for it hears of it; there may be nobody.
-  rehearsal.catch(() => undefined);
+  let resolve: (worker: SplitWorker) => void;
+  let reject: (error: unknown) => void;
+  const built = new Promise<SplitWorker>((...settlers) => ([resolve, reject] = settlers));
+  // The build may fail before anything awaits it.
+  built.catch(() => undefined);
   return {
     page: {
       name: 'opening',
@@ -34,50 +49,84 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
       load: {
         filter: { id: new RegExp(`/${recording.replaceAll('.', '\\.')}$`) },
         async handler() {
-          return `export const opening = ${JSON.stringify((await rehearsal).opening)};`;
+          return `export const opening = ${JSON.stringify((await built).opening)};`;
         },
       },
     },
     worker: {
-      name: 'first-file',
+      name: 'worker-chunks',
       apply: 'build',
-      buildEnd(problem) {
-        if (problem !== undefined) isBroken(problem);
+      buildEnd(error) {
+        if (error !== undefined) reject(error);
       },
-      async renderChunk(text) {
-        if (!text.includes(marker)) return undefined;
-        const { code, constants } = openConstants(text);
-        const trying = rehearse(code);
-        trying.then(isRehearsed, isBroken);
-        const tried = await trying;
-        const { first, rest } = split(code, hasRunIn(tried, code), constants, librariesIn(code));
-        const { code: source } = minifySync('rest.js', rest, { module: true });
-        const version = createHash('sha256').update(source).digest('hex').slice(0, 8);
-        const name = `rest-${version}.js`;
-        this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
-        return { code: first.replace('__REST__', `./${name}`), map: null };
+      async renderChunk(code) {
+        if (!code.includes(manifestName)) return undefined;
+        splitWorker(code).then(resolve, reject);
+        // The bundler would minify the first file as a module, and rename what the chunks refer to. So
+        // it gets a placeholder, from which it derives the file name.
+        return { code: `${manifestName}("${hashOf([(await built).first])}")`, map: null };
+      },
+      async generateBundle(_options, files) {
+        for (const file of Object.values(files)) {
+          if (file.type !== 'chunk' || !file.code.includes(manifestName)) continue;
+          const { first, chunks } = await built;
+          file.code = first;
+          for (const [name, source] of chunks) {
+            this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
+          }
+        }
       },
     },
   };
 }
 
-function hasRunIn({ idle }: Rehearsal, code: string): HasRun {
-  const starts = new Map<number, number[]>();
-  for (const [start, end] of idle) starts.set(end, [...(starts.get(end) ?? []), start]);
-  const moduleAt = modulesOf(code);
-  return ({ node, whole }) =>
-    !simulation.test(moduleAt(node.start)) ||
-    !(starts.get(node.end) ?? []).some((start) => start >= whole.start && start <= node.start);
+export async function splitWorker(code: string): Promise<SplitWorker> {
+  const bundle = parseBundle(code);
+  const constants = findConstants(bundle);
+  const { opening, startup, commands } = await profile(
+    withGetters(code, constants),
+    firstCommand,
+    everydayCommands.map(({ line }) => line),
+  );
+  const split = new Split(bundle, {
+    constants,
+    coverage: startup,
+    isEssential: (module) => essentialModules.some((pattern) => pattern.test(module)),
+  });
+  const usage = commands.map((coverage) => new Set(split.usedBy(coverage)));
+  const chunks = groupIntoChunks(split.deferred, usage);
+  const scripts = emit(split, chunks);
+  const sources = scripts.chunks.map(minify);
+  const hints: Record<string, number[]> = {};
+  for (const [command, { hint }] of everydayCommands.entries()) {
+    if (hint === undefined) continue;
+    const isUsed = ({ units }: Chunk): boolean => units.some((unit) => usage[command]?.has(unit));
+    hints[hint] = chunks.flatMap((chunk, index) => (isUsed(chunk) ? [index] : []));
+  }
+  const manifest: ChunkManifest = {
+    version: hashOf(sources),
+    names: chunks.map(({ name }) => name),
+    sizes: scripts.sizes,
+    hints,
+  };
+  const fileNames = manifest.names.map((name) => `chunk-${name}-${manifest.version}.js`);
+  return {
+    opening,
+    first: minify(`const ${manifestName}=${JSON.stringify(manifest)};\n${scripts.first}`),
+    chunks: new Map(fileNames.map((name, index) => [name, sources[index] as string])),
+  };
 }
 
-/** None of the worker's packages changes anything outside itself. */
-function librariesIn(code: string): LibraryOf {
-  const moduleAt = modulesOf(code);
-  return ({ start }) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(moduleAt(start))?.[1];
+/** Minifies a classic script, which keeps its top-level names. */
+function minify(script: string): string {
+  const { code, errors } = minifySync('script.js', `"use strict";${script}`, {
+    module: false,
+    compress: { target: 'es2022' },
+    mangle: { toplevel: false },
+  });
+  if (errors.length > 0) throw new Error(errors[0]?.message);
+  return code;
 }
 
-/** Which module a place in a bundle is from: a comment with its path stands before each. */
-function modulesOf(code: string): (at: number) => string {
-  const modules = [...code.matchAll(/^\/\/ (\S+\.\w+)$/gm)];
-  return (at) => modules.findLast(({ index }) => index < at)?.[1] ?? '';
-}
+const hashOf = (texts: readonly string[]): string =>
+  createHash('sha256').update(texts.join('\n')).digest('hex').slice(0, 8);

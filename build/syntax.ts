@@ -1,27 +1,33 @@
-/** Trees of a program's text, and which names a part of it takes from the scopes around it. */
+/** Helpers for the ESTree syntax tree of a bundle. */
 import { parseSync } from 'vite';
 
-export interface Node {
+export interface Node extends Span {
   readonly type: string;
-  readonly start: number;
-  readonly end: number;
   readonly [field: string]: unknown;
 }
 
-/** Statements of a module's outermost scope. */
-export function statementsOf(code: string): readonly Node[] {
+/** A range of offsets in the bundle's text. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Parses a module and returns its top-level statements. */
+export function parseStatements(code: string): readonly Node[] {
   const { program, errors } = parseSync('program.js', code, { sourceType: 'module' });
   if (errors.length > 0) throw new Error(errors[0]?.message);
   return program.body as unknown as readonly Node[];
 }
 
-export function* childrenOf(node: Node): Generator<Node> {
+export function childrenOf(node: Node): Node[] {
+  const children: Node[] = [];
   for (const field in node) {
     const value = node[field];
     if (Array.isArray(value)) {
-      for (const each of value) if (isNode(each)) yield each;
-    } else if (isNode(value)) yield value;
+      for (const each of value) if (isNode(each)) children.push(each);
+    } else if (isNode(value)) children.push(value);
   }
+  return children;
 }
 
 const isNode = (value: unknown): value is Node =>
@@ -32,7 +38,7 @@ export const isFunction = ({ type }: Node): boolean =>
   type === 'FunctionExpression' ||
   type === 'ArrowFunctionExpression';
 
-/** Names that a pattern gives a value; of `a.b` none. */
+/** Returns the variables that a pattern binds. A member expression such as `a.b` binds none. */
 export function boundNames(pattern: unknown): readonly string[] {
   if (!isNode(pattern)) return [];
   switch (pattern.type) {
@@ -53,7 +59,7 @@ export function boundNames(pattern: unknown): readonly string[] {
   }
 }
 
-/** What a statement declares in its own scope. */
+/** Returns the variables that a statement declares in the enclosing scope. */
 export function declaredNames(node: Node): readonly string[] {
   switch (node.type) {
     case 'VariableDeclaration':
@@ -61,92 +67,47 @@ export function declaredNames(node: Node): readonly string[] {
     case 'FunctionDeclaration':
     case 'ClassDeclaration':
       return boundNames(node['id']);
-    case 'ImportDeclaration':
-      return (node['specifiers'] as Node[]).flatMap(({ local }) => boundNames(local));
     default:
       return [];
   }
 }
 
-/** Whether a function needs the `this` of the place where it stands. */
-export const usesThis = (node: Node): boolean =>
-  node.type === 'ThisExpression' ||
-  [...childrenOf(node)].some(
-    (child) => (child.type === 'ArrowFunctionExpression' || !isFunction(child)) && usesThis(child),
-  );
-
-/** Names that come from outside: all that are used, and those of them that are assigned. */
-export interface FreeNames {
-  readonly used: Set<string>;
-  readonly assigned: Set<string>;
-}
-
-type IsLocal = (name: string) => boolean;
-
-const known = new WeakMap<Node, FreeNames>();
-
-export function freeNames(node: Node): FreeNames {
-  const found = known.get(node) ?? freeNamesWithout(node, new Set());
-  known.set(node, found);
-  return found;
-}
-
-/** @param without parts of it that are left out. */
-export function freeNamesWithout(node: Node, without: ReadonlySet<Node>): FreeNames {
-  const found: FreeNames = { used: new Set(), assigned: new Set() };
-  const visit = (each: Node, isOuterLocal: IsLocal): void => {
-    if (without.has(each)) return;
-    const own = new Set(scopeNames(each));
-    const isLocal: IsLocal =
-      own.size === 0 ? isOuterLocal : (name) => own.has(name) || isOuterLocal(name);
-    if (each.type === 'Identifier' && !isLocal(String(each['name']))) {
-      found.used.add(String(each['name']));
-    }
-    for (const name of assignedNames(each)) if (!isLocal(name)) found.assigned.add(name);
-    for (const child of childrenOf(each)) if (!isLabel(each, child)) visit(child, isLocal);
-  };
-  visit(node, () => false);
-  return found;
-}
-
-/** Names of the scope that a node opens. */
-export function scopeNames(node: Node): readonly string[] {
-  if (isFunction(node)) {
-    const own = node.type === 'FunctionExpression' ? boundNames(node['id']) : [];
-    const params = (node['params'] as Node[]).flatMap(boundNames);
-    return [...own, ...params, ...hoistedNames(node['body'] as Node)];
-  }
+/** Returns the statements directly in a block, a `switch` or the head of a loop. */
+export function scopeStatements(node: Node): readonly Node[] {
   switch (node.type) {
     case 'BlockStatement':
     case 'StaticBlock':
-      return (node['body'] as Node[]).flatMap(declaredNames);
+      return node['body'] as Node[];
     case 'SwitchStatement':
-      return (node['cases'] as Node[]).flatMap((each) =>
-        (each['consequent'] as Node[]).flatMap(declaredNames),
-      );
+      return (node['cases'] as Node[]).flatMap((each) => each['consequent'] as Node[]);
     case 'ForStatement':
-      return node['init'] === null ? [] : declaredNames(node['init'] as Node);
+      return node['init'] === null ? [] : [node['init'] as Node];
     case 'ForInStatement':
     case 'ForOfStatement':
-      return declaredNames(node['left'] as Node);
-    case 'CatchClause':
-      return boundNames(node['param']);
-    case 'ClassExpression':
-      return boundNames(node['id']);
+      return [node['left'] as Node];
     default:
       return [];
   }
 }
 
-/** What `var` declares anywhere in a function. */
-function hoistedNames(node: Node): readonly string[] {
-  if (isFunction(node)) return [];
-  const own =
-    node.type === 'VariableDeclaration' && node['kind'] === 'var' ? declaredNames(node) : [];
-  return [...own, ...[...childrenOf(node)].flatMap(hoistedNames)];
+/** Returns the parameters of a function or `catch` clause, and the own name of an expression. */
+export function parameterNames(node: Node): readonly string[] {
+  if (node.type === 'CatchClause') return boundNames(node['param']);
+  const isNamed = node.type === 'FunctionExpression' || node.type === 'ClassExpression';
+  const own = isNamed ? boundNames(node['id']) : [];
+  return isFunction(node) ? [...own, ...(node['params'] as Node[]).flatMap(boundNames)] : own;
 }
 
-/** What a node itself assigns, not what is in it. */
+export const isVar = (node: Node): boolean =>
+  node.type === 'VariableDeclaration' && node['kind'] === 'var';
+
+/** Returns the variables that `var` declares in a statement, outside nested functions. */
+export function hoistedNames(node: Node): readonly string[] {
+  if (isVar(node)) return declaredNames(node);
+  return /(Statement|Case|Clause)$/.test(node.type) ? childrenOf(node).flatMap(hoistedNames) : [];
+}
+
+/** Returns the variables that this node itself assigns. */
 export function assignedNames(node: Node): readonly string[] {
   if (node.type === 'AssignmentExpression') return boundNames(node['left']);
   if (node.type === 'UpdateExpression') return boundNames(node['argument']);
@@ -154,10 +115,32 @@ export function assignedNames(node: Node): readonly string[] {
   return isLoop ? boundNames(node['left']) : [];
 }
 
-/** `b` in `a.b` and in `{ b: 1 }` is no name of a scope. */
-function isLabel(node: Node, child: Node): boolean {
-  if (node['label'] === child) return true;
-  if (node.type === 'MemberExpression')
-    return node['property'] === child && node['computed'] !== true;
-  return node['key'] === child && node['computed'] !== true && node['value'] !== child;
+/** Returns whether a child is a label or a property name, such as `b` in `a.b` and `{ b: 1 }`. */
+export function isPropertyName(node: Node, child: Node): boolean {
+  if (node['label'] === child || node.type === 'MetaProperty') return true;
+  if (node['computed'] === true) return false;
+  if (node.type === 'MemberExpression') return node['property'] === child;
+  return node['key'] === child && node['value'] !== child;
 }
+
+/** Returns whether a node, or an arrow function in it, uses `this`. */
+export const usesThis = (node: Node): boolean =>
+  node.type === 'ThisExpression' ||
+  childrenOf(node).some(
+    (child) => (child.type === 'ArrowFunctionExpression' || !isFunction(child)) && usesThis(child),
+  );
+
+/** Returns the index of the first span that starts at or after an offset. The spans are sorted. */
+export function indexFrom(spans: readonly Span[], offset: number): number {
+  let [low, high] = [0, spans.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((spans[middle] as Span).start < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Returns those of the sorted spans that start inside a range. */
+export const spansIn = <T extends Span>(spans: readonly T[], { start, end }: Span): T[] =>
+  spans.slice(indexFrom(spans, start), indexFrom(spans, end));

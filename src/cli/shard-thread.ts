@@ -7,4 +7,4 @@ import { ShardHost } from '../worker/shards/shard-host.ts';
 import { descriptions } from './descriptions.ts';
 
 if (parentPort === null) throw new Error('this runs as a worker thread');
-expose(new ShardHost(async () => descriptions()), nodeEndpoint(parentPort));
+expose(new ShardHost(descriptions), nodeEndpoint(parentPort));

@@ -14,6 +14,8 @@ export interface DirectorEnvironment {
   readonly cores: number;
   /** Absent where there are no workers: then the whole world stays in this thread. */
   readonly startShard?: StartShard;
-  /** The rest of the program, with the fields' descriptions: see deferred/missing-code.ts. */
-  loadLate(): Promise<Descriptions>;
+  /** Returns the descriptions of the API's fields, which `kubectl explain` and the editor show. */
+  readonly descriptions: () => Descriptions;
+  /** Fetches every missing chunk, and retries until all are loaded. Absent where there are none. */
+  loadAllChunks?(): Promise<void>;
 }

@@ -3,8 +3,8 @@
  * Everything that it knows of the world it has from history; it decides pacing, nothing else.
  */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
-import { defaultWorld, worldByName } from '../world/bare.ts';
-import { isSessionProblem, readSession, unknownWorld } from '../session/session-file.ts';
+import { defaultWorld } from '../world/bare.ts';
+import { requestedTimeline } from './playback/requested-timeline.ts';
 import { Queries } from './queries/queries.ts';
 import { hitBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
@@ -42,24 +42,25 @@ import type {
 } from './protocol.ts';
 import { ParallelEngine } from './shards/parallel-engine.ts';
 import { replayTimeLimit } from './playback/replay-time-limit.ts';
-import { isOpening, DeferredCode } from './deferred/deferred-code.ts';
 import { isReading } from './playback/reading.ts';
-import { missingCode, meetMissingCode } from './deferred/missing-code.ts';
+import { chunkLoad, throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { updateRecord } from './sessions/update-record.ts';
 import { BranchMigration } from './sessions/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
-import type { TimelineEntry } from '../session/timeline-entry.ts';
+import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
 import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 
+type Task = () => Promise<void>;
+
 export class SessionDirector extends Queries implements Director {
-  private readonly environment: DirectorEnvironment;
+  readonly environment: DirectorEnvironment;
   private readonly pacer = new Pacer();
   timeline = Timeline.fresh(defaultWorld, 1, 0);
   private readonly past = (inputs: readonly TimelineEntry[]) =>
-    this.timeline.engineOptions(inputs, this.deferredCode.descriptions);
+    this.timeline.engineOptions(inputs, this.environment.descriptions);
   checkpoints = new ReplayCheckpoints(0, this.past);
   private engine: Engine | undefined;
   private crashed: ((crash: CrashReport) => void) | undefined;
@@ -77,31 +78,23 @@ export class SessionDirector extends Queries implements Director {
   private isCrashed = false;
   readonly seeking = new Seek();
   private glimpses = 0;
-  readonly deferredCode: DeferredCode;
   private readonly migration = new BranchMigration();
 
   constructor(environment: DirectorEnvironment) {
     super();
     this.environment = environment;
     this.shardWorkers = shardWorkersFor(environment);
-    this.deferredCode = new DeferredCode(environment.loadLate);
     environment.every(frameMs, () => this.tick());
   }
 
   async open(opening: OpenRequest): Promise<SessionProblem | undefined> {
-    const { session, lesson } = opening;
-    const { environment } = this;
-    const { world = lesson?.world.name ?? defaultWorld, seed = lesson?.world.seed ?? 1 } = opening;
-    if (session || lesson || world !== defaultWorld) await this.deferredCode.fetched();
-    const checked = session === undefined ? undefined : readSession(session);
-    if (checked !== undefined && isSessionProblem(checked)) return checked;
-    const name = checked?.world ?? world;
-    const definition = worldByName(name);
-    if (definition === undefined) return unknownWorld(name);
+    const requested = requestedTimeline(opening);
+    if (!('timeline' in requested)) return requested;
+    const { definition, saved } = requested;
     const { openAt } = definition;
-    const before = this.timeline;
-    this.timeline = checked ? Timeline.fromSession(checked) : Timeline.fresh(name, seed, openAt);
-    this.timeline.lesson = lesson;
+    const { environment, timeline: before } = this;
+    const { lesson } = opening;
+    this.timeline = requested.timeline;
     this.leave();
     this.shardWorkers.terminate();
     this.shardWorkers = shardWorkersFor(environment);
@@ -112,17 +105,16 @@ export class SessionDirector extends Queries implements Director {
     this.lastGood = 0;
     const { current } = this.timeline;
     const { inputs } = current;
-    if (checked === undefined) {
+    if (saved === undefined) {
       // A cluster that is there and that nobody has touched need not boot once more.
       current.until = Math.max(openAt, this.checkpoints.earliest ?? 0);
       if (lesson !== undefined) inputs.push(...setupInputs(lesson, current.until));
     }
     const isFar = replayTimeLimit(() => environment.now(), inputs);
-    await this.goTo(Math.max(checked?.at ?? checked?.until ?? current.until, openAt), isFar);
-    this.deferredCode.busyAt = environment.now();
+    await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, openAt), isFar);
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // Whoever left it in the past was looking at something there.
-    if (checked?.at === undefined) this.play();
+    if (saved?.at === undefined) this.play();
     return undefined;
   }
 
@@ -132,14 +124,13 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async act(input: Input): Promise<void> {
-    await this.seeking.whenIdle();
+    await this.recover();
     // Shards that are on their way would come past the moment of the input.
     await this.advancing;
     const { engine } = this;
     if (engine === undefined) return;
     this.timeline.record(engine.reached, (at) => ({ at, input }));
     engine.setInputs(this.timeline.current.inputs);
-    this.deferredCode.busyAt = this.environment.now();
     this.play();
     this.pacer.resetAfterInput(engine.observer.narrator.newest);
   }
@@ -199,7 +190,12 @@ export class SessionDirector extends Queries implements Director {
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.beginStepAgain(true);
     // It counts at once, also while the world stands still.
-    await this.travel((isWanted) => playMove(engine, this.timeline, move, this.going(isWanted)));
+    const { timeline } = this;
+    const retry = async (): Promise<void> => {
+      const isRecorded = movesOf(timeline.current.inputs).some((entry) => entry.move === move);
+      if ((await this.replayBranch()) && !isRecorded) await this.move(move);
+    };
+    await this.travel((isWanted) => playMove(engine, timeline, move, this.going(isWanted)), retry);
     this.played();
     if (move.do === 'begin') this.play();
   }
@@ -221,7 +217,6 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async glimpse(at: number): Promise<ClusterPreview | undefined> {
-    await this.deferredCode.fetched();
     const isHere = this.seeking.currentCheck();
     const glimpses = (this.glimpses += 1);
     if (this.engine === undefined || this.seeking.isRunning) return undefined;
@@ -242,7 +237,6 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async export(): Promise<SessionFile> {
-    await this.deferredCode.fetched();
     const engine = this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
     if (engine) await updateRecord(engine, this.timeline.current, () => this.markOf(engine));
     return this.timeline.session(this.engine?.now);
@@ -262,10 +256,13 @@ export class SessionDirector extends Queries implements Director {
   }
 
   /** Sets up what a lesson needs, and begins its first step. */
-  private async beginLesson({ steps: [first] }: Lesson): Promise<void> {
+  private async beginLesson(lesson: Lesson): Promise<void> {
     const { engine } = this;
+    const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
-    await this.travel((isWanted) => setUpLesson(engine, this.going(isWanted)));
+    const retry = async () =>
+      void ((await this.replayBranch()) && (await this.beginLesson(lesson)));
+    await this.travel((isWanted) => setUpLesson(engine, this.going(isWanted)), retry);
     this.played();
     if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
@@ -289,12 +286,11 @@ export class SessionDirector extends Queries implements Director {
     this.isCrashed = false;
     this.stoppedBy = undefined;
     const began = this.environment.now();
-    await this.travel(async (isCurrent) => {
+    const replay = async (isCurrent: () => boolean): Promise<void> => {
       const { inputs } = this.timeline.current;
-      if (missingCode.isMet || !isOpening(this.timeline, wanted)) await this.deferredCode.fetched();
-      if (!isCurrent()) return;
-      missingCode.isMet = false;
       this.leave();
+      if (chunkLoad.hasFailed) await this.loadAllChunks();
+      if (!isCurrent()) return;
       const until = await this.migration.migrate(this, wanted, this.going(isCurrent));
       if (until === undefined) return;
       const engine = this.checkpoints.take(until, inputs);
@@ -313,21 +309,41 @@ export class SessionDirector extends Queries implements Director {
       }
       this.install(engine);
       this.lastSeek = this.environment.now() - began;
-    });
+    };
+    await this.travel(replay, () => this.goTo(wanted, isFar));
   }
 
-  /** The world has met what is still to come: with the whole program its history is played again. */
-  private async playAgain(): Promise<void> {
-    this.engine = undefined;
-    await this.goTo(this.lastGood);
-    this.play();
+  /** Waits for any seek. After a chunk failed to load, fetches all chunks and replays the history. */
+  async recover(): Promise<void> {
+    const { engine, isPlaying } = this;
+    if (chunkLoad.hasFailed && !this.seeking.isRunning) {
+      await (engine === undefined ? this.loadAllChunks() : this.goTo(this.lastGood));
+      if (isPlaying) this.play();
+    }
+    await this.seeking.whenIdle();
+    if (chunkLoad.hasFailed) await this.recover();
+  }
+
+  /** Replays the current branch to its end. Returns false if another one was opened meanwhile. */
+  private async replayBranch(): Promise<boolean> {
+    const { current } = this.timeline;
+    await this.goTo(current.until);
+    return this.timeline.current === current;
+  }
+
+  private async loadAllChunks(): Promise<void> {
+    await this.environment.loadAllChunks?.();
+    chunkLoad.hasFailed = false;
   }
 
   /** What is shown is still of use: for the way back. */
   private leave(): void {
     const { engine } = this;
-    if (engine instanceof InlineEngine) this.checkpoints.keep(engine);
-    else if (engine instanceof ParallelEngine) engine.close();
+    if (engine instanceof ParallelEngine) engine.close();
+    if (chunkLoad.hasFailed) {
+      if (engine instanceof ParallelEngine) this.shardWorkers.terminate();
+      this.engine = undefined;
+    } else if (engine instanceof InlineEngine) this.checkpoints.keep(engine);
   }
 
   private install(engine: Engine): void {
@@ -340,8 +356,8 @@ export class SessionDirector extends Queries implements Director {
   }
 
   /** Does something that may take long; whatever else wants to go elsewhere ends it. */
-  private async travel(way: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
-    const going = this.seeking.run((isCurrent) => this.guarded(() => way(isCurrent)));
+  private async travel(way: (isCurrent: () => boolean) => Promise<void>, retry?: Task) {
+    const going = this.seeking.run((isCurrent) => this.guarded(() => way(isCurrent), retry));
     this.publisher.markDirty();
     await going;
     this.publisher.markDirty();
@@ -357,8 +373,7 @@ export class SessionDirector extends Queries implements Director {
   }
 
   protected async loadedEngine(): Promise<Engine | undefined> {
-    await this.deferredCode.fetched();
-    await this.seeking.whenIdle();
+    await this.recover();
     return this.engine;
   }
 
@@ -374,14 +389,14 @@ export class SessionDirector extends Queries implements Director {
     const real = this.environment.now();
     const passed = Math.min(100, real - this.lastReal);
     this.lastReal = real;
+    if (chunkLoad.hasFailed && this.engine && !this.seeking.isRunning) void this.recover();
     if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
       if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
       void this.considerShards(passed);
       if (this.environment.now() - real < quietMs) this.workOnSpares();
-      this.deferredCode.prepare(real);
     }
     void this.guarded(async () => {
-      if (this.engine === undefined || missingCode.isMet) return;
+      if (this.engine === undefined || chunkLoad.hasFailed) return;
       this.publisher.publish(this.engine, () => this.playback);
     });
   }
@@ -397,18 +412,13 @@ export class SessionDirector extends Queries implements Director {
   private async considerShards(passed: number): Promise<void> {
     const { engine, pacer, isPlaying } = this;
     const isHere = this.seeking.currentCheck();
-    const isReady = this.deferredCode.isLoaded && engine instanceof InlineEngine;
-    const isSteady = isReady && isPlaying && isSteadyPace(pacer.pace);
-    const taken = await this.handover.consider(
-      passed,
-      this.shardWorkers,
-      isSteady ? engine : undefined,
-      {
-        isWanted: () => isHere() && this.engine === engine && !this.isCrashed,
-        now: () => this.environment.now(),
-        inputs: () => this.timeline.current.inputs,
-      },
-    );
+    const isSteady = engine instanceof InlineEngine && isPlaying && isSteadyPace(pacer.pace);
+    const candidate = isSteady ? engine : undefined;
+    const taken = await this.handover.consider(passed, this.shardWorkers, candidate, {
+      isWanted: () => isHere() && this.engine === engine && !this.isCrashed,
+      now: () => this.environment.now(),
+      inputs: () => this.timeline.current.inputs,
+    });
     if (taken === undefined) return;
     if (isHere() && this.engine === engine) this.engine = taken;
     else taken.close();
@@ -429,8 +439,7 @@ export class SessionDirector extends Queries implements Director {
       const going = engine.advance(until, limits);
       const isThere = typeof going === 'boolean' ? going : await going;
       if (this.engine !== engine) return;
-      // Programs of the world catch what is thrown in them.
-      if (missingCode.isMet) meetMissingCode();
+      throwIfChunkLoadFailed();
       pacer.read(engine.observer.narrator.newest, real);
       if (isThere || !this.isPlaying || limits.isOver() || isWaiting()) break;
       if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
@@ -451,13 +460,10 @@ export class SessionDirector extends Queries implements Director {
   }
 
   private workOnSpares(): void {
-    const { engine, environment } = this;
-    if (engine === undefined) return;
-    const { openAt } = engine.definition;
-    // Without the whole program only the opening can be played.
-    const past = this.deferredCode.isLoaded ? this.timeline.current : { inputs: [], until: openAt };
-    const end = environment.now() + spareMs;
-    this.checkpoints.workOn({ ...past, openAt }, () => environment.now() > end);
+    if (this.engine === undefined) return;
+    const { openAt } = this.engine.definition;
+    const { isOver } = this.limits(spareMs, false);
+    this.checkpoints.workOn({ ...this.timeline.current, openAt }, isOver);
   }
 
   private get playback(): Playback {
@@ -472,11 +478,12 @@ export class SessionDirector extends Queries implements Director {
     };
   }
 
-  private async guarded(run: () => Promise<void>): Promise<void> {
+  /** @param retry runs if a chunk failed to load. Without it, the next tick recovers. */
+  private async guarded(run: Task, retry?: Task): Promise<void> {
     try {
       await run();
     } catch (error) {
-      if (missingCode.isMet) return this.playAgain();
+      if (chunkLoad.hasFailed) return retry?.();
       this.fail(error);
     }
   }

@@ -3,28 +3,25 @@
  * that the browser loads it once. Only here and in the page's own end is Comlink used.
  */
 import './builtins.ts';
+import { chunks, loadChunksWhenCached } from './deferred/worker-chunks.ts';
 import { expose, transfer, wrap } from 'comlink';
 import type { Descriptions } from '../api/open-api.ts';
+import descriptionsJson from '../api/schema/descriptions.json';
 import './deferred/late.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
-import { fetchRest } from './deferred/missing-code.ts';
-import { untilThere } from './deferred/patience.ts';
+import { retryWithBackoff } from './deferred/retry.ts';
+import { withChunkLoading } from './deferred/with-chunk-loading.ts';
+import type { Director } from './protocol.ts';
 import { ShardHost } from './shards/shard-host.ts';
 
 /** What a worker is called that shall run a shard. */
 const shardName = 'shard';
 
-async function fetchLate(): Promise<Descriptions> {
-  const [prose] = await Promise.all([import('../api/schema/descriptions.json'), fetchRest()]);
-  return prose.default as Descriptions;
-}
+const descriptions = (): Descriptions => descriptionsJson as Descriptions;
 
-/** Says whether the program's files arrive: to the page, beside what Comlink says. */
-const tellPage = (isThere: boolean): void => postMessage(isThere);
-
-/** What opening a world and a first command do without. */
-const loadLate = (): Promise<Descriptions> => untilThere(fetchLate, tellPage);
+/** Tells the page whether the program's files can be loaded. Comlink ignores this message. */
+const reportLoading = (isLoaded: boolean): void => postMessage(isLoaded);
 
 /** A timer would wait for 4 ms and more. */
 const channel = new MessageChannel();
@@ -39,7 +36,8 @@ function yieldToEvents(): Promise<void> {
 }
 
 async function startShard(): Promise<ShardHandle> {
-  const worker = new Worker(self.location.href, { type: 'module', name: shardName });
+  const type = import.meta.env.DEV ? 'module' : 'classic';
+  const worker = new Worker(self.location.href, { type, name: shardName });
   // A worker that cannot start answers nothing at all.
   const failed = new Promise<Error>((resolve) => {
     worker.onerror = ({ message }) => resolve(new Error(message || 'a worker could not start'));
@@ -62,18 +60,23 @@ async function startShard(): Promise<ShardHandle> {
   };
 }
 
-const director = (): SessionDirector =>
-  new SessionDirector({
+function startDirector(): Director {
+  const director = new SessionDirector({
     now: () => performance.now(),
     every(ms, callback) {
-      const timer = setInterval(callback, ms);
+      // The world waits for a prefetch. Otherwise it would request the same chunks again.
+      const timer = setInterval(() => chunks.isPrefetching || callback(), ms);
       return () => clearInterval(timer);
     },
     yieldToEvents,
     cores: navigator.hardwareConcurrency,
     startShard,
-    loadLate,
+    descriptions,
+    loadAllChunks: () => retryWithBackoff(() => chunks.loadAll(), reportLoading),
   });
+  return withChunkLoading(director, (text) => chunks.prefetch(text));
+}
 
-expose(self.name === shardName ? new ShardHost(loadLate) : director());
-tellPage(true);
+expose(self.name === shardName ? new ShardHost(descriptions) : startDirector());
+loadChunksWhenCached();
+reportLoading(true);

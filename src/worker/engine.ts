@@ -9,6 +9,7 @@ import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type ApiResponder, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
+import { throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
 import {
@@ -218,7 +219,9 @@ export class InlineEngine implements Engine {
     const { shard } = this.world;
     recorder.startAdvance(stopsAtInterest);
     for (let steps = 1; !recorder.isStopped(stopsAtInterest); steps++) {
-      if (!this.step(until)) {
+      const hasStepped = this.step(until);
+      throwIfChunkLoadFailed();
+      if (!hasStepped) {
         shard.now = Math.max(shard.now, until);
         // Bare machines can be idle for long, and a goal or a hint may become due meanwhile.
         recorder.lesson?.advanceTo(shard.now);

@@ -4,7 +4,6 @@ import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protocol.ts';
 import { ShardHost } from './shards/shard-host.ts';
-import type { DirectorEnvironment } from './director-environment.ts';
 
 export class DirectorHarness {
   /** Real ms. */
@@ -17,7 +16,7 @@ export class DirectorHarness {
   readonly director: SessionDirector;
   private frame: () => void = () => undefined;
 
-  constructor(shards = 0, loadLate: DirectorEnvironment['loadLate'] = async () => ({})) {
+  constructor(shards = 0, loadAllChunks = async (): Promise<void> => undefined) {
     this.director = new SessionDirector({
       now: () => (this.real += this.costMs),
       every: (_ms, callback) => {
@@ -25,7 +24,8 @@ export class DirectorHarness {
         return () => undefined;
       },
       yieldToEvents: () => Promise.resolve(),
-      loadLate,
+      descriptions: () => ({}),
+      loadAllChunks,
       cores: 2 + shards,
       ...(shards === 0 ? {} : { startShard: async () => inlineShard() }),
     });

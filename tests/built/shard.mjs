@@ -1,6 +1,6 @@
-/** The page's worker as it was built, in a thread of Node that it takes for a shard's Web Worker. */
-import { readdirSync } from 'node:fs';
+/** Runs the built worker as a shard in a Node thread. */
 import { parentPort } from 'node:worker_threads';
+import { loadWorker } from './load-worker.mjs';
 
 Object.assign(globalThis, {
   self: globalThis,
@@ -8,6 +8,4 @@ Object.assign(globalThis, {
   postMessage: parentPort.postMessage.bind(parentPort),
   addEventListener: parentPort.addEventListener.bind(parentPort),
 });
-const assets = new URL('../../dist/assets/', import.meta.url);
-const file = readdirSync(assets).find((name) => /^director\.worker-.*\.js$/.test(name));
-await import(new URL(file, assets));
+loadWorker();

@@ -1,6 +1,7 @@
 /**
- * The page runs a program that the build has cut in two and minified; all other tests run its source.
- * Both make the same histories. It needs a fresh build: `npm test` says BUILT=some, BUILT=all plays every story.
+ * The page runs a worker that the build has split into chunks and minified; all other tests run its
+ * source. Both must produce the same histories. This needs a fresh build: `npm test` sets BUILT=some,
+ * and BUILT=all plays every transcript.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -26,10 +27,10 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
   afterAll(() => shard.stop());
 
   async function expectSameHistory(transcript: string): Promise<void> {
-    // Only the page has the prose that this prints.
+    // The player has no field descriptions to print.
     const text = transcript.replaceAll(/^\$ kubectl explain.*/gm, '');
     const player = playerOf(text);
-    // A replay takes an input before all else of its moment: that moment must not have begun.
+    // A replay handles an input before all other events of its time, so that time must be in the future.
     const enter = player.plan.bind(player);
     player.plan = ({ at, input }) => enter({ at: at + timeResolution, input });
     playTranscript(text, player);
@@ -40,11 +41,11 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     expect(await new LockstepCoordinator([member], [], plan.lookahead).hash()).toBe(hash);
   }
 
-  it.each(transcripts)('%s', (name) =>
+  it.each(transcripts)('has the same history as the source for %s', (name) =>
     expectSameHistory(readFileSync(`${folder}/${name}`, 'utf8')),
   );
 
-  it('the lines of bash', () => {
+  it('has the same history as the source for the bash examples', () => {
     const lines = readFileSync('tests/shell/bash.txt', 'utf8').match(/(?<=^\$ ).*/gm) ?? [];
     expect(lines.length).toBeGreaterThan(50);
     return expectSameHistory(

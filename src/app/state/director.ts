@@ -13,10 +13,10 @@ import { connectServed, isServed, type ConnectionListener } from './served.ts';
  */
 function startWorker(onChunk: ConnectionListener, isRetry = false): Promise<Worker> {
   return new Promise((resolve) => {
-    const worker = new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
-      type: 'module',
-      name: 'director',
-    });
+    // The built worker is a classic script, because a module cannot load its chunks synchronously.
+    const worker = import.meta.env.DEV
+      ? new Worker(new URL('../../worker/director.worker.ts', import.meta.url), { type: 'module' })
+      : new Worker(new URL('../../worker/director.worker.ts', import.meta.url));
     worker.onerror = () => (isRetry ? onChunk(false) : resolve(startWorker(onChunk, true)));
     worker.onmessage = ({ data }) => {
       // Comlink's messages are objects; the worker's load status is a boolean.

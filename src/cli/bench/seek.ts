@@ -57,7 +57,7 @@ async function seekTimes(session: SessionFile): Promise<number[]> {
     },
     yieldToEvents: () => new Promise((resolve) => void setImmediate(resolve)),
     cores: 1,
-    loadLate: async () => ({}),
+    descriptions: () => ({}),
   });
   await director.open({ session });
   await director.pause();

@@ -12,5 +12,5 @@ export const serverEnvironment: DirectorEnvironment = {
   },
   yieldToEvents: () => new Promise((resolve) => setImmediate(resolve)),
   cores: 1,
-  loadLate: async () => descriptions(),
+  descriptions,
 };

@@ -11,6 +11,7 @@ import { completeAt, filesAt, readFileAt } from '../../worker/queries/console-qu
 import { diffOf } from '../../worker/queries/diff.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import { editorSchema } from '../../worker/queries/editor-schema.ts';
+import { descriptions } from '../descriptions.ts';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import type {
   Breakpoint,
@@ -167,7 +168,7 @@ export class LiveDirector implements Director {
   }
 
   async schema(): Promise<unknown> {
-    return editorSchema();
+    return editorSchema(descriptions());
   }
 
   async export(): Promise<SessionFile> {

@@ -7,7 +7,6 @@ import type { Ms } from '../../kernel/index.ts';
 import { InlineEngine, type EngineOptions } from '../engine.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson } from '../protocol.ts';
-import { missingCode } from '../deferred/missing-code.ts';
 
 /** Returns the number of checkpoints that memory allows for a world with these machines. */
 export const checkpointsFor = ({ length }: readonly unknown[]): number =>
@@ -91,7 +90,6 @@ export class ReplayCheckpoints {
     try {
       while (!isOver() && this.work(branch, isOver));
     } catch {
-      missingCode.isMet = false;
       this.clear();
     }
   }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../lib/json.ts';
+import descriptions from '../../api/schema/descriptions.json';
 import { editorSchema } from './editor-schema.ts';
 
-const schema = await editorSchema();
+const schema = editorSchema(descriptions);
 
 /** Validates a value against the subset of JSON Schema that the editor uses. Returns the errors. */
 function problems(value: Json, rule: JsonObject, at = ''): string[] {

@@ -1,6 +1,6 @@
 /**
  * The JSON Schema that the editor uses to validate and complete manifests. It is derived from the
- * kinds and Kubernetes' OpenAPI. The descriptions (0.5 MB) are loaded when the editor first opens.
+ * kinds and Kubernetes' OpenAPI.
  */
 import { apiVersionOf, type Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
@@ -12,10 +12,8 @@ import { type Schema, schemaOf } from '../../api/schema.ts';
 const serverFields = new Set(['status', 'managedFields']);
 
 /** Returns a draft 7 schema for monaco-yaml: exactly one of the kinds, with no unknown fields. */
-export async function editorSchema(): Promise<JsonObject> {
-  const { default: descriptions } = await import('../../api/schema/descriptions.json');
-  return schemaOfKinds(kinds, descriptions);
-}
+export const editorSchema = (descriptions: Descriptions): JsonObject =>
+  schemaOfKinds(kinds, descriptions);
 
 /** Returns the schema for the given kinds and descriptions. */
 export function schemaOfKinds(served: readonly Kind[], descriptions: Descriptions): JsonObject {

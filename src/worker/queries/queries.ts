@@ -1,13 +1,16 @@
 /** The page's read-only queries about the shown time. None of them changes the history. */
 import { completeAt, filesAt, readFileAt } from './console-queries.ts';
 import { editorSchema } from './editor-schema.ts';
+import type { DirectorEnvironment } from '../director-environment.ts';
 import type { Engine } from '../engine.ts';
 import type { Completion, Inspection, StuckObject, InspectorSubject } from '../protocol.ts';
 import { inspect } from './inspect.ts';
 import { findStuckObject } from './stuck.ts';
 
 export abstract class Queries {
-  /** Resolves to the engine once no seek is running and all its code has loaded. */
+  abstract readonly environment: DirectorEnvironment;
+
+  /** Returns the engine once any seek has finished. */
   protected abstract loadedEngine(): Promise<Engine | undefined>;
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
@@ -37,7 +40,6 @@ export abstract class Queries {
   }
 
   async schema(): Promise<unknown> {
-    await this.loadedEngine();
-    return editorSchema();
+    return editorSchema(this.environment.descriptions());
   }
 }

@@ -2,18 +2,19 @@
 import type { RecordedChoices, Ms } from '../../kernel/index.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { Seek } from '../playback/seek.ts';
-import type { DeferredCode } from '../deferred/deferred-code.ts';
+import type { DirectorEnvironment } from '../director-environment.ts';
 import type { SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
+import { migrateBranch } from './migrate-branch.ts';
 
 /** The parts of a director that a migration needs. */
 export interface MigrationContext {
   readonly timeline: Timeline;
   readonly checkpoints: ReplayCheckpoints;
-  readonly deferredCode: DeferredCode;
+  readonly environment: DirectorEnvironment;
   readonly seeking: Seek;
 }
 
@@ -27,7 +28,7 @@ export class BranchMigration {
    * if objects were restored; undefined if the migration was cancelled.
    */
   async migrate(
-    { timeline, checkpoints, deferredCode, seeking }: MigrationContext,
+    { timeline, checkpoints, environment, seeking }: MigrationContext,
     until: Ms,
     options: AdvanceOptions,
   ): Promise<Ms | undefined> {
@@ -42,8 +43,7 @@ export class BranchMigration {
       current.needsMigration = false;
       return until;
     }
-    const past = timeline.engineOptions(current.inputs, deferredCode.descriptions);
-    const { migrateBranch } = await import('./migrate-branch.ts');
+    const past = timeline.engineOptions(current.inputs, environment.descriptions);
     const migrated = await migrateBranch(current, past, options, (progress) =>
       seeking.reportProgress(progress),
     );

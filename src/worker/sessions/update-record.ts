@@ -2,6 +2,7 @@
 import { timeResolution, minute } from '../../kernel/index.ts';
 import type { Engine } from '../engine.ts';
 import type { BranchState } from '../playback/timeline.ts';
+import { buildSessionRecord } from '../../session/migration/session-record.ts';
 
 /** An existing record is refreshed only within this much simulated time after the last input. */
 const refreshWindowMs = 10 * minute;
@@ -23,8 +24,6 @@ export async function updateRecord(
   if (!isOld && engine.now > last + refreshWindowMs) return;
   const mark = await markOf(engine);
   if (mark !== undefined && branch.inputs.at(-1)?.at === last) {
-    const { buildSessionRecord: recordOf } =
-      await import('../../session/migration/session-record.ts');
-    branch.record = recordOf(engine, inputs, mark);
+    branch.record = buildSessionRecord(engine, inputs, mark);
   }
 }

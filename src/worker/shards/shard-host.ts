@@ -2,6 +2,7 @@
 import type { Descriptions } from '../../api/open-api.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { type World, worldByName } from '../../world/bare.ts';
+import { chunkLoad, throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
 import { InlineEngine } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
 import type { FromShard, Port, ShardApi, ShardSession, ToShard } from './lockstep-protocol.ts';
@@ -15,22 +16,18 @@ import {
 const unlimited = { stopsAtInterest: false, isOver: () => false };
 
 export class ShardHost implements ShardApi {
-  private readonly loadLate: () => Promise<Descriptions | undefined>;
+  private readonly descriptions: () => Descriptions | undefined;
   /** A whole world, before it is narrowed. */
   private engine: InlineEngine | undefined;
   private world: World | undefined;
 
-  /**
-   * @param loadLate loads kubectl and its field descriptions, which a session's commands may need.
-   */
-  constructor(loadLate: () => Promise<Descriptions | undefined> = async () => undefined) {
-    this.loadLate = loadLate;
+  constructor(descriptions: () => Descriptions | undefined = () => undefined) {
+    this.descriptions = descriptions;
   }
 
   async replay(session: ShardSession, until: number): Promise<void> {
     const { inputs } = session;
-    const descriptions = await this.loadLate();
-    const { engine } = this;
+    const { engine, descriptions } = this;
     const isSame = engine !== undefined && isSameWorld(engine, session) && engine.now <= until;
     const chosen =
       isSame && engine.isPrefixOf(inputs) ? engine : createEngine(session, descriptions);
@@ -102,10 +99,13 @@ function serveWindows(
   };
   port.onmessage = ({ data }) => {
     try {
-      port.postMessage(answer(data as ToShard));
+      const reply = answer(data as ToShard);
+      throwIfChunkLoadFailed();
+      port.postMessage(reply);
     } catch (error) {
       const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      port.postMessage({ type: 'crash', message } satisfies FromShard);
+      const isChunkMissing = chunkLoad.hasFailed;
+      port.postMessage({ type: 'crash', message, isChunkMissing } satisfies FromShard);
     }
   };
   return shard.queue.nextAt;
@@ -119,7 +119,7 @@ function definitionOf(name: string) {
 
 function createEngine(
   { world, seed, epoch, inputs, book }: ShardSession,
-  prose: Descriptions | undefined,
+  descriptions: () => Descriptions | undefined,
 ) {
   const definition = definitionOf(world);
   const engine = new InlineEngine({
@@ -128,7 +128,7 @@ function createEngine(
     epoch,
     inputs,
     book,
-    descriptions: () => prose,
+    descriptions,
   });
   // The trace is not needed during the replay.
   engine.sink = () => undefined;

@@ -1,0 +1,39 @@
+/** Wraps a director: prefetches the chunks that a call needs, and repeats a call that lacked one. */
+import type { SessionDirector } from '../director.ts';
+import { remoteDirector } from '../director-calls.ts';
+import type { Director, Input, OpenRequest } from '../protocol.ts';
+import { chunkLoad } from './chunk-failure.ts';
+
+/** These calls can be repeated. The director itself completes the others after a failed load. */
+const repeatable =
+  /^(open|inspect|stuck|complete|refusedIn|files|readFile|schema|diff|glimpse|export)$/;
+
+export function withChunkLoading(
+  director: SessionDirector,
+  prefetch: (text: string) => Promise<void>,
+): Director {
+  const calls = remoteDirector(async (call, args) => {
+    const run = (): Promise<unknown> => Reflect.apply(director[call], director, args);
+    if (call === 'open') await prefetch(commandsIn(args[0] as OpenRequest));
+    if (call === 'act') void prefetch(commandIn(args[0] as Input));
+    if (!repeatable.test(call)) return run();
+    try {
+      const result = await run();
+      if (!chunkLoad.hasFailed) return result;
+    } catch (error) {
+      // A shard's error arrives as a copy, of which only the name is kept.
+      if ((error as Error).name === 'ChunkLoadError') chunkLoad.hasFailed = true;
+      if (!chunkLoad.hasFailed) throw error;
+    }
+    await director.recover();
+    return run();
+  });
+  return { ...calls, subscribe: (listener, crashed) => director.subscribe(listener, crashed) };
+}
+
+const commandIn = (input: Input): string =>
+  input.type === 'line' ? input.text : input.type === 'script' ? input.script : '';
+
+/** Returns the text of everything that runs before a session or a lesson is shown. */
+const commandsIn = ({ session, lesson }: OpenRequest): string =>
+  JSON.stringify([session?.inputs, lesson?.setup, lesson?.steps[0]?.setup]);

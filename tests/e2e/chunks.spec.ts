@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { expect, test } from '@playwright/test';
+import { complaints, consoleText, openHeld, run } from './page.ts';
+
+const kubeadm = 'ssh control-plane sudo kubeadm token create --print-join-command';
+
+test('a program is fetched on first use, in at most 150 kB, and only once', async ({
+  page,
+  context,
+}) => {
+  const files: string[] = [];
+  context.on('request', (request) => {
+    if (request.url().includes('/chunk-')) files.push(basename(request.url()));
+  });
+  const errors = complaints(page);
+  await openHeld(page);
+  expect(files.join()).not.toContain('kubeadm');
+  await run(page, kubeadm);
+  await expect.poll(() => consoleText(page)).toContain('kubeadm join');
+  expect(files.join()).toContain('chunk-programs.kubeadm');
+  const sizes = files.map((file) => gzipSync(readFileSync(`dist/assets/${file}`)).length);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(150_000);
+  await run(page, kubeadm);
+  expect(new Set(files).size).toBe(files.length);
+  expect(errors).toEqual([]);
+});
+
+test.describe('with a service worker', () => {
+  test.use({ serviceWorkers: 'allow' });
+
+  test('programs that were never used work offline, before and after a reload', async ({
+    page,
+    context,
+  }) => {
+    await openHeld(page);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await context.setOffline(true);
+    await run(page, `awk 'BEGIN { print 6 * 7 }'`);
+    await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
+    await openHeld(page);
+    await run(page, kubeadm);
+    await expect.poll(() => consoleText(page)).toContain('kubeadm join');
+  });
+});
