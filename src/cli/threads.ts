@@ -16,7 +16,7 @@ export const threadsOf =
     return {
       failed: new Promise((resolve) => worker.once('error', resolve)),
       replay: (past, until) => shard.replay(past, until),
-      lookAt: (machine, request) => shard.lookAt(machine, request),
+      queryMachine: (machine, request) => shard.queryMachine(machine, request),
       close: () => shard.close(),
       async narrow(machines) {
         const { port1, port2 } = new MessageChannel();

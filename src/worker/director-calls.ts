@@ -1,10 +1,10 @@
-/** The director's calls by name: for whoever passes them on, to a worker or over a socket. */
+/** The director's methods by name, for proxies that forward them to a worker or over a socket. */
 import type { Director } from './protocol.ts';
 
-/** `subscribe` has a way of its own: it is given functions. */
-type Call = Exclude<keyof Director, 'subscribe'>;
+/** `subscribe` is excluded, because its arguments are functions. */
+type DirectorMethod = Exclude<keyof Director, 'subscribe'>;
 
-const calls: Readonly<Record<Call, true>> = {
+const calls: Readonly<Record<DirectorMethod, true>> = {
   open: true,
   act: true,
   play: true,
@@ -15,9 +15,9 @@ const calls: Readonly<Record<Call, true>> = {
   step: true,
   undo: true,
   move: true,
-  beginStepAgain: true,
+  restartStep: true,
   switchBranch: true,
-  glimpse: true,
+  preview: true,
   stuck: true,
   inspect: true,
   complete: true,
@@ -29,16 +29,16 @@ const calls: Readonly<Record<Call, true>> = {
   export: true,
   differences: true,
   replayProgress: true,
-  figures: true,
+  stats: true,
 };
 
-export const isDirectorCall = (name: string): name is Call => Object.hasOwn(calls, name);
+export const isDirectorCall = (name: string): name is DirectorMethod => Object.hasOwn(calls, name);
 
-/** A director at the other end of a line. */
+/** Returns a director that forwards every call through `send`. */
 export function remoteDirector(
-  ask: (call: Call, words: readonly unknown[]) => Promise<unknown>,
+  send: (call: DirectorMethod, args: readonly unknown[]) => Promise<unknown>,
 ): Omit<Director, 'subscribe'> {
-  const names = Object.keys(calls) as Call[];
-  const asking = names.map((call) => [call, (...words: unknown[]) => ask(call, words)]);
-  return Object.fromEntries(asking) as Omit<Director, 'subscribe'>;
+  const names = Object.keys(calls) as DirectorMethod[];
+  const methods = names.map((call) => [call, (...args: unknown[]) => send(call, args)]);
+  return Object.fromEntries(methods) as Omit<Director, 'subscribe'>;
 }

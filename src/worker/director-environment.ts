@@ -1,18 +1,18 @@
-/** The place where a director runs: a worker, Node, or a test. */
+/** The host in which a director runs: a worker, Node, or a test. */
 import type { Descriptions } from '../api/open-api.ts';
 import type { StartShard } from './shards/shard-workers.ts';
 
-/** What the director needs of the place where it runs. */
+/** The services that the director needs from its host. */
 export interface DirectorEnvironment {
   /** Real ms, for pacing only. */
   now(): number;
-  /** Calls back about every `ms`, until the returned function is called. */
+  /** Calls `callback` about every `ms`, until the returned function is called. */
   every(ms: number, callback: () => void): () => void;
-  /** Lets others have a turn: messages that have come meanwhile. */
+  /** Yields to the event loop, so that pending messages are handled. */
   yieldToEvents(): Promise<void>;
-  /** Of the computer. */
+  /** The computer's number of CPU cores. */
   readonly cores: number;
-  /** Absent where there are no workers: then the whole world stays in this thread. */
+  /** Absent where there are no workers. The whole world then stays in this thread. */
   readonly startShard?: StartShard;
   /** Returns the descriptions of the API's fields, which `kubectl explain` and the editor show. */
   readonly descriptions: () => Descriptions;

@@ -93,7 +93,7 @@ describe('the director', () => {
       expect(picture.now).toBe(at);
       expect(await harness.snapshot()).toEqual(picture);
     }
-    expect((await director.figures())['checkpoints']).toBeGreaterThan(2);
+    expect((await director.stats())['checkpoints']).toBeGreaterThan(2);
   }, 120_000);
 
   it('forks on an input in the past, and keeps the old branch', async () => {
@@ -226,16 +226,16 @@ describe('the director', () => {
     await director.pause();
     const { now } = harness;
     const readyAt = async (at: number) => {
-      const glimpse = await director.glimpse(at);
-      const looks = glimpse?.machines.flatMap(({ pods }) => pods) ?? [];
+      const preview = await director.preview(at);
+      const looks = preview?.machines.flatMap(({ pods }) => pods) ?? [];
       return looks.filter((look) => look === 'ready').length;
     };
     expect(await readyAt(121_000)).toBe(0);
     expect(await readyAt(149_000)).toBe(3);
-    expect((await director.glimpse(149_000))?.owners).toEqual([
+    expect((await director.preview(149_000))?.owners).toEqual([
       { kind: 'Deployment', name: 'nginx-deployment', ready: 3, wanted: 3 },
     ]);
-    const machines = (await director.glimpse(154_000))?.machines ?? [];
+    const machines = (await director.preview(154_000))?.machines ?? [];
     expect(machines.filter(({ isOn }) => !isOn).map(({ name }) => name)).toEqual(['worker-2']);
     await harness.pass(100);
     expect(harness.now).toBe(now);
@@ -304,7 +304,7 @@ describe('the director', () => {
     await harness.playTo(200_000);
     harness.costMs = 2;
     const seeking = director.seek(130_000);
-    expect((await director.figures())['now']).toBeGreaterThan(199_000);
+    expect((await director.stats())['now']).toBeGreaterThan(199_000);
     await harness.pass(0);
     const progress = await director.replayProgress();
     expect(progress).toMatchObject({ until: 130_000 });

@@ -1,7 +1,4 @@
-/**
- * Runs a session: plays it, stops it, takes it back, forks it, and tells the page what to show.
- * Everything that it knows of the world it has from history; it decides pacing, nothing else.
- */
+/** Runs a session (play, pause, seek, undo, fork) and publishes updates. It decides only pacing. */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
 import { defaultWorld } from '../world/bare.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
@@ -59,9 +56,9 @@ export class SessionDirector extends Queries implements Director {
   readonly environment: DirectorEnvironment;
   private readonly pacer = new Pacer();
   timeline = Timeline.fresh(defaultWorld, 1, 0);
-  private readonly past = (inputs: readonly TimelineEntry[]) =>
+  private readonly engineOptions = (inputs: readonly TimelineEntry[]) =>
     this.timeline.engineOptions(inputs, this.environment.descriptions);
-  checkpoints = new ReplayCheckpoints(0, this.past);
+  checkpoints = new ReplayCheckpoints(0, this.engineOptions);
   private engine: Engine | undefined;
   private crashed: ((crash: CrashReport) => void) | undefined;
   private isPlaying = true;
@@ -77,7 +74,7 @@ export class SessionDirector extends Queries implements Director {
   private breakpoints: readonly Breakpoint[] = [];
   private isCrashed = false;
   readonly seeking = new Seek();
-  private glimpses = 0;
+  private previews = 0;
   private readonly migration = new BranchMigration();
 
   constructor(environment: DirectorEnvironment) {
@@ -95,25 +92,29 @@ export class SessionDirector extends Queries implements Director {
     const { environment, timeline: before } = this;
     const { lesson } = opening;
     this.timeline = requested.timeline;
-    this.leave();
+    this.releaseEngine();
     this.shardWorkers.terminate();
     this.shardWorkers = shardWorkersFor(environment);
     if (this.timeline.hasSameWorld(before) && !this.isCrashed)
       this.checkpoints.resetForSession(lesson);
-    else this.checkpoints = new ReplayCheckpoints(checkpointsFor(definition.machines), this.past);
+    else
+      this.checkpoints = new ReplayCheckpoints(
+        checkpointsFor(definition.machines),
+        this.engineOptions,
+      );
     this.engine = undefined;
     this.lastGood = 0;
     const { current } = this.timeline;
     const { inputs } = current;
     if (saved === undefined) {
-      // A cluster that is there and that nobody has touched need not boot once more.
+      // Reuse an untouched checkpoint instead of booting the cluster again.
       current.until = Math.max(openAt, this.checkpoints.earliest ?? 0);
       if (lesson !== undefined) inputs.push(...setupInputs(lesson, current.until));
     }
     const isFar = replayTimeLimit(() => environment.now(), inputs);
     await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, openAt), isFar);
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
-    // Whoever left it in the past was looking at something there.
+    // A session that was left in the past opens paused there.
     if (saved?.at === undefined) this.play();
     return undefined;
   }
@@ -125,7 +126,7 @@ export class SessionDirector extends Queries implements Director {
 
   async act(input: Input): Promise<void> {
     await this.recover();
-    // Shards that are on their way would come past the moment of the input.
+    // Wait for the shards, which could otherwise run past the input's time.
     await this.advancing;
     const { engine } = this;
     if (engine === undefined) return;
@@ -171,11 +172,11 @@ export class SessionDirector extends Queries implements Director {
     engine.halt();
     await this.advancing;
     const { now, observer } = engine;
-    // Just before the sentence that is the newest now.
+    // Seek to just before the newest sentence.
     if (direction === -1)
       return this.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
-    await this.travel((isWanted) => advanceToNextSentence(engine, this.going(isWanted, true)));
-    this.played();
+    await this.runSeek((isWanted) => advanceToNextSentence(engine, this.slices(isWanted, true)));
+    this.afterAdvance();
   }
 
   async undo(): Promise<UndoneInput | undefined> {
@@ -188,19 +189,22 @@ export class SessionDirector extends Queries implements Director {
     const engine = await this.loadedEngine();
     await this.advancing;
     if (engine?.lesson === undefined) return;
-    if (move.do === 'show') return this.beginStepAgain(true);
-    // It counts at once, also while the world stands still.
+    if (move.do === 'show') return this.restartStep(true);
+    // A move takes effect at once, even while paused.
     const { timeline } = this;
     const retry = async (): Promise<void> => {
       const isRecorded = movesOf(timeline.current.inputs).some((entry) => entry.move === move);
       if ((await this.replayBranch()) && !isRecorded) await this.move(move);
     };
-    await this.travel((isWanted) => playMove(engine, timeline, move, this.going(isWanted)), retry);
-    this.played();
+    await this.runSeek(
+      (isWanted) => playMove(engine, timeline, move, this.slices(isWanted)),
+      retry,
+    );
+    this.afterAdvance();
     if (move.do === 'begin') this.play();
   }
 
-  async beginStepAgain(isShown = false): Promise<void> {
+  async restartStep(isShown = false): Promise<void> {
     const engine = await this.loadedEngine();
     const step = engine?.lesson?.view.step;
     const at = step && this.timeline.restartStep(step, engine?.now ?? 0, isShown);
@@ -216,14 +220,14 @@ export class SessionDirector extends Queries implements Director {
     await this.goTo(Math.max(0, Math.min(at, branch.until)));
   }
 
-  async glimpse(at: number): Promise<ClusterPreview | undefined> {
-    const isHere = this.seeking.currentCheck();
-    const glimpses = (this.glimpses += 1);
+  async preview(at: number): Promise<ClusterPreview | undefined> {
+    const isLatest = this.seeking.currentCheck();
+    const previews = (this.previews += 1);
     if (this.engine === undefined || this.seeking.isRunning) return undefined;
     const { inputs, until } = this.timeline.current;
-    const going = this.going(() => isHere() && this.glimpses === glimpses);
+    const options = this.slices(() => isLatest() && this.previews === previews);
     const limits = () => this.limits(spareMs, false);
-    return await previewAt(this.checkpoints, Math.min(at, until), inputs, { ...going, limits });
+    return await previewAt(this.checkpoints, Math.min(at, until), inputs, { ...options, limits });
   }
 
   async diff(manifest: string): Promise<DiffView> {
@@ -231,8 +235,8 @@ export class SessionDirector extends Queries implements Director {
     if (engine === undefined) return { objects: [] };
     const { inputs } = this.timeline.current;
     const standby = this.checkpoints.take(engine.now, inputs);
-    const going = this.going(() => true);
-    await advanceInSlices(standby, engine.now, going);
+    const options = this.slices(() => true);
+    await advanceInSlices(standby, engine.now, options);
     return diffIn(standby, inputs, manifest);
   }
 
@@ -250,24 +254,24 @@ export class SessionDirector extends Queries implements Director {
     return this.seeking.progress;
   }
 
-  async figures(): Promise<Readonly<Record<string, number>>> {
+  async stats(): Promise<Readonly<Record<string, number>>> {
     const { engine, lastSeek: seekMs, checkpoints: kept } = this;
     return { now: engine?.now ?? 0, ...engine?.stats, checkpoints: kept.count, seekMs };
   }
 
-  /** Sets up what a lesson needs, and begins its first step. */
+  /** Runs a lesson's setup and starts its first step. */
   private async beginLesson(lesson: Lesson): Promise<void> {
     const { engine } = this;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
     const retry = async () =>
       void ((await this.replayBranch()) && (await this.beginLesson(lesson)));
-    await this.travel((isWanted) => setUpLesson(engine, this.going(isWanted)), retry);
-    this.played();
+    await this.runSeek((isWanted) => setUpLesson(engine, this.slices(isWanted)), retry);
+    this.afterAdvance();
     if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
 
-  private going(isWanted: () => boolean, stopsAtInterest = false): AdvanceOptions {
+  private slices(isWanted: () => boolean, stopsAtInterest = false): AdvanceOptions {
     const limits = () => this.limits(seekMs, stopsAtInterest);
     return { limits, yieldToEvents: () => this.environment.yieldToEvents(), isWanted };
   }
@@ -277,10 +281,7 @@ export class SessionDirector extends Queries implements Director {
     return { stopsAtInterest, isOver: () => this.environment.now() > end };
   }
 
-  /**
-   * Shows the present branch at a moment, and stays there.
-   * @param isFar whether the way is too long: then it ends there, and so does the branch.
-   */
+  /** Seeks to a time and pauses. If `isFar` returns true, the seek and the branch end early. */
   private async goTo(wanted: number, isFar = (_now: number) => false): Promise<void> {
     this.isPlaying = false;
     this.isCrashed = false;
@@ -288,10 +289,10 @@ export class SessionDirector extends Queries implements Director {
     const began = this.environment.now();
     const replay = async (isCurrent: () => boolean): Promise<void> => {
       const { inputs } = this.timeline.current;
-      this.leave();
+      this.releaseEngine();
       if (chunkLoad.hasFailed) await this.loadAllChunks();
       if (!isCurrent()) return;
-      const until = await this.migration.migrate(this, wanted, this.going(isCurrent));
+      const until = await this.migration.migrate(this, wanted, this.slices(isCurrent));
       if (until === undefined) return;
       const engine = this.checkpoints.take(until, inputs);
       try {
@@ -310,7 +311,7 @@ export class SessionDirector extends Queries implements Director {
       this.install(engine);
       this.lastSeek = this.environment.now() - began;
     };
-    await this.travel(replay, () => this.goTo(wanted, isFar));
+    await this.runSeek(replay, () => this.goTo(wanted, isFar));
   }
 
   /** Waits for any seek. After a chunk failed to load, fetches all chunks and replays the history. */
@@ -336,8 +337,8 @@ export class SessionDirector extends Queries implements Director {
     chunkLoad.hasFailed = false;
   }
 
-  /** What is shown is still of use: for the way back. */
-  private leave(): void {
+  /** Releases the current engine, and keeps it as a checkpoint if it is still usable. */
+  private releaseEngine(): void {
     const { engine } = this;
     if (engine instanceof ParallelEngine) engine.close();
     if (chunkLoad.hasFailed) {
@@ -348,22 +349,22 @@ export class SessionDirector extends Queries implements Director {
 
   private install(engine: Engine): void {
     this.engine = engine;
-    engine.onEntry = (entry) => this.meetBreakpoint(entry);
+    engine.onEntry = (entry) => this.checkBreakpoints(entry);
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
     this.pacer.reset(engine.observer.narrator.newest);
     this.publisher.reset();
   }
 
-  /** Does something that may take long; whatever else wants to go elsewhere ends it. */
-  private async travel(way: (isCurrent: () => boolean) => Promise<void>, retry?: Task) {
-    const going = this.seeking.run((isCurrent) => this.guarded(() => way(isCurrent), retry));
+  /** Runs a long task as a seek, so that a later seek cancels it. */
+  private async runSeek(task: (isCurrent: () => boolean) => Promise<void>, retry?: Task) {
+    const pending = this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent), retry));
     this.publisher.markDirty();
-    await going;
+    await pending;
     this.publisher.markDirty();
   }
 
-  /** Shards that are on their way come to rest first, and nothing sets them going meanwhile. */
+  /** Returns the history's mark. Waits for the shards to stop, and keeps them stopped meanwhile. */
   private async markOf(engine: Engine): Promise<HistoryMark | undefined> {
     if (engine instanceof InlineEngine) return engine.mark();
     while (this.advancing !== undefined) await this.advancing;
@@ -377,10 +378,10 @@ export class SessionDirector extends Queries implements Director {
     return this.engine;
   }
 
-  private meetBreakpoint(entry: TraceEntry): void {
-    const met = hitBreakpoint(entry, this.breakpoints);
-    if (met === undefined) return;
-    this.stoppedBy = met;
+  private checkBreakpoints(entry: TraceEntry): void {
+    const hit = hitBreakpoint(entry, this.breakpoints);
+    if (hit === undefined) return;
+    this.stoppedBy = hit;
     this.isPlaying = false;
     this.engine?.halt();
   }
@@ -393,7 +394,7 @@ export class SessionDirector extends Queries implements Director {
     if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
       if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
       void this.considerShards(passed);
-      if (this.environment.now() - real < quietMs) this.workOnSpares();
+      if (this.environment.now() - real < quietMs) this.workOnCheckpoints();
     }
     void this.guarded(async () => {
       if (this.engine === undefined || chunkLoad.hasFailed) return;
@@ -401,33 +402,33 @@ export class SessionDirector extends Queries implements Director {
     });
   }
 
-  private start(way: Promise<void>): void {
-    const advancing = this.guarded(() => way).finally(() => {
+  private start(task: Promise<void>): void {
+    const advancing = this.guarded(() => task).finally(() => {
       if (this.advancing === advancing) this.advancing = undefined;
     });
     if (this.engine instanceof ParallelEngine) this.advancing = advancing;
   }
 
-  /** When play is steady, the nodes go to other workers. */
+  /** Hands the nodes over to shard workers when playback is steady. */
   private async considerShards(passed: number): Promise<void> {
     const { engine, pacer, isPlaying } = this;
-    const isHere = this.seeking.currentCheck();
+    const isLatest = this.seeking.currentCheck();
     const isSteady = engine instanceof InlineEngine && isPlaying && isSteadyPace(pacer.pace);
     const candidate = isSteady ? engine : undefined;
     const taken = await this.handover.consider(passed, this.shardWorkers, candidate, {
-      isWanted: () => isHere() && this.engine === engine && !this.isCrashed,
+      isWanted: () => isLatest() && this.engine === engine && !this.isCrashed,
       now: () => this.environment.now(),
       inputs: () => this.timeline.current.inputs,
     });
     if (taken === undefined) return;
-    if (isHere() && this.engine === engine) this.engine = taken;
+    if (isLatest() && this.engine === engine) this.engine = taken;
     else taken.close();
   }
 
   private async advance(passed: number, real: number): Promise<void> {
     const { engine, pacer } = this;
     if (engine === undefined || pacer.allowance <= 0) return;
-    // The world waits until what is told has been read.
+    // Wait until the current sentence has been read.
     const isWaiting = (): boolean => engine.isBeforeSentence && pacer.isReading(real);
     if (isWaiting()) return;
     const isHurried = !isReading(engine.lesson?.view, engine.now);
@@ -436,22 +437,22 @@ export class SessionDirector extends Queries implements Director {
     let until = Math.min(end, engine.now + passed * pacer.factor);
     const limits = this.limits(budgetMs, pacer.isExplaining);
     for (;;) {
-      const going = engine.advance(until, limits);
-      const isThere = typeof going === 'boolean' ? going : await going;
+      const pending = engine.advance(until, limits);
+      const hasArrived = typeof pending === 'boolean' ? pending : await pending;
       if (this.engine !== engine) return;
       throwIfChunkLoadFailed();
       pacer.read(engine.observer.narrator.newest, real);
-      if (isThere || !this.isPlaying || limits.isOver() || isWaiting()) break;
+      if (hasArrived || !this.isPlaying || limits.isOver() || isWaiting()) break;
       if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
       if (engine.interestMs !== undefined) pacer.slowDown(engine.interestMs, real);
       until = Math.min(until, engine.now + passed * pacer.factor);
     }
     if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;
-    this.played();
+    this.afterAdvance();
     enterFaults(engine, this.timeline);
   }
 
-  private played(): void {
+  private afterAdvance(): void {
     const now = this.engine?.now ?? 0;
     this.timeline.reach(now);
     this.lastGood = now;
@@ -459,7 +460,7 @@ export class SessionDirector extends Queries implements Director {
     this.pacer.reach(now, this.environment.now());
   }
 
-  private workOnSpares(): void {
+  private workOnCheckpoints(): void {
     if (this.engine === undefined) return;
     const { openAt } = this.engine.definition;
     const { isOver } = this.limits(spareMs, false);
@@ -488,7 +489,7 @@ export class SessionDirector extends Queries implements Director {
     }
   }
 
-  /** What throws in the world is our mistake: the learner gets it said, with all that they did. */
+  /** Reports a simulation error, which is our bug, together with the learner's whole session. */
   private fail(error: unknown): void {
     if (this.isCrashed) return;
     this.isCrashed = true;

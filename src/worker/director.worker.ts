@@ -1,6 +1,6 @@
 /**
- * The worker in which the director lives, and the shards that it starts: one script for both, so
- * that the browser loads it once. Only here and in the page's own end is Comlink used.
+ * The script of both the director's worker and its shard workers, so that the browser loads it only
+ * once. In the worker code, only this file uses Comlink.
  */
 import './builtins.ts';
 import { chunks, loadChunksWhenCached } from './deferred/worker-chunks.ts';
@@ -15,7 +15,7 @@ import { withChunkLoading } from './deferred/with-chunk-loading.ts';
 import type { Director } from './protocol.ts';
 import { ShardHost } from './shards/shard-host.ts';
 
-/** What a worker is called that shall run a shard. */
+/** The name of a worker that runs a shard. */
 const shardName = 'shard';
 
 const descriptions = (): Descriptions => descriptionsJson as Descriptions;
@@ -23,7 +23,7 @@ const descriptions = (): Descriptions => descriptionsJson as Descriptions;
 /** Tells the page whether the program's files can be loaded. Comlink ignores this message. */
 const reportLoading = (isLoaded: boolean): void => postMessage(isLoaded);
 
-/** A timer would wait for 4 ms and more. */
+/** Yields through a MessageChannel, because a timer would wait 4 ms or more. */
 const channel = new MessageChannel();
 const waiting: (() => void)[] = [];
 channel.port1.onmessage = () => waiting.shift()?.();
@@ -38,22 +38,22 @@ function yieldToEvents(): Promise<void> {
 async function startShard(): Promise<ShardHandle> {
   const type = import.meta.env.DEV ? 'module' : 'classic';
   const worker = new Worker(self.location.href, { type, name: shardName });
-  // A worker that cannot start answers nothing at all.
+  // A worker that cannot start never responds.
   const failed = new Promise<Error>((resolve) => {
     worker.onerror = ({ message }) => resolve(new Error(message || 'a worker could not start'));
   });
   const broken = failed.then((error) => Promise.reject(error));
   broken.catch(() => undefined);
-  const door = wrap<ShardApi>(worker) as unknown as ShardApi;
+  const remote = wrap<ShardApi>(worker) as unknown as ShardApi;
   return {
     failed,
-    replay: (past, until) => Promise.race([door.replay(past, until), broken]),
-    lookAt: (machine, request) => door.lookAt(machine, request),
-    close: () => door.close(),
+    replay: (session, until) => Promise.race([remote.replay(session, until), broken]),
+    queryMachine: (machine, request) => remote.queryMachine(machine, request),
+    close: () => remote.close(),
     async narrow(machines) {
       const { port1, port2 } = new MessageChannel();
       const far = transfer(port2, [port2]) as unknown as Port;
-      const nextAt = await door.narrow(machines, far);
+      const nextAt = await remote.narrow(machines, far);
       return { port: port1 as unknown as Port, nextAt };
     },
     stop: () => worker.terminate(),

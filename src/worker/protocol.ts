@@ -435,11 +435,11 @@ export interface Director {
   /** Starts a lesson step, or answers a lesson's question. */
   move(move: LessonMove): Promise<void>;
   /** Restarts the current lesson step, without the inputs made since it started. */
-  beginStepAgain(): Promise<void>;
+  restartStep(): Promise<void>;
   /** @param at the time to show. Defaults to the end of the branch. */
   switchBranch(id: string, at?: number): Promise<void>;
   /** Returns a preview of another time, or undefined if a newer request replaced this one. */
-  glimpse(at: number): Promise<ClusterPreview | undefined>;
+  preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;
   /** Returns one of the user's objects that is stuck, if any. */
   stuck(): Promise<StuckObject | undefined>;
@@ -454,7 +454,7 @@ export interface Director {
   /** Returns undefined if no replay is running. */
   replayProgress(): Promise<ReplayProgress | undefined>;
   /** Returns performance counters, for the benchmark. */
-  figures(): Promise<Readonly<Record<string, number>>>;
+  stats(): Promise<Readonly<Record<string, number>>>;
 }
 
 // ── The same API over a WebSocket, for a served world ─────────────────────────────────────────

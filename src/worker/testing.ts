@@ -77,8 +77,8 @@ export function inlineShard(): ShardHandle {
   return {
     failed: new Promise(() => undefined),
     replay: (past, until) => host.replay(structuredClone(past), until),
-    lookAt: async (machine, request) =>
-      structuredClone(await host.lookAt(machine, structuredClone(request))),
+    queryMachine: async (machine, request) =>
+      structuredClone(await host.queryMachine(machine, structuredClone(request))),
     close: () => host.close(),
     async narrow(machines) {
       const [near, far] = portPair();

@@ -32,7 +32,7 @@ async function startShard(): Promise<ShardHandle> {
   return {
     failed: new Promise(() => undefined),
     replay: (past, until) => host.replay(past, until),
-    lookAt: (machine, request) => host.lookAt(machine, request),
+    queryMachine: (machine, request) => host.queryMachine(machine, request),
     close: () => host.close(),
     async narrow(machines) {
       const { near, far } = ports();

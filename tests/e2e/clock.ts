@@ -30,7 +30,7 @@ async function synchronize(page: Page): Promise<void> {
     const { world } = kubarium;
     await world.opened;
     const { resets } = world;
-    const { now = 0 } = await world.director.figures();
+    const { now = 0 } = await world.director.stats();
     const isBehind = (): boolean => world.now < now && world.resets === resets;
     while (world.isOpening || world.playback.isSeeking || isBehind()) {
       await new Promise((resolve) => setTimeout(resolve, 10));
@@ -66,7 +66,7 @@ export async function advance(page: Page, ms: number): Promise<void> {
   await page.evaluate(async (allowed) => {
     const { world } = kubarium;
     const { resets, playback, director } = world;
-    const { now = 0 } = await director.figures();
+    const { now = 0 } = await director.stats();
     await director.setPace(playback.pace, allowed);
     await director.play();
     const isStopped = (): boolean => world.playback !== playback && !!world.playback.stoppedBy;

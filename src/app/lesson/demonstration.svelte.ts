@@ -88,7 +88,7 @@ class Demonstration {
     const home = others.find(({ id }) => id === this.#returnPoint?.branch) ?? latest;
     const { at, isPlaying = true, pace = playback.pace } = this.#returnPoint ?? {};
     this.#returnPoint = undefined;
-    if (home === undefined) return world.beginStepAgain();
+    if (home === undefined) return world.restartStep();
     await world.switchBranch(home.id, at);
     if (pace !== playback.pace) world.setPace(pace);
     if (isPlaying) world.play();

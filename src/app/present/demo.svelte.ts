@@ -86,7 +86,7 @@ class Demo {
     this.#stop();
     const before = isAtStart ? world.lesson?.steps[lesson.stepIndex - 1]?.begunAt : undefined;
     if (before !== undefined) await world.director?.seek(before);
-    await world.beginStepAgain();
+    await world.restartStep();
   }
 
   /** Restarts the whole demo. */
@@ -96,7 +96,7 @@ class Demo {
     lesson.isAtEnd = false;
     const first = world.lesson?.steps[0]?.begunAt;
     if (first !== undefined) await world.director?.seek(first);
-    await world.beginStepAgain();
+    await world.restartStep();
   }
 
   /** Whether there was any input in this step, including the presenter's own experiments. */

@@ -14,7 +14,7 @@ function notifyWithUndo(text: string, restore: () => Promise<void>): void {
 export async function resetStep(): Promise<void> {
   const { branch, until, isPlaying } = world.playback;
   const at = until - world.now > 50 ? world.now : undefined;
-  await world.beginStepAgain();
+  await world.restartStep();
   notifyWithUndo(messages.current.stepReset, async () => {
     await world.switchBranch(branch, at);
     if (isPlaying) world.play();

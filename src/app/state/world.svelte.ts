@@ -264,8 +264,8 @@ class World {
     this.#saveSoon();
   }
 
-  async beginStepAgain(): Promise<void> {
-    await this.director?.beginStepAgain();
+  async restartStep(): Promise<void> {
+    await this.director?.restartStep();
     this.#saveSoon();
   }
 

@@ -103,7 +103,7 @@
     if (x === undefined || isDragging) return void (preview = undefined);
     const at = Math.min(until, scale.toTime(x));
     previewTimer = setTimeout(() => {
-      void world.director?.glimpse(at).then(
+      void world.director?.preview(at).then(
         (found) => {
           if (peekX !== undefined && found !== undefined) preview = found;
         },

@@ -68,7 +68,7 @@ async function seekTimes(session: SessionFile): Promise<number[]> {
     // The golden ratio spreads the jumps evenly and far apart.
     const share = (i * 0.618) % 1;
     await director.seek(openAt + share * (session.until - openAt));
-    times.push((await director.figures())['seekMs'] ?? NaN);
+    times.push((await director.stats())['seekMs'] ?? NaN);
     await pause(dwellMs);
   }
   clearInterval(timer);
@@ -79,7 +79,7 @@ async function seekTimes(session: SessionFile): Promise<number[]> {
 async function settled(director: SessionDirector): Promise<void> {
   for (let before = -1, quiet = 0; quiet < 5;) {
     await pause(200);
-    const { checkpoints = 0 } = await director.figures();
+    const { checkpoints = 0 } = await director.stats();
     quiet = checkpoints === before ? quiet + 1 : 0;
     before = checkpoints;
   }

@@ -124,13 +124,13 @@ export class LiveDirector implements Director {
     throw new Error('a lesson has a world of its own: a served one is for everybody');
   }
 
-  async beginStepAgain(): Promise<void> {
+  async restartStep(): Promise<void> {
     await this.move();
   }
 
   /** Works only in the past. The shared present is too busy for previews. */
-  async glimpse(at: number): Promise<ClusterPreview | undefined> {
-    return await this.past?.director.glimpse(at);
+  async preview(at: number): Promise<ClusterPreview | undefined> {
+    return await this.past?.director.preview(at);
   }
 
   async stuck(): Promise<StuckObject | undefined> {
@@ -184,7 +184,7 @@ export class LiveDirector implements Director {
     return this.past?.director.replayProgress();
   }
 
-  async figures(): Promise<Readonly<Record<string, number>>> {
+  async stats(): Promise<Readonly<Record<string, number>>> {
     return { now: this.live.world.now, ...this.live.world.engine.stats };
   }
 

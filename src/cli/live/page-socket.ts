@@ -10,7 +10,7 @@ import type { LivePlayback } from './live-playback.ts';
 const maxUnacknowledged = 4;
 
 /** Lessons have their own worlds, so a served world rejects lesson moves. */
-const isRefused = (call: string): boolean => call === 'move' || call === 'beginStepAgain';
+const isRefused = (call: string): boolean => call === 'move' || call === 'restartStep';
 
 /** Serves one page until its socket closes. */
 export function servePage(socket: WebSocket, live: LivePlayback): void {

@@ -6,7 +6,7 @@ import { chunkLoad } from './chunk-failure.ts';
 
 /** These calls can be repeated. The director itself completes the others after a failed load. */
 const repeatable =
-  /^(open|inspect|stuck|complete|refusedIn|files|readFile|schema|diff|glimpse|export)$/;
+  /^(open|inspect|stuck|complete|refusedIn|files|readFile|schema|diff|preview|export)$/;
 
 export function withChunkLoading(
   director: SessionDirector,

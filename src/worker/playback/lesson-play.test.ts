@@ -111,7 +111,7 @@ describe('a lesson in the director', () => {
     await director.act(line('kubectl delete deployment web'));
     await harness.playTo(harness.now + 10_000);
     expect(viewOf(harness).names).toEqual({});
-    await director.beginStepAgain();
+    await director.restartStep();
     await harness.pass(32);
     expect(viewOf(harness)).toEqual(begun);
     expect(harness.playback).toMatchObject({ isPlaying: true, canUndo: false });
@@ -152,7 +152,7 @@ describe('a lesson in the director', () => {
     const { director } = harness;
     await director.open({ world: 'three-nodes', seed: 3 });
     await harness.pass(500);
-    expect((await director.figures())['checkpoints']).toBeGreaterThan(0);
+    expect((await director.stats())['checkpoints']).toBeGreaterThan(0);
     await director.act(line('kubectl create deployment other --image nginx'));
     await harness.playTo(harness.now + 10_000);
     await director.open({ lesson });
@@ -184,7 +184,7 @@ describe('a lesson in the director', () => {
 
     // The file is on a machine that another thread runs.
     await harness.pass(3_000);
-    expect((await director.figures())['shards']).toBe(3);
+    expect((await director.stats())['shards']).toBe(3);
     const names = 'kubectl get pods -l run --field-selector status.phase=Running -o name';
     await director.act(line(`${names} | cut -d/ -f2 | ssh worker-2 tee /tmp/answer`));
     await harness.playTo(harness.now + 5_000);
@@ -195,7 +195,7 @@ describe('a lesson in the director', () => {
     await again.director.open({ lesson: longer, session });
     await again.pass(32);
     expect(viewOf(again)).toEqual(viewOf(harness));
-    await again.director.beginStepAgain();
+    await again.director.restartStep();
     await again.pass(32);
     expect(viewOf(again).goals).toMatchObject([{ isMet: false }]);
     const { inputs } = await again.director.export();
@@ -219,7 +219,7 @@ describe('a lesson in the director', () => {
     const harness = await opened(undefined, 2);
     const { director } = harness;
     await harness.pass(3_000);
-    expect((await director.figures())['shards']).toBe(3);
+    expect((await director.stats())['shards']).toBe(3);
     await director.move({ do: 'answer', prediction: 'how-many', option: 'three' });
     await director.act(line('kubectl scale deployment web --replicas 3'));
     await harness.playTo(harness.now + 20_000);

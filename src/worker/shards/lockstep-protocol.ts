@@ -55,13 +55,13 @@ export interface ShardApi {
   replay(session: ShardSession, until: number): Promise<void>;
   /** Keeps only these machines and serves windows on `port`. Returns the time of its next event. */
   narrow(machines: readonly string[], port: Port): Promise<number>;
-  lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
+  queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
   /** Discards its world. */
   close(): Promise<void>;
 }
 
 /** The director's handle to a shard's worker. Its `narrow` creates and transfers the port. */
-export interface ShardHandle extends Pick<ShardApi, 'replay' | 'lookAt' | 'close'> {
+export interface ShardHandle extends Pick<ShardApi, 'replay' | 'queryMachine' | 'close'> {
   narrow(machines: readonly string[]): Promise<{ readonly port: Port; readonly nextAt: number }>;
   /** Resolves to the error if the worker itself fails. It then responds to nothing. */
   readonly failed: Promise<Error>;

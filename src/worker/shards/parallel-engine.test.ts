@@ -102,7 +102,7 @@ describe('the director with shards', () => {
     await director.open({});
     await director.setPace(5);
     await harness.pass(2_500);
-    expect((await director.figures())['shards']).toBe(3);
+    expect((await director.stats())['shards']).toBe(3);
     await director.act(line('kubectl apply -f nginx-deployment.yaml'));
     await harness.playTo(harness.now + 5_000);
     await director.act(line('cd /var/lib && ls', 'worker-1/1'));
@@ -112,7 +112,7 @@ describe('the director with shards', () => {
     await harness.pass(4_000);
     await director.setPace(5);
     await harness.playTo(harness.now + 10_000);
-    expect((await director.figures())['shards']).toBe(3);
+    expect((await director.stats())['shards']).toBe(3);
     await director.pause();
     await harness.pass(100);
     const offered = await director.complete('worker-1/1', 'cd kube', 7);
@@ -129,12 +129,12 @@ describe('the director with shards', () => {
 
     await director.undo();
     await harness.pass(16);
-    expect((await director.figures())['shards']).toBe(1);
+    expect((await director.stats())['shards']).toBe(1);
     await director.play();
     await harness.pass(1_500);
-    expect((await director.figures())['shards']).toBe(3);
+    expect((await director.stats())['shards']).toBe(3);
     await director.setPace(1_000);
-    expect((await director.figures())['shards']).toBe(1);
+    expect((await director.stats())['shards']).toBe(1);
     expect(harness.crashes).toEqual([]);
   }, 120_000);
 
@@ -144,7 +144,7 @@ describe('the director with shards', () => {
     await director.open({});
     await director.setPace(5);
     await harness.pass(2_500);
-    expect((await director.figures())['shards']).toBe(2);
+    expect((await director.stats())['shards']).toBe(2);
     await director.act(line('', 'worker-1/1'));
     await harness.pass(200);
     await director.act(line(undefined as unknown as string, 'worker-1/1'));
@@ -155,7 +155,7 @@ describe('the director with shards', () => {
     const inputs = session.inputs.filter(({ at }) => at <= lastGood);
     await director.open({ session: { ...session, inputs } });
     await harness.pass(3_000);
-    expect((await director.figures())['shards']).toBe(2);
+    expect((await director.stats())['shards']).toBe(2);
     expect(harness.now).toBeGreaterThan(lastGood);
     expect(harness.crashes).toHaveLength(1);
   }, 60_000);

@@ -154,7 +154,7 @@ export class ParallelEngine implements Engine {
     if (here !== undefined) return runMachineQuery(here, request);
     const site = this.definition.machines.findIndex(({ name }) => name === machine);
     const shard = this.shards[(this.shardOfSite[site] ?? 0) - 1];
-    return this.isClosed ? undefined : shard?.handle.lookAt(machine, request);
+    return this.isClosed ? undefined : shard?.handle.queryMachine(machine, request);
   }
 
   /**

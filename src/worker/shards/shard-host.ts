@@ -49,7 +49,7 @@ export class ShardHost implements ShardApi {
     });
   }
 
-  async lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
+  async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const found = this.world?.machines.get(machine);
     return found === undefined ? undefined : runMachineQuery(found, request);
   }
