@@ -28,7 +28,7 @@ const all = [lessonFile, courseFile, brokenFile];
 const isLesson = (id: string): boolean => all.some((file) => file.test(id));
 /** Returns whether a module lists the lessons with a glob, and so changes when one is added. */
 const isList = (id: string): boolean =>
-  /\/src\/app\/(lessons|catalogue\/(entries|recaps))\.ts$/.test(id);
+  /\/src\/app\/(state\/lessons|catalogue\/(entries|recaps))\.ts$/.test(id);
 
 export function lessons(): Plugin {
   return {

@@ -38,7 +38,7 @@ export const loadSolutions = (id: string): Promise<Solutions> => loadFrom(soluti
 type Loaders<Part> = Readonly<Record<string, () => Promise<Part>>>;
 
 const loaderOf = <Part>(parts: Loaders<Part>, id: string): (() => Promise<Part>) | undefined =>
-  parts[`../../lessons/${id}/lesson.yaml`] ?? parts[`../../lessons/broken/${id}.yaml`];
+  parts[`../../../lessons/${id}/lesson.yaml`] ?? parts[`../../../lessons/broken/${id}.yaml`];
 
 async function loadFrom<Part>(parts: Loaders<Part>, id: string): Promise<Part> {
   const load = loaderOf(parts, id);
