@@ -28,7 +28,7 @@ it('`lesson new` creates a folder, and rejects an existing or invalid id', () =>
   createLesson(folder, 'feed-the-cat');
   expect(printed()).toContain('npx kubarium lesson check feed-the-cat --watch');
   expect(() => createLesson(folder, 'feed-the-cat')).toThrow('feed-the-cat already');
-  expect(() => createLesson(folder, '../cat')).toThrow('a lesson needs an id of small letters');
+  expect(() => createLesson(folder, '../cat')).toThrow('id must consist of lowercase letters');
 });
 
 it('par is computed by playing the solutions', () => {
@@ -41,7 +41,7 @@ it('sync reports outdated Chinese text until it is accepted', () => {
   writeFileSync(english, readFileSync(english, 'utf8').replace('The old ones stay', 'No one goes'));
   expect(syncLesson(folder, 'feed-the-cat', false)).toBe(false);
   expect(printed()).toMatch(
-    /zh-CN.md:\d+: "one-more\/goal old-ones-stay" was written .*\n.*No one goes/,
+    /zh-CN.md:\d+: "one-more\/goal old-ones-stay" was translated .*\n.*No one goes/,
   );
   expect(syncLesson(folder, 'feed-the-cat', true)).toBe(true);
   expect(syncLesson(folder, 'feed-the-cat', false)).toBe(true);

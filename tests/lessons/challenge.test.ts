@@ -25,16 +25,16 @@ it("the manual's example challenge is valid and includes its manifests", () => {
 
 it.each([
   ['{asks: web}', '{ask: web}', '"visitor" needs asks'],
-  ['visited: {from', 'visitd: {from', 'shared.yaml has no goal "visitd" (is it "visited"?)'],
-  ['misses: [visited]', 'misses: [visit]', 'there is no goal "visit"'],
+  ['visited: {from', 'visitd: {from', 'shared.yaml has no goal "visitd" (did you mean "visited"?)'],
+  ['misses: [visited]', 'misses: [visit]', 'unknown goal "visit"'],
   ['en: There is one Service, ', '', 'needs "en"'],
-  ['restarted:', 'restored:', '"restored" needs when, en and zh: why it does not help'],
+  ['restarted:', 'restored:', '"restored" needs when, en and zh to explain why it does not help'],
   ["    when: 'size(services) > size(start.services)'", '   ', 'needs "when"'],
   ['run:  ', 'run: [{do: power-off}]\nrun2:', 'power-off'],
   [
     '  - kubectl expose',
     '  - {do: power-off, machine: worker-1}\n  - kubectl expose',
-    'nobody knows how long the command before it takes',
+    'the previous command may still be running',
   ],
 ])('replacing %j with %j is reported as an error', (old, by, cause) => {
   expect(example).toContain(old);

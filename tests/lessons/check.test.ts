@@ -28,80 +28,85 @@ it('reports no problems in a valid lesson', { timeout: 600_000 }, () => {
 
 const free = "'pods.filter(p, size(p.metadata.ownerReferences) > 0)'";
 const invalidEdits: readonly (readonly [string, string, string, string])[] = [
-  ['lesson.yaml', 'nodes-1', 'two-nodes', 'there is no world "two-nodes"'],
+  ['lesson.yaml', 'nodes-1', 'two-nodes', 'unknown world "two-nodes"'],
   [
     'lesson.yaml',
     'nodes-1',
     'nodes-1, version: 1.32.0',
-    'there is no world "nodes-1@1.32.0": there are nodes-1@1.33.0, nodes-1@1.33.1',
+    'unknown world "nodes-1@1.32.0"; available: nodes-1@1.33.0, nodes-1@1.33.1',
   ],
   [
     'lesson.yaml',
     "two: 'size(pods) == 2'",
     "two: 'size(pod) == 2'",
-    'there is no "pod" (is it "po',
+    'unknown variable "pod" (did you mean "po',
   ],
   ['lesson.yaml', "two: 'size(pods) == 2'", "two: 'size(pods) == '", 'Syntax error: '],
-  ['lesson.yaml', "two: 'size(pods) == 2'", "two: 'size(pods)'", 'this is no test: it gives a int'],
+  [
+    'lesson.yaml',
+    "two: 'size(pods) == 2'",
+    "two: 'size(pods)'",
+    'this expression must return true or false, but its type is int',
+  ],
   [
     'lesson.yaml',
     "always: 'deploy",
     "always: 'size(typed) > 0 || deploy",
-    'there is no "typed" here: a',
+    '"typed" is not available here: only hints',
   ],
   [
     'lesson.yaml',
     "until: 'deploy",
     "until: 'start.deploy",
-    'there is no "start" here: no step has',
+    '"start" is not available here: no step has',
   ],
   [
     'lesson.yaml',
     free,
     "'walker'",
-    'there is no "walker" here: names are found from top to bottom',
+    '"walker" is not available here: a name can only use the names above it',
   ],
   [
     'lesson.yaml',
     "when: 'size(pods)",
     'when: \'machines["worker-7"].isOn || size(pods)',
-    'there is no machine "worker-7" (is it "worker-1"?)',
+    'unknown machine "worker-7" (did you mean "worker-1"?)',
   ],
   [
     'lesson.yaml',
     "when: 'size(pods)",
     'when: \'machines["worker-1"].atBoot.hasSwop || size(pods)',
-    'there is no field "hasSwop" at this place (is it "hasSwap"?)',
+    'unknown field "hasSwop" (did you mean "hasSwap"?)',
   ],
   [
     'lesson.yaml',
     's.metadata.uid == p',
     's.metadata.uuid == p',
-    'there is no field "uuid" at this place (is it "uid"?)',
+    'unknown field "uuid" (did you mean "uid"?)',
   ],
   [
     'lesson.yaml',
     'kind: Deployment',
     'kind: Deploymnet',
-    'there is no kind "Deploymnet" (is it "Deployment"?)',
+    'unknown kind "Deploymnet" (did you mean "Deployment"?)',
   ],
   [
     'lesson.yaml',
     'readyReplicas: 2',
     'readyReplica: 2',
-    'Deployment.status has no field "readyReplica" (is it "readyReplicas"?)',
+    'Deployment.status has no field "readyReplica" (did you mean "readyReplicas"?)',
   ],
   [
     'zh-CN.md',
     '## step let-it-go\n\n两个',
     '## step let-it-go\n\n```\nls\n```\n\n两个',
-    'the commands are not those of en.md',
+    'the commands differ from en.md',
   ],
   [
     'en.md',
     '## step let-it-go\n\nTwo',
     `## step let-it-go\n\n${'word '.repeat(100)}Two`,
-    '140 words before the first thing to do: 120 are the most',
+    '140 words before the first action; the limit is 120',
   ],
   [
     'zh-CN.md',
@@ -131,7 +136,7 @@ describe('before playing, the checker reports', () => {
       .replace(/ {2}removed-everything:\n.*\n/, '');
     expect(formatProblems(checkLesson(withFile('lesson.yaml', few), sample).problems)).toEqual([
       'lesson.yaml:35: a lesson needs 2 solutions, this one has 1',
-      'lesson.yaml:39: a lesson needs 3 wrong ways, this one has 2',
+      'lesson.yaml:39: a lesson needs 3 rejects, this one has 2',
     ]);
   });
 });
@@ -178,14 +183,14 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
       ["'kubectl delete deploy shop', 'kubectl delete pod --all'", "'kubectl delete pod {walker}'"],
     ]);
     expect(messages).toEqual([
-      'lesson.yaml:26: hint "wrong-labels" comes by itself in solution "by-label"',
-      'lesson.yaml:14: two options of "how-many" come true: "two" and "three"',
-      'lesson.yaml:26: hint "wrong-labels" comes by itself in solution "by-patch"',
-      'lesson.yaml:41: solution "by-patch" does not solve "take-it-back": not met: nobody-alone; printed last: Pod',
+      'lesson.yaml:26: hint "wrong-labels" is triggered by solution "by-label"',
+      'lesson.yaml:14: two options of "how-many" become true: "two" and "three"',
+      'lesson.yaml:26: hint "wrong-labels" is triggered by solution "by-patch"',
+      'lesson.yaml:41: solution "by-patch" does not solve "take-it-back": not met: nobody-alone; last output: Pod',
       expect.stringMatching(
-        /^lesson.yaml:44: the wrong way "deleted-it" misses it-runs-alone, not two-again; printed last: pod "shop-\w+-\w+" deleted$/,
+        /^lesson.yaml:44: reject "deleted-it" fails it-runs-alone, not two-again; last output: pod "shop-\w+-\w+" deleted$/,
       ),
-      'lesson.yaml:48: the wrong way "removed-everything" solves step "take-it-back"',
+      'lesson.yaml:48: reject "removed-everything" solves step "take-it-back"',
     ]);
   });
 
@@ -199,9 +204,9 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
       { solutions: ['by-label'] },
     );
     expect(messages).toEqual([
-      'lesson.yaml:44: nothing is called {walker} at this moment',
-      'lesson.yaml:46: this does not come to its end: write `# ^C after 10s` behind it',
-      'lesson.yaml:48: the wrong way "removed-everything" does not get hint "all-gone"',
+      'lesson.yaml:44: {walker} matches no object at this point',
+      'lesson.yaml:46: this command does not exit: add `# ^C after 10s` after it',
+      'lesson.yaml:48: reject "removed-everything" does not trigger hint "all-gone"',
     ]);
   });
 
@@ -234,7 +239,7 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
       { rejects: [] },
     );
     expect(messages).toEqual([
-      'lesson.yaml:14: of "how-many" "three" comes true in "by-patch", "two" in the first solution',
+      'lesson.yaml:14: the outcome of "how-many" is "three" in "by-patch", but "two" in the first solution',
     ]);
   });
 
@@ -243,12 +248,12 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
     [
       'a setup that does not end',
       [['readyReplicas == 2', 'readyReplicas == 3']],
-      '7: this does not become true in 15 minutes; printed last: deployment.apps/shop created',
+      '7: this condition does not become true within 15 minutes; last output: deployment.apps/shop created',
     ],
     [
       'a step that is solved already',
       [["cel: 'pods.exists", "cel: 'size(pods) == 2 || pods.exists"]],
-      '12: step "let-it-go" is solved when it begins',
+      '12: step "let-it-go" is already solved when it starts',
     ],
     [
       'a step that is solved by waiting',
@@ -261,12 +266,12 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
     [
       'a prediction with no true option',
       [["three: 'size(pods) == 3'", "three: 'size(pods) == 4'"]],
-      '14: no option of "how-many" comes true in solution "by-label"',
+      '14: no option of "how-many" becomes true in solution "by-label"',
     ],
     [
       'a prediction that closes before the learner can guess',
       [["done: 'size(pods", "done: 'size(pods) == 2 || size(pods"]],
-      '15: this is true before anything is done: nobody could guess any more',
+      '15: this is already true when the step starts, so the learner cannot make a prediction',
     ],
     [
       'a prediction that never closes',

@@ -114,8 +114,8 @@ it(
       ['zh-CN.md', 'hint one-number', 'hint never'],
     ]);
     expect(formatFindings(checkLesson(read, id).problems)).toEqual([
-      expect.stringMatching(/^G4 lesson.yaml: step "one-more" is solved .* --replicas=4`/),
-      expect.stringMatching(/^G9 lesson.yaml: no wrong way gets hint "never"/),
+      expect.stringMatching(/^G4 lesson.yaml: step "one-more" also accepts .* --replicas=4`/),
+      expect.stringMatching(/^G9 lesson.yaml: no reject triggers hint "never"/),
     ]);
   },
 );
@@ -179,7 +179,7 @@ describe('without playing', () => {
     const { lock } = compareLanguages(lesson(), id);
     const newer = lesson([['en.md', 'They stay', 'They do stay']], lock);
     expect(formatFindings(checkLesson(newer, id).problems)).toEqual([
-      `G7 zh-CN.md: "one-more/predict what-becomes-of-the-old" was written for another English text: npx kubarium lesson sync ${id}`,
+      `G7 zh-CN.md: "one-more/predict what-becomes-of-the-old" was translated from an older English text: run npx kubarium lesson sync ${id}`,
     ]);
     const both = lesson(
       [
@@ -206,14 +206,14 @@ describe('without playing', () => {
     const attempts = new Map(mutants.map(({ attempt: way }) => [attemptKey(way), unsolved]));
     const found = runGates(source, { attempts });
     expect(formatFindings(found)).toContainEqual(
-      expect.stringMatching(/^G8 en.md: step "one-more" is not solved without "3", and the text/),
+      expect.stringMatching(/^G8 en.md: step "one-more" requires "3", but the text/),
     );
     expect(formatFindings(found).filter((line) => line.includes('zh-CN'))).toEqual([]);
   });
 
   it('G9 reports a goal that no wrong attempt misses', () => {
     expect(formatFindings(runGates(sourceOf(lesson()), {}))).toContainEqual(
-      expect.stringMatching(/^G9 lesson.yaml: no wrong way misses goal "old-ones-stay"/),
+      expect.stringMatching(/^G9 lesson.yaml: no reject fails goal "old-ones-stay"/),
     );
   });
 
@@ -234,7 +234,7 @@ describe('without playing', () => {
       'solutions/with-a-command/2',
     ]);
     expect(formatFindings(found)).toEqual([
-      'G10 lesson.yaml: solution "with-the-file, seed + 3" was played twice, and its histories differ',
+      'G10 lesson.yaml: solution "with-the-file, seed + 3" is not deterministic: two runs gave different histories',
       'G10 lesson.yaml: solution "with-a-command, seed + 2" does not solve "one-more": not met: three-ready',
     ]);
   });
@@ -243,7 +243,9 @@ describe('without playing', () => {
     const source = sourceOf(lesson([['en.md', 'keeps two Pods', 'keeps `{one}`']]));
     const solutions = new Map([['with-a-command', new Map([['one-more begun', unsolved]])]]);
     const found = runGates(source, { solutions });
-    expect(formatFindings(found)).toEqual(['G11 en.md: nothing is called {one} when this is read']);
+    expect(formatFindings(found)).toEqual([
+      'G11 en.md: {one} matches no object when this text is shown',
+    ]);
   });
 
   it('G12 reports Chinese text with English punctuation and spacing', () => {
@@ -254,8 +256,8 @@ describe('without playing', () => {
   });
 
   it.each([
-    [[['lesson.yaml', 'minutes: 3', 'minutes: 1']], 'it takes at least 2 minutes, not 1'],
-    [[['en.md', 'You did not create', 'Read on. '.repeat(1600)]], 'minutes: 15 are the most'],
+    [[['lesson.yaml', 'minutes: 3', 'minutes: 1']], 'the lesson takes at least 2 minutes, not 1'],
+    [[['en.md', 'You did not create', 'Read on. '.repeat(1600)]], 'minutes; the limit is 15'],
   ] as const)('G12 reports a lesson that takes too long (case %#)', (changes, cause) => {
     const results = new Map([
       ['one-more read', unsolved],
@@ -275,7 +277,7 @@ describe('without playing', () => {
     findings.report('G4', place, 'solved', 'one-more/one-more');
     findings.checkWaivers();
     expect(formatFindings(findings.all)).toEqual([
-      ' lesson.yaml: there is nothing to waive for "G9 hint x": take it out',
+      ' lesson.yaml: the waiver "G9 hint x" is unused: remove it',
     ]);
   });
 });

@@ -37,11 +37,13 @@ it("lists each learner's solved steps, and reports those that a replay does not 
   try {
     expect(await printResults(files, 'lessons', false)).toBe(0);
     expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +2 of 4 +2026-03-01 09:30 /m);
-    expect(printed).toContain(`the same history as ${files[0]}`);
+    expect(printed).toContain(`same history as ${files[0]}`);
     printed = '';
     expect(await printResults(files.slice(0, 1), 'lessons', true)).toBe(1);
     expect(printed).toContain(' 1 of 4 ');
-    expect(errorLog).toHaveBeenCalledWith(`${files[0]} does not reach kill-the-program`);
+    expect(errorLog).toHaveBeenCalledWith(
+      `${files[0]} claims steps that its replay does not solve: kill-the-program`,
+    );
   } finally {
     out.mockRestore();
     errorLog.mockRestore();

@@ -30,13 +30,23 @@ it('a course is invalid if a lesson comes before its prerequisite', () => {
 });
 
 it.each([
-  ['one-too-many', '[a-pod-drifts-away]', '[nowhere]', 'there is no other lesson "nowhere"'],
-  ['one-too-many', 'CKA: [workloads', 'CKA: [workload', '(is it "workloads-and-scheduling"?)'],
-  ['one-too-many', 'kubectl edit pod', 'kubectl scale', 'does not take `kubectl scale`'],
+  ['one-too-many', '[a-pod-drifts-away]', '[nowhere]', '"nowhere" is not the id of another lesson'],
+  [
+    'one-too-many',
+    'CKA: [workloads',
+    'CKA: [workload',
+    '(did you mean "workloads-and-scheduling"?)',
+  ],
+  ['one-too-many', 'kubectl edit pod', 'kubectl scale', 'does not allow `kubectl scale`'],
   ['one-too-many', 'kubectl edit pod', 'kubectl edt', 'unknown command "edt"'],
   ['one-too-many', 'depth: pods', 'depth: 2', 'depth must be'],
-  ['one-goes-one-comes', "where, when: '", "where, when: 'false && ", 'this cue never comes'],
-  ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox has no "solutions"'],
+  [
+    'one-goes-one-comes',
+    "where, when: '",
+    "where, when: 'false && ",
+    'this cue is never triggered',
+  ],
+  ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox cannot have "solutions"'],
   ['a-small-shop', '--tail', '--tale', 'unknown flag: --tale'],
 ])('in %s, replacing %j with %j is reported', (id, old, by, cause) => {
   const options = { seeds: 0, hasMutants: false };

@@ -40,7 +40,7 @@ export function checkLesson(
   if (read(file) !== undefined && read(`broken/${id}.yaml`) !== undefined) {
     problems.add(
       { file, line: 1 },
-      `a broken cluster is called "${id}", too: this lesson would hide it`,
+      `a challenge already has the id "${id}": this lesson would hide it`,
     );
   }
   const fewest = minimums[source.lesson.kind ?? 'lesson'];
@@ -57,7 +57,7 @@ export function checkLesson(
     problems.report(
       'G5',
       place,
-      `a lesson needs ${fewest.rejects} wrong ways, this one has ${rejects}`,
+      `a lesson needs ${fewest.rejects} rejects, this one has ${rejects}`,
     );
   }
   checkWords(source, problems);

@@ -25,7 +25,7 @@ export const clicksIn = (blocks: readonly Block[], place: SourceLocation): Click
 /** Clicks a button. Returns an error message if it does not work. */
 export function clickButton(learner: Learner, { type, words, place }: Click): string | undefined {
   const missing = learner.missingNameIn(words);
-  if (missing !== undefined) return `nothing is called {${missing}} at this moment`;
+  if (missing !== undefined) return `{${missing}} matches no object at this point`;
   if (type !== 'command') {
     learner.do(type === 'fault' ? { place, fault: words } : { place, visit: words });
     return undefined;

@@ -21,14 +21,14 @@ import { FieldChecker } from './fields.ts';
 import { partProblem } from './partial-objects.ts';
 
 /** Variables that are available only in some contexts, with the reason. */
-const start = ['start', 'no step has begun yet'] as const;
-const now = ['now', 'no step has begun yet'] as const;
+const start = ['start', 'no step has started yet'] as const;
+const now = ['now', 'no step has started yet'] as const;
 const typed = [
   'typed',
-  'a lesson judges what the cluster is, only hints see what was typed',
+  'only hints can read the typed commands; check the cluster state instead',
 ] as const;
-const requests = ['requests', 'no step has begun yet'] as const;
-const answer = ['answer', 'only a goal of that name has one'] as const;
+const requests = ['requests', 'no step has started yet'] as const;
+const answer = ['answer', 'only a goal with an answer field can use it'] as const;
 
 export function checkExpressions(source: LessonSource, problems: Problems): void {
   const { lesson, places } = source;
@@ -41,12 +41,12 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
     if (LessonScope.isReserved(name)) {
       problems.add(
         at(`names/${name}`),
-        `"${name}" is taken: expressions have such a variable already`,
+        `"${name}" is reserved: it is a built-in variable of expressions`,
       );
     }
     const later = names
       .slice(i)
-      .map((other) => [other, 'names are found from top to bottom'] as const);
+      .map((other) => [other, 'a name can only use the names above it'] as const);
     scope.check(at(`names/${name}`), lesson.names[name] ?? '', [...beforeSteps, ...later], false);
   }
   const setups = lesson.steps.map(({ id, setup }) => [`${id}/`, setup] as const);
@@ -97,8 +97,8 @@ function machinesOf({ lesson, places }: LessonSource, problems: Problems): reado
   if (world !== undefined) return world.machines.map((machine) => machine.name);
   const names = suggestWorldNames(name);
   const typo = name.includes('@') ? '' : suggestName(name, names);
-  const known = typo || `: there are ${names.join(', ')}`;
-  problems.add(places.get('world') as SourceLocation, `there is no world "${name}"${known}`);
+  const known = typo || `; available: ${names.join(', ')}`;
+  problems.add(places.get('world') as SourceLocation, `unknown world "${name}"${known}`);
   return [];
 }
 
@@ -148,10 +148,11 @@ class ExpressionChecker {
     if (missing !== undefined) problems.add(place, missing);
     const { type, variables } = scope.compile(expression);
     if (isTest && type !== 'bool' && type !== 'dyn') {
-      problems.add(place, `this is no test: it gives a ${type}, not true or false`);
+      problems.add(place, `this expression must return true or false, but its type is ${type}`);
     }
     for (const [name, reason] of lacks) {
-      if (variables.includes(name)) problems.add(place, `there is no "${name}" here: ${reason}`);
+      if (variables.includes(name))
+        problems.add(place, `"${name}" is not available here: ${reason}`);
     }
     for (const [, machine = ''] of expression.matchAll(/\bmachines\["([^"]*)"\]/g)) {
       this.checkMachine(place, machine);
@@ -161,10 +162,7 @@ class ExpressionChecker {
 
   checkMachine(place: SourceLocation, machine: string): void {
     if (this.machines.length === 0 || this.machines.includes(machine)) return;
-    this.problems.add(
-      place,
-      `there is no machine "${machine}"${suggestName(machine, this.machines)}`,
-    );
+    this.problems.add(place, `unknown machine "${machine}"${suggestName(machine, this.machines)}`);
   }
 
   /** Only the files and custom kinds that an expression names are watched. */
@@ -190,6 +188,6 @@ class ExpressionChecker {
     const [line = ''] = problem.replace(/^ERROR: <input>:\d+:\d+: /, '').split('\n');
     const unknown = /^undeclared reference to '(\w+)'/.exec(line)?.[1];
     if (unknown === undefined) return line;
-    return `there is no "${unknown}"${suggestName(unknown, this.variables)}`;
+    return `unknown variable "${unknown}"${suggestName(unknown, this.variables)}`;
   }
 }

@@ -46,7 +46,7 @@ export class FieldChecker {
     const { problem = '' } = this.scope.compile(expression);
     const field = /undefined field '(.*)'/.exec(problem)?.[1];
     if (field === undefined) return undefined;
-    return `there is no field "${field}" at this place${suggestName(field, this.known)}`;
+    return `unknown field "${field}"${suggestName(field, this.known)}`;
   }
 }
 

@@ -55,7 +55,7 @@ export class Findings extends Problems {
   checkWaivers(): void {
     for (const [waiver, { place }] of Object.entries(this.waivers)) {
       if (this.waived.has(waiver)) continue;
-      this.add(place, `there is nothing to waive for "${waiver}": take it out`);
+      this.add(place, `the waiver "${waiver}" is unused: remove it`);
     }
   }
 

@@ -134,7 +134,7 @@ export class Learner {
     const isPrepared = this.until(() => this.evaluator.isPrepared, stepSetupLimit);
     this.checkpoint(
       stepSetupCheckpoint(step),
-      isPrepared ? undefined : 'this does not become true in 10 minutes',
+      isPrepared ? undefined : 'this condition does not become true within 10 minutes',
     );
   }
 
@@ -164,12 +164,12 @@ export class Learner {
     for (const [number, action] of actions.entries()) {
       const missing = this.missingNameIn(actionText(action));
       if (missing !== undefined) {
-        this.stuck = { action: number, cause: `nothing is called {${missing}} at this moment` };
+        this.stuck = { action: number, cause: `{${missing}} matches no object at this point` };
         return false;
       }
       this.do(action);
       if (this.printed.endsWith(stillRunning)) {
-        const cause = 'this does not come to its end: write `# ^C after 10s` behind it';
+        const cause = 'this command does not exit: add `# ^C after 10s` after it';
         this.stuck = { action: number, cause };
         return false;
       }

@@ -58,7 +58,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
       for (const [number, action] of actions.entries()) {
         if ('tell' in action && typeof action.answer === 'string') {
           const answer = /^\d+$/.test(action.answer) ? `${Number(action.answer) + 1}` : 'nothing';
-          const what = `with "${answer}" for an answer`;
+          const what = `with the answer "${answer}"`;
           const changed = actions.with(number, { ...action, answer });
           add(step, changed, action.place, { id: 'wrong-answer', what });
         }

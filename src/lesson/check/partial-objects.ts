@@ -12,7 +12,7 @@ export function partProblem(part: PartialObject): string | undefined {
     const [group, version] =
       typeof part['apiVersion'] === 'string' ? part['apiVersion'].split('/') : [];
     if (version !== undefined && kinds.every((each) => each.group !== group)) return undefined;
-    return `there is no kind "${part.kind}"${
+    return `unknown kind "${part.kind}"${
       suggestName(
         part.kind,
         kinds.map((each) => each.kind),

@@ -45,7 +45,7 @@ export function checkWords(source: LessonSource, findings: Findings): void {
     findings.report(
       'G12',
       place,
-      `${count} ${unit} before the first thing to do: ${maxTextBeforeAction[language]} are the most`,
+      `${count} ${unit} before the first action; the limit is ${maxTextBeforeAction[language]}`,
     );
   }
 }
@@ -62,7 +62,7 @@ function compare(
   findings.report(
     'G7',
     place,
-    `the commands are not those of en.md: there ${shown(en)}, here ${shown(zh)}`,
+    `the commands differ from en.md: expected ${shown(en)}, found ${shown(zh)}`,
   );
 }
 

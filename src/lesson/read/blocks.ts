@@ -30,7 +30,7 @@ export function readBlocks(lines: readonly Line[], problems: Problems, hasButton
       endParagraph();
       const length = lines.slice(at + 1).findIndex(({ text }) => fence.test(text));
       const inside = lines.slice(at + 1, length < 0 ? undefined : at + 1 + length);
-      if (length < 0) problems.add(line.place, 'this ``` has no end');
+      if (length < 0) problems.add(line.place, 'this ``` block is not closed');
       const listed = listingLanguage(language, hasButtons);
       if (listed === undefined) blocks.push(...readButtons(line, language, inside, problems));
       else blocks.push({ listing: readListing(line, inside, problems), language: listed });
@@ -49,7 +49,8 @@ function readText(lines: readonly Line[], problems: Problems): Block[] {
   for (const { text, place } of lines) {
     if (!listItem.test(text)) (items.at(-1) ?? paragraph).push({ text, place });
     else {
-      if (items.length > 0 && /^\s{2}/.test(text)) problems.add(place, 'a list has one level only');
+      if (items.length > 0 && /^\s{2}/.test(text))
+        problems.add(place, 'nested lists are not supported');
       items.push([{ text: text.replace(listItem, ''), place }]);
     }
   }
@@ -74,7 +75,7 @@ function listingLanguage(
 function readListing(start: Line, inside: readonly Line[], problems: Problems): string {
   for (const { text, place } of inside) {
     const [name] = namesIn(text);
-    if (name !== undefined) problems.add(place, `{${name}} is not filled in inside a listing`);
+    if (name !== undefined) problems.add(place, `{${name}} is not substituted inside a listing`);
   }
   const listing = inside.map(({ text }) => text.trimEnd()).join('\n');
   if (listing.trim() === '') problems.add(start.place, 'this block is empty');
@@ -87,7 +88,7 @@ export function readParagraph(lines: readonly Line[], problems: Problems): Span[
   if (first === undefined) return [];
   const item = lines.find(({ text }) => listItem.test(text));
   if (item !== undefined) {
-    problems.add(item.place, 'a list cannot stand here: write a sentence');
+    problems.add(item.place, 'a list is not allowed here: write a sentence');
   }
   return readSpans(joinLines(lines.map(({ text }) => text)), (cause) =>
     problems.add(first.place, cause),
@@ -107,7 +108,7 @@ function readButtons(
   if (!isFault && language !== 'visit' && !shellLanguages.has(language)) {
     problems.add(
       start.place,
-      `there are no "${language}" blocks: there are sh (or no language), fault, visit, yaml and text`,
+      `unknown block language "${language}"; available: sh (or no language), fault, visit, yaml and text`,
     );
     return [];
   }

@@ -34,7 +34,7 @@ export class SharedTemplates {
     const found = this.parts[what].get(name);
     if (found === undefined) {
       const known = [...this.parts[what].keys()];
-      const hint = suggestName(name, known) || `: there are ${known.join(', ')}`;
+      const hint = suggestName(name, known) || `; available: ${known.join(', ')}`;
       part.report(`${file} has no ${what.slice(0, -1)} "${name}"${hint}`);
       return { name, value: {} };
     }
@@ -47,7 +47,7 @@ export class SharedTemplates {
     const needed = [...used].filter((key) => !values.has(key));
     const surplus = [...values.keys()].filter((key) => !used.has(key));
     if (needed.length > 0) part.report(`"${name}" needs ${needed.join(' and ')}`);
-    if (surplus.length > 0) part.report(`"${name}" has no ${surplus.join(' and no ')}`);
+    if (surplus.length > 0) part.report(`"${name}" does not accept ${surplus.join(' or ')}`);
     return { name, value };
   }
 }

@@ -34,13 +34,13 @@ export function readWrongRepair(
   const own = part.isList() ? undefined : part.fields(['run'], ['misses', 'when', 'en', 'zh']);
   const misses = own?.misses?.items().map((goal) => goal.id()) ?? goals;
   const unknown = misses.find((goal) => !goals.includes(goal));
-  if (unknown !== undefined) own?.misses?.report(`there is no goal "${unknown}"`);
+  if (unknown !== undefined) own?.misses?.report(`unknown goal "${unknown}"`);
   const inline = own?.when ?? own?.en ?? own?.zh;
   const shared = inline === undefined ? advice.get(name) : undefined;
   if (inline === undefined && shared === undefined) {
     const known = [...advice.keys()].join(', ');
     part.report(
-      `"${name}" needs when, en and zh: why it does not help; shared.yaml has that for ${known}`,
+      `"${name}" needs when, en and zh to explain why it does not help; shared.yaml defines them for ${known}`,
     );
   }
   const why =

@@ -70,7 +70,8 @@ class ChallengeParser {
     at('end', fields.mended);
     const goals = fields.goals.items().map((part) => this.goal(part));
     const hints = fields.hints.items();
-    if (hints.length !== hintIds.length) fields.hints.report(`it needs ${hintIds.length} hints`);
+    if (hints.length !== hintIds.length)
+      fields.hints.report(`a challenge needs ${hintIds.length} hints`);
     const said = hints.map((part, i) => {
       at(`${step}/hint/${hintIds[i] ?? i}`, part);
       return this.hint(part);
@@ -179,7 +180,7 @@ class ChallengeParser {
     const { en, zh, ...condition } = value as Record<string, unknown>;
     const goal = readGoal(part.withData({ id: name, ...condition }));
     const key = `${step}/goal/${goal.id}`;
-    if (this.places.has(key)) part.report(`there is a goal "${goal.id}" already`);
+    if (this.places.has(key)) part.report(`duplicate goal "${goal.id}"`);
     this.places.set(key, part.place);
     const said = part.withData({ en, zh }).fields(languages);
     return { goal, said: { en: this.spans(said.en), zh: this.spans(said.zh) } };

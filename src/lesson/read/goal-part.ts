@@ -45,10 +45,12 @@ export function readGoal(part: YamlPart): Goal {
   const value = fields[name];
   const { until, holdFor, needs } = fields;
   if (until !== undefined && !acceptsUntil.includes(name)) {
-    until.report(`until ends what must hold ${acceptsUntil.join(' or ')}: this goal has ${name}`);
+    until.report(`until can only be used with ${acceptsUntil.join(' or ')}: this goal has ${name}`);
   }
   if (holdFor !== undefined && !acceptsHoldFor.includes(name)) {
-    holdFor.report(`holdFor stands beside ${acceptsHoldFor.join(', ')}: this goal has ${name}`);
+    holdFor.report(
+      `holdFor can only be used with ${acceptsHoldFor.join(', ')}: this goal has ${name}`,
+    );
   }
   return {
     id,
@@ -114,7 +116,7 @@ function readComparison(part: YamlPart): Comparison {
     /^(>=|<=|==|>|<)?\s*(\d+(?:\.\d+)?)\s*(%)?$/.exec(text) ?? [];
   const than = Number(number) / (percent === undefined ? 1 : 100);
   if (number === '' || than > 1) {
-    part.report(`"${text}" is no share of requests: write ">=0.99"`);
+    part.report(`"${text}" is not a valid fraction of requests: write ">=0.99"`);
   }
   return { is: is as Comparison['is'], than };
 }
@@ -132,7 +134,9 @@ function readCommandRule(part: YamlPart): CommandRule {
     max === undefined &&
     rule.used.length + rule.notUsed.length + (rule.only?.length ?? 0) === 0
   ) {
-    part.report('history needs commands under used, notUsed or only, or max: their number');
+    part.report(
+      'history needs a list of commands (used, notUsed or only) or a maximum count (max)',
+    );
   }
   return rule;
 }
@@ -144,7 +148,7 @@ function readAnswerRule(part: YamlPart): AnswerRule {
   const { type, cel } = part.fields(['type', 'cel']);
   const given = type.text();
   if (given !== '' && !answers.includes(given)) {
-    type.report(`there is no answer of type "${given}": there are ${answers.join(', ')}`);
+    type.report(`unknown answer type "${given}"; available: ${answers.join(', ')}`);
   }
   return { type: given as AnswerRule['type'], cel: cel.text() };
 }

@@ -40,7 +40,7 @@ export function readLessonFile(
   for (const key of tasks) {
     // Only the presenter plays a demo, so it needs no rejects.
     const isNeeded = key !== 'rejects' || kind !== 'demo';
-    if (kind === 'sandbox') fields[key]?.report(`a sandbox has no "${key}"`);
+    if (kind === 'sandbox') fields[key]?.report(`a sandbox cannot have "${key}"`);
     else if (isNeeded && fields[key] === undefined) whole.report(`the file needs "${key}"`);
   }
   const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
@@ -82,8 +82,7 @@ const kinds: readonly string[] = ['lesson', 'challenge', 'demo', 'sandbox'] sati
 
 function readKind(part: YamlPart): LessonKind {
   const kind = part.text();
-  if (!kinds.includes(kind))
-    part.report(`there is no kind "${kind}": there are ${kinds.join(', ')}`);
+  if (!kinds.includes(kind)) part.report(`unknown kind "${kind}"; available: ${kinds.join(', ')}`);
   return kind as LessonKind;
 }
 
@@ -98,7 +97,7 @@ export function readNames(part: YamlPart, places: SourceLocations): Lesson['name
   const names = part.entries().map(([name, expression]) => {
     places.set(`names/${name}`, expression.place);
     if (!/^[a-z][A-Za-z0-9]*$/.test(name)) {
-      expression.report(`"${name}" is no name: write letters and digits (likeThis)`);
+      expression.report(`"${name}" is not a valid name: use letters and digits (likeThis)`);
     }
     return [name, expression.text()] as const;
   });

@@ -28,7 +28,7 @@ export function readOptions(lines: readonly Line[], problems: Problems): Questio
     } else question.push(line);
   }
   const options = found.map(({ id, line, text, feedback }) => {
-    if (text === '') problems.add(line.place, `option "${id}" says nothing`);
+    if (text === '') problems.add(line.place, `option "${id}" has no text`);
     const spans = readParagraph([{ text, place: line.place }], problems);
     const [first] = feedback;
     if (first === undefined) return { id, line, spans };

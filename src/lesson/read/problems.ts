@@ -28,11 +28,11 @@ export class Problems {
   }
 }
 
-/** Formats a problem as compilers do: `a-pod-drifts-away/en.md:12: there is no goal "x"`. */
+/** Formats a problem as compilers do: `a-pod-drifts-away/en.md:12: unknown goal "x"`. */
 export const formatProblem = ({ file, line, cause }: Problem, folder = ''): string =>
   `${folder}${file}:${line}: ${cause}`;
 
-/** Returns a suggestion for a mistyped name, ` (is it "web"?)`, or an empty string. */
+/** Returns a suggestion for a mistyped name, ` (did you mean "web"?)`, or an empty string. */
 export function suggestName(name: string, known: Iterable<string>): string {
   let best = '';
   let least = Math.max(1, Math.floor(name.length / 3)) + 1;
@@ -40,5 +40,5 @@ export function suggestName(name: string, known: Iterable<string>): string {
     const distance = editDistance(name, other);
     if (distance < least) [best, least] = [other, distance];
   }
-  return best === '' ? '' : ` (is it "${best}"?)`;
+  return best === '' ? '' : ` (did you mean "${best}"?)`;
 }

@@ -61,11 +61,11 @@ export function readRejects(part: YamlPart, readBeside: ReadBeside): Proofs['rej
 function readReject(part: YamlPart, readBeside: ReadBeside): Reject {
   const [[step, wrong] = ['', part], ...more] = part.entries();
   if (step === '' || more.length > 0) {
-    part.report(`${part.name} needs one step with what is done wrongly in it`);
+    part.report(`${part.name} needs exactly one step, with the wrong attempt`);
   }
   const { run, fails, hint } = wrong.fields(['run', 'fails', 'hint']);
   const goals = fails.items().map((goal) => goal.id());
-  if (goals.length === 0) fails.report('fails must name the goals that this way misses');
+  if (goals.length === 0) fails.report('fails must name the goals that this reject fails');
   return {
     place: wrong.place,
     step,
@@ -97,7 +97,7 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
   if (what === 'answer') return { place, ...readAnswer(part) };
   if (!fields.has('do')) {
     part.report(
-      'this is no action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL} or {answer: GOAL, type: …}',
+      'this is not a valid action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL} or {answer: GOAL, type: …}',
     );
     return { place, waitMs: 0 };
   }
@@ -108,7 +108,7 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
 function readAnswer(part: YamlPart): Extract<LearnerAction, { readonly tell: string }> {
   const { answer, type, click } = part.fields(['answer'], ['type', 'click']);
   if ((type === undefined) === (click === undefined)) {
-    part.report('an answer is either typed or clicked: type or click');
+    part.report('an answer needs either type or click');
   }
   const tell = answer.id();
   if (click === undefined) return { tell, answer: type?.text() ?? '' };
@@ -136,7 +136,7 @@ function formatFault(fields: ReadonlyMap<string, YamlPart>): string {
   const names = form.toLowerCase().split(' ').slice(1);
   for (const [name, part] of fields) {
     if (name !== 'do' && form !== '' && !names.includes(name)) {
-      part.report(`${what} has no "${name}": it needs ${names.join(' and ')}`);
+      part.report(`${what} does not accept "${name}": it needs ${names.join(' and ')}`);
     }
   }
   return [what, ...names.flatMap((name) => fields.get(name)?.text() ?? [])].join(' ');

@@ -13,7 +13,7 @@ export function readQuiz(part: YamlPart): Quiz {
   const id = fields.id.id();
   const given = fields.type?.text() ?? 'single';
   if (!types.includes(given)) {
-    fields.type?.report(`there is no quiz of type "${given}": there are ${types.join(', ')}`);
+    fields.type?.report(`unknown quiz type "${given}"; available: ${types.join(', ')}`);
     return { id, type: 'single', options: [], answer: [] };
   }
   const type = given as Quiz['type'];
@@ -26,12 +26,12 @@ export function readQuiz(part: YamlPart): Quiz {
   }
   const right = type === 'single' ? [answer.id()] : answer.items().map((each) => each.id());
   if (type === 'order') {
-    if (right.length < 2) answer.report('an order needs at least two things');
+    if (right.length < 2) answer.report('an order needs at least two items');
     return { id, type, options: right, answer: right };
   }
   const all = options?.items().map((each) => each.id()) ?? [];
   if (all.length < 2) (options ?? part).report('a quiz needs at least two options');
   const unknown = right.find((each) => !all.includes(each));
-  if (unknown !== undefined) answer.report(`"${unknown}" is none of the options`);
+  if (unknown !== undefined) answer.report(`"${unknown}" is not one of the options`);
   return { id, type, options: all, answer: right };
 }

@@ -16,7 +16,7 @@ export function readCourse(read: ReadFile, id: string): ParseResult<Course> {
   );
   const { en, zh } = fields.title.fields(['en', 'zh']);
   if (fields.id.id() !== id)
-    fields.id.report(`the course's id must be "${id}", as its file's name`);
+    fields.id.report(`the course's id must be "${id}", to match its file name`);
   const entries = (part: YamlPart | undefined): Entry[] =>
     (part?.items() ?? []).flatMap((each, at, all) => {
       const later = all.slice(at + 1).map((one) => one.id());
@@ -43,7 +43,7 @@ function readEntry(
 ): Entry | undefined {
   const id = part.id();
   if (read(`${id}/lesson.yaml`) === undefined) {
-    part.report(`there is no lesson "${id}": it would be in ${id}/lesson.yaml`);
+    part.report(`unknown lesson "${id}": ${id}/lesson.yaml does not exist`);
     return undefined;
   }
   const { value, problems: inside } = readLesson(read, id);

@@ -34,7 +34,7 @@ export function readLesson(read: ReadFile, id: string): ParseResult<LessonSource
     if (required !== id && read(`${required}/lesson.yaml`) !== undefined) continue;
     problems.add(
       source.places.get('requires') as SourceLocation,
-      `there is no other lesson "${required}"`,
+      `"${required}" is not the id of another lesson`,
     );
   }
   const { en, zh } = readGlossary(read, problems);
@@ -55,7 +55,7 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
     problems,
   );
   if (source.lesson.id !== '' && source.lesson.id !== id) {
-    const cause = `the lesson's id is "${source.lesson.id}", its folder is "${id}"`;
+    const cause = `the lesson's id is "${source.lesson.id}", but its folder is "${id}"`;
     problems.add(source.places.get('id') ?? { file, line: 1 }, cause);
   }
   if (problems.found.length === 0) checkReferences(source, problems);

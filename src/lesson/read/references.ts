@@ -8,8 +8,7 @@ import type { PlacedAction } from './proofs.ts';
 
 export function checkReferences({ lesson, proofs, places }: LessonFile, problems: Problems): void {
   const known = (place: SourceLocation, what: string, id: string, ids: readonly string[]): void => {
-    if (!ids.includes(id))
-      problems.add(place, `there is no ${what} "${id}"${suggestName(id, ids)}`);
+    if (!ids.includes(id)) problems.add(place, `unknown ${what} "${id}"${suggestName(id, ids)}`);
   };
   const steps = lesson.steps.map(({ id }) => id);
   for (const step of lesson.steps) checkStep(step, lesson.names, places, problems);
@@ -27,7 +26,7 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
     for (const step of Object.keys(solution)) known(place, 'step', step, steps);
     const missing = steps.filter((step) => solution[step] === undefined);
     if (missing.length > 0) {
-      problems.add(place, `solution "${name}" does not say how to solve ${missing.join(', ')}`);
+      problems.add(place, `solution "${name}" has no actions for ${missing.join(', ')}`);
     }
     for (const [step, actions] of Object.entries(solution)) checkActions(actions, step);
   }
@@ -45,7 +44,7 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
       );
     const advice = step.hints.filter(({ when }) => when !== undefined).map((each) => each.id);
     if (step.hints.some((each) => each.id === hint) && !advice.includes(hint)) {
-      problems.add(place, `hint "${hint}" does not come by itself: it has no "when"`);
+      problems.add(place, `hint "${hint}" cannot be triggered: it has no "when"`);
     } else known(place, 'hint', hint, advice);
   }
 }
@@ -63,7 +62,9 @@ function checkStep(
     for (const need of needs) {
       if (before.includes(need)) continue;
       const isLater = goals.some((goal) => goal.id === need);
-      const cause = isLater ? 'must stand before it' : `is not there${suggestName(need, before)}`;
+      const cause = isLater
+        ? 'must be listed before it'
+        : `does not exist${suggestName(need, before)}`;
       problems.add(place, `goal "${id}" needs "${need}", which ${cause}`);
     }
   }
@@ -85,7 +86,7 @@ export function checkNames(
 ): void {
   for (const name of namesIn(text)) {
     if (Object.hasOwn(names, name)) continue;
-    const hint = suggestName(name, Object.keys(names)) || ': say under `names` what it is';
-    problems.add(place, `nothing has the name {${name}}${hint}`);
+    const hint = suggestName(name, Object.keys(names)) || ': define it under `names`';
+    problems.add(place, `unknown name {${name}}${hint}`);
   }
 }

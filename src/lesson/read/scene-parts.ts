@@ -11,12 +11,12 @@ export function readCue(part: YamlPart): Cue {
   );
   const { follow, depth, view, highlight, speed, pauseOn } = fields;
   if (depth?.text() !== 'pods') depth?.report(`depth must be pods, not "${depth.text()}"`);
-  if (follow === undefined) depth?.report('depth needs something to follow');
+  if (follow === undefined) depth?.report('depth can only be used with follow');
   const viewName = view?.text() ?? 'near';
   if (viewName !== 'near' && viewName !== 'all')
     view?.report(`view must be near or all, not "${viewName}"`);
   const factor = speed?.count() ?? 1;
-  if (factor < 1 || factor > 60) speed?.report('speed must be 1 to 60 seconds a second');
+  if (factor < 1 || factor > 60) speed?.report('speed must be between 1 and 60');
   return {
     id: fields.cue.id(),
     when: fields.when.text(),
@@ -32,7 +32,9 @@ export function readCue(part: YamlPart): Cue {
 function readTarget(part: YamlPart): string {
   const text = part.text();
   if (text !== '' && !/^(\{\w+\}|[a-z]+\/[\w.{}-]+)$/.test(text)) {
-    part.report(`"${text}" is nothing on the stage: write deploy/web, machine/worker-1 or {name}`);
+    part.report(
+      `"${text}" is not an item in the cluster view: write deploy/web, machine/worker-1 or {name}`,
+    );
   }
   return text;
 }
@@ -45,7 +47,7 @@ export function readScriptedFault(part: YamlPart): ScriptedFault {
   fields.delete('when');
   fields.delete('after');
   if ((when === undefined) === (after === undefined)) {
-    part.report('a fault comes either when something is true, or after a time: when or after');
+    part.report('a fault needs either when (a condition) or after (a delay)');
   }
   return {
     ...(when === undefined ? {} : { when: when.text() }),

@@ -50,14 +50,14 @@ export function readSetupRun(part: YamlPart): readonly SetupAction[] {
     if ('command' in action) run.push({ command: action.command });
     else if ('waitMs' in action) run.push({ waitMs: action.waitMs });
     else if ('write' in action) {
-      parts[i]?.report('a file that is there at the beginning belongs to `files` or `apply`');
+      parts[i]?.report('a setup cannot write files here: list them under `files` or `apply`');
     } else if (!('fault' in action)) {
-      parts[i]?.report('a setup runs commands and faults: only a learner answers or visits');
+      parts[i]?.report('a setup can run commands and faults, but not answers or visits');
     } else {
       run.push({ fault: action.fault });
       if (!isBusy) continue;
       parts[i]?.report(
-        'nobody knows how long the command before it takes: put {wait: 10s} between',
+        'the previous command may still be running: put {wait: 10s} before this fault',
       );
     }
     isBusy = 'command' in action;

@@ -7,11 +7,11 @@ const marks = /(\*\*[^*]+\*\*|`[^`]+`|(?<!!)\[[^\]`]+\]\([^)]*\)|(?<![\w*])\*[^*
 
 /** Unsupported Markdown, with the error message for each. */
 const unsupported: readonly (readonly [RegExp, string])[] = [
-  [/`/, 'a ` has no partner'],
-  [/\*\*/, 'a ** has no partner'],
-  [/!\[[^\]]*\]\([^)]*\)/, 'there are no pictures in a lesson: say it in words'],
+  [/`/, 'unmatched `'],
+  [/\*\*/, 'unmatched **'],
+  [/!\[[^\]]*\]\([^)]*\)/, 'images are not supported in lessons'],
   [/^\]\(https?:/, 'the text of a link cannot contain `code`'],
-  [/<\/?[a-z][^>]*>/i, 'there is no HTML in a lesson: put what looks like it in `code`'],
+  [/<\/?[a-z][^>]*>/i, 'HTML is not supported in lessons: put text with angle brackets in `code`'],
 ];
 
 /** @param report receives an error message for unsupported Markdown. */
@@ -40,7 +40,7 @@ function readMarked(piece: string, report: (cause: string) => void): Span {
 }
 
 function strong(text: string, report: (cause: string) => void): Span {
-  if (text.includes('`')) report('inside **strong** there is no `code`: take one of the two');
+  if (text.includes('`')) report('**bold** text cannot contain `code`: use one or the other');
   return { strong: text };
 }
 

@@ -41,7 +41,7 @@ export function readStep(
   const goals = fields.goals?.items().map((each) => read(each, 'goal', readGoal)) ?? [];
   const questions = fields.questions?.items().map((each) => read(each, 'question', readQuiz));
   if (questions !== undefined) {
-    for (const key of taskKeys) fields[key]?.report(`a step with questions has no "${key}"`);
+    for (const key of taskKeys) fields[key]?.report(`a step with questions cannot have "${key}"`);
   }
   if (goals.length + (questions?.length ?? 0) === 0) {
     (fields.goals ?? part).report(`step "${id}" needs at least one goal, or questions`);
@@ -97,7 +97,7 @@ function claim(places: SourceLocations, key: string, part: YamlPart, what: strin
   const first = places.get(key);
   if (first !== undefined) {
     part.report(
-      `there is a ${what} "${key.split('/').at(-1) ?? ''}" already, in line ${first.line}`,
+      `duplicate ${what} "${key.split('/').at(-1) ?? ''}", first defined on line ${first.line}`,
     );
   } else places.set(key, part.place);
 }

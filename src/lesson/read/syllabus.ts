@@ -78,7 +78,7 @@ export function readSyllabus(
 function readBullet(part: YamlPart): string {
   const id = part.text();
   if (!Object.hasOwn(examBullets, id)) {
-    part.report(`there is no exam bullet "${id}": \`kubarium lesson coverage\` lists them`);
+    part.report(`unknown exam bullet "${id}": \`kubarium lesson coverage\` lists them`);
   }
   return id;
 }
@@ -94,7 +94,7 @@ function readCurriculum(part: YamlPart): Record<string, string[]> {
 function readDomain(part: YamlPart, exam: Exam): string {
   const domain = part.text();
   if (!exams[exam].includes(domain)) {
-    const known = suggestName(domain, exams[exam]) || `: there are ${exams[exam].join(', ')}`;
+    const known = suggestName(domain, exams[exam]) || `; available: ${exams[exam].join(', ')}`;
     part.report(`${exam} has no domain "${domain}"${known}`);
   }
   return domain;

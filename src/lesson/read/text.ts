@@ -21,7 +21,7 @@ export function openText(
 ): string | undefined {
   const bytes = read(path);
   if (bytes === undefined) {
-    problems.add(from, `there is no file ${path}`);
+    problems.add(from, `file not found: ${path}`);
     return undefined;
   }
   const text = decodeTextFile(bytes);

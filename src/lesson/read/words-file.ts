@@ -100,7 +100,7 @@ class WordsFileParser {
       // Treat the invalid heading as a step, so that its subsections cause no further errors.
       this.step = { id: `?${section.place.line}`, words: emptyStepWords() };
     } else if (this.step === undefined) {
-      this.problems.add(section.place, `"${heading}" must stand below a \`## step ID\``);
+      this.problems.add(section.place, `"${heading}" must come after a \`## step ID\``);
     } else if (section.title === 'done') {
       this.claim(`${this.step.id}/done`, section);
       this.step.words.done = this.blocks(section);
@@ -141,7 +141,7 @@ class WordsFileParser {
         words.goals[id] = this.sentence(lines, place, 'a goal');
         return;
       case 'fail':
-        words.fails[id] = this.sentence(lines, place, 'what fails');
+        words.fails[id] = this.sentence(lines, place, 'this heading');
         return;
       case 'cue':
         words.cues[id] = this.sentence(lines, place, 'a cue');
@@ -189,14 +189,14 @@ class WordsFileParser {
   private sentence(lines: readonly Line[], place: SourceLocation, of: string): Span[] {
     const [first, ...more] = readBlocks(lines, this.problems);
     if (first !== undefined && 'text' in first && more.length === 0) return [...first.text];
-    this.problems.add(place, `${of} needs one paragraph below it, and no more`);
+    this.problems.add(place, `${of} needs exactly one paragraph below it`);
     return [];
   }
 
   private claim(key: string, { place }: { readonly place: SourceLocation }): void {
     const first = this.places.get(key);
     if (first !== undefined) {
-      this.problems.add(place, `this is said already, in line ${first.line}`);
+      this.problems.add(place, `duplicate section, first defined on line ${first.line}`);
     } else this.places.set(key, place);
   }
 }

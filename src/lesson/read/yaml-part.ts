@@ -37,7 +37,10 @@ export function parseYamlFile(file: string, text: string, problems: Problems): Y
     const { line } = lines.linePos(first.pos[0]);
     const written = text.split('\n')[line - 1] ?? '';
     const advice = adviceFor(first.message, written);
-    problems.add({ file, line }, `this is no YAML: ${first.message.split('\n')[0]}${advice}`);
+    problems.add(
+      { file, line },
+      `this is not valid YAML: ${first.message.split('\n')[0]}${advice}`,
+    );
     return new YamlPart(source, undefined, 'the file', 0, true);
   }
   return new YamlPart(source, document.contents, 'the file', 0);
@@ -46,9 +49,7 @@ export function parseYamlFile(file: string, text: string, problems: Problems): Y
 /** Returns a suggestion for the likely cause of a YAML syntax error. */
 function adviceFor(message: string, line: string): string {
   if (/[=!<>]=|![\w(]|\[["']/.test(line)) return "; put expressions in 'single quotes'";
-  return /indent|mapping/i.test(message)
-    ? '; look at the spaces in front of this line and the next'
-    : '';
+  return /indent|mapping/i.test(message) ? '; check the indentation of this line and the next' : '';
 }
 
 export class YamlPart {
@@ -90,7 +91,7 @@ export class YamlPart {
       const text = typeof value === 'string' ? value : (source ?? String(value));
       if (text.trim() !== '') return text.trim();
     }
-    this.report(`${this.name} must be a text`);
+    this.report(`${this.name} must be a string`);
     return '';
   }
 
@@ -104,8 +105,8 @@ export class YamlPart {
   oneOf<Known extends string>(known: readonly Known[]): Known {
     const text = this.text() as Known;
     if (text !== '' && !known.includes(text)) {
-      const hint = suggestName(text, known) || `: there are ${known.join(', ')}`;
-      this.report(`there is no ${this.name} "${text}"${hint}`);
+      const hint = suggestName(text, known) || `; available: ${known.join(', ')}`;
+      this.report(`unknown ${this.name} "${text}"${hint}`);
     }
     return text;
   }
@@ -113,7 +114,9 @@ export class YamlPart {
   id(): string {
     const text = this.text();
     if (text !== '' && !slug.test(text)) {
-      this.report(`"${text}" is no id: write small letters, digits and hyphens (like-this)`);
+      this.report(
+        `"${text}" is not a valid id: use lowercase letters, digits and hyphens (like-this)`,
+      );
     }
     return text;
   }
@@ -131,7 +134,7 @@ export class YamlPart {
     const text = this.text();
     const ms = parseGoDuration(text);
     if (ms !== undefined && ms >= 0) return ms;
-    if (text !== '') this.report(`"${text}" is no duration: write 10s or 5m`);
+    if (text !== '') this.report(`"${text}" is not a valid duration: write 10s or 5m`);
     return 0;
   }
 
@@ -162,7 +165,7 @@ export class YamlPart {
         return [name, this.part(value, name, key)];
       });
     }
-    this.report(`${this.name} must have names with values (name: value)`);
+    this.report(`${this.name} must be a mapping (name: value)`);
     return [];
   }
 
@@ -176,8 +179,8 @@ export class YamlPart {
     for (const [name, part] of this.entries()) {
       if (known.includes(name)) found[name] = part;
       else {
-        const hint = suggestName(name, known) || `: there are ${known.join(', ')}`;
-        part.report(`${this.name} has no "${name}"${hint}`);
+        const hint = suggestName(name, known) || `; available: ${known.join(', ')}`;
+        part.report(`${this.name} has an unknown field "${name}"${hint}`);
       }
     }
     for (const name of required) {

@@ -14,9 +14,9 @@ describe('parsing faults', () => {
 
   it('reports an unknown fault and a missing argument', () => {
     expect(() => parseFault('unplug worker-1')).toThrow(
-      'there is no fault "unplug": there are power-o',
+      'unknown fault "unplug"; available: power-o',
     );
-    expect(() => parseFault('constructor x')).toThrow('there is no fault "constructor"');
+    expect(() => parseFault('constructor x')).toThrow('unknown fault "constructor"');
     expect(() => parseFault('stop-unit worker-1')).toThrow('write stop-unit MACHINE UNIT');
   });
 });

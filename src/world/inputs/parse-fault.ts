@@ -23,13 +23,13 @@ export function parseFault(text: string): Fault {
   const [what = '', ...given] = text.trim().split(/\s+/);
   if (!isFaultName(what)) {
     throw new Error(
-      `there is no fault "${what}": there are ${Object.keys(faultArguments).join(', ')}`,
+      `unknown fault "${what}"; available: ${Object.keys(faultArguments).join(', ')}`,
     );
   }
   const names: readonly string[] = faultArguments[what];
   if (given.length !== names.length) {
     const form = [what, ...names.map((name) => name.toUpperCase())].join(' ');
-    throw new Error(`"${text.trim()}" is no fault: write ${form}`);
+    throw new Error(`"${text.trim()}" is not a valid fault: write ${form}`);
   }
   const fields = Object.fromEntries(names.map((name, i) => [name, given[i]]));
   const place = names[0] === 'pod' ? { namespace: 'default' } : {};

@@ -6,14 +6,14 @@ minutes: 3
 topic: workloads
 difficulty: beginner
 world: {name: three-nodes, seed: 1}
-# What is there before the first step, and how one knows that it is ready.
+# The objects to create before the first step, and the condition that says they are ready.
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
-# Names for objects: {one} in a command is the name of a Pod.
+# Placeholders for object names: {one} in a command is replaced by the name of a Pod.
 names:
   one: 'pods'
 steps:
   - id: one-more
-    # A question before the action. The cluster answers it: one option comes true.
+    # A question that the learner answers before acting. Exactly one option must become true.
     predict:
       id: what-becomes-of-the-old
       done: 'deploy["web"].spec.replicas == 3'
@@ -21,19 +21,19 @@ steps:
       options:
         they-stay: 'size(pods) == 3 && start.pods.all(s, s.metadata.name in po)'
         all-new: 'start.pods.all(s, !(s.metadata.name in po))'
-    # What has to be so. How one got there does not matter.
+    # The state that the cluster must reach. It does not matter which commands the learner uses.
     goals:
       - id: three-ready
         assert: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}
       - id: old-ones-stay
         always: 'start.pods.all(s, s.metadata.name in po)'
-    # Without \`when\` a hint is asked for; with it, it comes by itself.
+    # Without \`when\` a hint is shown on request; with it, the hint appears automatically.
     hints:
       - {id: one-number}
       - {id: made-by-hand, when: 'pods.exists(p, size(p.metadata.ownerReferences) == 0)'}
       - {id: took-one-away, when: 'start.pods.exists(s, !(s.metadata.name in po))'}
       - {id: too-many, when: 'deploy["web"].spec.replicas > 3'}
-# Proofs: ways that lead there, and ways that people try and that do not.
+# Tests for the lesson: solutions must pass, and rejects (typical wrong attempts) must fail.
 solutions:
   with-a-command:
     one-more: ['kubectl scale deployment web --replicas=3']

@@ -6,14 +6,16 @@ import { templateFiles } from './lesson-template.ts';
 
 export function createLesson(folder: string, id: string): number {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id)) {
-    throw new UsageError(`a lesson needs an id of small letters, digits and hyphens: like-this`);
+    throw new UsageError(
+      `a lesson id must consist of lowercase letters, digits and hyphens: like-this`,
+    );
   }
   const own = join(folder, id);
-  if (existsSync(own)) throw new UsageError(`there is a folder ${own} already`, 1);
+  if (existsSync(own)) throw new UsageError(`the folder ${own} already exists`, 1);
   mkdirSync(own, { recursive: true });
   for (const [name, text] of Object.entries(templateFiles(id)))
     writeFileSync(join(own, name), text);
-  console.log(`${own} is there, and works. Change it, and let it be checked whenever you save:`);
+  console.log(`Created ${own}. Edit it, and run this command to check it whenever you save:`);
   console.log(`  npx kubarium lesson check ${id} --watch`);
   return 0;
 }

@@ -48,5 +48,5 @@ export function findPlaythrough(source: LessonSource, asked?: string): Playthrou
   if (attempt !== undefined)
     return { seedOffset: 0, play: (learner) => playAlone(source, attempt, learner) };
   const known = [...solutions.map((each) => `solutions/${each}`), ...others.keys()];
-  throw new UsageError(`there is no "${asked}" to play: there are ${known.join(', ')}`, 1);
+  throw new UsageError(`unknown playthrough "${asked}"; available: ${known.join(', ')}`, 1);
 }

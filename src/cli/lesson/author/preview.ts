@@ -28,7 +28,7 @@ export async function previewLesson(folder: string, id: string, port: number): P
   const root = resolve(folder, '..');
   if (!existsSync(resolve(root, 'vite.config.ts'))) {
     throw new UsageError(
-      `${folder} is not in a clone of Kubarium: its page cannot be built here`,
+      `${folder} is not in a clone of Kubarium, so the preview cannot be built`,
       1,
     );
   }
@@ -45,7 +45,7 @@ export async function previewLesson(folder: string, id: string, port: number): P
   } catch (problem) {
     await server.close();
     throw new UsageError(
-      `${(problem as Error).message}: give preview and check another with --port`,
+      `${(problem as Error).message}: pass another --port to both preview and check`,
       1,
     );
   }
@@ -56,6 +56,6 @@ export async function previewLesson(folder: string, id: string, port: number): P
   ] as const) {
     console.log(`${name}: ${address}?lang=${language}#lesson=${id}`);
   }
-  console.log('Ctrl-C ends');
+  console.log('Press Ctrl-C to stop.');
   return await new Promise(() => undefined);
 }

@@ -11,7 +11,7 @@ export function showPlay(folder: string, id: string, asked: string | undefined):
   const { seedOffset, play } = findPlaythrough(source, asked);
   const learner = new VerboseLearner(source.lesson, seedOffset);
   if (!learner.setUp()) {
-    console.log(`the lesson does not get to its beginning; printed last:\n${learner.printed}`);
+    console.log(`the lesson setup did not finish; last output:\n${learner.printed}`);
     return 1;
   }
   play(learner);

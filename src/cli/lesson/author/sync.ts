@@ -19,17 +19,19 @@ export function syncLesson(folder: string, id: string, isAccepted: boolean): boo
   const { stale, lock } = compareLanguages(readerOf(folder), id);
   if (isAccepted || stale.length === 0) {
     writeFileSync(join(folder, lockFile(id)), `${JSON.stringify(lock, null, 2)}\n`);
-    console.log(`${id}: no Chinese is older than its English`);
+    console.log(`${id}: the Chinese translation is up to date`);
     return true;
   }
   const earlier = earlierTexts(join(folder, id));
   for (const each of stale) {
     const { file, line } = each.zh.place;
-    console.log(`${folder}/${file}:${line}: "${each.key}" was written for another English text`);
+    console.log(
+      `${folder}/${file}:${line}: "${each.key}" was translated from an older English text`,
+    );
     for (const changed of differenceOf(each, earlier)) console.log(`    ${changed}`);
   }
   console.log(
-    `change the Chinese; or, if it is right as it is: npx kubarium lesson sync ${id} --accept`,
+    `update the translation or, if it is still correct, run: npx kubarium lesson sync ${id} --accept`,
   );
   return false;
 }

@@ -11,7 +11,7 @@ export async function watchLessons(folder: string, check: () => Promise<number>)
   for (;;) {
     const next = new Promise<void>((resolve) => (changed = resolve));
     await check();
-    console.log('waiting for a change: Ctrl-C ends');
+    console.log('watching for changes; press Ctrl-C to stop');
     await next;
     await new Promise((resolve) => setTimeout(resolve, debounceMs));
     console.log('');

@@ -32,7 +32,7 @@ export function checkExercised(
       findings.report(
         'G9',
         place,
-        `no wrong way misses goal "${goal}"`,
+        `no reject fails goal "${goal}"`,
         `goal ${goal}`,
         `offers/${id}`,
       );
@@ -43,7 +43,7 @@ export function checkExercised(
       findings.report(
         'G9',
         place,
-        `no wrong way gets hint "${hint}"`,
+        `no reject triggers hint "${hint}"`,
         `hint ${hint}`,
         `offers/${id}`,
       );
@@ -58,6 +58,6 @@ export function checkCues({ places }: LessonSource, plays: PlayResults, findings
   ]);
   for (const [key, place] of places) {
     if (!key.includes('/cue/') || results.some(({ cued }) => cued.includes(key))) continue;
-    findings.report('G9', place, 'this cue never comes before its step is solved');
+    findings.report('G9', place, 'this cue is never triggered before its step is solved');
   }
 }

@@ -28,7 +28,7 @@ export function checkMutants(
       findings.report(
         'G4',
         place,
-        `step "${step}" is solved with a mistake, too: ${what}`,
+        `step "${step}" also accepts an incorrect solution: ${what}`,
         id,
         `mutants/${id}`,
       );
@@ -36,7 +36,7 @@ export function checkMutants(
       for (const language of languages) {
         if (mentions(source.words[language].steps[step], value)) continue;
         const textPlace = source.files[language].places.get(step) as SourceLocation;
-        const cause = `step "${step}" is not solved without "${value}", and the text does not say it`;
+        const cause = `step "${step}" requires "${value}", but the text does not mention it`;
         findings.report('G8', textPlace, cause, id, `mutants/${id}`);
       }
     }

@@ -21,13 +21,13 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
   checkRecap(source, findings);
   const last = lesson.steps.at(-1);
   if (last?.goals.every(({ answer }) => answer?.type === 'object') === true) {
-    const cause = `the last step "${last.id}" is solved by choosing: it must be a task`;
+    const cause = `the last step "${last.id}" only asks the learner to pick an object: it must be a task`;
     findings.report('G13', places.get(last.id) as SourceLocation, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
     if (type === 'visit' || isReadOnlyCommand(words) || / --help$|^grep [^>|;&]*$/.test(words))
       continue;
-    const cause = `\`${words}\` is a button in the last step: only buttons that look are allowed there`;
+    const cause = `\`${words}\` is a button in the last step: only read-only commands may be buttons there`;
     findings.report('G13', place, cause);
   }
 }

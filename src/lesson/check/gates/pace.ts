@@ -22,10 +22,10 @@ export function checkPace(source: LessonSource, plays: PlayResults, findings: Fi
   const minutes = Math.round(estimateMinutes(source, results));
   const place = places.get('minutes') ?? (places.get('id') as SourceLocation);
   if (minutes > longestMinutes) {
-    const cause = `it takes at least ${minutes} minutes: ${longestMinutes} are the most`;
+    const cause = `the lesson takes at least ${minutes} minutes; the limit is ${longestMinutes}`;
     findings.report('G12', place, cause, 'minutes', `solutions/${solution}`);
   } else if (minutes > lesson.minutes) {
-    const cause = `it takes at least ${minutes} minutes, not ${lesson.minutes}`;
+    const cause = `the lesson takes at least ${minutes} minutes, not ${lesson.minutes}`;
     findings.report('G12', place, cause, 'minutes', `solutions/${solution}`);
   }
 }

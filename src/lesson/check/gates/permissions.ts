@@ -15,7 +15,7 @@ export function checkPermissions(source: LessonSource, findings: Findings): void
         const refused =
           'command' in action ? findForbiddenCommand(action.command, step) : undefined;
         if (refused === undefined) continue;
-        findings.report(gate, action.place, `step "${step.id}" does not take \`${refused}\``);
+        findings.report(gate, action.place, `step "${step.id}" does not allow \`${refused}\``);
       }
     }
   }

@@ -24,7 +24,7 @@ export function checkNarrative(source: LessonSource, plays: PlayResults, finding
         (name) => names?.includes(name) === false,
       );
       if (missing === undefined) continue;
-      const cause = `nothing is called {${missing}} when this is read`;
+      const cause = `{${missing}} matches no object when this text is shown`;
       findings.report(
         'G11',
         source.files.en.places.get(key) as SourceLocation,
@@ -38,13 +38,16 @@ export function checkNarrative(source: LessonSource, plays: PlayResults, finding
 
 /** The style rules of Kubernetes' Chinese documentation, each with its fix. */
 const style: readonly (readonly [RegExp, string])[] = [
-  [/\p{Script=Han}\s*[,;:?!](?!\S*=)/u, 'full-width marks behind Chinese: ，；：？！'],
-  [/\p{Script=Han}\.(?:\s|$)/u, 'a full stop behind Chinese is 。'],
+  [
+    /\p{Script=Han}\s*[,;:?!](?!\S*=)/u,
+    'use full-width punctuation after Chinese text: ，；：？！',
+  ],
+  [/\p{Script=Han}\.(?:\s|$)/u, 'end a Chinese sentence with 。'],
   [
     /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u,
-    'a space between Chinese and Latin letters or digits',
+    'put a space between Chinese and Latin letters or digits',
   ],
-  [/您/u, '你: the lessons speak to a friend'],
+  [/您/u, 'use the informal 你'],
 ];
 
 export function checkStyle({ lesson, files }: LessonSource, findings: Findings): void {

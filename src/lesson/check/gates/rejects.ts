@@ -64,20 +64,20 @@ export function checkRejects(
       continue;
     }
     if (result.isSolved) {
-      findings.report('G5', place, `the wrong way "${name}" solves step "${step}"`, undefined, own);
+      findings.report('G5', place, `reject "${name}" solves step "${step}"`, undefined, own);
       continue;
     }
     const { missed, advised } = result;
     if (missed.toSorted().join() !== fails.toSorted().join()) {
-      const cause = `the wrong way "${name}" misses ${missed.join(', ')}, not ${fails.join(', ')}`;
+      const cause = `reject "${name}" fails ${missed.join(', ')}, not ${fails.join(', ')}`;
       findings.report('G5', place, `${cause}${lastOutput(result)}`, undefined, own);
     }
     if (!advised.includes(hint)) {
-      const instead = advised.length === 0 ? '' : `, but ${advised.join(', ')}`;
+      const instead = advised.length === 0 ? '' : `; it triggers ${advised.join(', ')}`;
       findings.report(
         'G5',
         place,
-        `the wrong way "${name}" does not get hint "${hint}"${instead}`,
+        `reject "${name}" does not trigger hint "${hint}"${instead}`,
         undefined,
         own,
       );

@@ -14,7 +14,7 @@ export function checkSandbox(
     findings.report(
       'G1',
       places.get('until') as SourceLocation,
-      'this does not become true in 15 minutes',
+      'this condition does not become true within 15 minutes',
     );
     return;
   }

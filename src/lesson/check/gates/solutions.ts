@@ -25,7 +25,7 @@ export function checkSolutions(source: LessonSource, plays: PlayResults, finding
     const unready = results.get(setupCheckpoint);
     if (unready !== undefined) {
       const place = source.places.get('until') as SourceLocation;
-      const cause = `this does not become true in 15 minutes${lastOutput(unready)}`;
+      const cause = `this condition does not become true within 15 minutes${lastOutput(unready)}`;
       findings.report('G1', place, cause, undefined, playName(played));
       return;
     }
@@ -57,7 +57,7 @@ function checkDeterminism(
     if (one === other) continue;
     const [name = ''] = solution.split(seedSeparator);
     const place = places.get(`solutions/${name}`) ?? (places.get('solutions') as SourceLocation);
-    const cause = `solution "${solution}" was played twice, and its histories differ`;
+    const cause = `solution "${solution}" is not deterministic: two runs gave different histories`;
     findings.report('G10', place, cause, undefined, playName(solution));
   }
 }
@@ -70,7 +70,7 @@ function comparePar(
 ): void {
   for (const [step, changes] of fewest) {
     if (changes <= (par[step] ?? 0)) continue;
-    const cause = `the solutions of "${step}" change ${changes} things at least, and the page would say ${par[step]}`;
+    const cause = `the solutions of "${step}" make at least ${changes} changes, but the page would show a par of ${par[step]}`;
     findings.report('G3', places.get(step) as SourceLocation, cause);
   }
 }
@@ -99,7 +99,13 @@ function checkStepSolved(
     return false;
   }
   if (at('begun')?.isSolved === true) {
-    findings.report('G2', own, `step "${id}" is solved when it begins`, undefined, playthrough);
+    findings.report(
+      'G2',
+      own,
+      `step "${id}" is already solved when it starts`,
+      undefined,
+      playthrough,
+    );
     return false;
   }
   if (at('read')?.isSolved === true) {
@@ -107,7 +113,8 @@ function checkStepSolved(
     return false;
   }
   if (at('read')?.isOpen === false) {
-    const cause = 'this is true before anything is done: nobody could guess any more';
+    const cause =
+      'this is already true when the step starts, so the learner cannot make a prediction';
     findings.report(
       'G6',
       places.get(`${id}/done`) as SourceLocation,
@@ -143,7 +150,7 @@ function checkStepSolved(
   }
   for (const hint of hints) {
     if (!acted.advised.includes(hint.id)) continue;
-    const cause = `hint "${hint.id}" comes by itself in solution "${solution}"`;
+    const cause = `hint "${hint.id}" is triggered by solution "${solution}"`;
     findings.report(
       'G3',
       places.get(`${id}/hint/${hint.id}`) as SourceLocation,
@@ -183,7 +190,7 @@ function checkPrediction(
     findings.report(
       'G6',
       place,
-      `no option of "${predict.id}" comes true in solution "${solution}"`,
+      `no option of "${predict.id}" becomes true in solution "${solution}"`,
       undefined,
       playthrough,
     );
@@ -196,7 +203,7 @@ function checkPrediction(
     findings.report(
       'G6',
       place,
-      `two options of "${predict.id}" come true: ${both}`,
+      `two options of "${predict.id}" become true: ${both}`,
       undefined,
       playthrough,
     );
@@ -205,7 +212,7 @@ function checkPrediction(
     findings.report(
       'G6',
       place,
-      `of "${predict.id}" "${outcome}" comes true in "${solution}", ${before}`,
+      `the outcome of "${predict.id}" is "${outcome}" in "${solution}", but ${before}`,
       undefined,
       playthrough,
     );
@@ -215,4 +222,4 @@ function checkPrediction(
 
 /** Returns the last printed line as a suffix for an error message. */
 export const lastOutput = ({ printed }: StepResult): string =>
-  printed === '' ? '' : `; printed last: ${printed}`;
+  printed === '' ? '' : `; last output: ${printed}`;

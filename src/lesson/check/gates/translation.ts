@@ -5,7 +5,7 @@ import { compareLanguages, lockFile, readLock } from '../translation.ts';
 
 export function checkTranslation(read: ReadFile, id: string, findings: Findings): void {
   for (const { key, zh } of compareLanguages(read, id).stale) {
-    const cause = `"${key}" was written for another English text: npx kubarium lesson sync ${id}`;
+    const cause = `"${key}" was translated from an older English text: run npx kubarium lesson sync ${id}`;
     findings.report('G7', zh.place, cause);
   }
 }
@@ -16,6 +16,6 @@ export function lockProblem(read: ReadFile, id: string): Problem | undefined {
   const known = readLock(read, id);
   const behind = Object.keys(lock).find((key) => lock[key] !== known[key]);
   if (behind === undefined || stale.length > 0) return undefined;
-  const cause = `it does not know today's "${behind}": npx kubarium lesson sync ${id}`;
+  const cause = `the entry for "${behind}" is missing or outdated: run npx kubarium lesson sync ${id}`;
   return { file: lockFile(id), line: 1, cause };
 }
