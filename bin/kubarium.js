@@ -36,10 +36,10 @@ function latestModifiedTime(file) {
 function build() {
   const vite = path.join(root, 'node_modules/vite/bin/vite.js');
   if (!existsSync(vite)) {
-    process.stderr.write('kubarium: its packages are not installed: run `npm ci` first\n');
+    process.stderr.write('kubarium: dependencies are not installed: run `npm ci` first\n');
     process.exit(1);
   }
-  process.stderr.write('kubarium: building (only after a change)...\n');
+  process.stderr.write('kubarium: building (the sources have changed)...\n');
   // Build in a temporary folder and rename it, so that concurrent builds never see partial output.
   // Not in node_modules, which may be a link to another disk.
   const out = mkdtempSync(`${built}-`);

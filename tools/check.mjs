@@ -17,9 +17,9 @@ const waitForFormatCheck = begin('form', 'prettier/bin/prettier.cjs', [
   '.',
 ]);
 const tsc = '@typescript/native/bin/tsc';
-step('types of the simulation', tsc, ['-p', 'tsconfig.simulation.json', '--noEmit']);
-step('types of workers, command line and tools', tsc, ['-p', 'tsconfig.node.json', '--noEmit']);
-step('types of the page', 'svelte-check/bin/svelte-check', [
+step('type check: simulation', tsc, ['-p', 'tsconfig.simulation.json', '--noEmit']);
+step('type check: workers, command line and tools', tsc, ['-p', 'tsconfig.node.json', '--noEmit']);
+step('type check: page', 'svelte-check/bin/svelte-check', [
   '--tsgo',
   '--tsconfig',
   './tsconfig.page.json',

@@ -14,7 +14,7 @@ export function run(command, args, options = {}) {
   const result = spawnSync(command, args, { cwd: root, stdio: 'inherit', ...options });
   if (result.error) fail(`${command}: ${result.error.message}`);
   if (result.status !== 0 && !options.mayFail) {
-    fail(`${command} ${args.join(' ')} ended with ${result.status ?? result.signal}`);
+    fail(`${command} ${args.join(' ')} exited with ${result.status ?? result.signal}`);
   }
   return result;
 }

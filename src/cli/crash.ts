@@ -11,8 +11,8 @@ export const crashCode = 70;
 export async function reportCrash(problem: unknown, session: SessionFile): Promise<number> {
   const file = path.join(tmpdir(), `kubarium-crash-${process.pid}.json`);
   const text = problem instanceof Error ? (problem.stack ?? problem.message) : String(problem);
-  process.stderr.write(`kubarium: the simulation broke: this is our mistake, not yours\n${text}\n`);
+  process.stderr.write(`kubarium: the simulation crashed; this is a bug in Kubarium\n${text}\n`);
   await writeFile(file, `${JSON.stringify(session)}\n`, { mode: 0o600 });
-  process.stderr.write(`the session that leads here is in ${file}: please report it\n`);
+  process.stderr.write(`the session is saved in ${file}: please attach it to a bug report\n`);
   return crashCode;
 }

@@ -36,9 +36,9 @@ export function describeSystemError(problem: unknown): string {
   const descriptions: Record<string, string> = {
     ENOENT: 'no such file',
     EISDIR: 'it is a folder',
-    EACCES: 'not allowed',
-    EADDRINUSE: 'in use',
-    ECONNREFUSED: 'nothing listens there',
+    EACCES: 'permission denied',
+    EADDRINUSE: 'address already in use',
+    ECONNREFUSED: 'connection refused',
   };
   return descriptions[code ?? ''] ?? message;
 }

@@ -23,13 +23,13 @@ export function worldOf(args: ParsedArguments): { definition: WorldDefinition; s
   const isRig = args.flags['rig'] === true;
   const requested = textFlag(args, 'world');
   if (isRig && requested !== undefined && requested !== 'rig') {
-    throw new UsageError(`--rig is a world of its own: leave --world ${requested} out`);
+    throw new UsageError(`--rig cannot be used with --world ${requested}`);
   }
   const name = isRig ? 'rig' : (requested ?? defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
     throw new UsageError(
-      `there is no world "${name}": there are ${suggestWorldNames(name).join(', ')}`,
+      `unknown world "${name}"; available: ${suggestWorldNames(name).join(', ')}`,
     );
   }
   const seed = numberFlag(args, 'seed', 1);
@@ -72,15 +72,18 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
     const { error, detail } = session;
     const what = {
       damaged: 'is damaged',
-      'other-version': 'is of another version',
-      'unknown-world': 'is of an unknown world',
+      'other-version': 'has an unsupported version',
+      'unknown-world': 'uses an unknown world',
       'too-large': 'is too large',
     };
     throw new UsageError(`${file} ${what[error]}: ${detail}`, 1);
   }
   if (worldByName(session.world) === undefined) {
     const known = suggestWorldNames(session.world).join(', ');
-    throw new UsageError(`${file} is of the world "${session.world}": there are ${known}`, 1);
+    throw new UsageError(
+      `${file} uses the unknown world "${session.world}"; available: ${known}`,
+      1,
+    );
   }
   return session;
 }
@@ -94,7 +97,7 @@ export async function saveSession(file: string, session: SessionFile): Promise<v
     const other = path.join(tmpdir(), `kubarium-session-${process.pid}.json`);
     await writeFile(other, text, { mode: 0o600 });
     throw new UsageError(
-      `cannot write ${file}: ${describeSystemError(problem)}; it is in ${other}`,
+      `cannot write ${file}: ${describeSystemError(problem)}; saved to ${other} instead`,
       1,
     );
   }

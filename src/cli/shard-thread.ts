@@ -6,5 +6,5 @@ import nodeEndpoint from 'comlink/dist/esm/node-adapter.mjs';
 import { ShardHost } from '../worker/shards/shard-host.ts';
 import { descriptions } from './descriptions.ts';
 
-if (parentPort === null) throw new Error('this runs as a worker thread');
+if (parentPort === null) throw new Error('this file must run in a worker thread');
 expose(new ShardHost(descriptions), nodeEndpoint(parentPort));

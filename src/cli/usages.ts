@@ -4,43 +4,43 @@ import type { Usage } from './command.ts';
 export const usages = {
   run: {
     usage: 'run [FILE|-] [--world W] [--seed N] [--save FILE]',
-    about: 'Run a shell script on the console of a fresh world, in simulated time.',
-    flags: { world: 'a world', seed: 'a whole number', save: 'a file' },
+    about: 'Run a shell script on the console of a new simulated cluster.',
+    flags: { world: 'a world name', seed: 'a whole number', save: 'a file' },
   },
   replay: {
     usage: "replay FILE [--until MS] [--console] [--then 'COMMAND'] [--workers N]",
     about:
-      'Run a saved session again. Prints the hash of its history, or the text of its console, or what a command says there afterwards.',
+      'Replay a saved session, and print its history hash, its console output, or the output of a command that is run at its end.',
     // oxlint-disable-next-line unicorn/no-thenable -- a flag's name; this object is never awaited
-    flags: { workers: 'how many', until: 'simulated ms', console: true, then: 'a command' },
+    flags: { workers: 'a number', until: 'simulated ms', console: true, then: 'a command' },
   },
   serve: {
     usage:
       'serve [FILE] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
     about:
-      "Serve a world's API on loopback for kubectl and other clients, and the app beside it. With a saved session it goes on from its end.",
+      "Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session.",
     flags: {
       port: 'a port',
       'api-port': 'a port',
-      host: 'an address: others than 127.0.0.1 are served to whoever has the token',
+      host: 'an address to listen on; except on 127.0.0.1, anyone with the token can connect',
       http: true,
-      certs: 'a folder for the certificate authority, to have it again',
+      certs: 'a folder that keeps the certificate authority between runs',
       kubeconfig: 'a file to write',
-      user: 'NAME[:GROUP,...]: one more user of the cluster',
+      user: 'NAME[:GROUP,...]: an additional user of the cluster',
       rig: true,
-      world: 'a world',
-      speed: 'a factor',
+      world: 'a world name',
+      speed: 'a speed factor',
       seed: 'a whole number',
       save: 'a file',
     },
   },
   exec: {
     usage: 'exec [--kubeconfig FILE] [--server URL] [--token TOKEN] [-i] -- COMMAND…',
-    about: 'Run a console command in a world that is being served.',
+    about: 'Run a console command in a cluster started by kubarium serve.',
     flags: {
-      kubeconfig: 'the file that serve wrote; otherwise $KUBECONFIG',
-      server: "the API's address, as serve printed it",
+      kubeconfig: 'the kubeconfig that serve wrote (default: $KUBECONFIG)',
+      server: 'the API address that serve printed',
       token: 'the token that serve printed',
       i: true,
     },
@@ -58,39 +58,40 @@ export const usages = {
       'lesson results FILE... [--verify]',
     ].join('\n  kubarium '),
     about:
-      'Prove that lessons work, and help to write them: see lessons/README.md. Or tell who reached what, from the files that learners hand in.',
+      'Create, check and preview lessons (see lessons/README.md), or summarize the result files that learners submit.',
     flags: {
-      folder: 'the folder of all lessons',
+      folder: 'the folder that contains the lessons',
       watch: true,
       all: true,
       accept: true,
       verify: true,
       port: 'a port',
-      seeds: 'in how many clusters each solution is played',
+      seeds: 'the number of seeds to run each solution with',
     },
   },
   chaos: {
     usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--save FILE]',
     about:
-      'Let people work and things break at random, mend all, and say whether the cluster holds.',
+      'Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated.',
     flags: {
       seed: 'a whole number',
-      seeds: 'how many',
+      seeds: 'a number',
       for: 'a duration',
-      world: 'a world',
+      world: 'a world name',
       calm: true,
       save: 'a file',
     },
   },
   bench: {
     usage: 'bench [--json] [--only NAME] [--pods N] [--nodes N] [--watchers N]',
-    about: 'Measure the kernel and whole worlds, each beside a bare loop in the same run.',
+    about:
+      'Benchmark the simulation and the page against a baseline loop measured in the same run.',
     flags: {
       json: true,
-      only: 'part of a name',
-      pods: 'how many',
-      nodes: 'how many',
-      watchers: 'how many',
+      only: "part of a benchmark's name",
+      pods: 'a number',
+      nodes: 'a number',
+      watchers: 'a number',
     },
   },
 } as const satisfies Readonly<Record<string, Usage>>;

@@ -291,16 +291,16 @@ describe('saved files', () => {
     expect(again.cert).toBe(first.cert);
     expect((await stat(path.join(certs, 'ca.key'))).mode & 0o077).toBe(0);
     await writeFile(path.join(certs, 'ca.key'), 'no key');
-    await expect(openAuthority(certs)).rejects.toThrow('none that kubarium has made');
+    await expect(openAuthority(certs)).rejects.toThrow('were not created by kubarium');
     await rm(path.join(certs, 'ca.key'));
-    await expect(openAuthority(certs)).rejects.toThrow('only one is there');
+    await expect(openAuthority(certs)).rejects.toThrow('only one of');
   });
 
   test('only a kubeconfig that kubarium wrote is overwritten, and only its owner can read it', async () => {
     const foreign = path.join(folder, 'theirs');
     await writeFile(foreign, 'apiVersion: v1\nkind: Config\n');
     await expect(saveKubeconfig(foreign, { server: 'x', users: [] })).rejects.toThrow(
-      'is not one that kubarium wrote',
+      'was not written by kubarium',
     );
     expect(await readFile(foreign, 'utf8')).toBe('apiVersion: v1\nkind: Config\n');
     const ours = path.join(folder, 'ours');

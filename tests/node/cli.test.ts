@@ -128,11 +128,11 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
     [['frobnicate'], 2, 'kubarium: unknown command "frobnicate"'],
     [['run', '--frob'], 2, 'kubarium: unknown flag --frob'],
     [['run', 'nowhere.sh'], 1, 'kubarium: cannot read nowhere.sh: no such file'],
-    [['run', '-', '--world', 'moon'], 2, 'kubarium: there is no world "moon"'],
+    [['run', '-', '--world', 'moon'], 2, 'kubarium: unknown world "moon"'],
     [
       ['run', '-', '--world', 'ha@1.32.0'],
       2,
-      'kubarium: there is no world "ha@1.32.0": there are ha@1.33.0, ha@1.33.1',
+      'kubarium: unknown world "ha@1.32.0"; available: ha@1.33.0, ha@1.33.1',
     ],
     [['run', '-', '--seed', 'x'], 2, 'kubarium: --seed must be a number, not "x"'],
     [
@@ -140,12 +140,16 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
       1,
       'kubarium: cannot write no/s.json: no such file',
     ],
-    [['replay', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: it is not JSON'],
-    [['replay', 'newer.json'], 1, 'kubarium: newer.json is of another version'],
-    [['replay', 'elsewhere.json'], 1, 'kubarium: elsewhere.json is of the world "moon"'],
+    [['replay', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: invalid JSON'],
+    [['replay', 'newer.json'], 1, 'kubarium: newer.json has an unsupported version'],
+    [['replay', 'elsewhere.json'], 1, 'kubarium: elsewhere.json uses the unknown world "moon"'],
     [['replay', 'elsewhere.json', '--until'], 2, 'kubarium: --until needs a value'],
-    [['serve', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: it is not JSON'],
-    [['serve', 'damaged.json', '--seed', '2'], 2, 'kubarium: damaged.json has its own world'],
+    [['serve', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: invalid JSON'],
+    [
+      ['serve', 'damaged.json', '--seed', '2'],
+      2,
+      'kubarium: --seed cannot be used with a session file',
+    ],
     [['exec', '--', 'ls'], 2, 'kubarium: usage: kubarium exec'],
   ])('%j', async (args, code, message) => {
     const ended = await kubarium(args);
@@ -161,7 +165,7 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
     await new Promise((resolve) => gone.close(resolve));
     const { code, stderr } = await kubarium(['exec', '--server', address, '--', 'ls']);
     expect(code).toBe(1);
-    expect(stderr).toBe(`kubarium: cannot reach ${address}: nothing listens there\n`);
+    expect(stderr).toBe(`kubarium: cannot reach ${address}: connection refused\n`);
   });
 
   test('serve reports a port that is in use', async () => {
@@ -171,7 +175,7 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
     const { code, stderr } = await kubarium(['serve', '--api-port', String(port)]);
     blocker.close();
     expect(code).toBe(1);
-    expect(stderr).toContain(`port ${port} cannot be had: it is in use`);
+    expect(stderr).toContain(`cannot listen on port ${port}: address already in use`);
   });
 });
 
@@ -269,7 +273,7 @@ describe('serve and exec', { timeout: 180_000 }, () => {
     served.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
     await stop(served);
     const [, file = ''] =
-      /^kubarium: cannot write no\/served.json: .*; it is in (.*)$/m.exec(stderr) ?? [];
+      /^kubarium: cannot write no\/served.json: .*; saved to (.*) instead$/m.exec(stderr) ?? [];
     expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ world: 'rig' });
   });
 });

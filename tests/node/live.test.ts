@@ -152,10 +152,12 @@ describe('a served simulation', () => {
       world: 'one-node',
       inputs: [{ input: { type: 'line', terminal: 'console', text: 'echo hello' } }],
     });
-    await expect(anne.call('setPace', -1)).rejects.toThrow('a speed is from 0 to 1000');
-    await expect(anne.call('undo')).rejects.toThrow('one history');
-    await expect(anne.call('act', { type: 'api', client: 1 })).rejects.toThrow('no such input');
-    await expect(anne.call('act', 'nonsense')).rejects.toThrow('no such input');
+    await expect(anne.call('setPace', -1)).rejects.toThrow(
+      'the speed must be above 0 and at most 1000',
+    );
+    await expect(anne.call('undo')).rejects.toThrow('undo is not available');
+    await expect(anne.call('act', { type: 'api', client: 1 })).rejects.toThrow('invalid input');
+    await expect(anne.call('act', 'nonsense')).rejects.toThrow('invalid input');
   });
 
   it.each(['nonsense', '{"id":1,"call":"constructor","with":[]}', '[]', '{"id":1}'])(

@@ -27,7 +27,7 @@ export function measureFirstPod(root: string, bareMs: number): Promise<readonly 
       server.close();
     }
     const ms = median(times);
-    const name = 'first Pod is ready, cold link';
+    const name = 'first Pod Ready, empty cache';
     return [{ name, value: ms / 1_000, unit: 's', aim: '<= 20', bareSteps: ms / bareMs }];
   });
 }

@@ -33,7 +33,7 @@ export function measureFrames(bareMs: number): Promise<readonly Measurement[]> {
         const times = await page.evaluate(timesOf, { pods, nodes, count: FRAMES, files });
         const ms = median(times);
         const aim = pods === 3_000 ? { aim: '<= 16' } : {};
-        const name = `script of a frame, ${pods} Pods`;
+        const name = `script time per frame, ${pods} Pods`;
         figures.push({ name, value: ms, unit: 'ms', ...aim, bareSteps: ms / bareMs });
       }
       return figures;

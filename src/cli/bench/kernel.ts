@@ -66,8 +66,14 @@ export function measureChartSteps(bareMs: number): Measurement {
   const ms = medianMs(5, () => {
     const live = chart.start(undefined, nullPort);
     for (let i = 0; i < steps; i += 1) chart.send(live, { type: 'go' }, nullPort);
-    if (live.context.count < steps / 4) throw new Error('the machine did not move');
+    if (live.context.count < steps / 4)
+      throw new Error('the state machine made too few transitions');
   });
   const perStep = ms / steps;
-  return { name: 'machine', value: 1_000 / perStep, unit: 'steps/s', bareSteps: perStep / bareMs };
+  return {
+    name: 'state machine',
+    value: 1_000 / perStep,
+    unit: 'steps/s',
+    bareSteps: perStep / bareMs,
+  };
 }

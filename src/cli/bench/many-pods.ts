@@ -39,7 +39,7 @@ export function measureManyPodsStarting(root: string): Promise<readonly Measurem
         '0',
       ),
       row(
-        'time in them',
+        'long task time',
         'ms',
         samples.map((tasks) => tasks.reduce((sum, ms) => sum + ms, 0)),
       ),

@@ -49,7 +49,7 @@ export function bareStepMs(): number {
   const ms = medianMs(5, () => {
     for (let i = 0; i < steps; i += 1) step(marks[i & 1_023] as Mark);
   });
-  if (marks.some(({ count }) => count === 0)) throw new Error('the bare loop did nothing');
+  if (marks.some(({ count }) => count === 0)) throw new Error('the baseline loop did no work');
   return ms / steps;
 }
 

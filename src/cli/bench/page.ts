@@ -46,14 +46,14 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
     });
     return [
       // On a slow connection, prefetching has not started yet.
-      weight('cluster is seen after', bare.picture.bytes),
-      weight('kubectl answers after', bare.answer.bytes),
-      row('cluster is seen', first.picture.ms),
-      row('kubectl answers', first.answer.ms),
-      row('cluster is seen, slow line', bare.picture.ms),
-      row('kubectl answers, slow line', bare.answer.ms),
-      row('cluster is seen, second visit', second.picture.ms),
-      row('kubectl answers, second visit', second.answer.ms),
+      weight('download until cluster shown', bare.picture.bytes),
+      weight('download until kubectl responds', bare.answer.bytes),
+      row('cluster shown', first.picture.ms),
+      row('kubectl responds', first.answer.ms),
+      row('cluster shown, slow network', bare.picture.ms),
+      row('kubectl responds, slow network', bare.answer.ms),
+      row('cluster shown, second visit', second.picture.ms),
+      row('kubectl responds, second visit', second.answer.ms),
     ];
   });
 }

@@ -40,7 +40,7 @@ class InProcessClient {
 
   constructor() {
     const definition = worldByName('three-nodes');
-    if (definition === undefined) throw new Error('there is a default world');
+    if (definition === undefined) throw new Error('the default world is missing');
     const answer = (client: number, message: ServerMessage) => this.onMessage(client, message);
     this.world = new World({ definition, seed: 1, epoch: defaultEpoch, answer });
     this.world.runUntil(definition.openAt);
@@ -85,7 +85,7 @@ export function requestsInside(bareMs: number): readonly Measurement[] {
       inside.repeat(requests[verb], perRun);
       return performance.now() - start;
     });
-    return rate(`requests inside, ${nameOf(verb)}`, median(times.slice(1)), bareMs);
+    return rate(`in-process requests, ${nameOf(verb)}`, median(times.slice(1)), bareMs);
   });
 }
 
@@ -111,7 +111,7 @@ export async function requestsThroughBridge(bareMs: number): Promise<readonly Me
   try {
     const figures: Measurement[] = [];
     const echoed = await throughHttp(await portOf(echo), requests.get);
-    figures.push(rate('http echo, no world', echoed, bareMs));
+    figures.push(rate('HTTP echo baseline', echoed, bareMs));
     const port = await portOf(bridge);
     for (const verb of verbs) {
       const ms = await throughHttp(port, requests[verb]);
@@ -156,7 +156,8 @@ async function throughHttp(port: number, request: ApiRequest): Promise<number> {
     new Promise<void>((resolve, reject) => {
       http
         .request(options, (answer) => {
-          if ((answer.statusCode ?? 500) >= 300) reject(new Error(`answer ${answer.statusCode}`));
+          if ((answer.statusCode ?? 500) >= 300)
+            reject(new Error(`unexpected HTTP status ${answer.statusCode}`));
           answer.resume().once('end', resolve);
         })
         .on('error', reject)
@@ -234,7 +235,7 @@ export async function fanOutThroughBridge(bareMs: number, watchers = 1_000): Pro
     const headers = { 'content-type': 'application/json' };
     const url = `http://127.0.0.1:${port}${configMaps}`;
     const { status } = await fetch(url, { method: 'POST', headers, body });
-    if (status !== 201) throw new Error(`answer ${status}`);
+    if (status !== 201) throw new Error(`unexpected HTTP status ${status}`);
     await received;
     times.push(performance.now() - start);
   }

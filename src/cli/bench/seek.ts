@@ -37,8 +37,8 @@ export async function measureSeek(bareMs: number): Promise<readonly Measurement[
   });
   return [
     figure('seek over 10 min', median(times), '<= 200'),
-    figure('seek over 10 min, the longest', Math.max(...times)),
-    figure('10 min played from nothing', plain),
+    figure('seek over 10 min, slowest', Math.max(...times)),
+    figure('replay of 10 min from the start', plain),
   ];
 }
 

@@ -45,7 +45,7 @@ export function measureSlowLaptop(root: string): Promise<readonly Measurement[]>
       aim = '',
       all = samples,
     ): Measurement => ({
-      name: `${slower} times slower, ${name}`,
+      name: `${slower}x slower CPU, ${name}`,
       value: median(all.map(of)),
       unit,
       bareSteps: 0,
@@ -53,10 +53,10 @@ export function measureSlowLaptop(root: string): Promise<readonly Measurement[]>
     });
     return [
       row('frames', 'a second', ({ frames }) => aSecond(frames), '>= 30'),
-      row('pictures at 0.5x', 'a second', ({ moments }) => aSecond(moments), '>= 30', steady),
-      row('a letter is seen', 'ms', ({ letters }) => median(letters), '<= 50'),
+      row('frames at 0.5x', '/s', ({ moments }) => aSecond(moments), '>= 30', steady),
+      row('typing latency', 'ms', ({ letters }) => median(letters), '<= 50'),
       row('longest task', 'ms', ({ longest }) => longest, '<= 200'),
-      row('script of a frame', 'ms', ({ scriptMs }) => scriptMs),
+      row('script per frame', 'ms', ({ scriptMs }) => scriptMs),
     ];
   });
 }

@@ -8,7 +8,7 @@ import { type Measurement, median, medianMs, timed } from './measure.ts';
 
 export function definitionOf(name: string): WorldDefinition {
   const definition = worldByName(name);
-  if (definition === undefined) throw new Error(`no world ${name}`);
+  if (definition === undefined) throw new Error(`unknown world ${name}`);
   return definition;
 }
 

@@ -81,7 +81,7 @@ export class BridgeClient {
       this.dispatch(listener, message);
     } catch (problem) {
       // The simulation is the caller here: an error for one client must not stop it for all.
-      console.error('kubarium: an answer could not be written:', problem);
+      console.error('kubarium: cannot write a response:', problem);
       this.lost();
     }
   }

@@ -61,7 +61,7 @@ async function readPair(files: KeyPair): Promise<KeyPair | undefined> {
   const [cert, key] = [await read(files.cert), await read(files.key)];
   if (cert === undefined && key === undefined) return undefined;
   if (cert !== undefined && key !== undefined) return { cert, key };
-  throw new UsageError(`--certs: of ${files.cert} and ${files.key} only one is there`, 1);
+  throw new UsageError(`--certs: only one of ${files.cert} and ${files.key} exists`, 1);
 }
 
 async function newAuthority(): Promise<KeyPair> {
@@ -124,7 +124,7 @@ async function readAuthority(pair: KeyPair): Promise<{
     ]);
     return { certificate, key };
   } catch {
-    throw new UsageError('--certs: ca.crt and ca.key there are none that kubarium has made', 1);
+    throw new UsageError('--certs: ca.crt and ca.key were not created by kubarium', 1);
   }
 }
 

@@ -36,7 +36,7 @@ export async function saveKubeconfig(
   const existing = await readFile(at, 'utf8').catch(() => undefined);
   if (existing !== undefined && existing !== '' && !existing.startsWith(mark)) {
     throw new UsageError(
-      `${at} is not one that kubarium wrote: choose another with --kubeconfig`,
+      `${at} was not written by kubarium: choose another file with --kubeconfig`,
       1,
     );
   }
@@ -106,7 +106,7 @@ export async function readAccess(file: string): Promise<ServerAccess> {
   const cluster = named(config, 'clusters', 'cluster', context['cluster']);
   const user = named(config, 'users', 'user', context['user']);
   const server = cluster['server'];
-  if (typeof server !== 'string') throw new UsageError(`${file} names no server`, 1);
+  if (typeof server !== 'string') throw new UsageError(`${file} does not specify a server`, 1);
   const ca = decoded(cluster['certificate-authority-data']);
   const cert = decoded(user['client-certificate-data']);
   const key = decoded(user['client-key-data']);

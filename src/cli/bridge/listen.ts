@@ -18,10 +18,10 @@ export const listenBacklog = 4096;
 export async function listen(server: Server, { host, port, flag }: ListenAddress): Promise<number> {
   return await new Promise((resolve, reject) => {
     server.once('error', (problem) => {
-      const hint = `choose another with --${flag}`;
+      const hint = `choose another port with --${flag}`;
       reject(
         new UsageError(
-          `port ${port} cannot be had: it is ${describeSystemError(problem)}; ${hint}`,
+          `cannot listen on port ${port}: ${describeSystemError(problem)}; ${hint}`,
           1,
         ),
       );

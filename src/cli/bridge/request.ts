@@ -81,7 +81,7 @@ export async function readBytes(message: IncomingMessage, budget?: BodyBudget): 
         reject(new RequestError(tooLarge));
       });
       message.once('end', resolve).once('error', reject);
-      message.once('close', () => reject(new Error('the client has gone')));
+      message.once('close', () => reject(new Error('the client disconnected')));
     });
   } finally {
     if (budget !== undefined) budget.bodyBytes -= size;

@@ -36,9 +36,7 @@ export interface ServedApi {
 /** Throws if the options are invalid. Call it before starting anything. */
 export function validateApiOptions({ host, isHttp }: ApiOptions): void {
   if (!isHttp || isLoopback(host)) return;
-  throw new UsageError(
-    `--http is for this machine alone: ${host} is served with TLS or not at all`,
-  );
+  throw new UsageError(`--http only works on loopback addresses: ${host} requires TLS`);
 }
 
 /** Starts listening, and writes the kubeconfig. */

@@ -49,12 +49,14 @@ export async function run(args: ParsedArguments): Promise<number> {
   const only = textFlag(args, 'only') ?? '';
   const chosen = Object.entries(benchmarks).filter(([name]) => name.includes(only));
   if (chosen.length === 0) {
-    throw new UsageError(`no benchmark "${only}": there are ${Object.keys(benchmarks).join(', ')}`);
+    throw new UsageError(
+      `unknown benchmark "${only}"; available: ${Object.keys(benchmarks).join(', ')}`,
+    );
   }
   const isJson = args.flags['json'] === true;
   const bareMs = bareStepMs();
   const figures: Measurement[] = [];
-  if (!isJson) console.log(`bare loop: ${formatNumber(1_000 / bareMs)} steps/s\n${heading}`);
+  if (!isJson) console.log(`baseline loop: ${formatNumber(1_000 / bareMs)} steps/s\n${heading}`);
   for (const [, benchmark] of chosen) {
     for (const figure of [await benchmark(bareMs, args)].flat()) {
       figures.push(figure);
@@ -68,7 +70,7 @@ export async function run(args: ParsedArguments): Promise<number> {
 const columns = (name: string, value: string, unit: string, aim: string, bare: string): string =>
   `${name.padEnd(36)}${value.padStart(12)} ${unit.padEnd(10)}${aim.padEnd(10)}${bare.padStart(14)}`;
 
-const heading = columns('', 'median', '', 'aim', 'in bare steps');
+const heading = columns('', 'median', '', 'target', 'baseline steps');
 
 const row = ({ name, value, unit, aim, bareSteps }: Measurement): string =>
   columns(

@@ -28,12 +28,12 @@ export async function run(args: ParsedArguments): Promise<number> {
       if (input.type === 'script' && at < calmAt) logAt(at, `$ ${describeScript(input)}`);
     },
   });
-  console.log(`${clock(calmAt)}  everything is mended`);
+  console.log(`${clock(calmAt)}  all faults are undone`);
   for (const violation of violations) console.log(`\n${formatViolation(violation)}`);
-  for (const what of unsettled) console.log(`still not settled: ${what}`);
+  for (const what of unsettled) console.log(`not recovered: ${what}`);
   const isHealthy = violations.length + unsettled.length === 0;
   console.log(
-    `${clock(world.now)}  ${isHealthy ? 'the cluster holds' : 'the cluster does not hold'}`,
+    `${clock(world.now)}  ${isHealthy ? 'the cluster is healthy' : 'the cluster is unhealthy'}`,
   );
   const file = textFlag(args, 'save');
   if (file !== undefined) await writeFile(file, `${JSON.stringify(session)}\n`);
@@ -47,16 +47,18 @@ const calmMs = 100_000;
 /** Runs consecutive seeds, and prints one line for each. */
 function sweep(args: ParsedArguments, options: ChaosOptions): number {
   const asked = textFlag(args, 'seeds') ?? '';
-  if (!/^[1-9]\d*$/.test(asked)) throw new UsageError(`--seeds must be a count, not "${asked}"`);
-  if (textFlag(args, 'save') !== undefined) throw new UsageError('--save is for one seed');
+  if (!/^[1-9]\d*$/.test(asked))
+    throw new UsageError(`--seeds must be a positive whole number, not "${asked}"`);
+  if (textFlag(args, 'save') !== undefined)
+    throw new UsageError('--save cannot be used with --seeds');
   const count = Number(asked);
   let passed = 0;
   for (let seed = options.seed; seed < options.seed + count; seed++) {
     const wrong = findFailures({ ...options, seed, calmMs });
-    console.log(`seed ${seed}: ${wrong[0] ?? 'the cluster holds'}`);
+    console.log(`seed ${seed}: ${wrong[0] ?? 'the cluster is healthy'}`);
     if (wrong.length === 0) passed += 1;
   }
-  console.log(`${passed} of ${count} hold`);
+  console.log(`${passed} of ${count} passed`);
   return passed === count ? 0 : 1;
 }
 
@@ -66,7 +68,7 @@ function findFailures(options: ChaosOptions): string[] {
     const { violations, unsettled } = runChaos(options);
     return [...violations.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
   } catch (problem) {
-    return [`the simulation stopped: ${String(problem)}`];
+    return [`the simulation crashed: ${String(problem)}`];
   }
 }
 

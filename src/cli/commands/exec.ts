@@ -64,7 +64,7 @@ async function post(
     const request = (isTls ? https : http).request(url, options, resolve);
     request.on('error', (problem) => {
       const isUntrusted = /CERT/.test((problem as NodeJS.ErrnoException).code ?? '');
-      const hint = isUntrusted ? '; --kubeconfig FILE says whom to trust' : '';
+      const hint = isUntrusted ? '; pass --kubeconfig FILE to trust its certificate' : '';
       reject(
         new UsageError(`cannot reach ${url.origin}: ${describeSystemError(problem)}${hint}`, 1),
       );
@@ -76,7 +76,7 @@ async function post(
 async function refusal(response: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) text += String(chunk);
-  return `the server refused: ${response.statusCode} ${messageOf(text)}`;
+  return `the server rejected the request: ${response.statusCode} ${messageOf(text)}`;
 }
 
 /** Returns the message of a Status, or else the text itself. */
@@ -99,5 +99,5 @@ async function follow(response: IncomingMessage): Promise<number> {
       process[line.stream].write(line.text);
     }
   }
-  throw new UsageError('the server ended before the command did', 1);
+  throw new UsageError('the server closed the connection before the command finished', 1);
 }

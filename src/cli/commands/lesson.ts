@@ -78,10 +78,7 @@ function resolveIds(folder: string, requested: readonly string[]): readonly stri
   const all = [...lessons, ...broken];
   const unknown = requested.find((id) => !all.includes(id));
   if (unknown === undefined) return requested.length === 0 ? all : requested;
-  throw new UsageError(
-    `there is no lesson "${unknown}" in ${folder}: there are ${all.join(', ')}`,
-    1,
-  );
+  throw new UsageError(`unknown lesson "${unknown}" in ${folder}; available: ${all.join(', ')}`, 1);
 }
 
 async function check(
@@ -115,11 +112,11 @@ function printVerdict(folder: string, id: string, verdict: TimedVerdict, port: n
     printProblem(folder, problem);
     const { gate = 'G1', way } = problem;
     const again =
-      way === undefined ? '' : `, see it: npx kubarium lesson play ${id} ${way}${beside}`;
+      way === undefined ? '' : `, to reproduce: npx kubarium lesson play ${id} ${way}${beside}`;
     console.log(`    ${gate}${again}`);
     console.log(`    with lesson preview: ${linkOf(id, problem, port)}`);
   }
-  const proven = `works: ${solutions} solutions, ${rejects} wrong ways`;
+  const proven = `works: ${solutions} solutions, ${rejects} rejects`;
   console.log(`${id} ${problems.length === 0 ? proven : 'does not work'}, ${seconds.toFixed(1)} s`);
 }
 

@@ -26,13 +26,13 @@ export async function run(args: ParsedArguments): Promise<number> {
   const machines = worldByName(session.world)?.machines.length ?? 0;
   if (!Number.isInteger(workers) || workers > machines) {
     throw new UsageError(
-      `--workers must be a whole number up to ${machines}, the world's machines`,
+      `--workers must be a whole number up to ${machines}, the number of machines`,
     );
   }
   const command = textFlag(args, 'then');
   const isConsoleShown = args.flags['console'] === true;
   if (command !== undefined || isConsoleShown) {
-    if (workers > 0) throw new UsageError('--workers is only for the hash: leave it out');
+    if (workers > 0) throw new UsageError('--workers cannot be used with --console or --then');
     return replayAndInspect(session, until, { command, isConsoleShown });
   }
   const hash =
@@ -56,7 +56,7 @@ function replayed(session: SessionFile, until: number, sink?: TraceSink): World 
     descriptions,
     ...(sink === undefined ? {} : { sink }),
   });
-  if (world === undefined) throw new UsageError(`there is no world "${session.world}"`, 1);
+  if (world === undefined) throw new UsageError(`unknown world "${session.world}"`, 1);
   return world;
 }
 

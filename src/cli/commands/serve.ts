@@ -63,7 +63,7 @@ export async function run(args: ParsedArguments): Promise<number> {
     ...options.users.map(({ commonName }) => `user        --context ${commonName}@kubarium`),
     ...(api.token === undefined ? [] : [`token       ${api.token}`]),
     `app         ${app}`,
-    'Ctrl-C ends it.',
+    'Press Ctrl-C to stop.',
   ];
   // Install the signal handlers before printing: a reader may send a signal at once.
   const ending = interrupted();
@@ -85,7 +85,8 @@ export async function run(args: ParsedArguments): Promise<number> {
 /** Reads the saved session that the served world continues. */
 async function readPast(file: string, args: ParsedArguments) {
   const other = ['world', 'rig', 'seed'].find((flag) => args.flags[flag] !== undefined);
-  if (other !== undefined) throw new UsageError(`${file} has its own world: leave --${other} out`);
+  if (other !== undefined)
+    throw new UsageError(`--${other} cannot be used with a session file (${file})`);
   const session = migrateSession(await readSessionFile(file), descriptions);
   const { world, seed, epoch, inputs, until, book } = session;
   const definition = worldByName(world) as WorldDefinition;

@@ -29,12 +29,12 @@ export async function printResults(
       const id = session.lesson?.id;
       const result = resultOf(session);
       if (id === undefined || result === undefined) {
-        throw new UsageError(`${file} is a session, but no result of a lesson`, 1);
+        throw new UsageError(`${file} is a session file, but contains no lesson result`, 1);
       }
       if (!lessons.has(id)) lessons.set(id, readLesson(read, id).value);
       const lesson = lessons.get(id)?.lesson;
       if (isVerified && lesson === undefined) {
-        throw new UsageError(`${file}: there is no lesson "${sanitize(id)}" in ${folder}`, 1);
+        throw new UsageError(`${file}: unknown lesson "${sanitize(id)}" in ${folder}`, 1);
       }
       const { edition = 1 } = result;
       const steps = lesson ? stepsOfEdition(lesson, edition) : result.reached;
@@ -44,7 +44,9 @@ export async function printResults(
         (step) => !reached.includes(step) && lesson?.steps.some((each) => each.id === step),
       );
       if (isVerified && invented.length > 0) {
-        problems.push(`${file} does not reach ${sanitize(invented.join(', '))}`);
+        problems.push(
+          `${file} claims steps that its replay does not solve: ${sanitize(invented.join(', '))}`,
+        );
       }
       // Two learners never type the same commands at the same millisecond, so this is a copy.
       const history = JSON.stringify([session.inputs, session.lesson?.moves]);
@@ -52,10 +54,10 @@ export async function printResults(
       if (twin === undefined) seen.set(history, file);
       const notes = [
         ...(lesson && edition < editionOf(lesson)
-          ? [`edition ${edition} of the lesson, which has gained steps`]
+          ? [`edition ${edition} of the lesson; steps were added later`]
           : []),
-        ...(missing.length === 0 ? [] : [`without ${missing.join(', ')}`]),
-        ...(twin === undefined ? [] : [`the same history as ${twin}`]),
+        ...(missing.length === 0 ? [] : [`missing ${missing.join(', ')}`]),
+        ...(twin === undefined ? [] : [`same history as ${twin}`]),
       ];
       rows.push([
         sanitize(result.name) || '-',

@@ -76,7 +76,7 @@ export class LiveDirector implements Director {
   /** Applies an input to the present. The past cannot be changed. */
   async act(input: Input): Promise<void> {
     // API requests and scripts have their own endpoints.
-    if (!isInput(input) || /api|script/.test(input.type)) throw new Error('no such input');
+    if (!isInput(input) || /api|script/.test(input.type)) throw new Error('invalid input');
     if (this.past !== undefined) this.returnToPresent();
     this.live.act(input);
   }
@@ -113,15 +113,15 @@ export class LiveDirector implements Director {
   }
 
   async undo(): Promise<undefined> {
-    throw new Error('a served world has one history: nothing is taken back');
+    throw new Error('undo is not available in a served cluster');
   }
 
   async switchBranch(): Promise<void> {
-    throw new Error('a served world has one history: it has no branches');
+    throw new Error('branches are not available in a served cluster');
   }
 
   async move(): Promise<void> {
-    throw new Error('a lesson has a world of its own: a served one is for everybody');
+    throw new Error('lessons are not available in a served cluster');
   }
 
   async restartStep(): Promise<void> {
@@ -191,7 +191,7 @@ export class LiveDirector implements Director {
   private session(): SessionFile {
     const { session } = this.live.world;
     if (session === undefined) {
-      throw new Error('so much has happened in this world that its history was not kept');
+      throw new Error('the history of this cluster grew too large and was discarded');
     }
     return session;
   }
@@ -233,7 +233,7 @@ export class LiveDirector implements Director {
     this.problem = undefined;
     await (await this.enterPast()).seek(at);
     const { problem } = this;
-    if (problem !== undefined) throw new Error(`this moment could not be played again: ${problem}`);
+    if (problem !== undefined) throw new Error(`cannot replay to this time: ${problem}`);
   }
 
   private onPastUpdate(

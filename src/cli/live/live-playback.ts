@@ -49,7 +49,8 @@ export class LivePlayback {
 
   /** @param pace simulated ms per real ms. */
   setPace(pace: number): void {
-    if (!(pace > 0 && pace <= 1000)) throw new Error(`a speed is from 0 to 1000, not ${pace}`);
+    if (!(pace > 0 && pace <= 1000))
+      throw new Error(`the speed must be above 0 and at most 1000, not ${pace}`);
     this.pace = pace;
     this.applyPace();
   }
