@@ -66,7 +66,7 @@ describe('reading a session', () => {
     expect(parseSession(text.replace('"seed": 1', '"seed": one'))).toMatchObject({
       error: 'damaged',
       detail:
-        "it is not JSON from line 5, column 11 on: invalid character 'o' looking for beginning of value",
+        "invalid JSON at line 5, column 11: invalid character 'o' looking for beginning of value",
     });
   });
 });

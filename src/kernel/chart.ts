@@ -116,7 +116,7 @@ export class Chart<M extends AnyStateMachine> {
   /** Takes `always` transitions until none is enabled. Returns whether it took any. */
   private settle(live: ChartState<unknown>, event: ChartEvent, port: ChartPort<never>): boolean {
     for (let turns = 0; ; turns++) {
-      assert(turns < 100, "'always' arrows do not run in a circle:", this.machine.id, live.value);
+      assert(turns < 100, "'always' transitions must not loop:", this.machine.id, live.value);
       const transition = this.choose(this.stateOf(live).always, live, event);
       if (transition === undefined) return turns > 0;
       this.take(transition, live, event, port);
@@ -224,7 +224,7 @@ class Compiler {
   }
 
   private reject(node: Node, what: string): never {
-    assert(false, `${this.machine.id}: ${node.id}: ${what} is not known to the chart compiler`);
+    assert(false, `${this.machine.id}: ${node.id}: ${what} is not supported by the chart compiler`);
   }
 
   private declare(node: Node): void {
@@ -309,7 +309,7 @@ class Compiler {
 
   private state(node: Node): State {
     const state = this.states.get(node.path.join('.'));
-    assert(state, `${node.id} is atomic`);
+    assert(state, `${node.id} must be atomic`);
     return state;
   }
 
@@ -368,7 +368,7 @@ class Compiler {
       typeof delay === 'string' ? this.machine.implementations.delays[delay] : delay;
     assert(
       typeof found === 'number' || typeof found === 'function',
-      `${this.machine.id}: the delay '${String(delay)}' is defined`,
+      `${this.machine.id}: the delay '${String(delay)}' must be defined`,
     );
     return found as number | Evaluate<number>;
   }

@@ -62,7 +62,7 @@ export class CoroutineRunner {
 
   private advance(first: () => IteratorResult<CoroutineRequest, unknown>): void {
     if (this.done) return;
-    assert(!this.isRunning, 'a coroutine is resumed from outside only');
+    assert(!this.isRunning, 'a running coroutine must not be resumed');
     let step = this.guarded(first);
     while (!step.done) {
       if (this.done) {

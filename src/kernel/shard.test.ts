@@ -104,5 +104,7 @@ it('rejects a message to another site that is faster than the lookahead', () => 
     () => true,
     () => undefined,
   );
-  expect(() => shard.site('a').send(1, 0.1, 1, {})).toThrow(/takes the lookahead or more, not 0.1/);
+  expect(() => shard.site('a').send(1, 0.1, 1, {})).toThrow(
+    /must be at least the lookahead, not 0.1/,
+  );
 });

@@ -49,13 +49,13 @@ export class Shard {
 
   site(name: string): Site {
     const site = this.sites.get(this.plan.sites.indexOf(name));
-    assert(site, 'this shard runs the site', name);
+    assert(site, 'this shard must run the site', name);
     return site;
   }
 
   /** Adds an event to the queue, or to the outbox if its site is in another shard. */
   post(item: ScheduledEvent): void {
-    assert(item.at >= this.now, 'nothing is due in the past, but an event is at', item.at);
+    assert(item.at >= this.now, 'an event must not be scheduled in the past:', item.at);
     if (this.sites.has(item.site)) {
       this.queue.push(item);
     } else {

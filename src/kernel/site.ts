@@ -82,7 +82,7 @@ export class Site {
   send(site: number, delay: Ms, to: number, event: unknown): void {
     assert(
       site === this.index || delay >= this.shard.plan.lookahead,
-      'a message to another site takes the lookahead or more, not',
+      'a delay between sites must be at least the lookahead, not',
       delay,
     );
     this.schedule(site, delay, to, event);
@@ -111,7 +111,7 @@ export class Site {
   }
 
   private schedule(site: number, delay: Ms, to: number, event: unknown): TimerHandle {
-    assert(delay >= 0, 'a delay is not negative:', delay);
+    assert(delay >= 0, 'a delay must not be negative:', delay);
     this.count += 1;
     const at = this.shard.now + roundTime(delay);
     const item: ScheduledEvent = { at, origin: this.index, seq: this.count, site, to, event };

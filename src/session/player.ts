@@ -35,7 +35,7 @@ export class Player {
 
   constructor({ world: name, seed, epoch, sink }: PlayerOptions) {
     const definition = worldByName(name);
-    if (definition === undefined) throw new Error(`there is no world ${name}`);
+    if (definition === undefined) throw new Error(`unknown world ${name}`);
     this.world = new World({
       definition,
       seed,
@@ -145,6 +145,6 @@ export class Player {
 /** Parses a duration such as `30s` or `5m`. Throws if it is invalid. */
 export function durationMs(text: string): number {
   const ms = parseGoDuration(text);
-  if (ms === undefined) throw new Error(`${text} is no duration`);
+  if (ms === undefined) throw new Error(`${text} is not a valid duration`);
   return ms;
 }

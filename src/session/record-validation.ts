@@ -12,9 +12,9 @@ const isObjectRecord = (value: unknown): boolean =>
 
 /** Returns an error message if the `record` or `book` of a session or branch is invalid. */
 export function recordProblem({ record, book }: Record<string, unknown>): string | undefined {
-  if (book !== undefined && !areTexts(book)) return 'its book is damaged';
+  if (book !== undefined && !areTexts(book)) return '"book" is invalid';
   if (record === undefined) return undefined;
-  if (!isObject(record)) return 'its record is damaged';
+  if (!isObject(record)) return '"record" is invalid';
   const { mark, failed, end } = record;
   const isMarked =
     isObject(mark) && Number.isFinite(mark['at']) && typeof mark['hash'] === 'string';
@@ -26,5 +26,5 @@ export function recordProblem({ record, book }: Record<string, unknown>): string
       end['objects'].every(isObjectRecord) &&
       areTexts(end['files']));
   const isRight = isMarked && areTexts(record['book']) && areMoments && isWhole;
-  return isRight ? undefined : 'its record is damaged';
+  return isRight ? undefined : '"record" is invalid';
 }

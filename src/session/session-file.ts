@@ -111,11 +111,11 @@ const maxInputs = 100_000;
 
 /** Validates an untrusted session from a file, a link or a store. */
 export function readSession(value: unknown): SessionFile | SessionProblem {
-  if (!isObject(value)) return damaged('it is not a session');
-  if (value['format'] !== 'kubarium-session') return damaged('it is not a Kubarium session');
+  if (!isObject(value)) return damaged('not a JSON object');
+  if (value['format'] !== 'kubarium-session') return damaged('not a Kubarium session');
   // Accept the version as a string too; some tools write it that way.
   if (String(value['version']) !== '1') {
-    const detail = `this is version 1, the session is version ${String(value['version'])}`;
+    const detail = `expected version 1, found ${String(value['version'])}`;
     return { error: 'other-version', detail };
   }
   const problem = problemOf(value);
@@ -132,7 +132,7 @@ export function parseSession(text: string): SessionFile | SessionProblem {
   if ('value' in found) return readSession(found.value);
   const { line, column, problem } = found;
   return {
-    ...damaged(`it is not JSON from line ${line}, column ${column} on: ${problem}`),
+    ...damaged(`invalid JSON at line ${line}, column ${column}: ${problem}`),
     place: found,
   };
 }
@@ -143,13 +143,13 @@ export const isSessionProblem = (value: SessionFile | SessionProblem): value is 
 const damaged = (detail: string): SessionProblem => ({ error: 'damaged', detail });
 
 function problemOf(value: Record<string, unknown>): string | undefined {
-  if (typeof value['world'] !== 'string') return 'it names no world';
+  if (typeof value['world'] !== 'string') return '"world" must be a string';
   for (const field of ['seed', 'epoch', 'until']) {
-    if (!Number.isFinite(value[field])) return `its ${field} is no number`;
+    if (!Number.isFinite(value[field])) return `"${field}" must be a number`;
   }
-  if (value['at'] !== undefined && !Number.isFinite(value['at'])) return 'its at is no number';
+  if (value['at'] !== undefined && !Number.isFinite(value['at'])) return '"at" must be a number';
   const openAt = value['openAt'];
-  if (openAt !== undefined && !Number.isFinite(openAt)) return 'its openAt is no number';
+  if (openAt !== undefined && !Number.isFinite(openAt)) return '"openAt" must be a number';
   const problem = inputsProblem(value['inputs']) ?? recordProblem(value);
   if (problem !== undefined) return problem;
   return lessonProblem(value['lesson']) ?? branchesProblem(value['branches']);
@@ -157,7 +157,7 @@ function problemOf(value: Record<string, unknown>): string | undefined {
 
 function branchesProblem(branches: unknown): string | undefined {
   if (branches === undefined) return undefined;
-  if (!Array.isArray(branches)) return 'its branches are no list';
+  if (!Array.isArray(branches)) return '"branches" must be a list';
   for (const branch of branches) {
     if (!isObject(branch) || typeof branch['id'] !== 'string') return 'a branch has no id';
     const { inputs, moves } = branch;
@@ -172,30 +172,31 @@ function branchesProblem(branches: unknown): string | undefined {
 
 function lessonProblem(lesson: unknown): string | undefined {
   if (lesson === undefined) return undefined;
-  if (!isObject(lesson) || typeof lesson['id'] !== 'string') return 'its lesson has no id';
+  if (!isObject(lesson) || typeof lesson['id'] !== 'string') return 'the lesson has no id';
   return movesProblem(lesson['moves']);
 }
 
 function movesProblem(moves: unknown): string | undefined {
-  if (!Array.isArray(moves)) return 'its lesson has no list of moves';
+  if (!Array.isArray(moves)) return '"moves" must be a list';
   let last = 0;
   for (const [i, timed] of moves.entries()) {
     const isTimed = isObject(timed) && isObject(timed['move']) && Number.isFinite(timed['at']);
-    if (!isTimed || (timed['at'] as number) < last) return `move ${i} of its lesson has no moment`;
+    if (!isTimed || (timed['at'] as number) < last)
+      return `move ${i} of the lesson has no valid time`;
     last = timed['at'] as number;
   }
   return undefined;
 }
 
 function inputsProblem(inputs: unknown): string | undefined {
-  if (!Array.isArray(inputs)) return 'it has no list of inputs';
+  if (!Array.isArray(inputs)) return '"inputs" must be a list';
   let last = 0;
   for (const [i, timed] of inputs.entries()) {
-    if (!isObject(timed) || !Number.isFinite(timed['at'])) return `input ${i} has no moment`;
+    if (!isObject(timed) || !Number.isFinite(timed['at'])) return `input ${i} has no valid time`;
     const at = timed['at'] as number;
     if (at < last) return `input ${i} is earlier than the one before it`;
     last = at;
-    if (!isInput(timed['input'])) return `input ${i} is of no known kind`;
+    if (!isInput(timed['input'])) return `input ${i} is not a valid input`;
   }
   return undefined;
 }
@@ -203,6 +204,6 @@ function inputsProblem(inputs: unknown): string | undefined {
 /** Returns the refusal for a name that `worldByName` does not know. */
 export const unknownWorld = (name: string): SessionProblem => ({
   error: 'unknown-world',
-  detail: `there is no world named ${name}`,
+  detail: `unknown world ${name}`,
   available: versionedWorldNames(name),
 });

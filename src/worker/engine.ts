@@ -239,7 +239,7 @@ export class InlineEngine implements Engine {
   setInputs(inputs: readonly TimelineEntry[]): void {
     const last = this.entered.at(-1);
     const isKept = last === undefined || isSameEntry(last, inputs[this.entered.length - 1]);
-    assert(isKept, 'what has been given to a world stays given, at', last?.at ?? 0);
+    assert(isKept, 'applied inputs must not change, at', last?.at ?? 0);
     this.inputs = inputs;
   }
 

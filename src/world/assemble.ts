@@ -155,7 +155,7 @@ function install(
   answer: ApiResponder,
 ): Machine {
   const description = definition.machines.find((machine) => machine.name === name);
-  if (description === undefined) throw new Error(`${name} is a machine of ${definition.name}`);
+  if (description === undefined) throw new Error(`${name} is not a machine of ${definition.name}`);
   const disk = diskOf(definition, description, inPath);
   const machine = new Machine(shard.site(name), { ...description, disk });
   installUsageFiles(machine);

@@ -6,7 +6,7 @@ import { type LivenessInvariant, type SafetyInvariant, nameOf } from './invarian
 /** No object is removed while it has finalizers. */
 export const finalizersHold: SafetyInvariant = {
   holds: 'always',
-  name: 'nothing is removed while it has finalizers',
+  name: 'objects with finalizers are not removed',
   check(_view, change) {
     if (change.type !== 'write' || !change.isGone) return [];
     // An update that removes the last finalizer deletes the object in its previous state.
@@ -15,7 +15,7 @@ export const finalizersHold: SafetyInvariant = {
     const left = finalizersOf(change.object).filter((each) => !collectors.has(each));
     return left.length === 0
       ? []
-      : [`${nameOf(change.object)} is gone, although it had the finalizers ${left.join(', ')}`];
+      : [`${nameOf(change.object)} was removed while it had the finalizers ${left.join(', ')}`];
   },
 };
 
@@ -27,7 +27,7 @@ const kubeletMs = 30_000;
 /** A deleted object is removed once its finalizers are gone and its grace period has ended. */
 export const deletionsComplete: LivenessInvariant = {
   holds: 'settles',
-  name: 'nothing outlives its finalizers and its grace period',
+  name: 'deleted objects are removed after their finalizers and grace period',
   // After an outage, a kubelet's watch may need a little over half a minute to reconnect.
   withinMs: 90_000,
   check(view) {
@@ -39,7 +39,7 @@ export const deletionsComplete: LivenessInvariant = {
       const due = parseTime(deletionTimestamp) ?? 0;
       const isBound = object.kind === 'Pod' && (object as Pod).spec?.nodeName !== undefined;
       if (view.clock > due + (isBound ? kubeletMs : 0)) {
-        wrong.push(`${nameOf(object)} was deleted and is still there`);
+        wrong.push(`${nameOf(object)} was deleted but still exists`);
       }
     }
     return wrong;

@@ -6,7 +6,7 @@ import type { InvariantView } from './view.ts';
 /** A Service's endpoints are exactly the ready Pods that its selector matches. */
 export const endpointsMatchPods: LivenessInvariant = {
   holds: 'settles',
-  name: 'endpoints are the ready Pods',
+  name: 'endpoints match the ready Pods',
   withinMs: 30_000,
   check(view) {
     const wrong: string[] = [];
@@ -18,7 +18,7 @@ export const endpointsMatchPods: LivenessInvariant = {
       const wants = readyPods(view, service, selector);
       for (const uid of has) if (!wants.has(uid)) wrong.push(stale(view, service, uid));
       for (const [uid, pod] of wants) {
-        if (!has.has(uid)) wrong.push(`${nameOf(service)} lacks ${nameOf(pod)}`);
+        if (!has.has(uid)) wrong.push(`${nameOf(service)} has no endpoint for ${nameOf(pod)}`);
       }
     }
     return wrong;
@@ -27,8 +27,8 @@ export const endpointsMatchPods: LivenessInvariant = {
 
 function stale(view: InvariantView, service: Service, uid: string): string {
   const pod = view.objects.get(uid);
-  const who = pod === undefined ? `the Pod ${uid}, which is gone` : nameOf(pod);
-  return `${nameOf(service)} still has ${who}`;
+  const who = pod === undefined ? `the deleted Pod ${uid}` : nameOf(pod);
+  return `${nameOf(service)} still has an endpoint for ${who}`;
 }
 
 function readyEndpoints(view: InvariantView, { metadata }: Service): Set<string> {

@@ -24,7 +24,7 @@ export const podsFitNodes: SafetyInvariant = {
       view.now - (view.nodeChangedAt.get(name) ?? 0) < propagationMs ||
       view.now - view.brokenAt < watchBackoffMs;
     if (node === undefined) {
-      return isRecent ? [] : [`${nameOf(pod)} is bound to ${name}, which is not there`];
+      return isRecent ? [] : [`${nameOf(pod)} is bound to ${name}, which does not exist`];
     }
     return [...overcommitted(view, node), ...(isRecent ? [] : constraintViolations(pod, node))];
   },
@@ -45,7 +45,7 @@ function overcommitted(view: InvariantView, node: Node): string[] {
     (name) => (total[name] ?? 0) > amountOf(name, String(allocatable[name] ?? '0')),
   );
   if (count > Number(allocatable['pods'] ?? 110)) over.push('pods');
-  return over.map((name) => `${nameOf(node)} has more ${name} asked of it than it has`);
+  return over.map((name) => `${nameOf(node)} has requests that exceed its allocatable ${name}`);
 }
 
 function constraintViolations(pod: Pod, node: Node): string[] {

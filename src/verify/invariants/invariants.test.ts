@@ -110,12 +110,12 @@ const bind = (scenario: Scenario, name: string, spec: object, to: string) =>
   scenario.write(pod(name, spec)).write(pod(name, { ...spec, nodeName: to }), 'update');
 
 it.each<[Partial<RaftRecord>, string]>([
-  [{ role: 'leader' }, 'b leads term 2, as a does'],
-  [{ role: 'leader', term: 3, lastIndex: 8, commitIndex: 7 }, 'b leads without entry 9'],
+  [{ role: 'leader' }, 'b and a are both leaders in term 2'],
+  [{ role: 'leader', term: 3, lastIndex: 8, commitIndex: 7 }, 'b is the leader but lacks entry 9'],
   [{ revision: 6 }, 'b differs from a at entry 9'],
   [{ commitIndex: 6 }, 'b has lost entry 7'],
-  [{ leader: '' }, 'b does not'],
-  [{}, 'that of b is missing'],
+  [{ leader: '' }, 'b does not follow the current leader'],
+  [{}, 'the API server on b is missing'],
 ])('detects a Raft violation: %j', (status, expected) => {
   const scenario = new Scenario()
     .raftStatus('b', { commitIndex: 7 })
@@ -156,7 +156,7 @@ describe('each invariant detects a violation', () => {
         scenario.write(
           object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: { replicas: 0 } }),
         ),
-      'ReplicaSet default/web has another number of Pods than it wants',
+      'ReplicaSet default/web does not have the desired number of Pods',
     ],
     [
       'a Deployment that nobody looks at',
@@ -164,7 +164,7 @@ describe('each invariant detects a violation', () => {
         scenario.write(
           object('Deployment', 'web', { status: { observedGeneration: 1 } }, { generation: 2 }),
         ),
-      'has not been looked at',
+      'has not been reconciled',
     ],
     [
       'a node that is overfull',
@@ -173,7 +173,7 @@ describe('each invariant detects a violation', () => {
         bind(scenario, 'a', needs('600m'), 'n');
         bind(scenario, 'b', needs('600m'), 'n');
       },
-      'Node n has more cpu asked of it than it has',
+      'Node n has requests that exceed its allocatable cpu',
     ],
     [
       'a Pod on a node that it does not tolerate',
@@ -187,7 +187,7 @@ describe('each invariant detects a violation', () => {
       'a StatefulSet without its Pods',
       (scenario) =>
         scenario.write(object('StatefulSet', 'db', { spec: { replicas: 1 }, status: {} })),
-      'StatefulSet default/db has not as many ready Pods as it wants',
+      'StatefulSet default/db does not have the desired number of ready Pods',
     ],
     [
       'a DaemonSet that misses a node',
@@ -203,7 +203,7 @@ describe('each invariant detects a violation', () => {
         const running = pod('a', {}, {}, { uid: scenario.someUid });
         scenario.write(running).write(running, 'delete', true, 'system:node:control-plane');
       },
-      'Pod default/a is gone, and its container',
+      'Pod default/a was removed while its container',
     ],
     [
       'a Pod on a node without the label',
@@ -228,7 +228,7 @@ describe('each invariant detects a violation', () => {
             { labels: { app: 'web' } },
           ),
         ),
-      'Service default/web lacks Pod default/a',
+      'Service default/web has no endpoint for Pod default/a',
     ],
     [
       'an endpoint that is gone',
@@ -245,7 +245,7 @@ describe('each invariant detects a violation', () => {
             { labels: { 'kubernetes.io/service-name': 'web' } },
           ),
         ),
-      'still has the Pod u, which is gone',
+      'still has an endpoint for the deleted Pod u',
     ],
     [
       'an object that goes in spite of a finalizer',
@@ -253,13 +253,13 @@ describe('each invariant detects a violation', () => {
         scenario
           .write(object('ConfigMap', 'a', {}, { finalizers: ['x/y'] }))
           .write(object('ConfigMap', 'a', {}, { finalizers: ['x/y'] }), 'delete', true),
-      'ConfigMap default/a is gone, although it had the finalizers x/y',
+      'ConfigMap default/a was removed while it had the finalizers x/y',
     ],
     [
       'an object that stays although it was deleted',
       (scenario) =>
         scenario.write(object('ConfigMap', 'a', {}, { deletionTimestamp: '2026-01-05T08:00:00Z' })),
-      'ConfigMap default/a was deleted and is still there',
+      'ConfigMap default/a was deleted but still exists',
     ],
     [
       'an owner that is gone',
@@ -267,19 +267,19 @@ describe('each invariant detects a violation', () => {
         scenario.write(
           object('ConfigMap', 'a', {}, { ownerReferences: [{ kind: 'Pod', name: 'p', uid: 'u' }] }),
         ),
-      'ConfigMap default/a has only owners that are gone',
+      'ConfigMap default/a has no existing owner',
     ],
     [
       'a namespace that is gone',
       (scenario) => scenario.write(object('ConfigMap', 'a', {}, { namespace: 'lost' })),
-      'ConfigMap lost/a is in a namespace that is gone',
+      'ConfigMap lost/a is in a namespace that does not exist',
     ],
     [
       'a Lease that is not renewed',
       (scenario) => scenario.write(node('n')),
       'the Lease of n is stale',
     ],
-    ['a sandbox that is no Pod’s', () => undefined, "is nobody's"],
+    ['a sandbox that is no Pod’s', () => undefined, 'belongs to no Pod'],
   ])('%s', (_, arrange, what) => {
     const scenario = new Scenario();
     arrange(scenario);
@@ -355,7 +355,7 @@ describe('no false alarms', () => {
     const scenario = new Scenario();
     const running = pod('a', {}, {}, { uid: scenario.someUid });
     scenario.write(running).write(running, 'patch', true, 'system:node:control-plane');
-    expect(messagesOf(scenario.wait(0))).not.toContain('Pod default/a is gone');
+    expect(messagesOf(scenario.wait(0))).not.toContain('Pod default/a was removed');
   });
 
   it('a Pod keeps its address when its Node is re-created and another Node gets the old range', () => {

@@ -8,7 +8,7 @@ const leaseMs = 40_000;
 /** A running kubelet that reaches the API server keeps its node's Lease fresh. */
 export const leasesFresh: LivenessInvariant = {
   holds: 'settles',
-  name: 'Leases of nodes are fresh',
+  name: 'node Leases are renewed',
   withinMs: 20_000,
   check(view) {
     const wrong: string[] = [];

@@ -3,7 +3,7 @@ import { type LivenessInvariant, nameOf } from './invariant.ts';
 /** The garbage collector deletes an object whose owners are all gone. */
 export const ownersExist: LivenessInvariant = {
   holds: 'settles',
-  name: 'owner references lead somewhere',
+  name: 'owner references point to existing objects',
   withinMs: 60_000,
   check(view) {
     const wrong: string[] = [];
@@ -11,7 +11,7 @@ export const ownersExist: LivenessInvariant = {
       const { ownerReferences = [], deletionTimestamp } = object.metadata;
       if (ownerReferences.length === 0 || deletionTimestamp !== undefined) continue;
       if (ownerReferences.some(({ uid }) => view.objects.has(uid))) continue;
-      wrong.push(`${nameOf(object)} has only owners that are gone`);
+      wrong.push(`${nameOf(object)} has no existing owner`);
     }
     return wrong;
   },
@@ -29,7 +29,7 @@ export const namespacesExist: LivenessInvariant = {
       const { namespace } = object.metadata;
       // Events about a namespace's deletion remain for an hour, as in a real cluster.
       if (namespace === undefined || object.kind === 'Event' || names.has(namespace)) continue;
-      wrong.push(`${nameOf(object)} is in a namespace that is gone`);
+      wrong.push(`${nameOf(object)} is in a namespace that does not exist`);
     }
     return wrong;
   },

@@ -16,7 +16,7 @@ function isInNodeRange(view: InvariantView, node: string, ip: string): boolean {
 /** No two live sandboxes have the same address. */
 export const sandboxAddresses: SafetyInvariant = {
   holds: 'always',
-  name: 'sandboxes have addresses of their own',
+  name: 'sandbox IP addresses are unique',
   check(view, change) {
     if (change.type !== 'sandbox') return [];
     const owners = new Map<string, string>();
@@ -43,7 +43,7 @@ function* addresses(view: InvariantView): Iterable<{ ip: string; who: string }> 
 /** No two Nodes have the same Pod range. */
 export const nodeRanges: SafetyInvariant = {
   holds: 'always',
-  name: 'Nodes have Pod ranges of their own',
+  name: 'Pod CIDRs of Nodes are unique',
   check(view, change) {
     if (change.type !== 'write' || change.object.kind !== 'Node') return [];
     const { podCIDR } = (change.object as Node).spec;
@@ -63,7 +63,7 @@ export const nodeRanges: SafetyInvariant = {
 /** `podIPs` contains exactly `podIP`, since the cluster has one IP family. */
 export const onePodIp: SafetyInvariant = {
   holds: 'always',
-  name: 'podIPs says what podIP says',
+  name: 'podIPs matches podIP',
   check(_view, change) {
     if (change.type !== 'write' || change.object.kind !== 'Pod') return [];
     const { podIP, podIPs = [] } = (change.object as Pod).status ?? {};
@@ -77,7 +77,7 @@ export const onePodIp: SafetyInvariant = {
 /** No two Pods have the same address in the API, except briefly while a status is outdated. */
 export const podAddresses: LivenessInvariant = {
   holds: 'settles',
-  name: 'Pods have addresses of their own',
+  name: 'Pod IP addresses are unique',
   withinMs: 30_000,
   check(view) {
     const owners = new Map<string, string>();

@@ -26,7 +26,7 @@ export const processesHaveSandboxes: LivenessInvariant = {
 /** A kubelet removes a Pod from the API only after all its containers have stopped. */
 export const containersStopBeforeRemoval: SafetyInvariant = {
   holds: 'always',
-  name: 'Pods end before they vanish',
+  name: 'containers stop before their Pod is removed',
   check(view, change) {
     if (change.type !== 'write' || !change.isGone || change.object.kind !== 'Pod') return [];
     // A forced deletion takes two writes, and an update between them becomes the second.
@@ -37,7 +37,8 @@ export const containersStopBeforeRemoval: SafetyInvariant = {
     return (runtimeOf(machine)?.recordsOf(change.object.metadata.uid).containers ?? [])
       .filter(({ state }) => state === 'running')
       .map(
-        ({ config }) => `${nameOf(change.object)} is gone, and its container ${config.name} runs`,
+        ({ config }) =>
+          `${nameOf(change.object)} was removed while its container ${config.name} is running`,
       );
   },
 };
@@ -70,7 +71,7 @@ export const sandboxesHavePods: LivenessInvariant = {
       for (const { isReady, config } of runtimeOf(machine)?.sandboxes.values() ?? []) {
         const pod = `${config.namespace}/${config.name}`;
         if (!isReady || keys.has(`${machine.name} ${pod}`)) continue;
-        wrong.push(`the sandbox of ${pod} on ${machine.name} is nobody's`);
+        wrong.push(`the sandbox of ${pod} on ${machine.name} belongs to no Pod`);
       }
     }
     return wrong;

@@ -23,53 +23,53 @@ const raftInvariant = (
   },
 });
 
-export const oneLeader = raftInvariant('a term has one leader', (now, { leaders }) => {
+export const oneLeader = raftInvariant('each term has at most one leader', (now, { leaders }) => {
   const first = leaders.get(now.term) ?? now;
   const isRival = now.role === 'leader' && first.member !== now.member;
-  return isRival && `leads term ${now.term}, as ${first.machine} does`;
+  return isRival && `and ${first.machine} are both leaders in term ${now.term}`;
 });
 
 export const leadersComplete = raftInvariant(
-  'a leader has all that is committed',
+  'the leader has all committed entries',
   (now, ledger) => {
     const { term, commitIndex } = ledger.furthest ?? now;
     // The leader's last entry may be the empty one that starts its term.
     const lacks = now.role === 'leader' && now.term > term && now.lastIndex <= commitIndex;
-    return lacks && `leads without entry ${commitIndex}`;
+    return lacks && `is the leader but lacks entry ${commitIndex}`;
   },
 );
 
-export const commitsAgree = raftInvariant('members commit the same', (now, { commits }) => {
+export const commitsAgree = raftInvariant('members commit the same entries', (now, { commits }) => {
   const first = commits.get(now.commitIndex) ?? now;
   const differs = first.commitTerm !== now.commitTerm || first.revision !== now.revision;
   return differs && `differs from ${first.machine} at entry ${now.commitIndex}`;
 });
 
 export const commitsStay = raftInvariant(
-  'what is committed stays',
+  'committed entries are never lost',
   (now, _, { commitIndex }) => now.commitIndex < commitIndex && `has lost entry ${commitIndex}`,
 );
 
 export const leaderFound: LivenessInvariant = {
   holds: 'settles',
-  name: 'all members of etcd follow one leader',
+  name: 'all etcd members follow the same leader',
   withinMs: 15_000,
   check({ raft: { members, furthest } }) {
     return [...members.values()]
       .filter(({ leader, term }) => leader === '' || term !== furthest?.term)
-      .map(({ machine }) => `${machine} does not`);
+      .map(({ machine }) => `${machine} does not follow the current leader`);
   },
 };
 
 export const serversListed: LivenessInvariant = {
   holds: 'settles',
-  name: 'the Service kubernetes has all API servers',
+  name: 'the kubernetes Service lists all API servers',
   withinMs: 45_000,
   check(view) {
     const [subset] = view.find<Endpoints>('Endpoints', 'kubernetes', 'default')?.subsets ?? [];
     const listed = new Set<string | undefined>(subset?.addresses?.map(({ ip }) => ip));
     return [...view.raft.members.keys()]
       .filter((name) => !listed.has(view.machines.get(name)?.description.ip))
-      .map((name) => `that of ${name} is missing`);
+      .map((name) => `the API server on ${name} is missing`);
   },
 };

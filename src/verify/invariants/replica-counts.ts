@@ -6,7 +6,7 @@ import type { InvariantView } from './view.ts';
 /** A ReplicaSet returns to its desired number of Pods, and reports it in its status. */
 export const replicaCounts: LivenessInvariant = {
   holds: 'settles',
-  name: 'ReplicaSets have as many Pods as they want',
+  name: 'ReplicaSets have the desired number of Pods',
   withinMs: 60_000,
   check(view) {
     const counts = new Map<string, number>();
@@ -20,9 +20,9 @@ export const replicaCounts: LivenessInvariant = {
       if (set.metadata.deletionTimestamp !== undefined) continue;
       const wanted = set.spec?.replicas ?? 1;
       const actual = counts.get(set.metadata.uid) ?? 0;
-      if (actual !== wanted) wrong.push(`${nameOf(set)} has another number of Pods than it wants`);
+      if (actual !== wanted) wrong.push(`${nameOf(set)} does not have the desired number of Pods`);
       else if ((set.status?.replicas ?? 0) !== wanted) {
-        wrong.push(`${nameOf(set)} reports another number of Pods than it has`);
+        wrong.push(`${nameOf(set)} reports the wrong number of Pods in its status`);
       }
     }
     return wrong;
@@ -37,7 +37,7 @@ export const deploymentsObserved: LivenessInvariant = {
   check: (view) =>
     [...view.of<Deployment>('Deployment').values()]
       .filter(({ metadata, status }) => metadata.generation !== status?.observedGeneration)
-      .map((deployment) => `${nameOf(deployment)} has not been looked at since its last change`),
+      .map((deployment) => `${nameOf(deployment)} has not been reconciled since its last change`),
 };
 
 /** A StatefulSet returns to its desired number of ready Pods. */
@@ -49,7 +49,7 @@ export const statefulSetsReady: LivenessInvariant = {
     [...view.of<StatefulSet>('StatefulSet').values()]
       .filter(({ spec, status }) => (spec?.replicas ?? 1) !== (status?.readyReplicas ?? 0))
       .filter((set) => !isBlocked(view, set))
-      .map((set) => `${nameOf(set)} has not as many ready Pods as it wants`),
+      .map((set) => `${nameOf(set)} does not have the desired number of ready Pods`),
 };
 
 /**

@@ -23,7 +23,7 @@ export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Le
 export async function setUpLesson(engine: Engine, options: AdvanceOptions): Promise<void> {
   const end = engine.now + lessonSetupLimit;
   while (engine.lesson?.isReady === false) {
-    if (engine.now >= end) throw new Error('the lesson does not get to its beginning');
+    if (engine.now >= end) throw new Error('the lesson setup did not finish');
     if (!(await advanceInSlices(engine, engine.now + pollInterval, options))) return;
   }
 }

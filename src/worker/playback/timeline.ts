@@ -95,7 +95,7 @@ export class Timeline {
   ): EngineOptions {
     const { world, seed, epoch, lesson } = this;
     const definition = worldByName(world);
-    if (definition === undefined) throw new Error(`there is no world named ${world}`);
+    if (definition === undefined) throw new Error(`unknown world ${world}`);
     const { book } = this.current;
     return { definition, seed, epoch, inputs, lesson, descriptions, book };
   }

@@ -26,7 +26,7 @@ export function completeKubectl(
   );
   // All names are available locally, so the coroutine finishes without yielding.
   const { done, value } = coroutine.next();
-  if (done !== true) throw new Error('completion must not ask the server');
+  if (done !== true) throw new Error('completion must not call the server');
   if (wantsFile(value)) return 'paths';
   const found = value.words.map((each) => each.split('\t')[0] ?? '');
   // `--namespace=kube-system` is one word here, while a shell completes only the value.

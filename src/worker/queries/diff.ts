@@ -21,7 +21,7 @@ const timeout = minute;
 export function diffOf(session: SessionFile, now: number, manifest: string): DiffView {
   const definition = worldByName(session.world);
   if (definition === undefined) {
-    return { error: `there is no world named ${session.world}`, objects: [] };
+    return { error: `unknown world ${session.world}`, objects: [] };
   }
   const { seed, epoch, inputs } = session;
   const engine = new InlineEngine({ definition, seed, epoch, inputs });

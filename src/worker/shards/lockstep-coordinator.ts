@@ -112,7 +112,7 @@ export class RemoteShardRunner implements ShardRunner {
     stops: boolean,
   ): Promise<readonly ShardMessage[]> {
     const answer = await this.request({ type: 'window', limit, inbox, stops });
-    assert(answer.type === 'window', 'a shard answers in order: a window, not', answer.type);
+    assert(answer.type === 'window', 'expected a window reply from the shard, got', answer.type);
     this.nextAt = answer.nextAt;
     this.now = answer.now;
     this.isStopped = answer.isStopped;
@@ -122,17 +122,17 @@ export class RemoteShardRunner implements ShardRunner {
 
   async enter(input: TimedInput): Promise<void> {
     const answer = await this.request({ type: 'input', input });
-    assert(answer.type === 'input', 'a shard answers in order: an input, not', answer.type);
+    assert(answer.type === 'input', 'expected an input reply from the shard, got', answer.type);
     this.nextAt = answer.nextAt;
   }
 
   async hashes(): Promise<Readonly<Record<string, string>>> {
     const answer = await this.request({ type: 'hashes' });
-    assert(answer.type === 'hashes', 'a shard answers in order: hashes, not', answer.type);
+    assert(answer.type === 'hashes', 'expected a hashes reply from the shard, got', answer.type);
     return answer.hashes;
   }
 
-  close(reason = new Error('the shard was given up')): void {
+  close(reason = new Error('the shard was closed')): void {
     this.port.onmessage = null;
     for (const { reject } of this.waiting.splice(0)) reject(reason);
   }
@@ -205,7 +205,7 @@ export class LockstepCoordinator {
       );
       for (const message of sent.flat()) {
         const inbox = this.inboxes[this.shardOfSite[message.site] ?? -1];
-        assert(inbox, 'a message is for a site that some shard runs, not', message.site);
+        assert(inbox, 'a shard must run the destination site', message.site);
         inbox.push(message);
       }
       if (stopsAtInterest && taking.some(({ isStopped }) => isStopped)) return;

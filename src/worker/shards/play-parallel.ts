@@ -14,7 +14,7 @@ export async function playParallel(
   sink: TraceSink = () => undefined,
 ): Promise<string> {
   const definition = worldByName(session.world);
-  if (definition === undefined) throw new Error(`there is no world named ${session.world}`);
+  if (definition === undefined) throw new Error(`unknown world ${session.world}`);
   const { machines, latencyMs } = definition;
   const shardOfSite = assignShards(machines, shards);
   const handles = await Promise.all(Array.from({ length: shards }, () => start()));

@@ -39,7 +39,7 @@ export class ShardHost implements ShardApi {
 
   async narrow(machines: readonly string[], port: Port): Promise<number> {
     const { engine } = this;
-    if (engine === undefined) throw new Error('there is no world to narrow');
+    if (engine === undefined) throw new Error('cannot narrow: no world is open');
     this.engine = undefined;
     const { world } = engine;
     this.world = world;
@@ -113,7 +113,7 @@ function serveWindows(
 
 function definitionOf(name: string) {
   const definition = worldByName(name);
-  if (definition === undefined) throw new Error(`there is no world named ${name}`);
+  if (definition === undefined) throw new Error(`unknown world ${name}`);
   return definition;
 }
 

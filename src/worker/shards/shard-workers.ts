@@ -95,7 +95,11 @@ export class ShardWorkers {
       );
       if (!context.isWanted()) return undefined;
       for (const { nextAt } of opened) {
-        assert(nextAt > engine.now, 'a shard has come as far as the world, not to', nextAt);
+        assert(
+          nextAt > engine.now,
+          'a shard must have caught up, but its next event is at',
+          nextAt,
+        );
       }
       return new ParallelEngine(engine, context.inputs(), opened, shardOfSite);
     } catch (error) {

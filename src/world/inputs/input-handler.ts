@@ -53,7 +53,7 @@ export class InputHandler {
     this.api = api;
     this.scripts = new ScriptRuns(machine);
     const address = this.site.register(this);
-    assert(address === inputAddress, 'the input handler is the second receiver of its site');
+    assert(address === inputAddress, 'the input handler must be the second receiver of its site');
     machine.onBoot(() => {
       if (machine.description.role === 'workstation') this.open(mainTerminal);
     });
@@ -117,7 +117,7 @@ export class InputHandler {
       (isAtPrompt) => this.tracePrompt(name, isAtPrompt, terminal.status, shell),
     );
     const program = machine.programs.get('bash');
-    assert(program, 'a machine has a shell');
+    assert(program, 'a machine must have a shell');
     const shell = machine.spawn({
       program,
       args: ['-bash'],
