@@ -32,14 +32,14 @@ async function served(token?: string): Promise<{ address: string; world: SharedW
   const opening = { definition, seed: 1, epoch: 1_767_268_680_000, ...nobody };
   const world = new SharedWorld(opening, undefined);
   const paced = new PacedWorld(world, 10);
-  const present = new LivePlayback(world, paced, 10);
+  const live = new LivePlayback(world, paced, 10);
   const host = '127.0.0.1';
-  const options = { host, port: 0, present, ...(token === undefined ? {} : { token }) };
+  const options = { host, port: 0, live, ...(token === undefined ? {} : { token }) };
   const server: Server = appServer(dist, options);
   await new Promise<void>((resolve) => server.listen(0, host, resolve));
   paced.start();
   cleanups.push(() => {
-    present.stop();
+    live.stop();
     paced.stop();
     server.closeAllConnections();
     server.close();
