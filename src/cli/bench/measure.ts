@@ -1,5 +1,5 @@
 /**
- * Helpers for benchmarks: medians of several runs, compared with a bare loop in the same process.
+ * Helpers for benchmarks: medians of several runs, compared with a baseline loop in the same process.
  */
 import { performance } from 'node:perf_hooks';
 
@@ -10,7 +10,7 @@ export interface Measurement {
   readonly unit: string;
   /** The target, in the same unit, if there is one. */
   readonly aim?: string;
-  /** Time of one unit of work, in steps of the bare loop. */
+  /** Time of one unit of work, in steps of the baseline loop. */
   readonly bareSteps: number;
 }
 
@@ -40,7 +40,7 @@ interface Mark {
 }
 
 /**
- * Returns the ms per step of the bare loop: a hand-written switch over mutable objects, the minimum
+ * Returns the ms per step of the baseline loop: a hand-written switch over mutable objects, the minimum
  * cost of a state machine.
  */
 export function bareStepMs(): number {
