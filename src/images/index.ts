@@ -1,7 +1,7 @@
 /**
  * The container images, each defined by one literal.
  *
- * Simplified (Container images): Containers do not run real binaries. Each image is a small
+ * Simplified (Container images): A container does not run real binaries. Each image is a small
  * imitation of a well-known one, such as nginx, busybox or redis. Pulling any other image fails,
  * and you cannot build your own.
  */

@@ -80,7 +80,11 @@ const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
   .filter((file) => /\.(ts|js|svelte|css)$/.test(file))
   .toSorted()
   .map((file) => ({ file, ...parseNotes(readFileSync(path.join(root, file), 'utf8')) }));
-const notes = files.flatMap((each) => each.notes);
+const sortKey = ({ text }: Note): string => text.replaceAll('`', '').toLowerCase();
+/** All notes, sorted by their text so that renaming a file does not change the page. */
+const notes = files
+  .flatMap((each) => each.notes)
+  .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 
 test('a note is a paragraph of any doc comment, and any other form is malformed', () => {
   const source = `/**
