@@ -4,6 +4,8 @@
  */
 import type { ApiObject } from '../../src/api/object.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
+// Installs kubectl, which the replayed commands need.
+import '../../src/world/index.ts';
 import type { World } from '../../src/world/index.ts';
 import { replay } from '../../src/session/replay.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
