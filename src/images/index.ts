@@ -27,16 +27,16 @@ import { hellok8s } from './hellok8s.ts';
 import { helloKubernetes, nginxHello, webappColor } from './hello-pages.ts';
 import { helloWorld } from './hello-world.ts';
 import { httpd } from './httpd.ts';
-import { mariadb, mysqlImage } from './mysql.ts';
+import { mariadb, mysqlImage } from './databases/mysql.ts';
 import { alpineCurl, curlImage, netshoot } from './net-tools.ts';
 import { nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
 import { courseTools } from './course-tools.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
 import { perl } from './perl.ts';
-import { postgres } from './postgres.ts';
+import { postgres } from './databases/postgres.ts';
 import { pythonImage } from './python.ts';
-import { guestbookFollower, redis } from './redis.ts';
+import { guestbookFollower, redis } from './databases/redis.ts';
 import {
   echoServerImage,
   etcdExample,
@@ -55,7 +55,7 @@ import {
   whoamiImage,
 } from './sample-apps.ts';
 import { kuardImage, kubiaServers } from './book-servers.ts';
-import { cassandra, cassandraSample } from './cassandra.ts';
+import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { crash, goStress, sick, slowStart, stress } from './teaching.ts';
 import { wordpress } from './wordpress.ts';
 

@@ -5,7 +5,7 @@ import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { defineImage } from './define-image.ts';
 import { serveHttp } from './http-server.ts';
-import { connectSql } from './sql/wire.ts';
+import { connectSql } from './databases/sql/wire.ts';
 
 /** Handles a request. A string is the uncaught exception with which Node.js exits. */
 type Handler = (process: Process, earlier: readonly number[]) => Coroutine<HttpResponse | string>;

@@ -10,7 +10,7 @@ import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/h
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
-import { readAllInput } from './mysql-client.ts';
+import { readAllInput } from './databases/mysql-client.ts';
 import { runPython } from './python/run.ts';
 import { releaseTags } from './releases.ts';
 

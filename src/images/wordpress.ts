@@ -10,7 +10,7 @@ import type { Coroutine } from '../kernel/index.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { apacheTime, commonLogTime } from './log-times.ts';
-import { connectSql } from './sql/wire.ts';
+import { connectSql } from './databases/sql/wire.ts';
 
 const MB = 1_000_000;
 const home = '/var/www/html';

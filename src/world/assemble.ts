@@ -15,7 +15,7 @@ import {
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
-import { redisCli } from '../images/redis.ts';
+import { redisCli } from '../images/databases/redis.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
 import { EtcdDisk, etcdProgram, etcdTools } from '../k8s/etcd/index.ts';

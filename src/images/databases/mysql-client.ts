@@ -1,7 +1,7 @@
 /** `mysql` and `mysqladmin`. */
-import { type Process, type Program, take } from '../host/index.ts';
-import { resolve } from '../host/net/resolver.ts';
-import type { Coroutine } from '../kernel/index.ts';
+import { type Process, type Program, take } from '../../host/index.ts';
+import { resolve } from '../../host/net/resolver.ts';
+import type { Coroutine } from '../../kernel/index.ts';
 import type { SqlValue } from './sql/expression.ts';
 import { splitStatements } from './sql/tokens.ts';
 import { connectSql, type SqlAnswer, type SqlConnection } from './sql/wire.ts';

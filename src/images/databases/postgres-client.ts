@@ -1,7 +1,7 @@
 /** `psql` and `pg_isready`. */
-import { type Process, type Program, take } from '../host/index.ts';
-import { resolve } from '../host/net/resolver.ts';
-import type { Coroutine } from '../kernel/index.ts';
+import { type Process, type Program, take } from '../../host/index.ts';
+import { resolve } from '../../host/net/resolver.ts';
+import type { Coroutine } from '../../kernel/index.ts';
 import { readAllInput } from './mysql-client.ts';
 import { formatAligned, formatUnaligned } from './sql/aligned.ts';
 import { splitStatements } from './sql/tokens.ts';

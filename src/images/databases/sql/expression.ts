@@ -1,5 +1,5 @@
 /** Parses SQL expressions and evaluates them for a row. */
-import { linearRegExp } from '../../kernel/regexp/linear.ts';
+import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { SqlError } from './sql-error.ts';
 import type { Token } from './tokens.ts';
 

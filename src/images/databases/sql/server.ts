@@ -1,5 +1,5 @@
 /** The network side of a database server: handles logins and statements. */
-import type { Process } from '../../host/index.ts';
+import type { Process } from '../../../host/index.ts';
 import { SqlError } from './sql-error.ts';
 import { type SqlDialect, SqlSession } from './session.ts';
 import type { Databases } from './tables.ts';

@@ -2,7 +2,7 @@
  * A server's databases and their storage on disk, so that a volume keeps them after the Pod is
  * gone.
  */
-import type { Files } from '../../host/index.ts';
+import type { Files } from '../../../host/index.ts';
 import type { Expression, SqlValue } from './expression.ts';
 
 export interface Column {

@@ -1,6 +1,6 @@
 /** The PostgreSQL server as its official image starts it: the entry point runs initdb once. */
-import { type Daemon, type Process, type Program } from '../host/index.ts';
-import { formatMicroTime } from '../kernel/calendar.ts';
+import { type Daemon, type Process, type Program } from '../../host/index.ts';
+import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
 import { runStatement, serveSql, type SqlServer } from './sql/server.ts';
 import { type SqlDialect, SqlSession } from './sql/session.ts';

@@ -3,7 +3,7 @@
  *
  * Simplified (Container images): PostgreSQL understands a small subset of SQL.
  */
-import { defineImage, type TagDefinition } from './define-image.ts';
+import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
 import { postgresServer } from './postgres-server.ts';
 

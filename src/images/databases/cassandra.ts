@@ -5,11 +5,17 @@
  *
  * Simplified (Container images): Cassandra forms a ring, but has no tables and no CQL.
  */
-import { type Connection, type Process, type Program, sleep, defaultPath } from '../host/index.ts';
-import { resolve } from '../host/net/resolver.ts';
-import { formatTime } from '../kernel/calendar.ts';
-import type { Coroutine } from '../kernel/index.ts';
-import { defineImage } from './define-image.ts';
+import {
+  type Connection,
+  type Process,
+  type Program,
+  sleep,
+  defaultPath,
+} from '../../host/index.ts';
+import { resolve } from '../../host/net/resolver.ts';
+import { formatTime } from '../../kernel/calendar.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { defineImage } from '../define-image.ts';
 
 const MB = 1_000_000;
 const gossipPort = 7000;

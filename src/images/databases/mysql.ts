@@ -4,10 +4,10 @@
  * Simplified (Container images): MySQL and MariaDB understand a small subset of SQL, and have no
  * replication.
  */
-import { defineImage, type TagDefinition } from './define-image.ts';
+import { defineImage, type TagDefinition } from '../define-image.ts';
 import { mysql, mysqladmin } from './mysql-client.ts';
 import { type MysqlFlavor, mysqlServer } from './mysql-server.ts';
-import { releaseTags } from './releases.ts';
+import { releaseTags } from '../releases.ts';
 
 const MB = 1_000_000;
 

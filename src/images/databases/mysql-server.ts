@@ -1,9 +1,9 @@
 /**
  * The MySQL server as its official image starts it: the entry point initializes the databases once.
  */
-import { type Daemon, type Process, type Program, parentOf } from '../host/index.ts';
-import { sha256 } from '../lib/sha256.ts';
-import { formatMicroTime, formatTime } from '../kernel/calendar.ts';
+import { type Daemon, type Process, type Program, parentOf } from '../../host/index.ts';
+import { sha256 } from '../../lib/sha256.ts';
+import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';
 import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
 import { runStatement, serveSql, type SqlServer } from './sql/server.ts';
 import { type SqlDialect, SqlSession } from './sql/session.ts';

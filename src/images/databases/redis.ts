@@ -2,14 +2,14 @@
  * Redis, with the few commands that people type, and replication. A request or reply is one
  * message.
  */
-import type { Connection, Process, Program } from '../host/index.ts';
-import { Inbox, normalizePath, parentOf, sleep, take } from '../host/index.ts';
-import { resolve } from '../host/net/resolver.ts';
-import type { Coroutine } from '../kernel/index.ts';
-import { defineImage, type TagDefinition } from './define-image.ts';
-import { dayFirstTime } from './log-times.ts';
+import type { Connection, Process, Program } from '../../host/index.ts';
+import { Inbox, normalizePath, parentOf, sleep, take } from '../../host/index.ts';
+import { resolve } from '../../host/net/resolver.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { defineImage, type TagDefinition } from '../define-image.ts';
+import { dayFirstTime } from '../log-times.ts';
 import { RedisStore, isWrite, formatArrayReply } from './redis-store.ts';
-import { releaseTags } from './releases.ts';
+import { releaseTags } from '../releases.ts';
 
 const MB = 1_000_000;
 const defaultPort = 6379;

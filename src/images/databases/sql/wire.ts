@@ -1,7 +1,7 @@
 /** The protocol between SQL clients and servers, and its client side. */
-import { type Connection, Inbox, type Process, take } from '../../host/index.ts';
-import type { CloseReason } from '../../host/socket.ts';
-import type { Coroutine } from '../../kernel/index.ts';
+import { type Connection, Inbox, type Process, take } from '../../../host/index.ts';
+import type { CloseReason } from '../../../host/socket.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
 import type { QueryResult } from './query-result.ts';
 
 export type SqlRequest =

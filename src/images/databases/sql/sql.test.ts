@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Files } from '../../host/index.ts';
+import { Files } from '../../../host/index.ts';
 import { SqlError } from './sql-error.ts';
 import { SqlSession } from './session.ts';
 import { Databases } from './tables.ts';
