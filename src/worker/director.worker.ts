@@ -7,7 +7,7 @@ import { chunks, loadChunksWhenCached } from './deferred/worker-chunks.ts';
 import { expose, transfer, wrap } from 'comlink';
 import type { Descriptions } from '../api/open-api.ts';
 import descriptionsJson from '../api/schema/descriptions.json';
-import './deferred/late.ts';
+import './install-kubectl.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import { retryWithBackoff } from './deferred/retry.ts';

@@ -1,5 +1,5 @@
 /** A test harness: a director with a manual clock. */
-import './deferred/late.ts';
+import './install-kubectl.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protocol.ts';

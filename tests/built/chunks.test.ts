@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import descriptions from '../../src/api/schema/descriptions.json';
-import '../../src/worker/deferred/late.ts';
+import '../../src/worker/install-kubectl.ts';
 import type { SessionFile } from '../../src/worker/protocol.ts';
 import { replay } from '../../src/session/replay.ts';
 

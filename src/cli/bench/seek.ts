@@ -4,7 +4,7 @@ import type { TimedInput } from '../../world/index.ts';
 import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
-import '../../worker/deferred/late.ts';
+import '../../worker/install-kubectl.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
 import { definitionOf, deployment, deployments, requestInput } from './worlds.ts';

@@ -1,5 +1,5 @@
 /** The director's environment in Node, with a single thread. */
-import '../../worker/deferred/late.ts';
+import '../../worker/install-kubectl.ts';
 import { performance } from 'node:perf_hooks';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import { descriptions } from '../descriptions.ts';

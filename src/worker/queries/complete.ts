@@ -10,7 +10,7 @@ import type { Completion } from '../protocol.ts';
 
 let kubectlCompleter: typeof completeKubectl | undefined;
 
-/** Registers kubectl's completer, which is loaded with kubectl after the first render. */
+/** Registers kubectl's completer, which is installed together with kubectl. */
 export function registerKubectlCompleter(completer: typeof completeKubectl): void {
   kubectlCompleter = completer;
 }

@@ -1,4 +1,4 @@
-import '../deferred/late.ts';
+import '../install-kubectl.ts';
 import { describe, expect, it, vi } from 'vitest';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';

@@ -1,4 +1,4 @@
-import '../deferred/late.ts';
+import '../install-kubectl.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../kernel/index.ts';
 import type { SessionFile, SessionRecord } from '../protocol.ts';
