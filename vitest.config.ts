@@ -7,6 +7,14 @@ import { lessons } from './build/lessons.ts';
 const long =
   /tests\/(lessons\/(lessons|gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
 
+/**
+ * Modules that Node loads itself, which makes the simulation a quarter faster than in Vitest's module
+ * runner. Vitest cannot watch them, so this is only for `vitest run`.
+ */
+const nativeModules = process.argv.includes('run')
+  ? [/\/src\/(?!(app|scene)\/)(?!.*\/src\/)(?!.*(\.test|\/testing)\.ts$).*\.ts$/]
+  : [];
+
 /** What takes long begins first: at the end every core has something to do. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -42,6 +50,8 @@ export default defineConfig({
           // A thousand modules are read once, not for each file. Worlds share nothing, and no test
           // changes a module.
           isolate: false,
+          server: { deps: { external: nativeModules } },
+          execArgv: ['--import', new URL('tools/register-strip-types.mjs', import.meta.url).href],
         },
       },
       './vitest.browser.config.ts',

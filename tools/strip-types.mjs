@@ -1,0 +1,36 @@
+/**
+ * A Node loader for TypeScript files: it replaces types by spaces, so positions in stack traces stay
+ * right. Vitest's workers load the simulation through it (vitest.config.ts), because a native module
+ * runs faster than one that Vitest has rewritten.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const cache = fileURLToPath(new URL('../node_modules/.kubarium/stripped/', import.meta.url));
+
+/** Returns the JavaScript of a TypeScript text, from the cache if it was stripped before. */
+async function stripTypes(source, url) {
+  const file = `${cache}${createHash('sha1').update(source).digest('hex')}.js`;
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    const { default: blankSpace } = await import('ts-blank-space');
+    const stripped = blankSpace(source, () => {
+      throw new Error(`${url} has TypeScript syntax that cannot be erased`);
+    });
+    // Another worker may read the file meanwhile.
+    const temporary = `${file}.${randomUUID()}`;
+    mkdirSync(cache, { recursive: true });
+    writeFileSync(temporary, stripped);
+    renameSync(temporary, file);
+    return stripped;
+  }
+}
+
+/** Node's `load` hook. */
+export async function load(url, context, nextLoad) {
+  if (!url.startsWith('file:') || !url.endsWith('.ts')) return nextLoad(url, context);
+  const source = await stripTypes(readFileSync(new URL(url), 'utf8'), url);
+  return { format: 'module', source, shortCircuit: true };
+}
