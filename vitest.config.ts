@@ -8,7 +8,7 @@ const long =
   /tests\/(lessons\/(lessons|gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
 
 /**
- * Modules that Node loads itself, which makes the simulation a quarter faster than in Vitest's module
+ * Modules that Node loads itself, because the simulation runs faster that way than in Vitest's module
  * runner. Vitest cannot watch them, so this is only for `vitest run`.
  */
 const nativeModules = process.argv.includes('run')

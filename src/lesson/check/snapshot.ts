@@ -10,6 +10,7 @@ import type { MachineState } from '../../trace/cluster-state.ts';
 import type { World } from '../../world/index.ts';
 import type { Learner } from './learner.ts';
 import { isHeartbeat } from './settled.ts';
+import type { Service } from '../../api/types.gen.ts';
 
 /** The state of a world before an attempt. */
 export interface WorldSnapshot {
@@ -33,7 +34,7 @@ export function takeSnapshot(learner: Learner): WorldSnapshot {
   learner.isSystemTouched = false;
   const laptop = laptopOf(learner.world);
   return {
-    objects: new Map(objectsOf(learner).map((object) => [keyOf(object), object])),
+    objects: objectsByKey(learner),
     text: textOf(learner),
     files: filesOf(laptop.files),
     processes: processesOf(laptop),
@@ -78,8 +79,20 @@ function restoreMachines(learner: Learner, { hardware, daemons }: WorldSnapshot)
 const daemonsOf = ({ daemons }: Learner): Set<string> =>
   new Set([...daemons].filter((daemon) => !daemon.endsWith(' bridge')));
 
+/** Restores the API objects. Returns whether the cluster then equals the snapshot. */
 function restoreObjects(learner: Learner, before: WorldSnapshot): boolean {
-  const now = new Map(objectsOf(learner).map((object) => [keyOf(object), object]));
+  // The second round repairs what controllers did during the first, such as a recreated Service.
+  for (let round = 0; round < 2; round++) {
+    restoreTopLevelObjects(learner, before);
+    restoreDependents(learner, before);
+    if (textOf(learner) === before.text) return true;
+  }
+  return false;
+}
+
+/** Deletes, recreates or updates the objects that have no owner. */
+function restoreTopLevelObjects(learner: Learner, before: WorldSnapshot): void {
+  const now = objectsByKey(learner);
   // Objects that were restarted or cannot be changed back are recreated.
   const toDelete = [...now].filter(([key, object]) => {
     const was = before.objects.get(key);
@@ -88,22 +101,40 @@ function restoreObjects(learner: Learner, before: WorldSnapshot): boolean {
   for (const [, object] of toDelete)
     sendRequest(learner, 'DELETE', object, { gracePeriodSeconds: 1 });
   if (toDelete.some(([key]) => before.objects.has(key))) learner.settle(maxSettleMs, 500);
+  const remaining = objectsByKey(learner);
   for (const [key, was] of before.objects) {
-    if (isOwned(was)) continue;
-    const current = learner.state.objects.get(now.get(key)?.metadata.uid ?? '');
-    if (current === undefined) sendRequest(learner, 'POST', was, requestBody(was, true));
+    // The API server creates an IPAddress with its Service.
+    if (isOwned(was) || was.kind === 'IPAddress') continue;
+    const current = remaining.get(key);
+    if (current === undefined) sendRequest(learner, 'POST', was, requestBody(was));
     else if (desiredStateOf(current) !== desiredStateOf(was))
-      sendRequest(learner, 'PUT', was, requestBody(was, false));
+      sendRequest(learner, 'PUT', was, requestBody(was));
   }
   learner.settle(maxSettleMs, 1_000);
-  // Delete the ReplicaSets that the attempt created.
-  const left = objectsOf(learner).filter(
-    (object) => object.kind === 'ReplicaSet' && !before.objects.has(keyOf(object)),
-  );
-  for (const object of left) sendRequest(learner, 'DELETE', object, {});
-  if (left.length > 0) learner.settle(maxSettleMs, 1_000);
-  return textOf(learner) === before.text;
 }
+
+/** Restores the Pods and ReplicaSets that their owners do not change back by themselves. */
+function restoreDependents(learner: Learner, before: WorldSnapshot): void {
+  const now = objectsByKey(learner);
+  const expected = new Set(before.text.split('\n'));
+  const extra = [...now].filter(([key, object]) =>
+    object.kind === 'Pod'
+      ? isOwned(object) && !expected.has(lineOf(object))
+      : object.kind === 'ReplicaSet' && !before.objects.has(key),
+  );
+  for (const [, object] of extra) sendRequest(learner, 'DELETE', object, { gracePeriodSeconds: 1 });
+  // A Deployment's earlier revisions. It adopts them again.
+  const missing = [...before.objects].filter(
+    ([key, was]) => was.kind === 'ReplicaSet' && !now.has(key),
+  );
+  for (const [, was] of missing) {
+    sendRequest(learner, 'POST', was, requestBody(was, ['ownerReferences']));
+  }
+  if (extra.length + missing.length > 0) learner.settle(maxSettleMs, 1_000);
+}
+
+const objectsByKey = (learner: Learner): Map<string, ApiObject> =>
+  new Map(objectsOf(learner).map((object) => [keyOf(object), object]));
 
 const objectsOf = ({ state }: Learner): ApiObject[] =>
   [...state.objects.values()].filter((object) => !isHeartbeat(object));
@@ -119,7 +150,11 @@ const restartsOf = ({ status }: ApiObject & { readonly status?: JsonObject }): n
     0,
   );
 
+const clusterIpOf = (service: ApiObject): string | undefined =>
+  (service as Service).spec?.clusterIP;
+
 function needsRecreating(object: ApiObject, was: ApiObject): boolean {
+  if (object.kind === 'Service' && clusterIpOf(object) !== clusterIpOf(was)) return true;
   if (object.kind !== 'Pod') return isOwned(was) !== isOwned(object);
   const [state, stateBefore] = [object, was].map(
     (each) => (each as unknown as { readonly status: JsonObject }).status,
@@ -185,12 +220,9 @@ function stateOf(object: ApiObject, status: JsonObject): Json {
 }
 
 /** Returns the body that a client would send to recreate an object or to change it back. */
-function requestBody(object: ApiObject, isNew: boolean): Json {
+function requestBody(object: ApiObject, omittedMetadata: readonly string[] = []): Json {
   const { status: _, ...rest } = object as unknown as JsonObject;
-  const metadata = without(object.metadata, serverFields);
-  const spec = rest['spec'];
-  if (object.kind !== 'Service' || !isNew || spec === undefined) return { ...rest, metadata };
-  return { ...rest, metadata, spec: without(spec as JsonObject, ['clusterIP', 'clusterIPs']) };
+  return { ...rest, metadata: without(object.metadata, [...serverFields, ...omittedMetadata]) };
 }
 
 const serverFields = [
