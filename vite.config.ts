@@ -21,7 +21,7 @@ const prettierAlias = {
 /** d3-zoom imports d3-transition, about 10 kB that the camera never calls. */
 const transitionAlias = {
   find: /^d3-transition$/,
-  replacement: fileURLToPath(new URL('./src/app/stage/no-transition.ts', import.meta.url)),
+  replacement: fileURLToPath(new URL('./src/app/cluster-view/no-transition.ts', import.meta.url)),
 };
 
 const visit = firstVisit('src/app/state/opening.ts');

@@ -21,11 +21,11 @@
   import { isEmbedded } from './state/page-mode.ts';
   import { applySettings, settings } from './state/settings.svelte.ts';
   import type { Shortcut } from './layout/shortcuts.ts';
-  import ClusterView from './stage/ClusterView.svelte';
+  import ClusterView from './cluster-view/ClusterView.svelte';
   import type { Tab } from './layout/Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
   import { i18n } from './words/index.svelte.ts';
-  import LoadingProgress from './stage/LoadingProgress.svelte';
+  import LoadingProgress from './cluster-view/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
 
   /** The inspector's width in pixels. */

@@ -1,6 +1,6 @@
 /** Runs a session (play, pause, seek, undo, fork) and publishes updates. It decides only pacing. */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
-import { defaultWorld } from '../world/bare.ts';
+import { defaultWorld } from '../world/without-kubectl.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
 import { Queries } from './queries/queries.ts';
 import { hitBreakpoint } from './playback/breakpoints.ts';

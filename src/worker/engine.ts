@@ -7,7 +7,7 @@ import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
-import { type ApiResponder, World, type WorldDefinition } from '../world/bare.ts';
+import { type ApiResponder, World, type WorldDefinition } from '../world/without-kubectl.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
 import { throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';

@@ -1,4 +1,4 @@
 /** The public interface of worlds, including kubectl, for importers without a size limit. */
 import './kubectl.ts';
 
-export * from './bare.ts';
+export * from './without-kubectl.ts';

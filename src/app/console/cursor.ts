@@ -1,6 +1,6 @@
 /** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
-import { beforeNextDraw } from '../stage/render-loop.ts';
+import { beforeNextDraw } from '../cluster-view/render-loop.ts';
 
 /** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;

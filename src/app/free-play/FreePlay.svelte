@@ -2,7 +2,7 @@
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
   import type { Action } from '../state/actions.ts';
   import { hasColumn } from '../layout/breakpoints.ts';
-  import { drawLater } from '../stage/render-loop.ts';
+  import { drawLater } from '../cluster-view/render-loop.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import PanelNarration from '../narration/PanelNarration.svelte';

@@ -14,7 +14,7 @@ import {
 import type { PageMessages as PageWords } from '../words/en.ts';
 import type { LessonMessages } from '../lesson/words/en.ts';
 
-type Words = PageWords & LessonMessages;
+type SuggestionMessages = PageWords & LessonMessages;
 
 export interface Suggestion {
   readonly text: string;
@@ -31,7 +31,7 @@ const SETTLING_MS = 15_000;
 
 interface SuggestionContext {
   readonly model: SceneModel;
-  readonly words: Words;
+  readonly words: SuggestionMessages;
   /** Whether any command or fault so far contains this text. */
   readonly did: (part: string) => boolean;
   readonly hasLookedBack: boolean;
@@ -80,7 +80,7 @@ const steps: readonly Step[] = [
  * Suggests the next step in building a cluster, or returns undefined if it is built. It checks the
  * cluster for joined machines; one whose Node was deleted needs a different way to rejoin.
  */
-function buildCluster(model: SceneModel, words: Words): Suggestion | undefined {
+function buildCluster(model: SceneModel, words: SuggestionMessages): Suggestion | undefined {
   const typed = model.ticks.filter(({ kind }) => kind === 'input').map(({ what }) => what);
   const did = (part: string): boolean => typed.some((what) => what.includes(part));
   const machines = [...model.machines.values()].filter(isForCluster);
@@ -117,7 +117,7 @@ function buildCluster(model: SceneModel, words: Words): Suggestion | undefined {
 
 export function suggestionFor(
   model: SceneModel,
-  words: Words,
+  words: SuggestionMessages,
   hasLookedBack = false,
 ): Suggestion | undefined {
   const deployment = [...model.owners.values()].find(

@@ -3,7 +3,7 @@
    * A machine's setup state: why it is NotReady, its etcd member, kubeadm's steps, and its
    * packages.
    */
-  import { setupOverlay } from '../stage/lazy-overlay.svelte.ts';
+  import { setupOverlay } from '../cluster-view/lazy-overlay.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { key }: { key: string } = $props();

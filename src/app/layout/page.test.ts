@@ -6,7 +6,7 @@ import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../../work
 import { actionsFor } from '../state/actions.ts';
 import { formatClock, formatSpeed } from '../ui/format-time.ts';
 import { planChart } from '../inspector/chart-layout.ts';
-import { flatten, outline } from '../stage/outline.ts';
+import { flatten, outline } from '../cluster-view/outline.ts';
 import { bucketsOf } from '../timeline/buckets.ts';
 import { marksOf, timeScale } from '../timeline/scale.ts';
 import { meaningsInChinese } from '../words/meanings-zh.ts';

@@ -10,7 +10,7 @@
   import TerminalConsole from '../console/TerminalConsole.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
-  import ClusterView from '../stage/ClusterView.svelte';
+  import ClusterView from '../cluster-view/ClusterView.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';

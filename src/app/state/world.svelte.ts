@@ -37,7 +37,7 @@ import {
 } from '../session/session-keeper.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
-import { beforeNextDraw } from '../stage/render-loop.ts';
+import { beforeNextDraw } from '../cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { i18n } from '../words/index.svelte.ts';

@@ -20,7 +20,7 @@ import { processCommands } from './processes.ts';
 import { wrapperCommands } from './wrappers.ts';
 import { mountCommands } from './mounts.ts';
 import { sizeCommands } from './sizes.ts';
-import { miscCommands } from './misc.ts';
+import { smallUtilities } from './small-utilities.ts';
 import { systemCommands } from './system.ts';
 import { tar } from './tar.ts';
 import { terminalCommands } from './terminal.ts';
@@ -47,7 +47,7 @@ export const commands: readonly Program[] = [
   ...dumpCommands,
   ...sizeCommands,
   ...viewerCommands,
-  ...miscCommands,
+  ...smallUtilities,
   ...mountCommands,
   ...terminalCommands,
   ...aptPrograms,

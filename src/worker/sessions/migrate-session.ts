@@ -1,5 +1,5 @@
 /** Migrates a saved session synchronously, for the command line. */
-import { worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/without-kubectl.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { type EngineOptions, unlimited } from '../engine.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';

@@ -1,5 +1,5 @@
 /** Adds the record of its history to a session that the command line saves. */
-import { worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/without-kubectl.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
 import { buildSessionRecord } from '../../session/migration/session-record.ts';

@@ -1,6 +1,6 @@
 /** Plays a session with its shards in several workers. */
 import type { TraceSink } from '../../kernel/index.ts';
-import { worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/without-kubectl.ts';
 import { LockstepCoordinator, RemoteShardRunner, assignShards } from './lockstep-coordinator.ts';
 import type { SessionFile } from '../protocol.ts';
 import type { StartShard } from './shard-workers.ts';

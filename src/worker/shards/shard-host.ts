@@ -1,7 +1,7 @@
 /** One shard of a world in a worker. It runs the time windows that the coordinator requests. */
 import type { Descriptions } from '../../api/open-api.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import { type World, worldByName } from '../../world/bare.ts';
+import { type World, worldByName } from '../../world/without-kubectl.ts';
 import { chunkLoad, throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
 import { InlineEngine } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';

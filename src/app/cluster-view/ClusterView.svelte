@@ -125,7 +125,7 @@
   async function loadCardArea(): Promise<void> {
     if (isCardAreaRequested) return;
     isCardAreaRequested = true;
-    ({ cardArea } = await import('../../scene/shelf/card-area.ts'));
+    ({ cardArea } = await import('../../scene/cards/card-area.ts'));
     renderer?.add(cardArea.layer);
     drawn = '';
   }

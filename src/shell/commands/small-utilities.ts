@@ -329,7 +329,7 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
   return 0;
 });
 
-export const miscCommands: readonly Program[] = [
+export const smallUtilities: readonly Program[] = [
   install,
   expr,
   realpath,
