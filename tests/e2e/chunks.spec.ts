@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { complaints, consoleText, openHeld, run } from './page.ts';
+import { collectErrors, consoleText, openHeld, run } from './page.ts';
 
 const kubeadm = 'ssh control-plane sudo kubeadm token create --print-join-command';
 
@@ -14,7 +14,7 @@ test('a program is fetched on first use, in at most 150 kB, and only once', asyn
   context.on('request', (request) => {
     if (request.url().includes('/chunk-')) files.push(basename(request.url()));
   });
-  const errors = complaints(page);
+  const errors = collectErrors(page);
   await openHeld(page);
   expect(files.join()).not.toContain('kubeadm');
   await run(page, kubeadm);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { ApiClient } from './api-client.ts';
 import type { Controller } from './controller.ts';
 import { ControllerRunner } from './controller-runner.ts';
@@ -56,7 +56,13 @@ test.each(['delete', 'patch'] as const)(
           .of('Pod')
           .inNamespace('default')
           .map(({ metadata }) => `default/${metadata.name}`)
-          .map((key) => ({ verb, kind: 'Pod', key, body: {}, because: 'test' })),
+          .map((key) => ({
+            verb,
+            kind: 'Pod',
+            key,
+            body: {},
+            because: ['{} wants {} replicas', 'owner', 0],
+          })),
       }),
     });
     rig.run(1_000);

@@ -2,11 +2,11 @@
  * A test rig: one machine with its network, runtime and kubelet, and a minimal API server
  * (client/testing.ts). It records what happens to Pods as a transcript.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { strategicMerge } from '../../api/patch/index.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { pod as podKind } from '../../api/kinds/pod.ts';
-import type { Machine, Process, Program } from '../../host/index.ts';
+import { type Machine, type Process, type Program, sleep } from '../../host/index.ts';
 import { Cni } from '../../host/net/cni.ts';
 import { network } from '../../host/net/testing.ts';
 import {
@@ -15,7 +15,6 @@ import {
   type Image,
   ImageRegistry,
 } from '../../host/runtime/index.ts';
-import { sleep } from '../../host/index.ts';
 import { workloadImages } from '../../images/index.ts';
 import { FakeApiServer } from '../client/testing.ts';
 import type { ApiRequest, ApiResponse, ClientMessage, ServerMessage } from '../client/wire.ts';

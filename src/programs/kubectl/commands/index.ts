@@ -31,8 +31,13 @@ import { events } from './events.ts';
 import { explain } from './explain.ts';
 import { kustomize } from './kustomize.ts';
 import { patch, replace } from './patch.ts';
-import { miscCommands } from './misc.ts';
 import { wait } from './wait.ts';
+import { autoscale } from './autoscale.ts';
+import { clusterInfo } from './cluster-info.ts';
+import { top } from './top.ts';
+import { completion } from './completion.ts';
+import { plugin } from './plugin.ts';
+import { options } from './options.ts';
 
 /** The remaining kubectl commands. */
 export const otherCommands: readonly Command[] = [
@@ -48,7 +53,12 @@ export const otherCommands: readonly Command[] = [
   edit,
   debug,
   config,
-  ...miscCommands,
+  autoscale,
+  clusterInfo,
+  top,
+  completion,
+  plugin,
+  options,
 ];
 
 export const commands: readonly Command[] = [

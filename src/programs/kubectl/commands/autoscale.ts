@@ -1,7 +1,6 @@
-/** `kubectl options` and `kubectl autoscale`, and the list of miscellaneous commands. */
+/** `kubectl autoscale`. */
 import type { JsonObject } from '../../../lib/json.ts';
-import { type Command, command } from '../command.ts';
-import { clusterInfo } from './cluster-info.ts';
+import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import {
   builtInResource,
@@ -11,27 +10,18 @@ import {
   buildObject,
 } from '../generate.ts';
 import { autoscaleHelp } from '../help/autoscale.gen.ts';
-import { completion } from './completion.ts';
-import { optionsHelp } from '../help/options.gen.ts';
-import { plugin } from './plugin.ts';
-import { homeOf } from '../kubeconfig.ts';
 import { requireFlags } from '../pairs.ts';
 import { fetchAll } from '../targets.ts';
-import { top } from './top.ts';
-import { optionsText } from '../usage.ts';
 
 // oxlint-disable-next-line require-yield -- a text only
-const options = command(optionsHelp, function* (context) {
-  context.print(`${optionsText(homeOf(context.process))}\n`);
-});
 
-const autoscalers = builtInResource(
+export const autoscalers = builtInResource(
   'autoscaling/v2',
   'HorizontalPodAutoscaler',
   'horizontalpodautoscalers',
 );
 
-const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
+export const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
   requireFlags(flags, 'max');
   if (flags.max < 1)
     throw cmdError(`--max=MAXPODS is required and must be at least 1, max: ${flags.max}`);
@@ -88,12 +78,3 @@ const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
     });
   }
 });
-
-export const miscCommands: readonly Command[] = [
-  autoscale,
-  clusterInfo,
-  top,
-  completion,
-  plugin,
-  options,
-];

@@ -1,0 +1,9 @@
+/** `kubectl options`. */
+import { command } from '../command.ts';
+import { optionsHelp } from '../help/options.gen.ts';
+import { homeOf } from '../kubeconfig.ts';
+import { optionsText } from '../usage.ts';
+
+export const options = command(optionsHelp, function* (context) {
+  context.print(`${optionsText(homeOf(context.process))}\n`);
+});
