@@ -4,7 +4,7 @@ import type { MachineFacts } from '../trace/machine-facts.ts';
 import type { InventoryRecord } from '../trace/setup-records.ts';
 import type { WatchedFiles } from '../trace/watch-records.ts';
 
-/** The value of `machines["worker-1"]`; docs/lessons.md says what each field means. */
+/** The value of `machines["worker-1"]`; lessons/FORMAT.md describes each field. */
 export function machineValue(
   { isOn, isCableCut }: MachineState,
   facts: MachineFacts = {},

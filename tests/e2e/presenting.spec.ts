@@ -54,7 +54,7 @@ test("the guide's example embeds a lesson in another page and controls it with m
   baseURL,
 }) => {
   const own = baseURL ?? '';
-  const guide = readFileSync('lessons/README.md', 'utf8');
+  const guide = readFileSync('docs/teaching.md', 'utf8');
   const example = /```html\n(<button[^]*?)```/.exec(guide)?.[1] ?? '';
   const body = example
     .replaceAll('https://school.example/kubarium', own)

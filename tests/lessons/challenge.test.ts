@@ -6,7 +6,7 @@ import { bytesOf } from '../../src/kernel/bytes.ts';
 import { formatProblem, readLesson } from '../../src/lesson/read/index.ts';
 
 const id = 'nobody-opens';
-const manual = readFileSync('docs/lessons.md', 'utf8');
+const manual = readFileSync('lessons/FORMAT.md', 'utf8');
 const [, example = ''] = /^```yaml\n(minutes: .*?)^```/ms.exec(manual) ?? [];
 const readShipped = readerOf('lessons');
 

@@ -1,4 +1,4 @@
-/** One test for each lesson and challenge: it passes `kubarium lesson check` (lessons/README.md). */
+/** One test for each lesson and challenge: it passes `kubarium lesson check` (lessons/FORMAT.md). */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';

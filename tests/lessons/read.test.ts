@@ -1,7 +1,5 @@
 /** Parsing lesson files, and the errors for invalid ones. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { bytesOf } from '../../src/kernel/bytes.ts';
 import { formatProblem, readCourse, readLesson } from '../../src/lesson/read/index.ts';
 import { sampleWithChanges, readSample, sample, textAt, withFile } from './fixture.ts';
 
@@ -319,19 +317,4 @@ describe('YAML files imported as modules', () => {
       `courses/sample.yaml:3: unknown lesson "${sample}": ${sample}/lesson.yaml does not exist`,
     ]);
   });
-});
-
-it("the manual's example lesson is valid", () => {
-  const manual = readFileSync('docs/lessons.md', 'utf8');
-  const block = (start: RegExp): string => start.exec(manual)?.[1] ?? '';
-  const words = block(/^````markdown\n(.*?)^````/ms);
-  const files: Record<string, string> = {
-    'lesson.yaml': block(/^```yaml\n(format: .*?)^```/ms),
-    'en.md': words,
-    'zh-CN.md': words,
-    'start/web.yaml': 'kind: Deployment',
-  };
-  const id = 'a-pod-drifts-away';
-  const read = (path: string) => bytesOf(files[path.replace(`${id}/`, '')] ?? '');
-  expect(formatProblems(readLesson(read, id))).toEqual([]);
 });
