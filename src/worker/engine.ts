@@ -258,12 +258,12 @@ export class InlineEngine implements Engine {
 
   /** Whether a session with these inputs passes through the current state. */
   isPrefixOf(inputs: readonly TimelineEntry[]): boolean {
-    const { entered: given, now } = this;
+    const { entered, now } = this;
     if (!this.isWhole) return false;
-    const next = inputs[given.length];
+    const next = inputs[entered.length];
     return (
       (next === undefined || next.at > now) &&
-      given.every((played, i) => isSameEntry(played, inputs[i]))
+      entered.every((played, i) => isSameEntry(played, inputs[i]))
     );
   }
 
@@ -284,11 +284,11 @@ export class InlineEngine implements Engine {
 
   /** Runs one event, after entering the inputs due before it. Returns false if none is due. */
   private step(until: Ms): boolean {
-    const { inputs, entered: given, world } = this;
+    const { inputs, entered, world } = this;
     const { shard } = world;
-    for (let next = inputs[given.length]; next !== undefined; next = inputs[given.length]) {
+    for (let next = inputs[entered.length]; next !== undefined; next = inputs[entered.length]) {
       if (next.at > until || next.at > shard.queue.nextAt) break;
-      given.push(next);
+      entered.push(next);
       if (isMove(next)) this.recorder.move(next);
       else world.enter(next);
     }

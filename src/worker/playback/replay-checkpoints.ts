@@ -97,12 +97,13 @@ export class ReplayCheckpoints {
   /** Does one slice of work. Returns false if there is nothing to do. */
   work(branch: CheckpointBranch, isOver: () => boolean): boolean {
     const limits = { stopsAtInterest: false, isOver };
-    const { building: coming } = this;
-    if (coming !== undefined && !coming.engine.isPrefixOf(branch.inputs)) this.building = undefined;
-    else if (coming !== undefined) {
-      coming.engine.setInputs(branch.inputs);
-      if (coming.engine.advance(coming.to, limits)) {
-        this.engines.push(coming.engine);
+    const { building } = this;
+    if (building !== undefined && !building.engine.isPrefixOf(branch.inputs))
+      this.building = undefined;
+    else if (building !== undefined) {
+      building.engine.setInputs(branch.inputs);
+      if (building.engine.advance(building.to, limits)) {
+        this.engines.push(building.engine);
         this.building = undefined;
       }
       return true;
