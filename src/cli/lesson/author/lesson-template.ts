@@ -112,7 +112,7 @@ const chinese = `# Deployment：增加一个副本
 
 ## step one-more
 
-一个 **Pod** 运行应用的一个副本。名为 \`web\` 的 **Deployment** 维持着两个 Pod，而你需要三个。用这条命令修改数量：
+一个 **Pod** 运行应用的一个实例。名为 \`web\` 的 **Deployment** 维持着两个 Pod，而你需要三个。用这条命令修改数量：
 
 \`\`\`text
 kubectl scale deployment NAME --replicas=NUMBER
