@@ -23,8 +23,8 @@ export interface Reference extends Span {
   readonly use: 'call' | 'object' | 'shorthand' | 'value';
 }
 
-/** A function that a stub can replace. The span includes a method's name and modifiers. */
-export interface MovableFunction extends Span {
+/** A function or expression that a stub can replace. The span includes a method's name. */
+export interface Movable extends Span {
   readonly node: Node;
   /** The method or property, if the function is one; otherwise the function itself. */
   readonly member: Node;
@@ -35,11 +35,13 @@ export interface MovableFunction extends Span {
 export interface Bundle {
   readonly code: string;
   readonly statements: readonly Node[];
-  /** Sorted by offset, as are the functions. */
+  /** Sorted by offset, as are the movables. */
   readonly references: readonly Reference[];
-  readonly functions: readonly MovableFunction[];
+  readonly movables: readonly Movable[];
   /** The top-level variables that are assigned after their declaration. */
   readonly mutable: ReadonlySet<string>;
+  /** The expressions with `?:`, `&&`, `||` or `??` that contain a `yield`, inner ones first. */
+  readonly conditionalYields: readonly Span[];
   /** The name of every variable in any scope. */
   readonly identifiers: ReadonlySet<string>;
   /** Returns the path of the source module at an offset. */
@@ -49,21 +51,29 @@ export interface Bundle {
 /** A variable of a function or block. */
 interface Local {
   readonly name: string;
-  /** The number of functions around its scope. */
+  /** The number of functions and long expressions around its scope. */
   readonly depth: number;
   /** Absent if the variable has its value from the start of its scope. */
   readonly declarator: Node | undefined;
   isAssigned: boolean;
 }
 
-interface FunctionScope {
+/** A function or long expression, and what it uses from the code around it. */
+interface Candidate {
   readonly node: Node;
   readonly member: Node;
   readonly captured: Set<Local>;
+  /** The depth of the innermost function declaration that it is or is in. That may be called early. */
+  readonly hoistedDepth: number;
   usesArguments: boolean;
-  /** It uses `super`, a private name or `import`, which only work where they are written. */
+  /** It uses `super`, a private name, `import` or an outer `yield`, which only work where they are written. */
   isTied: boolean;
 }
+
+/** Characters. A shorter expression compresses to little more than its stub. */
+const minExpressionLength = 50;
+const expressionTypes =
+  /^((Call|New|Object|Array|Conditional|Logical|Binary)Expression|(Template)?Literal)$/;
 
 export function parseBundle(code: string): Bundle {
   const statements = parseStatements(code);
@@ -80,8 +90,9 @@ export function parseBundle(code: string): Bundle {
     code,
     statements,
     references: resolver.references.toSorted(byOffset),
-    functions: resolver.functions.filter(isMovable).map(movableFunction).toSorted(byOffset),
+    movables: resolver.movables.filter(isMovable).map(toMovable).toSorted(byOffset),
     mutable: resolver.mutable,
+    conditionalYields: resolver.conditionalYields,
     identifiers: resolver.identifiers,
     moduleAt: (offset) => modules[indexFrom(modules, offset) - 1]?.path ?? '',
   };
@@ -93,13 +104,15 @@ export const topLevelNames = (statement: Node): readonly string[] => [
 
 class Resolver {
   readonly references: Reference[] = [];
-  readonly functions: FunctionScope[] = [];
+  readonly movables: Candidate[] = [];
   readonly mutable = new Set<string>();
   readonly identifiers = new Set<string>();
+  readonly conditionalYields: Span[] = [];
+  private lastYield = -1;
   private readonly topLevel: ReadonlySet<string>;
   /** For each name, the locals in scope, innermost last. */
   private readonly locals = new Map<string, Local[]>();
-  private readonly enclosing: FunctionScope[] = [];
+  private readonly enclosing: Candidate[] = [];
   private readonly shorthands = new Set<number>();
 
   constructor(topLevel: ReadonlySet<string>) {
@@ -112,10 +125,16 @@ class Resolver {
     if (/^(Super|PrivateIdentifier|MetaProperty|ImportExpression)$/.test(node.type)) {
       for (const scope of this.enclosing) scope.isTied = true;
     }
+    if (node.type === 'YieldExpression' || node.type === 'AwaitExpression') {
+      this.lastYield = node.start;
+      const owner = this.enclosing.findLastIndex((scope) => isFunction(scope.node));
+      for (const scope of this.enclosing.slice(owner + 1)) scope.isTied = true;
+    }
     // A declaration's name belongs to the scope around the function.
     const id = node.type === 'FunctionDeclaration' ? (node['id'] as Node) : undefined;
     if (id !== undefined) this.resolve(id, node);
-    if (isFunction(node)) this.enterFunction(node, parent);
+    const isCandidate = isFunction(node) || isLongExpression(node, parent);
+    if (isCandidate) this.enter(node, parent);
     const locals = localsOf(node, this.enclosing.length);
     for (const local of locals) {
       this.locals.set(local.name, [...(this.locals.get(local.name) ?? []), local]);
@@ -130,22 +149,29 @@ class Resolver {
       if (child.type !== 'Identifier' || !isPropertyName(node, child)) this.visit(child, node);
     }
     for (const { name } of locals) this.locals.get(name)?.pop();
-    if (isFunction(node)) this.enclosing.pop();
+    if (isCandidate) this.enclosing.pop();
+    const isConditional =
+      node.type === 'ConditionalExpression' || node.type === 'LogicalExpression';
+    if (isConditional && this.lastYield >= node.start) this.conditionalYields.push(node);
   }
 
-  private enterFunction(node: Node, parent: Node): void {
+  private enter(node: Node, parent: Node): void {
     const isMember =
       parent.type === 'MethodDefinition' ||
       (parent.type === 'Property' && (parent['method'] === true || parent['kind'] !== 'init'));
-    const scope: FunctionScope = {
+    const scope: Candidate = {
       node,
       member: isMember ? parent : node,
       captured: new Set(),
+      hoistedDepth:
+        node.type === 'FunctionDeclaration'
+          ? this.enclosing.length
+          : (this.enclosing.at(-1)?.hoistedDepth ?? 0),
       usesArguments: false,
       isTied: parent['kind'] === 'constructor',
     };
     this.enclosing.push(scope);
-    this.functions.push(scope);
+    this.movables.push(scope);
   }
 
   private resolve(node: Node, parent: Node): void {
@@ -187,20 +213,27 @@ function localsOf(node: Node, depth: number): Local[] {
   return locals;
 }
 
-function isMovable({ node, captured, usesArguments, isTied }: FunctionScope): boolean {
+function isLongExpression(node: Node, parent: Node): boolean {
+  if (node.end - node.start < minExpressionLength || !expressionTypes.test(node.type)) return false;
+  // An optional chain must stay whole, and a key, a tagged template or a directive is no value.
+  const isOperand = ['object', 'callee', 'key', 'quasi'].some((field) => parent[field] === node);
+  return !isOperand && parent.type !== 'ChainExpression' && !parent['directive'];
+}
+
+function isMovable({ node, captured, hoistedDepth, usesArguments, isTied }: Candidate): boolean {
   // Captured variables are passed before the other arguments.
-  if (usesArguments && (captured.size > 0 || node.type === 'ArrowFunctionExpression')) return false;
+  if (usesArguments && (captured.size > 0 || !node.type.startsWith('Function'))) return false;
   // A recursive call by its own name would leave them out.
   if (node.type === 'FunctionExpression' && node['id'] && captured.size > 0) return false;
   // The stub reads every captured variable when it is called, so each must have its final value.
-  const isInitialized = ({ declarator }: Local): boolean =>
+  const isInitialized = ({ declarator, depth }: Local): boolean =>
     declarator === undefined ||
-    declarator['init'] === node ||
-    (node.type !== 'FunctionDeclaration' && declarator.end <= node.start);
+    (declarator['init'] === node && isFunction(node)) ||
+    (depth > hoistedDepth && declarator.end <= node.start);
   return !isTied && [...captured].every((local) => !local.isAssigned && isInitialized(local));
 }
 
-const movableFunction = ({ node, member, captured }: FunctionScope): MovableFunction => ({
+const toMovable = ({ node, member, captured }: Candidate): Movable => ({
   start: member.start,
   end: member.end,
   node,

@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 
 const SHELL = '/usr/bin/chromium-headless-shell';
 
-/** The Chromium of the tests: named by the environment, or Debian's. */
+/** The Chromium that the tests use: `$CHROMIUM`, or else Debian's. */
 export const CHROMIUM_PATH =
   process.env['CHROMIUM'] ?? (existsSync(SHELL) ? SHELL : '/usr/bin/chromium');
 
-/** Works in a container, and asks nothing of the network. */
+/** Flags that let Chromium run in a container, without background network requests. */
 export const CHROMIUM_ARGUMENTS = [
   '--no-sandbox',
   '--disable-gpu',

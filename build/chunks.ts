@@ -16,6 +16,8 @@ const maxLength = 45_000;
 const minLength = 8_000;
 /** Two groups are merged if all commands together then load less unneeded code than this. */
 const maxWaste = 24_000;
+/** A program with more chunks is not prefetched whole. */
+const maxHintedChunks = 6;
 
 /** Returns the folder of the program or add-on that a module belongs to, or `core`. */
 const areaOf = ({ module }: Unit): string =>
@@ -56,6 +58,20 @@ export function groupIntoChunks(
       units: chunk.units.toSorted((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
     };
   });
+}
+
+/** Returns, for the name of each program or add-on that has a few chunks, the indexes of these. */
+export function programHints(chunks: readonly Chunk[]): Record<string, number[]> {
+  const areas = chunks.map(({ units }) => areaOf(units[0] as Unit));
+  const hints = [...new Set(areas)]
+    .filter((area) => area !== 'core')
+    .map(
+      (area) =>
+        [posix.basename(area), areas.flatMap((own, i) => (own === area ? [i] : []))] as const,
+    );
+  return Object.fromEntries(
+    hints.filter(([, { length }]) => length > 1 && length <= maxHintedChunks),
+  );
 }
 
 /** Groups units by the commands that use them, then merges groups while that wastes few bytes. */

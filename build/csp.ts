@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-/** No eval, nothing from elsewhere. Monaco, xterm and Svelte set styles inline. */
+/** The content security policy: no eval and no other origin. Monaco, xterm and Svelte need inline styles. */
 export const CSP = [
   "default-src 'self'",
   "script-src 'self'",

@@ -3,10 +3,10 @@
  * first file's top-level variables. Deferred code is reached through numbered slots, with the globals
  * that src/worker/deferred/chunk-loader.ts defines.
  */
-import type { MovableFunction, Reference } from './bundle.ts';
+import type { Movable, Reference } from './bundle.ts';
 import type { Chunk } from './chunks.ts';
 import type { Split, Unit } from './split.ts';
-import { type Node, type Span, spansIn, usesThis } from './syntax.ts';
+import { isFunction, type Node, type Span, spansIn, usesThis } from './syntax.ts';
 
 export interface Scripts {
   readonly first: string;
@@ -153,6 +153,7 @@ class ScriptWriter {
     if (!('node' in site)) return `get ${this.rewrite(site.key, parent)}(){return ${target}}`;
     const { node, member } = site;
     const captured = site.captured.map((name) => `${name},`).join('');
+    if (!isFunction(node)) return `${target}${usesThis(node) ? '.call(this,' : '('}${captured})`;
     if (node.type === 'ArrowFunctionExpression') {
       return usesThis(node)
         ? `(...$args)=>${target}.call(this,${captured}...$args)`
@@ -173,7 +174,11 @@ class ScriptWriter {
   }
 
   /** Returns a part as a function expression whose first parameters are the captured variables. */
-  private movedFunction({ node, captured }: MovableFunction, unit: Unit): string {
+  private movedFunction({ node, captured }: Movable, unit: Unit): string {
+    if (!isFunction(node)) {
+      const head = usesThis(node) ? `function(${captured.join()})` : `(${captured.join()})=>`;
+      return `${head}{return(${this.textOf(unit)})}`;
+    }
     const own = (node['params'] as Node[]).map((parameter) => this.rewrite(parameter, unit));
     const parameters = `(${[...captured, ...own].join()})`;
     const text = this.rewrite(node['body'] as Node, unit);

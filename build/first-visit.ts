@@ -7,21 +7,21 @@ import { createHash } from 'node:crypto';
 import { minifySync, type Plugin } from 'vite';
 import type { ChunkManifest } from '../src/worker/deferred/chunk-loader.ts';
 import { parseBundle } from './bundle.ts';
-import { type Chunk, groupIntoChunks } from './chunks.ts';
-import { findConstants, withGetters } from './constants.ts';
+import { type Chunk, groupIntoChunks, programHints } from './chunks.ts';
+import { findConstants } from './constants.ts';
 import { emit } from './emit.ts';
-import { everydayCommands, firstCommand } from './everyday-commands.ts';
 import { profile } from './profile.ts';
+import { profileSteps } from './profile-steps.ts';
 import { Split } from './split.ts';
 
 /** The variable through which src/worker/deferred/worker-chunks.ts reads the list of chunks. */
 const manifestName = '__CHUNKS__';
 
-/** The director, its engines and its connection to the page must work when a chunk fails to load. */
+/** The director must work when a chunk fails to load, and must start shards without one. */
 const essentialModules = [
   /^src\/worker\/(director|engine|builtins|queries\/queries)/,
   /^src\/worker\/(deferred|playback|shards)\//,
-  /^src\/session\/timeline-entry/,
+  /^src\/(session\/timeline-entry|world\/world|kernel\/(shard|queue|lockstep))\.ts/,
   /node_modules\/comlink\//,
 ];
 
@@ -80,27 +80,23 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
   };
 }
 
-export async function splitWorker(code: string): Promise<SplitWorker> {
+async function splitWorker(code: string): Promise<SplitWorker> {
   const bundle = parseBundle(code);
   const constants = findConstants(bundle);
-  const { opening, startup, commands } = await profile(
-    withGetters(code, constants),
-    firstCommand,
-    everydayCommands.map(({ line }) => line),
-  );
+  const { opening, startup, later } = await profile(bundle, constants, profileSteps);
   const split = new Split(bundle, {
     constants,
     coverage: startup,
     isEssential: (module) => essentialModules.some((pattern) => pattern.test(module)),
   });
-  const usage = commands.map((coverage) => new Set(split.usedBy(coverage)));
+  const usage = later.map((coverage) => new Set(split.usedBy(coverage)));
   const chunks = groupIntoChunks(split.deferred, usage);
   const scripts = emit(split, chunks);
   const sources = scripts.chunks.map(minify);
-  const hints: Record<string, number[]> = {};
-  for (const [command, { hint }] of everydayCommands.entries()) {
+  const hints = programHints(chunks);
+  for (const [step, { hint }] of profileSteps.slice(1).entries()) {
     if (hint === undefined) continue;
-    const isUsed = ({ units }: Chunk): boolean => units.some((unit) => usage[command]?.has(unit));
+    const isUsed = ({ units }: Chunk): boolean => units.some((unit) => usage[step]?.has(unit));
     hints[hint] = chunks.flatMap((chunk, index) => (isUsed(chunk) ? [index] : []));
   }
   const manifest: ChunkManifest = {

@@ -38,33 +38,33 @@ export function lessons(): Plugin {
       handler(path) {
         const found = all.map((file) => file.exec(path)).find((match) => match !== null);
         const [, folder = '', id = '', part] = found ?? [];
-        // The development server takes what is watched for something that is imported: it must be there.
+        // The development server treats a watched file as an import, so it must exist.
         const read = readerOf(folder, (file) => {
           if (existsSync(file)) this.addWatchFile(file);
         });
         const { value, problems } = courseFile.test(path)
           ? readCourse(read, id)
           : onlyPart(readLesson(read, id), parts[part ?? 'module']);
-        if (problems.length > 0) this.error(told(problems, folder));
+        if (problems.length > 0) this.error(toBuildError(problems, folder));
         return { code: `export default ${JSON.stringify(value)};`, moduleType: 'js' };
       },
     },
-    /** What is kept of a module is forgotten when its own file changes: a lesson has more of them. */
+    /** Disables Vitest's cache for lessons: it watches one file per module, and a lesson has several. */
     configureVitest({ experimental_defineCacheKeyGenerator: define }) {
       define(({ id }) => (isLesson(id) || isList(id) ? false : undefined));
     },
-    /** Words, manifests and lessons are in modules of another name. */
+    /** Reloads all lesson modules, because a lesson's texts and manifests are no modules themselves. */
     hotUpdate({ file, modules }) {
       if (!/\/lessons\//.test(file)) return undefined;
-      const made = [...this.environment.moduleGraph.idToModuleMap.values()].filter(
+      const lessonModules = [...this.environment.moduleGraph.idToModuleMap.values()].filter(
         ({ id }) => id !== null && isLesson(id),
       );
-      return [...new Set([...modules, ...made])];
+      return [...new Set([...modules, ...lessonModules])];
     },
   };
 }
 
-/** What the page needs of a lesson: its wrong ways, and where all of it stands, stay here. */
+/** Selects the part of a lesson that the page needs. Wrong attempts and source positions are left out. */
 function onlyPart(
   { value, problems }: ParseResult<LessonSource>,
   partOf: ((source: LessonSource) => unknown) | undefined,
@@ -77,9 +77,9 @@ const moduleOf = ({ lesson, words, par }: LessonSource): LessonModule => ({ less
 const solutionsOf = ({ proofs }: LessonSource): Solutions =>
   Object.values(proofs.solutions).map((solution) =>
     Object.fromEntries(
-      Object.entries(solution).map(([step, deeds]) => [
+      Object.entries(solution).map(([step, actions]) => [
         step,
-        deeds.map(({ place: _, ...deed }) => deed),
+        actions.map(({ place: _, ...action }) => action),
       ]),
     ),
   );
@@ -91,7 +91,7 @@ const parts: Readonly<Record<string, (source: LessonSource) => unknown>> = {
   solutions: solutionsOf,
 };
 
-function told(
+function toBuildError(
   problems: readonly Problem[],
   folder: string,
 ): Parameters<Rolldown.PluginContext['error']>[0] {

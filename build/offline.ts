@@ -5,7 +5,7 @@ import type { Plugin, ResolvedConfig } from 'vite';
 
 /**
  * Emits `sw.js`: the service worker's source with the list of every built and public file in it,
- * and a version that follows from their contents, so that a new build replaces the old cache.
+ * and a hash of their contents as the version, so that a new build replaces the old cache.
  */
 export function offline(source: string): Plugin {
   let config: ResolvedConfig;

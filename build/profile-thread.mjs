@@ -1,10 +1,10 @@
-/** Types commands into the director's worker. Posts its first update and each command's code coverage. */
+/** Runs steps in the director's worker. Posts its first update and the code coverage of each step. */
 import { Session } from 'node:inspector/promises';
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
-import { autosave, open, type } from './worker-driver.mjs';
+import { autosave, director, open, type } from './worker-driver.mjs';
 
-const { code, commands } = workerData;
+const { code, steps } = workerData;
 const filename = 'director.worker.js';
 
 const session = new Session();
@@ -25,9 +25,10 @@ runInThisContext(code, { filename });
 const opening = await open();
 await autosave();
 const measurements = [];
-for (const [index, command] of commands.entries()) {
+for (const [index, { line, lesson }] of steps.entries()) {
+  if (lesson !== undefined) await director.open({ lesson });
   // The page opens at the pace `explain`. A minute includes all that the cluster does periodically.
-  const output = await (index === 0 ? type(command, 60_000, 'explain') : type(command, 10_000));
+  const output = await (index === 0 ? type(line, 60_000, 'explain') : type(line, 10_000));
   await autosave();
   measurements.push({ output, ranges: await takeRanges() });
 }

@@ -1,8 +1,8 @@
 /**
  * Decides which code of a bundle is needed at startup and which is deferred. Top-level declarations are
- * deferred whole. Inside those that stay, stubs replace the functions and constants that did not run.
+ * deferred whole. Inside those that stay, stubs replace the functions, expressions and constants that did not run.
  */
-import { type Bundle, type MovableFunction, type Reference, topLevelNames } from './bundle.ts';
+import { type Bundle, type Movable, type Reference, topLevelNames } from './bundle.ts';
 import type { Constant } from './constants.ts';
 import { declaredNames, isFunction, type Node, type Span, spansIn } from './syntax.ts';
 
@@ -19,7 +19,7 @@ export interface Unit {
   /** The top-level variables that it declares. A part has none. */
   readonly names: readonly string[];
   /** For a part: the code that its stub replaces. */
-  readonly site?: MovableFunction | Constant;
+  readonly site?: Movable | Constant;
   /** The functions and constants in it that are deferred on their own, sorted by offset. */
   parts: readonly Unit[];
 }
@@ -31,8 +31,8 @@ export interface SplitOptions {
   readonly isEssential: (module: string) => boolean;
 }
 
-/** Characters. A shorter function is no larger than its stub. */
-const minFunctionLength = 65;
+/** Characters. A shorter function compresses to little more than its stub. */
+const minFunctionLength = 50;
 /** Characters. A shorter value without dependencies stays if any startup code mentions it. */
 const maxTrivialLength = 80;
 /** Characters. The properties of a longer deferred value are loaded separately. */
@@ -123,7 +123,7 @@ export class Split {
   private unusedParts({ spans, module }: Unit): Unit[] {
     const { constants, coverage } = this.options;
     const sites = spans.flatMap((span) => [
-      ...spansIn(this.bundle.functions, span).filter(
+      ...spansIn(this.bundle.movables, span).filter(
         ({ node }) => lengthOf([node]) >= minFunctionLength && !coverage(node.start),
       ),
       ...spansIn(constants, span).filter(({ start }) => !coverage(start)),
@@ -146,7 +146,7 @@ function entryOf({ site, spans }: Unit): number {
   return (declaredFunction(spans[0] as Node) as Node).start;
 }
 
-const partAt = (site: MovableFunction | Constant, module: string): Unit => ({
+const partAt = (site: Movable | Constant, module: string): Unit => ({
   kind: 'node' in site ? 'function' : 'value',
   module,
   spans: ['node' in site ? site.node : site.value],

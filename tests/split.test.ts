@@ -5,6 +5,7 @@ import { groupIntoChunks } from '../build/chunks.ts';
 import { findConstants, withGetters } from '../build/constants.ts';
 import { emit } from '../build/emit.ts';
 import { type Coverage, Split } from '../build/split.ts';
+import { isFunction } from '../build/syntax.ts';
 import { chunkLoad } from '../src/worker/deferred/chunk-failure.ts';
 import { ChunkLoader } from '../src/worker/deferred/chunk-loader.ts';
 
@@ -15,7 +16,9 @@ const idle = `/* IDLE ${'.'.repeat(80)} */`;
 function splitOf(code: string, given?: Coverage): Split {
   const bundle = parseBundle(code);
   const constants = findConstants(bundle);
-  const spans = [...bundle.functions, ...constants].toSorted((a, b) => a.start - b.start);
+  const spans = [...bundle.movables.filter(({ node }) => isFunction(node)), ...constants].toSorted(
+    (a, b) => a.start - b.start,
+  );
   const unused = [...code.matchAll(/IDLE/g)].flatMap(
     ({ index }) => spans.findLast(({ start, end }) => start <= index && index < end) ?? [],
   );
@@ -169,12 +172,41 @@ describe.each(['one chunk', 'a chunk for each unit'])('a bundle that is split in
       'const own = ((it) => IDLE () => own && n)(); return own();',
     ],
     ['a recursive function', 'return (function down(i) { IDLE return i ? down(i - 1) : n; })(2);'],
+    [
+      'a yield',
+      'const g = (function* () { return Number(IDLE yield n); })(); return g.next().value;',
+    ],
+    ['an optional chain', 'return n.missing?.(IDLE n).length ?? n;'],
+    ['an assignment in an expression', 'let a = 0; Number(IDLE a = n); return a;'],
+    [
+      'a hoisted function that is called early',
+      'const a = get(true); const b = 0; function get(is) { return is ? IDLE n : b; } return a;',
+    ],
     ['arguments in an arrow function', 'return (() => IDLE arguments[0])();'],
   ])('behaves the same with %s', (_, body) => {
     const code = `globalThis.api = function (n) { ${body.replace('IDLE', idle)} };`;
     // Only the outer function ran.
     const outer = code.indexOf('function');
     expect(start(code, (offset) => offset <= outer).run('api(7)')).toBe(7);
+  });
+
+  it('defers a long expression in a branch that did not run', () => {
+    const code = `
+      class Checker {
+        limit = 3;
+        check(name, size) {
+          const extra = size - this.limit;
+          if (extra <= 0) return 'ok';
+          return [name, 'is larger than the limit of', this.limit, 'by', extra].join(' ');
+        }
+      }
+      globalThis.api = new Checker();`;
+    const [from, end] = [code.indexOf('return [name'), code.indexOf('globalThis')];
+    const { first, loaded, run } = start(code, (offset) => offset < from || offset >= end);
+    expect(first).not.toContain('larger');
+    expect(run(`api.check('a', 1)`)).toBe('ok');
+    expect(loaded).toEqual([]);
+    expect(run(`api.check('a', 5)`)).toBe('a is larger than the limit of 3 by 2');
   });
 
   it('defers constants that were not read, and evaluates each once', () => {

@@ -33,6 +33,7 @@ const gzippedSize = (file: string): number =>
 
 const pki = '/etc/kubernetes/pki/etcd';
 const etcdctl = `etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`;
+const ingress = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main';
 const releases = 'https://github.com/kubernetes-sigs/metrics-server/releases';
 
 /** Name, command line, expected output, and the program or add-on whose chunks it needs. */
@@ -78,6 +79,12 @@ const others: readonly Case[] = [
     `printf 'resources: [nginx-deployment.yaml]\\nnamePrefix: a-' > kustomization.yaml; kubectl kustomize .`,
     /name: a-nginx-deployment/,
     'kubectl',
+  ],
+  [
+    'ingress-nginx',
+    `kubectl apply -f ${ingress}/deploy/static/provider/cloud/deploy.yaml; sleep 60; kubectl -n ingress-nginx get pods`,
+    /controller\S+ +1\/1 +Running/,
+    'ingress-nginx',
   ],
   ['awk', `awk 'BEGIN { print 6 * 7 }'`, /\n42\n/],
   ['jq', `kubectl get nodes -o json | jq -r '.items[].metadata.name'`, /\nworker-2\n/, 'kubectl'],

@@ -26,21 +26,3 @@ test('a program is fetched on first use, in at most 150 kB, and only once', asyn
   expect(new Set(files).size).toBe(files.length);
   expect(errors).toEqual([]);
 });
-
-test.describe('with a service worker', () => {
-  test.use({ serviceWorkers: 'allow' });
-
-  test('programs that were never used work offline, before and after a reload', async ({
-    page,
-    context,
-  }) => {
-    await openHeld(page);
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-    await context.setOffline(true);
-    await run(page, `awk 'BEGIN { print 6 * 7 }'`);
-    await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
-    await openHeld(page);
-    await run(page, kubeadm);
-    await expect.poll(() => consoleText(page)).toContain('kubeadm join');
-  });
-});

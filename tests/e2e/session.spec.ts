@@ -82,13 +82,14 @@ test('language and theme change without touching anything else', async ({ page }
 
 test('the page works offline after the first visit', async ({ page, context }) => {
   await openPage(page);
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-  await page.reload();
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await context.setOffline(true);
+  // Programs that were never used work, both before and after a reload.
+  await run(page, `awk 'BEGIN { print 6 * 7 }'`);
+  await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
   await page.reload();
-  await run(page, 'echo no network');
-  await expect.poll(() => consoleText(page)).toMatch(/\nno network\s/);
+  await run(page, 'ssh control-plane sudo kubeadm version');
+  await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));

@@ -16,27 +16,29 @@ afterEach(() => {
 });
 
 /** Returns a director whose kubectl cannot be loaded until `goOnline` is called. */
-function offlineHarness() {
+function offlineHarness(shards = 0) {
   installKubectl({ name: 'kubectl', main: () => failChunkLoad() });
   let goOnline = (): void => undefined;
   const online = new Promise<void>((resolve) => (goOnline = resolve));
-  const harness = new DirectorHarness(0, () => online.then(restoreKubectl));
+  const harness = new DirectorHarness(shards, () => online.then(restoreKubectl));
   return { harness, director: harness.director, goOnline };
 }
 
 describe('after a chunk failed to load', () => {
-  it('the history is replayed, and is the same as without the failure', async () => {
-    const { harness, director, goOnline } = offlineHarness();
+  it.each([0, 1])('a replay gives the same history, with %i shard workers', async (shards) => {
+    const { harness, director, goOnline } = offlineHarness(shards);
     await director.open({});
     await director.setPace(10);
+    if (shards > 0) await harness.pass(1_500);
+    expect((await director.stats())['shards']).toBe(1 + shards);
     await director.act(line('echo first; kubectl apply -f nginx-deployment.yaml'));
     await harness.pass(500);
     const waiting = director.act(line('kubectl get deployments'));
     await harness.pass(500);
-    expect(JSON.stringify(harness.updates)).not.toMatch(/created|could not be loaded/);
+    expect(JSON.stringify(harness.updates)).not.toMatch(/deployment created|could not be loaded/);
     goOnline();
     await waiting;
-    await harness.playTo(140_000);
+    await harness.playTo(harness.now + 20_000);
     await director.pause();
     const snapshot = await harness.snapshot();
     expect(snapshot.terminals[0]?.text).toMatch(/first\n.* created\n.*NAME.*nginx-deployment/s);

@@ -5,8 +5,19 @@ import type { Director, Input, OpenRequest } from '../protocol.ts';
 import { chunkLoad } from './chunk-failure.ts';
 
 /** These calls can be repeated. The director itself completes the others after a failed load. */
-const repeatable =
-  /^(open|inspect|stuck|complete|refusedIn|files|readFile|schema|diff|preview|export)$/;
+const repeatable: readonly (keyof Director)[] = [
+  'open',
+  'inspect',
+  'stuck',
+  'complete',
+  'refusedIn',
+  'files',
+  'readFile',
+  'schema',
+  'diff',
+  'preview',
+  'export',
+];
 
 export function withChunkLoading(
   director: SessionDirector,
@@ -16,7 +27,7 @@ export function withChunkLoading(
     const run = (): Promise<unknown> => Reflect.apply(director[call], director, args);
     if (call === 'open') await prefetch(commandsIn(args[0] as OpenRequest));
     if (call === 'act') void prefetch(commandIn(args[0] as Input));
-    if (!repeatable.test(call)) return run();
+    if (!repeatable.includes(call)) return run();
     try {
       const result = await run();
       if (!chunkLoad.hasFailed) return result;
@@ -34,6 +45,15 @@ export function withChunkLoading(
 const commandIn = (input: Input): string =>
   input.type === 'line' ? input.text : input.type === 'script' ? input.script : '';
 
-/** Returns the text of everything that runs before a session or a lesson is shown. */
-const commandsIn = ({ session, lesson }: OpenRequest): string =>
-  JSON.stringify([session?.inputs, lesson?.setup, lesson?.steps[0]?.setup]);
+/** Returns the commands that run before a session or a lesson is shown, and `lesson` for a lesson. */
+function commandsIn({ session, lesson }: OpenRequest): string {
+  const setups = [lesson?.setup, lesson?.steps[0]?.setup];
+  const apply = setups.some((setup) => setup?.apply.length) && 'kubectl apply';
+  // The session is not validated yet, so any part of it may be malformed.
+  return JSON.stringify([
+    session?.inputs,
+    lesson && 'lesson',
+    apply,
+    setups.map((setup) => setup?.run),
+  ]);
+}
