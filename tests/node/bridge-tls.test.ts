@@ -240,7 +240,7 @@ describe('plain HTTP', () => {
 
   test('is allowed only on loopback addresses', () => {
     expect(() => validateApiOptions({ ...defaultOptions, isHttp: true, host: '0.0.0.0' })).toThrow(
-      'TLS or not at all',
+      '0.0.0.0 requires TLS',
     );
     expect(() =>
       validateApiOptions({ ...defaultOptions, isHttp: true, host: '127.0.0.2' }),

@@ -111,7 +111,7 @@ function runPreFilters(
   for (const { name: plugin, preFilter } of plugins) {
     const rejection = preFilter?.(pod, snapshot, view);
     if (rejection === undefined) continue;
-    return snapshot.nodes.map((node) => ({ node, plugin, rejection, isOfAll: true }));
+    return snapshot.nodes.map((node) => ({ node, plugin, rejection, isFromPreFilter: true }));
   }
   return undefined;
 }

@@ -19,7 +19,7 @@ const options = {
     'rfc-3339': 'rfc-3339',
   },
   flags: '',
-  lacks: 'Df',
+  unsupported: 'Df',
 };
 
 export const date = command('date', {}, function* (process) {

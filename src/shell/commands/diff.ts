@@ -16,8 +16,8 @@ const options = {
   valued: 'CUW',
   counts: 'CUW',
   flags: 'ad',
-  lacks: 'BDeEFIlLnpStTvxX',
-  misuse: 2,
+  unsupported: 'BDeEFIlLnpStTvxX',
+  usageStatus: 2,
   long: {
     unified: 'u',
     context: 'c',

@@ -49,7 +49,7 @@ export const sed: Program = {
         scripts.push(script[2] || (process.args[(at += 1)] ?? ''));
       } else rest.push(arg);
     }
-    const options = { valued: 'f', flags: 'r', lacks: 'l', long };
+    const options = { valued: 'f', flags: 'r', unsupported: 'l', long };
     const words = parseArgs(rest, options);
     checkOptions(process, words, options);
     const end = words.has('z') ? '\0' : '\n';

@@ -35,7 +35,7 @@ function spansOf(
 const cutOptions = {
   valued: 'dfcbO',
   flags: 'n',
-  lacks: 'z',
+  unsupported: 'z',
   long: {
     delimiter: 'd',
     fields: 'f',

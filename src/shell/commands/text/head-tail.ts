@@ -44,7 +44,7 @@ function headerPrinter(words: ParsedArgs): (process: Process, path: string, at: 
 const options = {
   valued: 'ncs',
   flags: 'F',
-  lacks: 'z',
+  unsupported: 'z',
   number: 'n',
   long: { bytes: 'c', lines: 'n', quiet: 'q', silent: 'q', verbose: 'v', follow: 'f', retry: 'F' },
 };

@@ -116,8 +116,8 @@ function versionOrder(a: string, b: string): number {
 const sortOptions = {
   valued: 'ktoST',
   flags: 'bdm',
-  lacks: 'CiRz',
-  misuse: 2,
+  unsupported: 'CiRz',
+  usageStatus: 2,
   long: {
     key: 'k',
     'field-separator': 't',
@@ -196,7 +196,7 @@ export const sort = command('sort', sortOptions, function* (process, words) {
 const uniqOptions = {
   valued: 'fsw',
   flags: '',
-  lacks: 'Dz',
+  unsupported: 'Dz',
   long: { count: 'c', repeated: 'd', unique: 'u', 'ignore-case': 'i', 'skip-fields': 'f' },
 };
 

@@ -21,7 +21,7 @@ const options = {
   valued: 'icsTrw',
   counts: 'c',
   flags: 'AlnNpqStUv',
-  lacks: 'eXxrw',
+  unsupported: 'eXxrw',
   long: { interface: 'i', 'list-interfaces': 'D' },
 };
 
