@@ -79,6 +79,8 @@ describe('the director', () => {
     await harness.playTo(190_000);
     await director.act(line('kubectl scale deployment nginx-deployment --replicas=5'));
     await harness.playTo(260_000);
+    harness.enableCheckpoints();
+    await harness.pass(32);
     // Without its record, the session is replayed only up to `until`.
     const { record: _, ...session } = await director.export();
     const fresh = new DirectorHarness();
@@ -104,6 +106,8 @@ describe('the director', () => {
     await director.act(line('kubectl delete deployment nginx-deployment'));
     await harness.playTo(180_000);
     expect(podsOf(await harness.snapshot())).toEqual([]);
+    harness.enableCheckpoints();
+    await harness.pass(32);
     await director.seek(129_000);
     await director.act(line('kubectl scale deployment nginx-deployment --replicas=2'));
     await harness.playTo(180_000);

@@ -47,7 +47,14 @@ import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
-import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
+import {
+  budgetMs,
+  frameMs,
+  needsCheckpoints,
+  quietMs,
+  seekMs,
+  spareMs,
+} from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 
 type Task = () => Promise<void>;
@@ -394,7 +401,7 @@ export class SessionDirector extends Queries implements Director {
     if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
       if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
       void this.considerShards(passed);
-      if (this.environment.now() - real < quietMs) this.workOnCheckpoints();
+      if (this.environment.now() - real < quietMs) this.workOnCheckpoints(real);
     }
     void this.guarded(async () => {
       if (this.engine === undefined || chunkLoad.hasFailed) return;
@@ -460,11 +467,11 @@ export class SessionDirector extends Queries implements Director {
     this.pacer.reach(now, this.environment.now());
   }
 
-  private workOnCheckpoints(): void {
-    if (this.engine === undefined) return;
-    const { openAt } = this.engine.definition;
-    const { isOver } = this.limits(spareMs, false);
-    this.checkpoints.workOn({ ...this.timeline.current, openAt }, isOver);
+  private workOnCheckpoints(real: number): void {
+    if (this.engine === undefined || this.pacer.allowance < Infinity) return;
+    const branch = { ...this.timeline.current, openAt: this.engine.definition.openAt };
+    if (!needsCheckpoints(real, branch.until - branch.openAt)) return;
+    this.checkpoints.workOn(branch, this.limits(spareMs, false).isOver);
   }
 
   private get playback(): Playback {

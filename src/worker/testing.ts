@@ -4,6 +4,7 @@ import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protocol.ts';
 import { ShardHost } from './shards/shard-host.ts';
+import { checkpointDelayMs } from './playback/time-budgets.ts';
 
 export class DirectorHarness {
   /** Real ms. */
@@ -38,6 +39,11 @@ export class DirectorHarness {
 
   get now(): number {
     return this.updates.at(-1)?.now ?? 0;
+  }
+
+  /** Skips the real time in which a new director builds no checkpoints. */
+  enableCheckpoints(): void {
+    this.real += checkpointDelayMs;
   }
 
   /** Advances real time, frame by frame. */

@@ -152,6 +152,9 @@ describe('a lesson in the director', () => {
     const { director } = harness;
     await director.open({ world: 'three-nodes', seed: 3 });
     await harness.pass(500);
+    expect((await director.stats())['checkpoints']).toBe(0);
+    harness.enableCheckpoints();
+    await harness.pass(500);
     expect((await director.stats())['checkpoints']).toBeGreaterThan(0);
     await director.act(line('kubectl create deployment other --image nginx'));
     await harness.playTo(harness.now + 10_000);
