@@ -47,14 +47,7 @@ import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
-import {
-  budgetMs,
-  frameMs,
-  needsCheckpoints,
-  quietMs,
-  seekMs,
-  spareMs,
-} from './playback/time-budgets.ts';
+import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 
 type Task = () => Promise<void>;
@@ -470,8 +463,7 @@ export class SessionDirector extends Queries implements Director {
   private workOnCheckpoints(real: number): void {
     if (this.engine === undefined || this.pacer.allowance < Infinity) return;
     const branch = { ...this.timeline.current, openAt: this.engine.definition.openAt };
-    if (!needsCheckpoints(real, branch.until - branch.openAt)) return;
-    this.checkpoints.workOn(branch, this.limits(spareMs, false).isOver);
+    this.checkpoints.workOn(branch, real, this.limits(spareMs, false).isOver);
   }
 
   private get playback(): Playback {

@@ -7,6 +7,7 @@ import type { Ms } from '../../kernel/index.ts';
 import { InlineEngine, type EngineOptions } from '../engine.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson } from '../protocol.ts';
+import { checkpointDelayMs } from './time-budgets.ts';
 
 /** Returns the number of checkpoints that memory allows for a world with these machines. */
 export const checkpointsFor = ({ length }: readonly unknown[]): number =>
@@ -26,6 +27,8 @@ const endMargin: Ms = 30_000;
 const minSpacing: Ms = 20_000;
 /** A checkpoint is advanced when it is this far behind its ideal time. */
 const maxLag: Ms = 5_000;
+/** A history up to this length is quick to replay from the start. */
+const shortHistory: Ms = 5 * 60_000;
 
 export class ReplayCheckpoints {
   private readonly engineOptions: (inputs: readonly TimelineEntry[]) => EngineOptions;
@@ -86,7 +89,8 @@ export class ReplayCheckpoints {
   /**
    * Works until `isOver`. A simulation error only clears the checkpoints; normal play reports it.
    */
-  workOn(branch: CheckpointBranch, isOver: () => boolean): void {
+  workOn(branch: CheckpointBranch, real: number, isOver: () => boolean): void {
+    if (real <= checkpointDelayMs && branch.until - branch.openAt <= shortHistory) return;
     try {
       while (!isOver() && this.work(branch, isOver));
     } catch {

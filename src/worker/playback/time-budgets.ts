@@ -12,9 +12,3 @@ export const quietMs = 4;
 export const seekMs = 24;
 /** Real ms after a worker's start in which it builds no checkpoints for a short history. */
 export const checkpointDelayMs = 20_000;
-/** Simulated ms of history that are quick to replay from the start. */
-const shortHistoryMs = 5 * 60_000;
-
-/** Whether checkpoints are worth building at this real time, for a history of this length. */
-export const needsCheckpoints = (real: number, historyMs: number): boolean =>
-  real > checkpointDelayMs || historyMs > shortHistoryMs;
