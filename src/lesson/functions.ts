@@ -3,7 +3,19 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import { toCel } from '../api/cel/index.ts';
 import type { PermissionQuery } from './permissions.ts';
-import { yamlDocuments } from './yaml-documents.ts';
+import type { Json } from '../lib/json.ts';
+import { readYaml, YamlError } from '../lib/yaml/index.ts';
+import { splitDocuments } from '../programs/kubectl/manifest/documents.ts';
+
+/** Returns the documents that are not empty; none if the text is not valid YAML. */
+export function yamlDocuments(text: string): Json[] {
+  try {
+    return [...splitDocuments(text)].map((each) => readYaml(each)).filter((each) => each !== null);
+  } catch (error) {
+    if (error instanceof YamlError) return [];
+    throw error;
+  }
+}
 
 export type PermissionCheck = (query: PermissionQuery) => boolean;
 

@@ -16,12 +16,33 @@ import { customColumns } from './custom-columns.ts';
 import { customScale } from './custom-scale.ts';
 import { customValidation } from './custom-validation.ts';
 import { fillDefaults } from './fill-defaults.ts';
-import { finalizerWarnings } from './finalizer-warnings.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { openApiOf } from './custom-open-api.ts';
 import { prune } from './prune.ts';
 import { findAll } from './simple-path.ts';
 import { compareVersions } from './versions.ts';
+import { isQualifiedName } from '../names.ts';
+
+/**
+ * Warns about finalizers of custom resources that are not domain-qualified. Follows
+ * apiextensions-apiserver pkg/registry/customresource/validator.go.
+ */
+const standard = new Set(['orphan', 'foregroundDeletion', 'kubernetes']);
+
+export const finalizerWarnings = ({ metadata }: ApiObject): readonly string[] =>
+  [...(metadata.finalizers ?? [])].sort().flatMap(warningsOf);
+
+function warningsOf(name: string): readonly string[] {
+  const head = `metadata.finalizers: ${JSON.stringify(name)}: `;
+  const found = isQualifiedName(name).map((message) => head + message);
+  if (name.includes('/') || standard.has(name)) return found;
+  const including = name.includes('.') ? ' including a path (/)' : '';
+  return [
+    ...found,
+    `${head}prefer a domain-qualified finalizer name${including} ` +
+      'to avoid accidental conflicts with other finalizer writers',
+  ];
+}
 
 /** Whether a condition of a definition is `True`. */
 export const isConditionTrue = ({ status }: CustomResourceDefinition, type: string): boolean =>

@@ -9,14 +9,40 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
+  CustomResourceDefinitionNames,
 } from '../types.gen.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/object-meta.ts';
 import { approvalAnnotation, approvalOf } from './approval.ts';
 import { conversionErrors } from './conversion-validation.ts';
 import { isConditionTrue } from './custom-kind.ts';
 import { shownStrings, shownVersions } from './go-structs.ts';
-import { nameErrors } from './name-validation.ts';
 import { type HoistedSpec, hoistCommonFields, versionErrors } from './version-validation.ts';
+
+/** Validates a definition's names. Follows ValidateCustomResourceDefinitionNames. */
+export function nameErrors(names: CustomResourceDefinitionNames, path: string): FieldError[] {
+  const { plural, singular, kind, listKind, shortNames = [], categories = [] } = names;
+  const mixed = 'may have mixed case, but should otherwise match: ';
+  const errors = [
+    ...labelErrors(plural, child(path, 'plural')),
+    ...labelErrors(singular, child(path, 'singular')),
+    ...labelErrors(kind, child(path, 'kind'), mixed),
+    ...labelErrors(listKind, child(path, 'listKind'), mixed),
+    ...shortNames.flatMap((name, i) => labelErrors(name, at(child(path, 'shortNames'), i))),
+  ];
+  if (kind && kind === listKind) {
+    const detail = 'kind and listKind may not be the same';
+    errors.push(invalid(child(path, 'listKind'), listKind, detail));
+  }
+  const more = categories.flatMap((name, i) => labelErrors(name, at(child(path, 'categories'), i)));
+  return [...errors, ...more];
+}
+
+/** @param mixed the message prefix for a name that may have capitals. */
+function labelErrors(name: string | undefined, path: string, mixed?: string): FieldError[] {
+  if (!name) return [];
+  const problems = isDns1035Label(mixed === undefined ? name : name.toLowerCase());
+  return problems.length === 0 ? [] : [invalid(path, name, (mixed ?? '') + problems.join(','))];
+}
 
 type Errors = FieldError[];
 

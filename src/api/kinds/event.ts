@@ -1,8 +1,31 @@
 import { defineKind } from '../kind.ts';
 import type { Event } from '../types.gen.ts';
 import { describeColumns, nameColumn, since, text, wide } from './columns.ts';
-import { validateEvent } from './event-validation.ts';
 import { storedVerbs } from './strategy.ts';
+import { invalid } from '../field.ts';
+import { nameIsDnsSubdomain } from '../names.ts';
+import type { Errors } from './checks.ts';
+import { validateMetadata } from './metadata.ts';
+
+/**
+ * Follows pkg/apis/core/validation/events.go (legacyValidateEvent: events of the core group).
+ */
+export const validateEvent = validateMetadata<Event>(
+  { namespaced: true, name: nameIsDnsSubdomain },
+  ({ metadata, involvedObject }) => {
+    const errors: Errors = [];
+    const { namespace = '' } = involvedObject;
+    // Events about cluster-scoped objects go in the `default` namespace.
+    const isRight =
+      namespace === ''
+        ? metadata.namespace === '' || metadata.namespace === 'default'
+        : metadata.namespace === namespace;
+    if (!isRight) {
+      errors.push(invalid('involvedObject.namespace', namespace, 'does not match event.namespace'));
+    }
+    return errors;
+  },
+);
 
 export const event = defineKind<Event>({
   group: '',

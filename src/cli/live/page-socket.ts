@@ -2,9 +2,24 @@
 import type { WebSocket } from 'ws';
 import { isDirectorCall } from '../../worker/director-calls.ts';
 import type { PageMessage, ServedMessage } from '../../worker/protocol.ts';
-import { serverEnvironment } from './director-environment.ts';
 import { LiveDirector } from './live-director.ts';
 import type { LivePlayback } from './live-playback.ts';
+import '../../worker/install-kubectl.ts';
+import { performance } from 'node:perf_hooks';
+import type { DirectorEnvironment } from '../../worker/director-environment.ts';
+import { descriptions } from '../descriptions.ts';
+
+/** The director's environment in Node, with a single thread. */
+export const serverEnvironment: DirectorEnvironment = {
+  now: () => performance.now(),
+  every(ms, callback) {
+    const timer = setInterval(callback, ms);
+    return () => clearInterval(timer);
+  },
+  yieldToEvents: () => new Promise((resolve) => setImmediate(resolve)),
+  cores: 1,
+  descriptions,
+};
 
 /** The maximum number of updates that a page has not acknowledged yet. */
 const maxUnacknowledged = 4;

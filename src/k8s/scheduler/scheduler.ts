@@ -18,10 +18,10 @@ import {
   isOk,
   objectPath,
   resources,
+  type EventDraft,
 } from '../client/index.ts';
 import { SchedulerCache } from './cache.ts';
 import { decisionTable } from './decision-table.ts';
-import { schedulerEvents } from './events.ts';
 import { fitError } from './fit-error.ts';
 import type { NodeInfo } from './node-info.ts';
 import { findVolumeMatches } from './plugins/volume-binding.ts';
@@ -34,6 +34,28 @@ import {
 import { applyRecordedChoice, type SchedulingDecision, schedulePod } from './schedule.ts';
 import { type QueuedPodInfo, SchedulingQueue } from './scheduling-queue.ts';
 import { VolumeBinder } from './volume-binder.ts';
+
+/** The scheduler's Events. Upstream: pkg/scheduler/schedule_one.go, preemption.go (1.33). */
+export const schedulerEvents = {
+  scheduled: ({ metadata: { namespace, name } }: Pod, node: string): EventDraft => ({
+    type: 'Normal',
+    reason: 'Scheduled',
+    action: 'Binding',
+    message: `Successfully assigned ${namespace}/${name} to ${node}`,
+  }),
+  failed: (message: string): EventDraft => ({
+    type: 'Warning',
+    reason: 'FailedScheduling',
+    action: 'Scheduling',
+    message,
+  }),
+  preempted: (by: Pod, node: string): EventDraft => ({
+    type: 'Normal',
+    reason: 'Preempted',
+    action: 'Preempting',
+    message: `Preempted by pod ${by.metadata.uid} on node ${node}`,
+  }),
+};
 
 const schedulerName = 'default-scheduler';
 /**

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { Player } from '../../session/player.ts';
-import { findSubresources } from './subresources.ts';
+import { findSubresources, resolveUrl } from './page-load.ts';
 import { visitOf, type VisitRecord } from './record.ts';
-import { resolveUrl } from './resolve-url.ts';
 
 function laptop() {
   const records: VisitRecord[] = [];

@@ -10,9 +10,63 @@ import type { Process, Program } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type FetchFailure, fetchUrl } from './fetch-url.ts';
-import { findSubresources } from './subresources.ts';
 import type { Subresource, PageResponse, VisitRecord } from './record.ts';
-import { resolveUrl } from './resolve-url.ts';
+
+/** Comments and scripts are not searched for tags. */
+const commentsAndScripts = /<!--[\s\S]*?-->|<script\b[\s\S]*?<\/script>/gi;
+const tags = /<(img|link)\b((?:[^"'>]|"[^"]*"|'[^']*'){0,4000})>/gi;
+
+export function findSubresources(html: string): readonly Pick<Subresource, 'kind' | 'reference'>[] {
+  const wanted = new Map<string, Pick<Subresource, 'kind' | 'reference'>>();
+  for (const [, tag = '', attributes = ''] of html
+    .replaceAll(commentsAndScripts, '')
+    .matchAll(tags)) {
+    const isImage = tag.toLowerCase() === 'img';
+    if (!isImage && !/\bstylesheet\b/i.test(attribute(attributes, 'rel'))) continue;
+    const reference = attribute(attributes, isImage ? 'src' : 'href');
+    if (reference === '' || /^data:/i.test(reference)) continue;
+    wanted.set(reference, { kind: isImage ? 'image' : 'style', reference });
+  }
+  return [...wanted.values()];
+}
+
+/** Returns an attribute's value, or an empty string if it is missing. */
+function attribute(attributes: string, name: string): string {
+  const found = new RegExp(
+    `(?:^|\\s)${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s"'>]+))`,
+    'i',
+  ).exec(attributes);
+  return (found?.[1] ?? found?.[2] ?? found?.[3] ?? '').replaceAll('&amp;', '&').trim();
+}
+
+/** Resolves a URL reference against a base (RFC 3986, section 5.2), and drops the fragment. */
+export function resolveUrl(reference: string, base: string): string {
+  const to = reference.trim().replace(/#.*$/s, '');
+  if (/^[a-z][a-z0-9+.-]*:/i.test(to)) return to;
+  const [, scheme = 'http:', authority = '', basePath = '', query = ''] =
+    /^(?:([a-z][a-z0-9+.-]*:)?\/\/)?([^/?#]*)([^?#]*)(\?[^#]*)?/i.exec(base) ?? [];
+  const path = basePath === '' ? '/' : basePath;
+  if (to.startsWith('//')) return `${scheme}${to}`;
+  const origin = `${scheme}//${authority}`;
+  if (to === '') return `${origin}${path}${query}`;
+  if (to.startsWith('?')) return `${origin}${path}${to}`;
+  const [, steps = '', rest = ''] = /^([^?]*)(\?.*)?$/s.exec(to) ?? [];
+  const whole = steps.startsWith('/') ? steps : `${path.replace(/[^/]*$/, '')}${steps}`;
+  return `${origin}${withoutDots(whole)}${rest}`;
+}
+
+/** Removes dot segments: `/a/./b/../c` becomes `/a/c`. */
+function withoutDots(path: string): string {
+  const segments: string[] = [];
+  const steps = path.split('/').slice(1);
+  for (const [i, step] of steps.entries()) {
+    const isLast = i === steps.length - 1;
+    if (step === '..') segments.pop();
+    else if (step !== '.') segments.push(step);
+    if (isLast && (step === '..' || step === '.')) segments.push('');
+  }
+  return `/${segments.join('/')}`;
+}
 
 /** Chromium's net::URLRequest::kMaxRedirects. */
 const redirectsMax = 20;

@@ -12,11 +12,29 @@ import type { Reason } from '../../client/reason.ts';
 import type { Server } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { updateObject } from '../updating.ts';
-import { approvalCondition } from './approval.ts';
 import { deleteInstances } from './cleanup.ts';
 import { cleanupFinalizer, terminating, withConditions, withStatus } from './conditions.ts';
 import { type Condition, established, nameDefinition } from './names.ts';
 import { loopbackContext, loopbackOptions } from './loopback-context.ts';
+import { approvalOf } from '../../../api/crd/approval.ts';
+
+/** Returns the approval condition, or undefined if the group needs no approval. */
+export function approvalCondition(definition: CustomResourceDefinition): Condition | undefined {
+  const approval = approvalOf(definition);
+  if (approval === undefined) return undefined;
+  const { state, reason: message } = approval;
+  const type = 'KubernetesAPIApprovalPolicyConformant';
+  switch (state) {
+    case 'invalid':
+      return { type, status: 'False', reason: 'InvalidAnnotation', message };
+    case 'missing':
+      return { type, status: 'False', reason: 'MissingAnnotation', message };
+    case 'approved':
+      return { type, status: 'True', reason: 'ApprovedAnnotation', message };
+    case 'bypassed':
+      return { type, status: 'False', reason: 'UnapprovedAnnotation', message };
+  }
+}
 
 type Change = (definition: CustomResourceDefinition) => CustomResourceDefinition;
 
