@@ -9,7 +9,7 @@ import { begin, step } from './step.mjs';
 
 // svelte-check would keep checking its cached output for files that have been deleted.
 rmSync(join(root, '.svelte-check'), { recursive: true, force: true });
-const waitForFormatCheck = begin('form', 'prettier/bin/prettier.cjs', [
+const waitForFormatCheck = begin('formatting', 'prettier/bin/prettier.cjs', [
   '--check',
   '--cache',
   '--log-level',

@@ -9,7 +9,6 @@ import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/
 import { kubeProxy } from '../k8s/kube-proxy/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
 import { versions } from '../k8s/client/component-versions.ts';
-import {} from '../addons/ingress-nginx/index.ts';
 import { type Component, componentImage } from '../images/component-image.ts';
 
 const MB = 1_000_000;

@@ -29,7 +29,7 @@ import { isQualifiedName } from '../names.ts';
  */
 const standard = new Set(['orphan', 'foregroundDeletion', 'kubernetes']);
 
-export const finalizerWarnings = ({ metadata }: ApiObject): readonly string[] =>
+const finalizerWarnings = ({ metadata }: ApiObject): readonly string[] =>
   [...(metadata.finalizers ?? [])].sort().flatMap(warningsOf);
 
 function warningsOf(name: string): readonly string[] {

@@ -19,7 +19,7 @@ import { shownStrings, shownVersions } from './go-structs.ts';
 import { type HoistedSpec, hoistCommonFields, versionErrors } from './version-validation.ts';
 
 /** Validates a definition's names. Follows ValidateCustomResourceDefinitionNames. */
-export function nameErrors(names: CustomResourceDefinitionNames, path: string): FieldError[] {
+function nameErrors(names: CustomResourceDefinitionNames, path: string): FieldError[] {
   const { plural, singular, kind, listKind, shortNames = [], categories = [] } = names;
   const mixed = 'may have mixed case, but should otherwise match: ';
   const errors = [

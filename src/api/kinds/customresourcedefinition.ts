@@ -19,7 +19,7 @@ const prepare = prepareSpecAndStatus<CustomResourceDefinition>({
 });
 
 /** Also adds the current storage version to `status.storedVersions`. */
-export function prepareDefinition(
+function prepareDefinition(
   next: CustomResourceDefinition,
   previous: CustomResourceDefinition | undefined,
   part: '' | 'status',

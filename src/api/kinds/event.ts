@@ -7,10 +7,8 @@ import { nameIsDnsSubdomain } from '../names.ts';
 import type { Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 
-/**
- * Follows pkg/apis/core/validation/events.go (legacyValidateEvent: events of the core group).
- */
-export const validateEvent = validateMetadata<Event>(
+/** Follows pkg/apis/core/validation/events.go (legacyValidateEvent: events of the core group). */
+const validateEvent = validateMetadata<Event>(
   { namespaced: true, name: nameIsDnsSubdomain },
   ({ metadata, involvedObject }) => {
     const errors: Errors = [];

@@ -16,10 +16,8 @@ import { storedVerbs } from './strategy.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { humanDuration } from '../duration.ts';
 
-/**
- * Follows pkg/printers/internalversion/printers.go (printJob) as of 1.33.
- */
-export function jobStatus({ metadata, status }: Job): string {
+/** Follows pkg/printers/internalversion/printers.go (printJob) as of 1.33. */
+function jobStatus({ metadata, status }: Job): string {
   const is = (type: string) =>
     status?.conditions?.find((condition) => condition.type === type)?.status === 'True';
   if (is('Complete')) return 'Complete';
@@ -28,7 +26,7 @@ export function jobStatus({ metadata, status }: Job): string {
   return ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(is) ?? 'Running';
 }
 
-export function jobCompletions({ spec, status }: Job): string {
+function jobCompletions({ spec, status }: Job): string {
   const succeeded = status?.succeeded ?? 0;
   if (spec.completions !== undefined) return `${succeeded}/${spec.completions}`;
   const parallelism = spec.parallelism ?? 0;
@@ -36,7 +34,7 @@ export function jobCompletions({ spec, status }: Job): string {
 }
 
 /** Formats how long the Job ran, or has been running. */
-export function jobDuration({ status }: Job, { nowMs }: ColumnContext): string {
+function jobDuration({ status }: Job, { nowMs }: ColumnContext): string {
   const start = parseTime(status?.startTime ?? '');
   if (start === undefined) return '';
   return humanDuration((parseTime(status?.completionTime ?? '') ?? nowMs) - start);

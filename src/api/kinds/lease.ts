@@ -7,10 +7,8 @@ import { nameIsDnsSubdomain } from '../names.ts';
 import { negativeMessage, type Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 
-/**
- * Follows pkg/apis/coordination/validation/validation.go.
- */
-export const validateLease = validateMetadata<Lease>(
+/** Follows pkg/apis/coordination/validation/validation.go. */
+const validateLease = validateMetadata<Lease>(
   { namespaced: true, name: nameIsDnsSubdomain },
   ({ spec = {} }) => {
     const errors: Errors = [];

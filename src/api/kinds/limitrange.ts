@@ -10,7 +10,7 @@ import { mapField, mapItems } from './path-copy.ts';
  * Follows pkg/apis/core/v1/defaults.go (SetDefaults_LimitRangeItem): a container's default limit is
  * its maximum, its default request the default limit, or else the minimum.
  */
-export const limitRangeDefaults = (object: LimitRange): LimitRange =>
+const limitRangeDefaults = (object: LimitRange): LimitRange =>
   mapField(object, 'spec', (spec) =>
     mapField(spec, 'limits', (limits) => mapItems(limits, itemDefaults)),
   );

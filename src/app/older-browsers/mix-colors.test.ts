@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mixColors } from './color-mix.ts';
+import { mixColors } from './mix-colors.ts';
 
 // What Chromium computes for color-mix(in srgb, …), in whole numbers.
 it.each([

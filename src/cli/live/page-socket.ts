@@ -10,7 +10,7 @@ import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import { descriptions } from '../descriptions.ts';
 
 /** The director's environment in Node, with a single thread. */
-export const serverEnvironment: DirectorEnvironment = {
+const serverEnvironment: DirectorEnvironment = {
   now: () => performance.now(),
   every(ms, callback) {
     const timer = setInterval(callback, ms);

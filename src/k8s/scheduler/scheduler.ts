@@ -36,7 +36,7 @@ import { type QueuedPodInfo, SchedulingQueue } from './scheduling-queue.ts';
 import { VolumeBinder } from './volume-binder.ts';
 
 /** The scheduler's Events. Upstream: pkg/scheduler/schedule_one.go, preemption.go (1.33). */
-export const schedulerEvents = {
+const schedulerEvents = {
   scheduled: ({ metadata: { namespace, name } }: Pod, node: string): EventDraft => ({
     type: 'Normal',
     reason: 'Scheduled',

@@ -4,6 +4,7 @@
  */
 import { type SourceLocation, type ReadFile } from '../read/index.ts';
 import { digest } from './play-cache.ts';
+import { textOf } from '../../kernel/bytes.ts';
 
 export interface TextSection {
   readonly text: string;
@@ -52,7 +53,7 @@ export function splitSections(file: string, text: string): Map<string, TextSecti
 export const hashOf = (text: string): string => digest(text).slice(0, 10);
 
 const decode = (bytes: Uint8Array | undefined): string | undefined =>
-  bytes === undefined ? undefined : new TextDecoder().decode(bytes);
+  bytes === undefined ? undefined : textOf(bytes).replace(/^\uFEFF/, '');
 
 export function readLock(read: ReadFile, id: string): TranslationLock {
   return JSON.parse(decode(read(lockFile(id))) ?? '{}') as TranslationLock;

@@ -13,7 +13,7 @@ import { type PodLookup, RequestRoute } from './request-route.ts';
 import { type ObservedCluster, explainLoadFailure } from './load-failure.ts';
 
 /** The browser's history, for Back and Forward. */
-export class BrowserHistory {
+class BrowserHistory {
   private addresses: string[] = [];
   private at = -1;
 

@@ -14,7 +14,7 @@ const measures: readonly (readonly [string, keyof StepCost])[] = [
 
 /** Returns the table. A step that no solution solves has dashes. */
 export function parTable(source: LessonSource): string {
-  const { id: lesson, steps } = source.lesson;
+  const { steps } = source.lesson;
   const { solutions } = playAll(source, [], 0, noCache);
   const width = Math.max(4, ...steps.map(({ id }) => id.length));
   const rows = steps.map(({ id }) => {

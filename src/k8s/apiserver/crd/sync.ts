@@ -19,7 +19,7 @@ import { loopbackContext, loopbackOptions } from './loopback-context.ts';
 import { approvalOf } from '../../../api/crd/approval.ts';
 
 /** Returns the approval condition, or undefined if the group needs no approval. */
-export function approvalCondition(definition: CustomResourceDefinition): Condition | undefined {
+function approvalCondition(definition: CustomResourceDefinition): Condition | undefined {
   const approval = approvalOf(definition);
   if (approval === undefined) return undefined;
   const { state, reason: message } = approval;
