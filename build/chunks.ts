@@ -11,13 +11,13 @@ export interface Chunk {
 }
 
 /** Sizes are in characters of unminified code. Four or five of them make one gzipped byte. */
-const maxLength = 45_000;
+const maxLength = 20_000;
 /** A smaller folder shares its parent's chunks. */
-const minLength = 8_000;
+const minLength = 4_000;
 /** Two groups are merged if all commands together then load less unneeded code than this. */
 const maxWaste = 24_000;
 /** A program with more chunks is not prefetched whole. */
-const maxHintedChunks = 6;
+const maxHintedChunks = 10;
 
 /** Returns the folder of the program or add-on that a module belongs to, or `core`. */
 const areaOf = ({ module }: Unit): string =>

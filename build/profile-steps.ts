@@ -58,4 +58,6 @@ export const profileSteps: readonly ProfileStep[] = [
   { line: `kubectl apply -f ${ingressManifest}`, hint: 'kubectl apply ingress-nginx' },
   { line: 'kubectl explain pod.spec', hint: 'kubectl explain' },
   { lesson, line: 'true', hint: 'lesson' },
+  // This stands for every fault that stops the control plane.
+  { line: 'ssh control-plane sudo kubeadm reset -f; sleep 20', hint: 'kubeadm reset' },
 ];

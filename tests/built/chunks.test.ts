@@ -86,6 +86,13 @@ const others: readonly Case[] = [
     /controller\S+ +1\/1 +Running/,
     'ingress-nginx',
   ],
+  [
+    'an example from the documentation',
+    'kubectl apply -f https://k8s.io/examples/application/web/web.yaml',
+    /statefulset.apps\/web created/,
+    'kubectl',
+  ],
+  ['kubeadm reset', 'ssh control-plane sudo kubeadm reset -f', /\[reset\] Deleting/, 'kubeadm'],
   ['awk', `awk 'BEGIN { print 6 * 7 }'`, /\n42\n/],
   ['jq', `kubectl get nodes -o json | jq -r '.items[].metadata.name'`, /\nworker-2\n/, 'kubectl'],
   ['crictl', 'ssh worker-1 sudo crictl ps', /kube-proxy/, 'crictl'],
