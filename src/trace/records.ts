@@ -127,6 +127,18 @@ export interface DaemonRecord {
   readonly isRunning: boolean;
 }
 
+/** The settings of a running program that have no effect here. Replaces the last record with its key. */
+export interface NotSimulatedRecord {
+  readonly type: 'not-simulated';
+  readonly machine: string;
+  readonly key: string;
+  readonly program: string;
+  /** The object that has the settings, such as `Ingress default/web`; may be empty. */
+  readonly subject: string;
+  /** One setting on each line. Empty once they are removed, or the program has exited. */
+  readonly settings: string;
+}
+
 /** A member of an etcd cluster, as the others know it. */
 export interface RaftPeer {
   /** In hex, as `etcdctl member list` prints it. */
@@ -179,6 +191,7 @@ export type HistoryRecord =
   | PullRecord
   | BackOffRecord
   | DaemonRecord
+  | NotSimulatedRecord
   | RaftRecord
   | SetupRecord;
 
@@ -194,6 +207,7 @@ const types: ReadonlySet<string> = new Set<HistoryRecord['type']>([
   'pull',
   'back-off',
   'daemon',
+  'not-simulated',
   'raft',
   'inventory',
   'download',

@@ -1,9 +1,9 @@
 /** The flags of kube-apiserver (cmd/kube-apiserver/app/options of 1.33). */
-import type { FlagList } from '../client/command-line.ts';
+import { componentFlags } from '../client/command-line.ts';
 import { servingFlags } from '../client/flag-groups.ts';
 
-export const apiserverFlags: FlagList = {
-  common: `ip advertise-address
+export const apiserverFlags = componentFlags('kube-apiserver', {
+  simulated: `ip advertise-address
 bool allow-privileged enable-bootstrap-token-auth
 list authorization-mode enable-admission-plugins disable-admission-plugins etcd-servers
 list kubelet-preferred-address-types requestheader-allowed-names service-account-key-file
@@ -13,7 +13,7 @@ text kubelet-client-key proxy-client-cert-file proxy-client-key-file requesthead
 text service-account-issuer service-account-signing-key-file service-cluster-ip-range
 text tls-cert-file tls-private-key-file token-auth-file
 int secure-port`,
-  all: () => `${servingFlags()}
+  notSimulated: () => `${servingFlags()}
 bool aggregator-reject-forwarding-redirect anonymous-auth audit-log-compress
 bool audit-log-truncate-enabled audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled
 bool audit-log-batch-throttle-enable emulation-forward-compatible enable-aggregator-routing
@@ -50,4 +50,4 @@ text oidc-groups-prefix oidc-issuer-url oidc-username-claim oidc-username-prefix
 text peer-advertise-ip peer-advertise-port peer-ca-file runtime-config service-account-jwks-uri
 text service-account-signing-endpoint service-node-port-range storage-backend storage-media-type
 text tracing-config-file`,
-};
+});

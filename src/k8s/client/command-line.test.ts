@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { type FlagList, parseCommandLine } from './command-line.ts';
+import { componentFlags, parseCommandLine } from './command-line.ts';
 
-const list: FlagList = {
-  common: 'bool profiling\nlist plugins',
-  all: () => 'duration sync-period',
-};
+const list = componentFlags('component', {
+  simulated: 'bool profiling\nlist plugins',
+  notSimulated: () => 'duration sync-period',
+});
 const parse = (line: string) => parseCommandLine(['component', ...line.split(' ')], list);
 
 it('parses common, rare and global flags, and joins repeated lists', () => {

@@ -3,44 +3,34 @@
  * github.com/spf13/pflag (flag.go), component-base/cli/flag.
  */
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
+import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
 
-/**
- * A program's flags, as lines of `type name name …`. The types are pflag's, and `text` stands for
- * every type that accepts any string.
- */
-export interface FlagList {
-  /** The flags that kubeadm sets and a few more, which is enough for most command lines. */
-  readonly common: string;
-  /** Returns the full list. It is only parsed when a flag is not in `common`. */
-  readonly all: () => string;
-}
-
-/** Maps each flag name to its type. */
-type FlagTypes = ReadonlyMap<string, string>;
-
-const parsedLists = new Map<string, FlagTypes>();
-
-function parseFlagTypes(list: string): FlagTypes {
-  const known = parsedLists.get(list);
-  if (known !== undefined) return known;
-  const types = new Map<string, string>();
-  for (const line of list.split('\n')) {
-    const [type = '', ...names] = line.trim().split(' ');
-    for (const name of names) types.set(name, type);
-  }
-  parsedLists.set(list, types);
-  return types;
+/** Declares a component's flags, together with those that every Kubernetes component accepts. */
+export function componentFlags(
+  program: string,
+  own: Pick<SettingsDeclaration, 'simulated' | 'notSimulated'>,
+): SettingsDeclaration {
+  return {
+    program,
+    kind: 'flag',
+    simulated: `${own.simulated}
+bool help version
+int v=0|1|2
+text feature-gates logging-format=text`,
+    notSimulated: () => `${own.notSimulated()}
+bool log-json-split-stream log-text-split-stream
+duration log-flush-frequency
+text vmodule log-json-info-buffer-size log-text-info-buffer-size`,
+  };
 }
 
 /** Returns the flag values by name, or an error message. Repeated list flags are joined. */
 export function parseCommandLine(
   args: readonly string[],
-  list: FlagList,
+  declaration: SettingsDeclaration,
 ): ReadonlyMap<string, string> | string {
   const flags = new Map<string, string>();
-  const common = parseFlagTypes(list.common);
-  const typeOf = (name: string) =>
-    common.get(name) ?? parseFlagTypes(list.all()).get(name) ?? globalFlags.get(name);
+  const typeOf = (name: string) => settingType(declaration, name);
   const tokens = scanFlags(args.slice(1), {
     lookup(name) {
       const type = typeOf(name);
@@ -63,18 +53,3 @@ export function parseCommandLine(
 }
 
 const shorthands: Readonly<Record<string, string>> = { h: 'help', v: 'v' };
-
-/** The flags that every Kubernetes component accepts. */
-const globalFlags: FlagTypes = new Map([
-  ['help', 'bool'],
-  ['version', 'bool'],
-  ['v', 'int'],
-  ['vmodule', 'text'],
-  ['feature-gates', 'text'],
-  ['logging-format', 'text'],
-  ['log-flush-frequency', 'duration'],
-  ['log-json-info-buffer-size', 'text'],
-  ['log-json-split-stream', 'bool'],
-  ['log-text-info-buffer-size', 'text'],
-  ['log-text-split-stream', 'bool'],
-]);

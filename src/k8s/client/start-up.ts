@@ -4,7 +4,9 @@
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
-import { type FlagList, parseCommandLine } from './command-line.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { type SettingsDeclaration, parseSettingList } from '../../lib/settings.ts';
+import { parseCommandLine } from './command-line.ts';
 import { klog } from './klog.ts';
 import { releaseOf } from './release.ts';
 import { gatesProblem } from './feature-gates.ts';
@@ -28,16 +30,19 @@ export function commandFailed(process: Process, problem: string): Daemon {
  */
 export function parseStartupFlags(
   process: Process,
-  list: FlagList,
+  declaration: SettingsDeclaration,
   showsUsage: boolean,
 ): ReadonlyMap<string, string> | Daemon {
-  const flags = parseCommandLine(process.args, list);
+  const flags = parseCommandLine(process.args, declaration);
   const { name } = process.program;
   if (typeof flags !== 'string') {
     const gates = flags.get('feature-gates');
     const problem = gates === undefined ? undefined : gatesProblem(gates);
     if (problem !== undefined) return commandFailed(process, problem);
-    if (flags.get('version') === undefined) return flags;
+    if (flags.get('version') === undefined) {
+      reportNotSimulated(process, declaration, flags);
+      return flags;
+    }
     process.print(`Kubernetes ${releaseOf(process)}\n`);
     return exitingDaemon(process, 0);
   }
@@ -46,19 +51,16 @@ export function parseStartupFlags(
     process.printError(`Error: "${name}" does not take any arguments, got [${goQuote(word)}]\n`);
     return exitingDaemon(process);
   }
-  if (showsUsage) process.printError(usage(name, list));
+  if (showsUsage) process.printError(usage(declaration));
   process.printError(`Error: ${flags}\n`);
   return exitingDaemon(process);
 }
 
 /** Lists all flags of a program. The real usage also describes each one. */
-function usage(program: string, { common, all }: FlagList): string {
-  const lines = `${common}\n${all()}`.split('\n').flatMap((line) => {
-    const [type = '', ...names] = line.split(' ');
-    return names.map(
-      (name) => `      --${name}${type === 'bool' ? '' : ` ${goTypes[type] ?? type}`}`,
-    );
-  });
+function usage({ program, simulated, notSimulated }: SettingsDeclaration): string {
+  const lines = [...parseSettingList(`${simulated}\n${notSimulated()}`)].map(
+    ([name, { type }]) => `      --${name}${type === 'bool' ? '' : ` ${goTypes[type] ?? type}`}`,
+  );
   return `Usage:\n  ${program} [flags]\n\nFlags:\n${lines.toSorted().join('\n')}\n\n`;
 }
 

@@ -1,15 +1,15 @@
 /** The flags of kube-controller-manager (cmd/kube-controller-manager/app/options of 1.33). */
-import type { FlagList } from '../client/command-line.ts';
+import { componentFlags } from '../client/command-line.ts';
 import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 
-export const controllerManagerFlags: FlagList = {
-  common: `bool allocate-node-cidrs leader-elect use-service-account-credentials
+export const controllerManagerFlags = componentFlags('kube-controller-manager', {
+  simulated: `bool allocate-node-cidrs leader-elect use-service-account-credentials
 ip bind-address
 list controllers
 text authentication-kubeconfig authorization-kubeconfig client-ca-file cluster-cidr cluster-name
 text cluster-signing-cert-file cluster-signing-key-file kubeconfig requestheader-client-ca-file
 text root-ca-file service-account-private-key-file service-cluster-ip-range`,
-  all: () => `${servingFlags()}
+  notSimulated: () => `${servingFlags()}
 ${electionFlags()}
 bool allow-untagged-cloud configure-cloud-routes disable-attach-detach-reconcile-sync
 bool disable-force-detach-on-timeout enable-dynamic-provisioning enable-garbage-collector
@@ -43,7 +43,7 @@ text cluster-signing-kubelet-serving-cert-file cluster-signing-kubelet-serving-k
 text cluster-signing-legacy-unknown-key-file external-cloud-volume-plugin flex-volume-plugin-dir
 text leader-migration-config pv-recycler-pod-template-filepath-hostpath
 text pv-recycler-pod-template-filepath-nfs`,
-};
+});
 
 const delegated = 'failed to get delegated authentication kubeconfig';
 

@@ -1,10 +1,11 @@
 /** The kubelet's flags (cmd/kubelet/app/options of 1.33). */
-import type { FlagList } from '../client/command-line.ts';
+import { componentFlags } from '../client/command-line.ts';
 
-export const kubeletFlags: FlagList = {
-  common: `text config kubeconfig bootstrap-kubeconfig container-runtime-endpoint hostname-override
+export const kubeletFlags = componentFlags('kubelet', {
+  simulated: `text config kubeconfig bootstrap-kubeconfig container-runtime-endpoint hostname-override
 text pod-infra-container-image register-with-taints`,
-  all: () => `bool anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling
+  notSimulated:
+    () => `bool anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling
 bool cpu-cfs-quota enable-controller-attach-detach enable-debugging-handlers enable-server
 bool exit-on-lock-contention experimental-allocatable-ignore-eviction fail-cgroupv1 fail-swap-on
 bool kernel-memcg-notification local-storage-capacity-isolation make-iptables-util-chains
@@ -34,4 +35,4 @@ text provider-id qos-reserved reserved-cpus reserved-memory resolv-conf root-dir
 text system-cgroups system-reserved system-reserved-cgroup tls-cert-file tls-min-version
 text tls-private-key-file topology-manager-policy topology-manager-policy-options
 text topology-manager-scope volume-plugin-dir windows-priorityclass`,
-};
+});

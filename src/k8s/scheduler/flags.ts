@@ -1,16 +1,16 @@
 /** The flags of kube-scheduler (cmd/kube-scheduler/app/options of 1.33). */
-import type { FlagList } from '../client/command-line.ts';
+import { componentFlags } from '../client/command-line.ts';
 import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 
-export const schedulerFlags: FlagList = {
-  common: `bool leader-elect
+export const schedulerFlags = componentFlags('kube-scheduler', {
+  simulated: `bool leader-elect
 ip bind-address
 text authentication-kubeconfig authorization-kubeconfig config kubeconfig`,
-  all: () => `${servingFlags()}
+  notSimulated: () => `${servingFlags()}
 ${electionFlags()}
 duration pod-max-in-unschedulable-pods-duration
 text client-ca-file requestheader-client-ca-file write-config-to`,
-};
+});
 
 const delegated = 'failed to get delegated authentication kubeconfig';
 
