@@ -7,6 +7,7 @@ import {
   executeBit,
   type Identity,
   isAllowed,
+  mayChange,
   readBit,
   rootIdentity,
   writeBit,
@@ -300,7 +301,7 @@ export class Files {
     if (entry === undefined) return 'ENOENT';
     if (entry.type === 'link')
       return this.stat(at)?.type === 'link' ? 'ELOOP' : this.setAttributes(this.follow(at), to);
-    if (this.user !== undefined && this.user.uid !== (entry.owner ?? 0)) return 'EPERM';
+    if (!mayChange(this.user ?? rootIdentity, entry.owner ?? 0, 'mode' in to)) return 'EPERM';
     if (this.frozen !== undefined) return this.frozen;
     this.upper.set(at, { ...entry, ...to });
     this.changed(at);

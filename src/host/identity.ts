@@ -29,11 +29,16 @@ export const readBit = 4;
 export const writeBit = 2;
 export const executeBit = 1;
 
-/** Whether an entry's mode grants the permission bit to the user. Root is always allowed. */
-export function isAllowed(entry: FileEntry, { uid, gid, groups }: Identity, bit: number): boolean {
-  if (uid === 0 || entry.type === 'link') return true;
+/** Whether an entry's mode grants the permission bit to the user. DAC_OVERRIDE grants all. */
+export function isAllowed(entry: FileEntry, user: Identity, bit: number): boolean {
+  if (isCapable(user, 'DAC_OVERRIDE') || entry.type === 'link') return true;
+  const { uid, gid, groups } = user;
   const { owner = 0, group = 0, mode } = entry;
   if (owner === uid) return (mode & (bit << 6)) !== 0;
   if (group === gid || groups.includes(group)) return (mode & (bit << 3)) !== 0;
   return (mode & bit) !== 0;
 }
+
+/** Whether the user may change an entry's mode (FOWNER) or its owner (CHOWN). */
+export const mayChange = (user: Identity, owner: number, isMode: boolean): boolean =>
+  user.uid === owner || isCapable(user, isMode ? 'FOWNER' : 'CHOWN');

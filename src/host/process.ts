@@ -8,7 +8,7 @@ import {
 } from '../kernel/index.ts';
 import { isPanic } from '../kernel/panic.ts';
 import type { Files } from './files.ts';
-import { type Identity, identityOf } from './identity.ts';
+import { type Identity, identityOf, isCapable } from './identity.ts';
 import { Inbox, type Source } from './inbox.ts';
 import type { Machine } from './machine.ts';
 import {
@@ -82,9 +82,9 @@ export class Process {
   cwd: string;
   /** The permission bits that are cleared on files that it creates. */
   umask: number;
-  readonly user: string;
-  readonly identity: Identity;
-  readonly files: Files;
+  user: string;
+  identity: Identity;
+  files: Files;
   readonly net: NetNamespace;
   readonly stdin: Inbox<string>;
   readonly stdout: OutputSink;
@@ -130,8 +130,8 @@ export class Process {
     const inherited = spawn.user === undefined ? spawn.parent?.identity : undefined;
     this.identity = spawn.identity ?? inherited ?? identityOf(this.user);
     const files = spawn.files ?? spawn.parent?.files ?? machine.files;
-    this.files =
-      spawn.identity === undefined || this.identity.uid === 0 ? files : files.as(this.identity);
+    const isUnchecked = spawn.identity === undefined || isCapable(this.identity, 'DAC_OVERRIDE');
+    this.files = isUnchecked ? files : files.as(this.identity);
     this.net = spawn.net ?? spawn.parent?.net ?? machine.net;
     this.stdin = spawn.stdin ?? closedInbox();
     this.stdout = spawn.stdout ?? nullSink;
@@ -162,6 +162,13 @@ export class Process {
 
   get isRunning(): boolean {
     return this.exitCode === undefined;
+  }
+
+  /** Continues as another user, like setuid. The caller checks the capabilities. */
+  changeUser(name: string, identity: Identity): void {
+    this.user = name;
+    this.identity = identity;
+    this.files = this.files.as(identity);
   }
 
   /** Starts the program in a new event. Called only by the machine. */

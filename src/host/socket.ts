@@ -68,6 +68,8 @@ export interface NetNamespace {
   readonly name: string;
   /** Its first address that is not on the loopback device, if any. */
   readonly ip: string | undefined;
+  /** Whether one of its devices has the address. */
+  isLocal(ip: string): boolean;
   /** Listens on a TCP port until `owner` exits. Returns undefined if it is in use (EADDRINUSE). */
   listen(
     owner: Process,

@@ -36,6 +36,10 @@ export interface TagDefinition {
   readonly links?: Readonly<Record<string, string>>;
   /** The files and directories that root does not own: path → user ID. */
   readonly owners?: Readonly<Record<string, number>>;
+  /** Directories with a mode of their own: path → mode. */
+  readonly modes?: Readonly<Record<string, number>>;
+  /** The Dockerfile's `VOLUME` directories. */
+  readonly volumes?: readonly string[];
   /** Executables that are this image's own: absolute path → program. */
   readonly programs?: Readonly<Record<string, Program>>;
   /** The base set of commands, besides `programs`. */
@@ -102,6 +106,14 @@ class TaggedImage implements Image {
 
   get owners(): Readonly<Record<string, number>> | undefined {
     return this.field('owners');
+  }
+
+  get modes(): Readonly<Record<string, number>> | undefined {
+    return this.field('modes');
+  }
+
+  get volumes(): readonly string[] | undefined {
+    return this.field('volumes');
   }
 
   get programs(): Readonly<Record<string, Program>> {

@@ -1,3 +1,4 @@
+import { errnoMessage } from '../host/errno.ts';
 import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 
 /** The open file descriptors of a command. */
@@ -113,18 +114,4 @@ export function inboxOf(text: string): Inbox<string> {
   return inbox;
 }
 
-const errnoMessages: Readonly<Record<string, string>> = {
-  EACCES: 'Permission denied',
-  EPERM: 'Operation not permitted',
-  ENOENT: 'No such file or directory',
-  EISDIR: 'Is a directory',
-  ENOTDIR: 'Not a directory',
-  EEXIST: 'File exists',
-  EROFS: 'Read-only file system',
-  EBUSY: 'Device or resource busy',
-  ELOOP: 'Too many levels of symbolic links',
-  ENOTEMPTY: 'Directory not empty',
-};
-
-/** Returns libc's message for an errno name, like strerror. */
-export const errnoMessage = (code: string): string => errnoMessages[code] ?? code;
+export { errnoMessage };

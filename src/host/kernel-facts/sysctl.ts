@@ -59,7 +59,7 @@ kernel.osrelease = 6.8.0-60-generic|kernel.panic = 0|kernel.panic_on_oops = 0|ke
 kernel.printk = 4 4 1 7|kernel.sysrq = 176|kernel.yama.ptrace_scope = 1
 net.core.default_qdisc = fq_codel|net.core.somaxconn = 4096|net.ipv4.conf.all.forwarding = 0
 net.ipv4.conf.all.rp_filter = 2|net.ipv4.conf.default.rp_filter = 2|net.ipv4.ip_forward = 0
-net.ipv4.ip_local_port_range = 32768 60999|net.ipv4.tcp_keepalive_time = 7200
+net.ipv4.ip_local_port_range = 32768 60999|net.ipv4.ip_unprivileged_port_start = 1024|net.ipv4.tcp_keepalive_time = 7200
 net.ipv4.tcp_tw_reuse = 2|net.ipv6.conf.all.disable_ipv6 = 0|net.ipv6.conf.all.forwarding = 0
 net.ipv6.conf.all.use_tempaddr = 2|net.ipv6.conf.default.use_tempaddr = 2
 vm.dirty_ratio = 20|vm.max_map_count = 1048576|vm.mmap_min_addr = 65536|vm.overcommit_memory = 0

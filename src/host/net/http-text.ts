@@ -40,6 +40,8 @@ const mayBeRequest = /^[A-Z]{1,16}(?:$| (?:$|[/*h][^\r\n]*(?:\r?$| HTTP\/1\.[01]
  * response without a length lasts until the end of the stream.
  */
 export class ResponseReader {
+  /** Whether the request was HEAD, whose response has a Content-Length but no body. */
+  isHead = false;
   private text = '';
 
   *read(piece: string): Generator<HttpResponse | string> {
@@ -51,7 +53,7 @@ export class ResponseReader {
         yield text;
         continue;
       }
-      const found = takeMessage(this.text);
+      const found = takeMessage(this.text, this.isHead);
       if (found === undefined || !hasLength.test(headOf(this.text))) return;
       this.text = found.rest;
       yield httpResponse(Number(found.first.split(' ')[1] ?? '0'), found.body, found.headers);
@@ -108,7 +110,7 @@ interface RawMessage {
 }
 
 /** Parses the first message in a text. Returns undefined if it is incomplete. */
-function takeMessage(text: string): RawMessage | undefined {
+function takeMessage(text: string, hasNoBody = false): RawMessage | undefined {
   // Servers accept a bare LF, which is what a user's Enter key sends.
   const end = /\r?\n\r?\n/.exec(text);
   if (end === null) return undefined;
@@ -116,6 +118,7 @@ function takeMessage(text: string): RawMessage | undefined {
   const headers = headersOf(lines);
   const { 'content-length': length = '0', 'transfer-encoding': coding } = lowerCased(headers);
   const after = text.slice(end.index + end[0].length);
+  if (hasNoBody) return { first, headers, body: '', rest: after };
   if (coding?.toLowerCase() === 'chunked') {
     const whole = decodeChunked(after);
     return whole === undefined ? undefined : { first, headers, ...whole };

@@ -45,6 +45,10 @@ export function httpResponse(
   return { type: 'http-response', status, reason, headers: { ...length, ...headers }, body };
 }
 
+/** Returns the response to send for a request: for HEAD, the same headers without the body. */
+export const responseFor = (request: HttpRequest, response: HttpResponse): HttpResponse =>
+  request.method === 'HEAD' ? { ...response, body: '' } : response;
+
 export const isHttpRequest = (payload: unknown): payload is HttpRequest =>
   (payload as { type?: unknown } | null | undefined)?.type === 'http-request';
 

@@ -13,6 +13,8 @@ export interface SandboxConfig {
   readonly isHostNetwork: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly hostPorts: readonly HostPort[];
+  /** The kernel parameters that the Pod sets, by their names with dots. */
+  readonly sysctls?: Readonly<Record<string, string>>;
   /** The OCI runtime that a RuntimeClass names. The default is runc. */
   readonly runtimeHandler?: string;
 }

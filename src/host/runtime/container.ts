@@ -1,5 +1,5 @@
 import { Actor } from '../../kernel/index.ts';
-import { Files, parentOf } from '../files.ts';
+import { Files, normalizePath, parentOf } from '../files.ts';
 import { type Identity, rootIdentity } from '../identity.ts';
 import { Inbox } from '../inbox.ts';
 import { deniesWriting } from '../kernel-facts/apparmor.ts';
@@ -83,6 +83,7 @@ export class Container {
     this.files.mount('/dev/shm', sandbox.sharedMemory, '/', false, sharedMemoryBytes);
     if (!config.mounts.some(({ containerPath }) => cgroupRoot.startsWith(containerPath)))
       this.files.mount(cgroupRoot, new CgroupFiles(this, site), '/', true);
+    mountImageVolumes(this.files, image, config, () => site.clock);
     let problem: string | undefined;
     for (const mount of config.mounts) {
       problem ??= mountProblem(this.files, port.machine.files, mount, id);
@@ -324,9 +325,26 @@ function createRootFiles(image: Image, clock: () => number): Files {
   }
   for (const [path, owner] of Object.entries(image.owners ?? {}))
     files.setAttributes(path, { owner, group: owner });
+  for (const [path, mode] of Object.entries(image.modes ?? {})) files.setAttributes(path, { mode });
   files.makeDirectory('/tmp');
   if (files.read('/etc/passwd') !== undefined) files.makeDirectory('/root');
   return files;
+}
+
+/**
+ * Gives each `VOLUME` of the image a directory that lasts as long as the container, unless the Pod
+ * mounts a volume at exactly that path. So it hides that part of a volume mounted above it.
+ */
+function mountImageVolumes(
+  root: Files,
+  image: Image,
+  { mounts }: ContainerConfig,
+  clock: () => number,
+): void {
+  for (const path of image.volumes ?? []) {
+    if (mounts.some(({ containerPath }) => normalizePath(containerPath) === path)) continue;
+    root.mount(path, createRootFiles(image, clock), path);
+  }
 }
 
 /**

@@ -24,6 +24,10 @@ export interface Image {
   readonly links?: Readonly<Record<string, string>>;
   /** The files and directories that root does not own: path → uid. */
   readonly owners?: Readonly<Record<string, number>> | undefined;
+  /** Directories with a mode of their own: path → mode. */
+  readonly modes?: Readonly<Record<string, number>> | undefined;
+  /** The Dockerfile's `VOLUME` directories, which are writable even on a read-only root. */
+  readonly volumes?: readonly string[] | undefined;
   /** Executables: absolute path → program. */
   readonly programs: Readonly<Record<string, Program>>;
   /** The startup time before its first instruction, in ms. */

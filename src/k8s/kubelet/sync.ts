@@ -139,6 +139,12 @@ function* createSandbox(
     name: metadata.name,
     uid: metadata.uid,
     attempt,
+    sysctls: Object.fromEntries(
+      (spec?.securityContext?.sysctls ?? []).map(({ name, value }) => [
+        name.replaceAll('/', '.'),
+        value,
+      ]),
+    ),
     hostname: spec?.hostNetwork ? kubelet.config.nodeName : hostnameOf(pod),
     isHostNetwork: spec?.hostNetwork ?? false,
     labels: metadata.labels ?? {},

@@ -5,6 +5,8 @@
  * Simplified (kubectl port-forward and proxy): `kubectl port-forward` prints that it also listens
  * on `[::1]`, but there is no IPv6.
  */
+import { type BindError, bindTcp } from '../../../host/bind.ts';
+import { errnoMessage } from '../../../host/errno.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { type Connection, type ConnectionHandler, Inbox, select } from '../../../host/index.ts';
@@ -147,50 +149,52 @@ class Forwarder {
   private listenOn(port: ForwardedPort): readonly string[] {
     const problems: string[] = [];
     const isFree = port.local === 0;
+    let error: BindError | undefined;
     for (const address of this.addresses) {
       const shown = address.includes(':') ? `[${address}]` : address;
       const protocol = address.includes(':') ? 'tcp6' : 'tcp4';
       // There is no IPv6, so report the same result as for IPv4.
-      const isBound =
-        protocol === 'tcp6' ? problems.length === 0 : this.bind(port, address, isFree);
-      if (isBound) {
+      if (protocol === 'tcp4') error = this.bind(port, address, isFree);
+      if (error === undefined) {
         this.context.print(`Forwarding from ${shown}:${port.local} -> ${port.remote}\n`);
       } else {
         problems.push(
           `unable to create listener: Error listen ${protocol} ` +
-            `${shown}:${port.local}: bind: address already in use`,
+            `${shown}:${port.local}: bind: ${errnoMessage(error).toLowerCase()}`,
         );
       }
     }
     return problems;
   }
 
-  private bind(port: ForwardedPort, address: string, isFree: boolean): boolean {
+  private bind(port: ForwardedPort, ip: string, isFree: boolean): BindError | undefined {
     const { process } = this.context;
     const accept = (connection: Connection) => this.accept(connection, port);
-    const options = address === '0.0.0.0' ? {} : { ip: address };
     for (let tries = 0; tries < 100; tries += 1) {
       const number =
         isFree && port.local === 0
           ? ephemeral.first + process.site.random.below(ephemeral.count)
           : port.local;
-      if (process.net.listen(process, number, accept, options) !== undefined) {
+      const listener = bindTcp(process, { ip, port: number }, accept);
+      if (typeof listener !== 'string') {
         port.local = number;
-        return true;
+        return undefined;
       }
-      if (!isFree) return false;
+      if (!isFree || listener !== 'EADDRINUSE') return listener;
     }
-    return false;
+    return 'EADDRINUSE';
   }
 
   private accept(connection: Connection, { local, remote }: ForwardedPort): ConnectionHandler {
     this.context.print(`Handling connection for ${local}\n`);
     const id = (this.lastPair += 1);
-    this.pairs.set(id, { connection, reader: new ResponseReader() });
+    const reader = new ResponseReader();
+    this.pairs.set(id, { connection, reader });
     this.stream.stream.send(2 * id + 1, String(remote));
     return {
       received: (payload) => {
         const text = textOfPayload(payload);
+        reader.isHead = text?.startsWith('HEAD ') ?? false;
         if (text !== undefined) this.stream.stream.send(2 * id, text);
       },
       closed: () => {

@@ -5,6 +5,8 @@
  * Simplified (kubectl port-forward and proxy): `kubectl proxy` waits for the whole response, so a
  * watch arrives only when it ends. It cannot listen on a Unix socket.
  */
+import { bindTcp, listenAddress } from '../../../host/bind.ts';
+import { errnoMessage } from '../../../host/errno.ts';
 import type { Json } from '../../../lib/json.ts';
 import { type Connection, Inbox, normalizePath, select } from '../../../host/index.ts';
 import {
@@ -92,23 +94,19 @@ function listen(
   wanted: number,
   requests: Inbox<IncomingRequest>,
 ): number {
-  const options = address === '0.0.0.0' ? {} : { ip: address };
-  for (let tries = 0; tries < 100; tries += 1) {
+  const ip = listenAddress(process, address);
+  if (ip === undefined) throw cmdError(`listen tcp: lookup ${address}: no such host`);
+  for (let tries = 1; ; tries += 1) {
     const port = wanted === 0 ? 32_768 + process.site.random.below(28_232) : wanted;
-    const listener = process.net.listen(
-      process,
-      port,
-      () => ({
-        received: (payload, connection) => {
-          if (isHttpRequest(payload)) requests.push({ request: payload, connection });
-        },
-      }),
-      options,
-    );
-    if (listener !== undefined) return port;
-    if (wanted !== 0) break;
+    const listener = bindTcp(process, { ip, port }, () => ({
+      received: (payload, connection) => {
+        if (isHttpRequest(payload)) requests.push({ request: payload, connection });
+      },
+    }));
+    if (typeof listener !== 'string') return port;
+    if (wanted !== 0 || tries === 100)
+      throw cmdError(`listen tcp ${ip}:${wanted}: bind: ${errnoMessage(listener).toLowerCase()}`);
   }
-  throw cmdError(`listen tcp ${address}:${wanted}: bind: address already in use`);
 }
 
 function* serve(

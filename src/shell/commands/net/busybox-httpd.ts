@@ -3,6 +3,8 @@
  *
  * Simplified (Container images): BusyBox's `httpd` has no CGI and no httpd.conf.
  */
+import { bindTcp, listenAddress, splitHostPort } from '../../../host/bind.ts';
+import { errnoMessage } from '../../../host/errno.ts';
 import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
@@ -14,14 +16,22 @@ export const busyboxHttpd: Program = {
   start: (process) => {
     const { has, value } = parseArgs(process.args, { valued: 'chpru' });
     const home = normalizePath(value('h') ?? '.', process.cwd);
-    const port = Number(value('p')?.replace(/^.*:/, '') ?? 80);
+    const [host, portText] = splitHostPort(value('p') ?? '80');
+    const port = Number(portText);
+    const ip = listenAddress(process, host);
     const refuse = (problem: string) => {
       process.end(failWith(process, problem));
       return {};
     };
     if (process.files.stat(home)?.type !== 'directory')
       return refuse(`can't change directory to '${value('h') ?? ''}': No such file or directory`);
-    if (!isPort(port)) return refuse(`bad address '${value('p') ?? ''}'`);
+    if (!isPort(port) || ip === undefined) return refuse(`bad address '${value('p') ?? ''}'`);
+    const option = ['c', 'i', 'r', 'e', 'd', 'm', 'u'].find(has);
+    if (option !== undefined) return refuse(`-${option} is not simulated in Kubarium`);
+    // The port is opened before the server goes to the background, so that errors are reported.
+    const probe = bindTcp(process, { ip, port }, () => ({ received: () => undefined }));
+    if (typeof probe === 'string') return refuse(`bind: ${errnoMessage(probe)}`);
+    probe.close();
     if (!has('f')) {
       process.machine.spawn({
         program: busyboxHttpd,
@@ -31,12 +41,17 @@ export const busyboxHttpd: Program = {
       process.end(0);
       return {};
     }
-    const listener = serveHttp(process, port, ({ path }, { remote }) => {
-      const response = respond(process, home, normalizePath(path.replace(/\?.*/s, '')));
-      if (has('v'))
-        process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:${response.status}\n`);
-      return response;
-    });
+    const listener = serveHttp(
+      process,
+      port,
+      ({ path }, { remote }) => {
+        const response = respond(process, home, normalizePath(path.replace(/\?.*/s, '')));
+        if (has('v'))
+          process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:${response.status}\n`);
+        return response;
+      },
+      ip,
+    );
     return listener === undefined ? refuse('bind: Address already in use') : {};
   },
 };

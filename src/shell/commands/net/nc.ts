@@ -1,4 +1,6 @@
 /** BusyBox's netcat: connects, listens, or only tests whether a port is open (-z). */
+import { bindTcp, listenAddress } from '../../../host/bind.ts';
+import { errnoMessage } from '../../../host/errno.ts';
 import {
   type CloseReason,
   type Connection,
@@ -107,10 +109,13 @@ export function* connectText(
 /** `nc -l`: accepts one connection, then stops listening. */
 function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
   const port = Number(words.value('p') ?? words.operands.at(-1) ?? 0);
+  const host = words.value('s') ?? (words.has('p') ? undefined : words.operands.at(-2)) ?? '';
+  const ip = listenAddress(process, host);
+  if (ip === undefined) return failWith(process, `bad address '${host}'`);
   const inbox = new Inbox<ConnectionEvent>();
   let peer: Connection | undefined;
-  const listener = process.net.listen(process, port, (connection) => {
-    listener?.close();
+  const listener = bindTcp(process, { ip, port }, (connection) => {
+    if (typeof listener !== 'string') listener.close();
     peer = connection;
     inbox.push({ type: 'opened' });
     return {
@@ -118,7 +123,7 @@ function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     };
   });
-  if (listener === undefined) return failWith(process, 'bind: Address already in use');
+  if (typeof listener === 'string') return failWith(process, `bind: ${errnoMessage(listener)}`);
   yield* select([inbox]);
   if (peer === undefined) return 1;
   yield* pump(process, inbox, new TextServer(peer));

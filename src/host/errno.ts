@@ -1,0 +1,21 @@
+/** The errors of system calls, with Linux's numbers and libc's messages. */
+
+const errors: Readonly<Record<string, readonly [number, string]>> = {
+  EPERM: [1, 'Operation not permitted'],
+  ENOENT: [2, 'No such file or directory'],
+  EACCES: [13, 'Permission denied'],
+  EBUSY: [16, 'Device or resource busy'],
+  EEXIST: [17, 'File exists'],
+  ENOTDIR: [20, 'Not a directory'],
+  EISDIR: [21, 'Is a directory'],
+  EROFS: [30, 'Read-only file system'],
+  ENOTEMPTY: [39, 'Directory not empty'],
+  ELOOP: [40, 'Too many levels of symbolic links'],
+  EADDRINUSE: [98, 'Address already in use'],
+  EADDRNOTAVAIL: [99, 'Cannot assign requested address'],
+};
+
+/** Returns libc's message for an errno name, like strerror. */
+export const errnoMessage = (code: string): string => errors[code]?.[1] ?? code;
+
+export const errnoNumber = (code: string): number => errors[code]?.[0] ?? 0;
