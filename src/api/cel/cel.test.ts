@@ -38,6 +38,16 @@ function evaluate(expression: string): unknown {
 describe('evaluates expressions', () => {
   it.each([
     ['self.a + 1 == 2', true],
+    ['has([self][0].sub) && !has([self][0].sub.other) && has(self.sub)', true],
+    ['[self].all(x, has([x][0].a)) && "has(x[0].a)".size() == 11', true],
+    ['matches(self.text, "^a[[:digit:]]+$")', true],
+    ['"ABc".matches("^(?i)ab[a-c]$") && "aBc".matches("^a(?i:[a-b])c$")', true],
+    ['"aBC".matches("^a(?i:b)c$") || "Ab".matches("^a(?i)b$")', false],
+    ['quantity("1Gi") == quantity("1024Mi") && quantity("1G") != quantity("1Gi")', true],
+    ['quantity("0.5") in [quantity("500m")]', true],
+    ['ip("10.0.0.1") == ip("10.0.0.1") && cidr("10.0.0.0/8") != cidr("10.0.0.0/9")', true],
+    ['url("https://a/b") == url("https://a/c")', false],
+    ['format.dns1123Label().validate("a") == null', false],
     ['self.list.all(x, x > 0) && self.list.exists(x, x == 3)', true],
     ['self.since > timestamp("2025-01-01T00:00:00Z")', true],
     ['type(self.port) == string && self.port == "5%"', true],
@@ -85,6 +95,14 @@ describe('reports compile errors as cel-go does', () => {
       `1:8: found no matching overload for '_==_' applied to '(int, string)'\n | self.a == "x"\n | .......^`,
     ],
     ['nope(1)', `1:5: undeclared reference to 'nope' (in container '')\n | nope(1)\n | ....^`],
+    [
+      'isSemver(self.text)',
+      `1:1: isSemver is not simulated in Kubarium\n | isSemver(self.text)\n | ^`,
+    ],
+    [
+      'self.list.all(i, x, x > i)',
+      `1:11: all() with two variables is not simulated in Kubarium\n | self.list.all(i, x, x > i)\n | ..........^`,
+    ],
     ['other', `1:1: undeclared reference to 'other' (in container '')\n | other\n | ^`],
     [
       'self.text.startsWith(1)',

@@ -1,8 +1,10 @@
 /**
  * The Common Expression Language (CEL) as Kubernetes uses it. Expressions are type-checked against
  * declared variables, with cel-go's error messages, and then evaluated. Follows apiserver
- * pkg/cel/environment/base.go. Left out: cost limits, two-variable macros, optMap and optFlatMap,
- * the authorizer library.
+ * pkg/cel/environment/base.go.
+ *
+ * Simplified (Custom resources): CEL has no cost limits. Two-variable macros, `optMap`, `optFlatMap`,
+ * and the authorizer and semver libraries are refused as not simulated.
  */
 import { type ASTNode, Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { compileErrorText, evaluationErrorText } from './errors.ts';
@@ -11,6 +13,7 @@ import { registerLists } from './library-lists.ts';
 import { registerNetwork } from './library-network.ts';
 import { registerQuantities } from './library-quantity.ts';
 import { matchAsGo, registerTexts } from './library-text.ts';
+import { registerPresence, renamePresenceTests } from './presence.ts';
 import { type CelOperation, operationOf } from './operation.ts';
 
 /** The name of a CEL type, such as `int`, `list<string>`, `dyn` or a registered object type. */
@@ -52,6 +55,7 @@ let base: Environment | undefined;
 function libraries(): Environment {
   if (base !== undefined) return base;
   base = new Environment(options);
+  registerPresence(base);
   registerLists(base);
   registerTexts(base);
   registerQuantities(base);
@@ -83,12 +87,14 @@ export class CelScope {
   /** Type-checks and compiles an expression. */
   compile(expression: string): CelCompileResult {
     try {
-      const check = this.checked.check(expression);
-      if (!check.valid) return { problem: compileErrorText(expression, check.error) };
-      const parsed = this.dynamic.parse(expression);
       // Rewrite a copy, so that explanations quote the expression as it was written.
-      const running = expression.includes('matches') ? this.dynamic.parse(expression) : parsed;
-      if (running !== parsed) matchAsGo(running.ast);
+      const parsed = this.dynamic.parse(expression);
+      const rewritten = renamePresenceTests(expression, parsed.ast);
+      const check = this.checked.check(rewritten);
+      if (!check.valid) return { problem: compileErrorText(expression, check.error) };
+      const isChanged = rewritten !== expression || expression.includes('matches');
+      const running = isChanged ? this.dynamic.parse(rewritten) : parsed;
+      if (isChanged) matchAsGo(running.ast);
       return { program: programOf(parsed, running, check.type ?? 'dyn') };
     } catch (problem) {
       return { problem: compileErrorText(expression, problem) };

@@ -43,6 +43,9 @@ function translateError(
   if (field !== undefined)
     return { message: `undefined field '${field}'`, at: Math.max(0, at - 1) };
   const variable = /^Unknown variable: (.*)$/.exec(text)?.[1];
+  const missing = notSimulatedFeature(expression);
+  if (missing !== undefined)
+    return { message: `${missing[0]} is not simulated in Kubarium`, at: missing[1] };
   if (variable !== undefined) return { message: undeclared(variable), at };
   const operands = /^no such overload: (.*?) (==|!=|<=|>=|<|>|\+|-|\*|\/|%|in|&&|\|\|) (.*)$/.exec(
     text,
@@ -63,6 +66,18 @@ function translateError(
     return { message: `Syntax error: mismatched input '${token}' expecting ${expected}`, at };
   }
   return { message: text, at };
+}
+
+/** Finds a valid feature that the library lacks. Returns its name and position. */
+function notSimulatedFeature(expression: string): readonly [string, number] | undefined {
+  const code = expression.replaceAll(/'[^']*'|"[^"]*"/g, (text) => ' '.repeat(text.length));
+  const macro = /\b(all|exists|exists_one)\(\s*\w+\s*,\s*\w+\s*,/.exec(code);
+  if (macro !== null) return [`${macro[1] as string}() with two variables`, macro.index];
+  const name =
+    /(?<![\w.])authorizer\b|\b(?:semver|isSemver|optMap|optFlatMap|existsOne|transform(?:List|Map|MapEntry))(?=\()/.exec(
+      code,
+    );
+  return name === null ? undefined : [name[0], name.index];
 }
 
 const undeclared = (name: string): string => `undeclared reference to '${name}' (in container '')`;

@@ -50,6 +50,8 @@ class Formats {
 export function registerFormats(environment: Environment): void {
   environment.registerType('kubernetes.NamedFormat', Format);
   environment.registerType('Formats', Formats);
+  // cel-go accepts a comparison of an optional value with null, which is never true.
+  environment.registerOperator('optional == null', () => false);
   environment.registerConstant('format', 'Formats', new Formats());
   for (const name of Object.keys(rules)) {
     const format = new Format(rules[name] as Rule);

@@ -2,6 +2,7 @@
  * Lists and sets. Follows apiserver pkg/cel/library/lists.go and cel-go ext/sets.go.
  */
 import type { Environment } from '@marcbachmann/cel-js';
+import { Quantity, compareAmounts } from './library-quantity.ts';
 
 type Value = number | bigint | string;
 
@@ -15,6 +16,7 @@ export function isCelEqual(one: unknown, other: unknown): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) {
     return false;
   }
+  if (one instanceof Quantity && other instanceof Quantity) return compareAmounts(one, other) === 0;
   const left = one as Record<string, unknown>;
   const right = other as Record<string, unknown>;
   const keys = Object.keys(left);

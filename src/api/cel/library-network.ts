@@ -1,5 +1,6 @@
 /** Addresses and URLs. Follows apiserver pkg/cel/library/{ip,cidr,urls}.go. */
 import type { Environment } from '@marcbachmann/cel-js';
+import { isCelEqual } from './library-lists.ts';
 import { isIpv4, isIpv6 } from '../crd/formats.ts';
 
 /** An address, as a number of 32 or 128 bits. */
@@ -119,6 +120,8 @@ export function registerNetwork(environment: Environment): void {
   environment.registerType('net.IP', Ip);
   environment.registerType('net.CIDR', Cidr);
   environment.registerType('kubernetes.URL', Url);
+  for (const type of ['net.IP', 'net.CIDR', 'kubernetes.URL'])
+    environment.registerOperator(`${type} == ${type}`, isCelEqual);
   const define: Define = (signature, handler) =>
     environment.registerFunction(signature, handler as (...values: unknown[]) => unknown);
   registerIps(define);

@@ -10,7 +10,7 @@ import {
   subtractQuantities,
 } from '../quantity.ts';
 
-class Quantity {
+export class Quantity {
   readonly amount: Amount;
   constructor(amount: Amount) {
     this.amount = amount;
@@ -19,7 +19,7 @@ class Quantity {
 
 const billion = 1_000_000_000;
 const nanosOf = ({ amount }: Quantity): number => Number(amount.nanos);
-const compared = (one: Quantity, other: Quantity): number =>
+export const compareAmounts = (one: Quantity, other: Quantity): number =>
   Math.sign(Number(compareQuantities(one.amount, other.amount)));
 const ofInteger = (value: bigint): Amount => quantityOf(Number(value));
 
@@ -34,13 +34,25 @@ export function registerQuantities(environment: Environment): void {
   const define = (signature: string, handler: (...values: never[]) => unknown): unknown =>
     environment.registerFunction(signature, handler as (...values: unknown[]) => unknown);
   const type = 'kubernetes.Quantity';
+  environment.registerOperator(
+    `${type} == ${type}`,
+    (a: Quantity, b: Quantity) => compareAmounts(a, b) === 0,
+  );
   define(`quantity(string): ${type}`, (text: string) => new Quantity(parseQuantity(text)));
   define('isQuantity(string): bool', (text: string) => quantityProblem(text) === undefined);
   define(`sign(${type}): int`, (one: Quantity) => BigInt(Math.sign(nanosOf(one))));
   define(`${type}.sign(): int`, (one: Quantity) => BigInt(Math.sign(nanosOf(one))));
-  define(`${type}.isGreaterThan(${type}): bool`, (a: Quantity, b: Quantity) => compared(a, b) > 0);
-  define(`${type}.isLessThan(${type}): bool`, (a: Quantity, b: Quantity) => compared(a, b) < 0);
-  define(`${type}.compareTo(${type}): int`, (a: Quantity, b: Quantity) => BigInt(compared(a, b)));
+  define(
+    `${type}.isGreaterThan(${type}): bool`,
+    (a: Quantity, b: Quantity) => compareAmounts(a, b) > 0,
+  );
+  define(
+    `${type}.isLessThan(${type}): bool`,
+    (a: Quantity, b: Quantity) => compareAmounts(a, b) < 0,
+  );
+  define(`${type}.compareTo(${type}): int`, (a: Quantity, b: Quantity) =>
+    BigInt(compareAmounts(a, b)),
+  );
   define(`${type}.asApproximateFloat(): double`, (one: Quantity) => nanosOf(one) / billion);
   define(`${type}.isInteger(): bool`, (one: Quantity) => Number.isInteger(nanosOf(one) / billion));
   define(`${type}.asInteger(): int`, whole);

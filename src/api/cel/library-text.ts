@@ -89,6 +89,9 @@ export function registerTexts(environment: Environment): void {
   environment.registerFunction('string.matchesAsGo(string): bool', (text: string, regex: string) =>
     pattern(regex).test(text),
   );
+  environment.registerFunction('matches(string, string): bool', (text: string, regex: string) =>
+    pattern(regex).test(text),
+  );
   environment.registerFunction(
     'string.find(string): string',
     (text: string, regex: string) => pattern(regex).exec(text)?.[0] ?? '',

@@ -2,7 +2,7 @@
  * Translates Go's regular expressions (RE2 syntax) to JavaScript's.
  *
  * Simplified (Custom resources): A `pattern` may use the regular expression syntax that Go and
- * JavaScript share, plus leading flags, `\A`, `\z`, `\Q…\E` and POSIX classes.
+ * JavaScript share, plus leading flags, `(?i)` anywhere, `\A`, `\z`, `\Q…\E` and POSIX classes.
  */
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 
@@ -36,10 +36,10 @@ export function goPattern(text: string): RegExp | undefined {
 }
 
 function read(text: string): RegExp | undefined {
-  const head = /^\(\?([imsU]+)\)/.exec(text);
+  const head = /^\^?\(\?([imsU]+)\)/.exec(text);
   const flags = [...(head?.[1] ?? '')].filter((flag) => flag !== 'U').join('');
   const body = text
-    .slice(head?.[0].length ?? 0)
+    .replace(/^(\^?)\(\?[imsU]+\)/, '$1')
     .replace(/\\Q(.*?)\\E/gs, (_, literal: string) => literal.replace(/[^\w\s]/g, '\\$&'))
     .replace(/\[:(\w+):\]/g, (whole, name: string) => posix[name] ?? whole)
     .replace(/\(\?P</g, '(?<')
@@ -48,8 +48,31 @@ function read(text: string): RegExp | undefined {
   // Go has no lookaround and no backreferences.
   if (/\(\?<?[=!]/.test(text) || /(?:^|[^\\])(?:\\\\)*\\[1-9]/.test(text)) return undefined;
   try {
-    return linearRegExp(body, /\\[pP]/.test(body) ? `${flags}u` : flags);
+    return linearRegExp(expandCaseFlags(body), /\\[pP]/.test(body) ? `${flags}u` : flags);
   } catch {
     return undefined;
   }
 }
+
+/** Replaces `(?i)` and `(?i:…)` inside a pattern by classes that match both cases. */
+function expandCaseFlags(pattern: string): string {
+  if (!/\(\?-?i[:)]/.test(pattern)) return pattern;
+  /** Whether case is ignored, for each open group. */
+  const groups = [false];
+  const token = /\(\?-?i[:)]|\(\?<\w+>|\\[pPx]\{\w+\}|\\x..|\\[pP].|\\.|\[(?:\\.|[^\]])*\]|./gs;
+  return pattern.replaceAll(token, (text) => {
+    const [, minus, end] = /^\(\?(-?)i([:)])$/.exec(text) ?? [];
+    if (end === ')' || text === ')') groups.pop();
+    if (text.startsWith('('))
+      groups.push(end === undefined ? groups.at(-1) === true : minus === '');
+    if (end !== undefined) return end === ':' ? '(?:' : '';
+    if (groups.at(-1) !== true) return text;
+    if (/^[a-z]$/i.test(text)) return `[${withOtherCase(text)}]`;
+    return text.startsWith('[')
+      ? text.replaceAll(/\\x..|\\.|[a-z](?:-[a-z])?/gi, withOtherCase)
+      : text;
+  });
+}
+
+const withOtherCase = (letters: string): string =>
+  letters.startsWith('\\') ? letters : letters.toLowerCase() + letters.toUpperCase();
