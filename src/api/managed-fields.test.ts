@@ -200,25 +200,6 @@ describe('conflicts have the messages of the real API server', () => {
   });
 });
 
-it('an applied list with duplicate keys is rejected', () => {
-  const port = { name: 'a', port: 80 };
-  const config = {
-    ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 's', namespace: 'n' } },
-    spec: { ports: [port, { ...port, name: 'b' }, { ...port, protocol: 'UDP' }] },
-  };
-  const write = {
-    schema: 'core.v1.Service',
-    manager: 'm',
-    apiVersion: 'v1',
-    time: '',
-    force: true,
-  };
-  expect(() => applyManaged(undefined, config, write)).toThrow(
-    'failed to create typed patch object (n/s; /v1, Kind=Service): ' +
-      '.spec.ports: duplicate entries for key [port=80,protocol="TCP"]',
-  );
-});
-
 describe('a field that an applier omits', () => {
   const first = deployment(
     {

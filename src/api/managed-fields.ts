@@ -20,8 +20,7 @@ import { conflictStatus, type ApplyConflict } from './apply-conflict.ts';
 import type { ApiObject, ManagedFieldsEntry } from './object.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { toSchema, type Schema } from './schema.ts';
-import { duplicateItemErrors } from './duplicate-items.ts';
-import { badRequest, StatusError, unknownError } from './status.ts';
+import { badRequest, StatusError } from './status.ts';
 import { zeroOf } from './go/zero-values.ts';
 
 /** The details of a write that managedFields record. */
@@ -194,7 +193,6 @@ export function applyManaged(
     throw new StatusError(badRequest('metadata.managedFields must be nil'));
   }
   const schema = toSchema(write.schema);
-  checkItems(schema, config, write);
   const before = live === undefined ? emptyObject(write) : withoutManaged(live);
   const entries = live === undefined ? [] : entriesOf(live, write);
   const own = entryOf(write, 'Apply', ignore(fieldSetOf(schema, config), write));
@@ -206,22 +204,13 @@ export function applyManaged(
     last === undefined ? merged : removeDropped(schema, merged, setOf(last), owned)
   ) as JsonObject;
   const { added, modified, removed } = compareObjects(schema, before, next);
-  const remaining = resolveConflicts(others, union(added, modified), removed, {
+  const changed = ignore(union(added, modified), write);
+  const remaining = resolveConflicts(others, changed, ignore(removed, write), {
     isForced: write.force,
     allowed: () => allowedByLastApplied(live, write),
   });
   const claim = { ...own, fieldsV1: difference(setOf(own), stripped) };
   return withLastApplied(finishApply(live, before, next, last, claim, remaining), config, write);
-}
-
-function checkItems(schema: Schema, config: JsonObject, { apiVersion }: ApplyWrite): void {
-  const problems = duplicateItemErrors(schema, config);
-  if (problems.length === 0) return;
-  const { namespace = '', name = '' } = metadataOf(config);
-  const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
-  const what = `${String(namespace)}/${String(name)}; ${version}, Kind=${String(config['kind'])}`;
-  const why = problems.length === 1 ? problems.join('') : ['errors:', ...problems].join('\n  ');
-  throw new StatusError(unknownError(`failed to create typed patch object (${what}): ${why}`));
 }
 
 function finishApply(

@@ -1,5 +1,7 @@
 /** The four kinds of patch. Follows apiserver pkg/endpoints/handlers/patch.go. */
-import { cannotHandle, decode } from '../../../api/decode.ts';
+import { appliedConfigErrors } from '../../../api/apply-validation.ts';
+import { decode } from '../../../api/decode.ts';
+import { toSchema } from '../../../api/schema.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 import { applyManaged } from '../../../api/managed-fields.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -209,17 +211,15 @@ const plainFailure = (message: string): Status => ({
   code: 500,
 });
 
-/** Returns apply's own error for the first unknown field. */
-function undeclared(
-  { route }: RequestContext,
-  { kind }: Resource,
-  problems: readonly string[],
-): Status {
-  const object = `${route.namespace}/${route.name}; ${kind.group}/${kind.version}, Kind=${kind.kind}`;
-  const field = /"(.*)"/.exec(problems[0] ?? '')?.[1] ?? '';
-  return plainFailure(
-    `failed to create typed patch object (${object}): .${field}: field not declared in schema`,
-  );
+/** Names the object as apply's errors do: `default/web; apps/v1, Kind=Deployment`. */
+const appliedName = ({ route }: RequestContext, resource: Resource): string =>
+  `${route.namespace}/${route.name}; ${kindText(resource)}`;
+
+const kindText = ({ kind }: Resource): string => `${kind.group}/${kind.version}, Kind=${kind.kind}`;
+
+function typedPatchError(name: string, problems: readonly string[]): StatusError {
+  const why = problems.length === 1 ? problems.join('') : ['errors:', ...problems].join('\n  ');
+  return new StatusError(plainFailure(`failed to create typed patch object (${name}): ${why}`));
 }
 
 /** Server-side apply. Creates the object if it does not exist. */
@@ -231,7 +231,7 @@ function* apply(
 ): Coroutine<ApiResponse> {
   const { namespace, name, subresource } = context.route;
   if (!isObject(body)) throw new StatusError(badRequest('error decoding YAML: not an object'));
-  const config = configOf(context, resource, body, options);
+  const config = configOf(context, resource, body);
   const key = resource.key(namespace, name);
   const write = {
     ...managedWrite(context, resource, options, subresource),
@@ -275,27 +275,32 @@ function checkApplied({ kind, apiVersion }: Resource, body: JsonObject): void {
 }
 
 /** Returns the applied configuration, checked for kind and name and without unknown fields. */
-function configOf(
-  context: RequestContext,
-  resource: Resource,
-  body: JsonObject,
-  options: WriteOptions,
-): JsonObject {
+function configOf(context: RequestContext, resource: Resource, body: JsonObject): JsonObject {
   checkApplied(resource, body);
   const { custom, schema } = resource.kind;
+  const subject = appliedName(context, resource);
+  const errors = appliedConfigErrors(
+    toSchema(custom?.schema ?? schema),
+    body,
+    custom !== undefined,
+  );
+  if (errors.length > 0) throw typedPatchError(subject, errors);
   const { object, problems, fatal } =
-    custom === undefined
-      ? decode(schema, body, options.validation)
-      : custom.decode(body, options.validation);
+    custom === undefined ? decode(schema, body, 'Strict', 'map') : custom.decode(body, 'Strict');
   if (fatal !== undefined) {
+    const cause = fatal.startsWith('illegal base64') ? `error decoding from json: ${fatal}` : fatal;
+    const why = `unable to convert unstructured object to ${kindText(resource)}: ${cause}`;
     throw new StatusError(
-      badRequest(cannotHandle(resource.kind.kind, resource.kind.version, fatal)),
+      plainFailure(`failed to convert new object (${subject}) to proper version: ${why}`),
     );
   }
-  if (problems.length > 0 && options.validation === 'Strict') {
-    throw new StatusError(undeclared(context, resource, problems));
+  if (problems.length > 0) {
+    const fields = problems.map((problem) => /"(.*)"/.exec(problem)?.[1] ?? '');
+    throw typedPatchError(
+      subject,
+      fields.map((field) => `.${field}: field not declared in schema`),
+    );
   }
-  context.warnings.push(...problems);
   const metadata = (body['metadata'] ?? {}) as JsonObject;
   const { name, namespace } = context.route;
   const named = { metadata: { ...metadata, name: metadata['name'] || name } };
