@@ -111,15 +111,14 @@ export function findResource(resources: readonly Resource[], word: string): Reso
     resources.find(
       (resource) =>
         versioned !== undefined &&
-        matches(resource) &&
+        (matches(resource) || resource.shortNames.includes(typed)) &&
         resource.version === versioned[0] &&
         resource.group === versioned[1],
     ) ??
     resources.find((resource) => matches(resource) && resource.group === rest.join('.')) ??
     resources.find(
       (resource) =>
-        resource.shortNames.includes(typed) &&
-        [rest.join('.'), versioned?.[1]].includes(resource.group),
+        resource.shortNames.includes(typed) && resource.group.startsWith(rest.join('.')),
     ) ??
     resources.find((resource) => matches(resource) && resource.group.startsWith(rest.join('.')))
   );

@@ -173,6 +173,9 @@ function* handleRequest(
   return undefined;
 }
 
+/** Headers that belong to the connection to the proxy, and are not passed on. */
+const connectionHeaders = /^(?:connection|content-length|host|keep-alive|upgrade|authorization)$/;
+
 function* forward(context: Context, request: HttpRequest, path: string): Coroutine<Stream> {
   const [base = '/', search = ''] = path.split(/\?(.*)/s);
   const type = request.headers['content-type'];
@@ -181,8 +184,10 @@ function* forward(context: Context, request: HttpRequest, path: string): Corouti
     path: base,
     query: queryOf(search),
     headers: {
-      accept: request.headers['accept'] ?? '*/*',
-      ...(type === undefined ? {} : { 'content-type': type }),
+      accept: '*/*',
+      ...Object.fromEntries(
+        Object.entries(request.headers).filter(([name]) => !connectionHeaders.test(name)),
+      ),
     },
     ...(request.body === '' ? {} : { body: bodyOf(request.body, type ?? '') }),
     because: ['{}', context.commandLine],
