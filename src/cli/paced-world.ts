@@ -3,6 +3,9 @@
  * become inputs of its history, one grain after the current time.
  */
 import { performance } from 'node:perf_hooks';
+import type { Machine } from '../host/index.ts';
+import type { Completion } from '../lib/tab-completion.ts';
+import { completeInPod } from '../worker/queries/complete.ts';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
 import { timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
@@ -11,6 +14,7 @@ import type { ApiConnection, ApiLink } from './bridge/api-link.ts';
 /** The simulation to pace: a `World`, or a part of one in tests. */
 export interface Simulation {
   readonly now: number;
+  readonly machines?: ReadonlyMap<string, Machine>;
   enter(timed: TimedInput): void;
   runUntil(at: number): void;
 }
@@ -73,6 +77,10 @@ export class PacedWorld implements ApiLink {
 
   get now(): number {
     return this.world.now;
+  }
+
+  complete(pod: string, line: string): Completion {
+    return completeInPod(this.world.machines?.values() ?? [], pod, line);
   }
 
   start(): void {

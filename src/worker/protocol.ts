@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { Completion } from '../lib/tab-completion.ts';
 import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
@@ -352,11 +353,7 @@ export interface Inspection {
   }[];
 }
 
-export interface Completion {
-  /** Where the word that is completed starts. */
-  readonly from: number;
-  readonly candidates: readonly string[];
-}
+export type { Completion };
 
 /** The result of a server-side dry run of `apply`: each object's YAML before and after. */
 export interface DiffView {

@@ -5,6 +5,8 @@ import http from 'node:http';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import tls from 'node:tls';
+import { WebSocket } from 'ws';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openAuthority } from '../../src/cli/bridge/certificates.ts';
 import { type ServerAccess, readAccess, saveKubeconfig } from '../../src/cli/bridge/kubeconfig.ts';
@@ -138,6 +140,63 @@ describe('on loopback', () => {
       groups: ['kubeadm:cluster-admins', 'system:authenticated'],
     });
     expect((await sendRequest(api, '/api/v1/secrets', access)).status).toBe(200);
+  });
+
+  test('a large request is read although the large response before it has not drained', async () => {
+    const access = await readAccess(api.kubeconfig);
+    const { ca, pair } = access;
+    const socket = tls.connect({
+      host: '127.0.0.1',
+      port: Number(new URL(api.url).port),
+      ca,
+      ...pair,
+    });
+    const create = (index: number) => {
+      const body = JSON.stringify({
+        metadata: { name: `large-${index}` },
+        data: { a: 'x'.repeat(100_000) },
+      });
+      const head = `host: localhost\r\ncontent-type: application/json\r\ncontent-length: ${body.length}`;
+      socket.write(`POST /api/v1/namespaces/default/configmaps HTTP/1.1\r\n${head}\r\n\r\n${body}`);
+    };
+    // The client reads nothing until it has sent all requests.
+    for (let index = 0; index < 20; index++) create(index);
+    const statuses: string[] = [];
+    for await (const chunk of socket) {
+      statuses.push(...(String(chunk).match(/(?<=HTTP\/1.1 )\d+/g) ?? []));
+      if (statuses.length >= 20) break;
+    }
+    expect(statuses).toEqual(Array(20).fill('201'));
+  });
+
+  test('a token in a WebSocket subprotocol authenticates, and is not echoed', async () => {
+    const access = await readAccess(api.kubeconfig);
+    const post = async (to: string, body: object) =>
+      await sendRequest(api, to, access, { method: 'POST', body });
+    const accounts = '/api/v1/namespaces/default/serviceaccounts';
+    await post(accounts, { metadata: { name: 'viewer' } });
+    const { token } = (await post(`${accounts}/viewer/token`, { spec: {} })).body.status;
+    await post('/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings', {
+      metadata: { name: 'viewer' },
+      roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+      subjects: [{ kind: 'ServiceAccount', name: 'viewer', namespace: 'default' }],
+    });
+    const watch = async (namespace: string, protocols: string[]) =>
+      await new Promise((resolve) => {
+        const url = `${api.url}/api/v1/namespaces/${namespace}/pods?watch=true`;
+        const socket = new WebSocket(url, protocols, { ca: access.ca });
+        socket.on('open', () => (resolve(socket.protocol), socket.terminate()));
+        socket.on('error', ({ message }) => resolve(Number(message.slice(-3))));
+      });
+    const bearer = (text: string) =>
+      `base64url.bearer.authorization.k8s.io.${Buffer.from(text).toString('base64url')}`;
+    expect({
+      allowed: await watch('default', [bearer(token), 'binary']),
+      forbidden: await watch('kube-system', [bearer(token), 'binary']),
+      wrong: await watch('default', [bearer('wrong'), 'binary']),
+      alone: await watch('default', [bearer(token)]),
+      twice: await watch('default', [bearer(token), bearer('other'), 'binary']),
+    }).toEqual({ allowed: 'binary', forbidden: 403, wrong: 401, alone: 401, twice: 401 });
   });
 
   test('another user is identified by their certificate and limited by RBAC', async () => {

@@ -22,6 +22,7 @@ let port = 0;
 beforeAll(async () => {
   world.script('kubectl run box --image=busybox:1.36 -- sh -c "echo one; echo two; sleep 1000"');
   world.script('kubectl run gone --image=busybox:1.36 --restart=Never -- true');
+  world.script('kubectl run echo --image=registry.k8s.io/e2e-test-images/agnhost:2.39 -- netexec');
   world.run(20_000);
   await new Promise<void>((resolve) => world.bridge.listen(0, '127.0.0.1', resolve));
   ({ port } = world.bridge.address() as AddressInfo);
@@ -151,7 +152,7 @@ test('exec without an upgrade is rejected before the command runs', async () => 
     ]);
   }
   const { heard } = await execOverWebSocket('stdout=true&stderr=true&command=ls&command=/ran', v5);
-  expect(heard[1]).toBeUndefined();
+  expect(heard[1]).toBe('');
 });
 
 test('exec reads stdin that is split inside a character, until its channel closes', async () => {
@@ -356,4 +357,31 @@ test('a watch whose client does not read is closed', { timeout: 60_000 }, async 
   const events = lines.map((line) => (JSON.parse(line) as { type: string }).type);
   expect(events.length).toBeGreaterThan(0);
   expect(events.length).toBeLessThan(14);
+});
+
+test('exec starts with an empty message, also in version 5', async () => {
+  expect((await execOverWebSocket('stdout=true&command=true', v5)).heard[1]).toBe('');
+});
+
+test('a shell on a terminal completes paths in its container, and has a history', async () => {
+  const query = 'stdin=true&stdout=true&tty=true&command=sh';
+  const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, v5);
+  const lines = ['cd /etc\r', 'cat hostn\t\r', '\x1b[A\r', 'exit\r'];
+  let shown = '';
+  socket.on('message', (frame: Buffer) => {
+    if (frame[0] !== 1 || frame.length === 1) return;
+    shown += frame.subarray(1).toString();
+    if (shown.endsWith('# ')) socket.send(Buffer.from(`\0${lines.shift()}`));
+  });
+  await new Promise((resolve) => socket.on('close', resolve));
+  expect(shown.match(/cat hostname \r\nbox\r\n/g)).toHaveLength(2);
+});
+
+test('a request that is proxied to a Pod keeps its headers', async () => {
+  const headers = { cookie: 'a=1' };
+  const answer = await fetch(
+    `http://127.0.0.1:${port}${pod.replace('box', 'echo:8080')}/proxy/header?key=Cookie`,
+    { headers },
+  );
+  expect(await answer.text()).toBe('a=1');
 });

@@ -166,7 +166,7 @@ class Console {
     const { line } = this.editor;
     const [found, { applyCompletion, formatColumns }] = await Promise.all([
       world.director?.complete(world.terminal, line.text, line.cursor),
-      import('./completion.ts'),
+      import('../../lib/tab-completion.ts'),
     ]);
     if (found === undefined || this.editor.line.text !== line.text) return;
     const { line: next, choices } = applyCompletion(line, found);

@@ -2,12 +2,8 @@
  * The line editor: text, cursor, history and search. It is independent of the terminal and the
  * page: it takes keys and returns actions.
  */
+import type { Line } from '../../lib/tab-completion.ts';
 import { cleanPastedText } from '../../worker/protocol.ts';
-
-export interface Line {
-  readonly text: string;
-  readonly cursor: number;
-}
 
 export type EditorAction =
   | { readonly do: 'nothing' | 'redraw' | 'clear' | 'complete' | 'interrupt' | 'end-of-file' }

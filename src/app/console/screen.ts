@@ -5,7 +5,7 @@ import '@xterm/xterm/css/xterm.css';
 import { LABEL_HUES } from '../../scene/text.ts';
 import { isInputMethodKey } from '../layout/shortcuts.ts';
 import { blinkCursor } from './cursor.ts';
-import type { Line } from './line-editor.ts';
+import type { Line } from '../../lib/tab-completion.ts';
 import { linkAddresses } from './links.ts';
 
 export interface Screen {

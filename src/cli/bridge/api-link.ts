@@ -5,6 +5,7 @@ import type {
   ServerMessage,
   WatchEvent,
 } from '../../k8s/client/wire.ts';
+import type { Completion } from '../../lib/tab-completion.ts';
 
 /** One client's connection to the API server of a world. */
 export interface ApiConnection {
@@ -16,6 +17,8 @@ export interface ApiConnection {
 /** Opens connections from the bridge to a world's API server. */
 export interface ApiLink {
   open(onMessage: (message: ServerMessage) => void): ApiConnection;
+  /** Completes a line for a shell in a Pod, given as `default/web`. */
+  complete?(pod: string, line: string): Completion | undefined;
 }
 
 /** Receives the response to one request. */
@@ -35,6 +38,7 @@ export interface ApiCall {
 
 /** Multiplexes one client's requests over a connection, matching responses by id. */
 export class BridgeClient {
+  readonly link: ApiLink;
   private readonly connection: ApiConnection;
   private readonly listeners = new Map<number, ResponseListener>();
   private lastId = 0;
@@ -43,6 +47,7 @@ export class BridgeClient {
 
   /** @param lost called when the API server is unreachable or the connection breaks. */
   constructor(link: ApiLink, lost: () => void) {
+    this.link = link;
     this.lost = lost;
     this.connection = link.open((message) => this.onMessage(message));
   }

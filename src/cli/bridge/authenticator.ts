@@ -2,12 +2,14 @@
  * Authenticates requests: by a certificate from our CA, by a token that `serve` issued, by a token
  * of the world itself, or anonymously.
  */
+import { isUtf8 } from 'node:buffer';
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import type { Credential } from '../../k8s/client/wire.ts';
 import { failureResponse, RequestError } from './status.ts';
+import { offeredProtocols } from './streams/negotiation.ts';
 
 export interface AuthenticatorOptions {
   /**
@@ -44,9 +46,10 @@ export class Authenticator {
   /** Returns the request's credential. Throws `RequestError` if it is not allowed in. */
   authenticate(message: IncomingMessage): Credential | undefined {
     if (!this.isTrustedOrigin(message)) throw new RequestError(foreign);
+    const offered = takeProtocolTokens(message);
     const certified = this.certificateCredential(message.socket);
     if (certified !== undefined) return certified;
-    const token = tokenOf(message.headers.authorization);
+    const token = tokenOf(message.headers.authorization) ?? decodeProtocolToken(message, offered);
     if (token === undefined) return this.unlessGuarded(this.options.otherwise);
     const shown = digest(token);
     const given = this.tokens.find(([known]) => timingSafeEqual(known, shown));
@@ -112,6 +115,36 @@ const isTls = (socket: Socket): socket is TLSSocket => 'encrypted' in socket;
 function tokenOf(authorization: string | undefined): string | undefined {
   const [scheme = '', token = ''] = (authorization ?? '').trim().split(' ');
   return scheme.toLowerCase() === 'bearer' && token !== '' ? token : undefined;
+}
+
+const protocolHeader = 'sec-websocket-protocol';
+const tokenPrefix = 'base64url.bearer.authorization.k8s.io.';
+
+/**
+ * Removes the subprotocols that carry a token from a WebSocket request, so that none is echoed, and
+ * returns the encoded tokens. A browser cannot set the Authorization header of a WebSocket.
+ */
+function takeProtocolTokens(message: IncomingMessage): string[] {
+  if (message.headers.upgrade?.toLowerCase() !== 'websocket') return [];
+  const protocols = offeredProtocols(message, protocolHeader);
+  const tokens = protocols.filter((protocol) => protocol.startsWith(tokenPrefix));
+  if (tokens.length > 0)
+    message.headers[protocolHeader] = protocols.filter((one) => !tokens.includes(one)).join(',');
+  return tokens.map((protocol) => protocol.slice(tokenPrefix.length));
+}
+
+/** Decodes the token of a subprotocol, as apiserver's request/websocket/protocol.go does. */
+function decodeProtocolToken(
+  message: IncomingMessage,
+  [encoded = '', ...others]: readonly string[],
+): string | undefined {
+  if (encoded === '' && others.length === 0) return undefined;
+  const bytes = Buffer.from(encoded, 'base64url');
+  const isEncoded = /^[\w-]+$/.test(encoded) && encoded.length % 4 !== 1 && isUtf8(bytes);
+  // The client must offer another subprotocol, which the server can choose.
+  if (!isEncoded || others.length > 0 || message.headers[protocolHeader] === '')
+    throw new RequestError(unauthorized);
+  return bytes.toString('utf8');
 }
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();

@@ -81,9 +81,10 @@ export function createBridge(
   const inFlight = new InFlightLimiter(limits);
   const server = newServer(options.tls, limits);
   const slowClients = new SlowClientLimit(limits.waitingBytes);
-  server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Duplex) =>
-    slowClients.add(socket),
-  );
+  server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Duplex) => {
+    slowClients.add(socket);
+    parseFromStream(socket);
+  });
   server.on('request', (message, out) => {
     try {
       message.url = pathOf(message.url);
@@ -113,6 +114,16 @@ export function createBridge(
   });
   answerClientErrors(server);
   return server;
+}
+
+/**
+ * Makes Node's HTTP parser read the socket's stream instead of its handle; adding a `data` listener
+ * does that. Node pauses the parser while a large response drains, but a TLS handle goes on delivering
+ * the records that it has decrypted, and the next request would fail with HPE_PAUSED.
+ */
+function parseFromStream(socket: Duplex): void {
+  const ignore = (): void => undefined;
+  socket.on('data', ignore).off('data', ignore);
 }
 
 /** Tells the API server that the client cannot stream, so that it does not run the command. */

@@ -14,6 +14,9 @@ export const maxBodyBytes = 3 * 1024 * 1024;
 
 /** The headers that the API server reads. Others would only bloat the history. */
 const forwardedHeaders = /^(accept|content-type|user-agent|impersonate-.*|if-none-match)$/;
+/** A request that is proxied to a Pod keeps all headers but its credential and hop-by-hop ones. */
+const proxiedHeaders =
+  /^(?!(authorization|connection|content-length|host|keep-alive|transfer-encoding|upgrade|sec-websocket-.*)$)/;
 
 const methods: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'];
 
@@ -34,8 +37,9 @@ export function readHead(message: IncomingMessage, credential: Credential | unde
   const path = mark < 0 ? target : target.slice(0, mark);
   const query = mark < 0 ? {} : readQuery(target.slice(mark + 1));
   const headers: Record<string, string> = {};
+  const forwarded = /\/proxy(\/|$)/.test(path) ? proxiedHeaders : forwardedHeaders;
   for (const [name, value] of Object.entries(message.headers)) {
-    if (value === undefined || !forwardedHeaders.test(name)) continue;
+    if (value === undefined || !forwarded.test(name)) continue;
     const values = name.startsWith('impersonate-') ? message.headersDistinct[name] : undefined;
     const text = decodeHeader(values?.join('\n') ?? String(value));
     // A media type is case-insensitive; its parameters may not be.

@@ -42,7 +42,12 @@ export function handleUpgrade(
         caller,
         upgrade,
         request,
-        new UpgradedCall(request, form.accept, refused, createThrottle(socket)),
+        new UpgradedCall(request, {
+          accept: form.accept,
+          refuse: refused,
+          onInput: createThrottle(socket),
+          complete: (pod, line) => caller.link.complete?.(pod, line),
+        }),
       );
     return true;
   }

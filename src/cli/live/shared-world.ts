@@ -3,6 +3,7 @@
  * look back.
  */
 import type { Playback, SessionFile, ViewUpdate, TimedInput } from '../../worker/protocol.ts';
+import type { Machine } from '../../host/index.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { ApiResponder } from '../../world/index.ts';
 import { InlineEngine, type EngineOptions } from '../../worker/engine.ts';
@@ -57,6 +58,10 @@ export class SharedWorld implements Simulation {
 
   get now(): number {
     return this.engine.now;
+  }
+
+  get machines(): ReadonlyMap<string, Machine> {
+    return this.engine.machines;
   }
 
   enter(timed: TimedInput): void {

@@ -3,6 +3,7 @@
  * it does not change the history.
  */
 import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
+import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { builtins } from '../../shell/builtins.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { completeKubectl } from './complete-kubectl.ts';
@@ -25,10 +26,30 @@ export function completeOn(
   line: string,
   cursor: number,
 ): Completion {
+  return completeIn(shellOf(machine), objects, line, cursor);
+}
+
+/** Completes a line for the newest shell that waits at its prompt in a Pod, given as `default/web`. */
+export function completeInPod(machines: Iterable<Machine>, pod: string, line: string): Completion {
+  const shells = [...machines].flatMap((machine) =>
+    [...machine.processes.values()].filter(({ hasJobControl, tty, container = '' }) => {
+      if (!hasJobControl || tty?.isAtPrompt !== true) return false;
+      const sandbox = runtimeOf(machine)?.containers.get(container)?.sandbox.config;
+      return sandbox !== undefined && `${sandbox.namespace}/${sandbox.name}` === pod;
+    }),
+  );
+  return completeIn(shells.at(-1), [], line, line.length);
+}
+
+function completeIn(
+  shell: Process | undefined,
+  objects: Iterable<ApiObject>,
+  line: string,
+  cursor: number,
+): Completion {
   const typed = line.slice(0, cursor);
   const words = simpleCommand(typed);
   const word = words.at(-1) ?? '';
-  const shell = shellOf(machine);
   const found = shell === undefined ? [] : choices(shell, objects, words);
   const candidates = [...new Set(found)].filter((each) => each.startsWith(word)).toSorted();
   return { from: cursor - word.length, candidates: candidates.slice(0, maxCandidates) };

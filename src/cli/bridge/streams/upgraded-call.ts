@@ -2,12 +2,21 @@
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../k8s/client/wire.ts';
 import { channels } from '../../../k8s/client/wire.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
+import type { Completion } from '../../../lib/tab-completion.ts';
 import type { ApiCall, ResponseListener } from '../api-link.ts';
 import { LineDiscipline } from './line-discipline.ts';
 import type { Transport, WorldSide } from './transport.ts';
 
 /** Completes the handshake, and returns the transport; undefined if the handshake fails. */
 export type Accept = (world: WorldSide) => Transport | undefined;
+
+export interface UpgradeHandlers {
+  readonly accept: Accept;
+  readonly refuse: (response: ApiResponse) => void;
+  /** Called with the number of bytes passed to the world. */
+  readonly onInput: (bytes: number) => void;
+  readonly complete: (pod: string, line: string) => Completion | undefined;
+}
 
 export class UpgradedCall implements ResponseListener, WorldSide {
   call: ApiCall | undefined;
@@ -19,21 +28,16 @@ export class UpgradedCall implements ResponseListener, WorldSide {
   private transport: Transport | undefined;
   private isAnswered = false;
 
-  /** @param onInput called with the number of bytes passed to the world. */
-  // oxlint-disable-next-line max-params -- a request, and the ends of its connection
-  constructor(
-    request: ApiRequest,
-    accept: Accept,
-    refuse: (response: ApiResponse) => void,
-    onInput: (bytes: number) => void,
-  ) {
+  constructor(request: ApiRequest, { accept, refuse, onInput, complete }: UpgradeHandlers) {
     this.onInput = onInput;
     this.accept = accept;
     this.refuse = refuse;
     if (isTerminal(request)) {
+      const pod = request.path.replace(/^.*\/namespaces\/(.*)\/pods\/(.*)\/\w+$/, '$1/$2');
       this.discipline = new LineDiscipline(
         (text) => this.call?.data(channels.stdin, text),
         (text) => this.transport?.send(channels.stdout, bytesOf(text)),
+        (line) => complete(pod, line),
       );
     }
   }
@@ -51,8 +55,8 @@ export class UpgradedCall implements ResponseListener, WorldSide {
   }
 
   data(channel: number, text: string, isEnd: boolean): void {
-    const isShown = this.discipline !== undefined && channel === channels.stdout;
-    const shown = isShown ? LineDiscipline.translateOutput(text) : text;
+    const shown =
+      channel === channels.stdout ? (this.discipline?.translateOutput(text) ?? text) : text;
     if (shown !== '') this.transport?.send(channel, bytesOf(shown));
     if (isEnd) this.transport?.endOf(channel);
   }
@@ -66,6 +70,10 @@ export class UpgradedCall implements ResponseListener, WorldSide {
     const decoder = this.decoders.get(channel) ?? new ByteDecoder();
     this.decoders.set(channel, decoder);
     const text = decoder.write(bytes, isEnd);
+    if (this.discipline !== undefined && channel === channels.resize)
+      this.discipline.columns = Number(
+        /.*"width": *([1-9]\d*)/is.exec(text)?.[1] ?? this.discipline.columns,
+      );
     if (this.discipline !== undefined && channel === channels.stdin) {
       this.discipline.handleInput(text);
       if (!isEnd) return;

@@ -34,11 +34,9 @@ export function commandChannels(
   readWebSocket(webSocket, take, () => world.disconnected());
   const write = (channel: number, bytes: Uint8Array) =>
     sendChunked(carrier, messages, channel, bytes);
-  // The kubelet's handler first sends an empty message on the first channel that it writes to.
-  if (!hasClosing) {
-    const first = ['stdout', 'stderr'].find((name) => isTrue(query[name])) as 'stdout' | undefined;
-    carrier.write(messages.message(channels[first ?? 'error'], Buffer.alloc(0)));
-  }
+  // The server first sends an empty message on the first channel that it writes to.
+  const first = ['stdout', 'stderr'].find((name) => isTrue(query[name])) as 'stdout' | undefined;
+  carrier.write(messages.message(channels[first ?? 'error'], Buffer.alloc(0)));
   const hasStatus = /^v\d/.test(protocol);
   return {
     send: (channel, bytes) =>

@@ -1,6 +1,15 @@
-/** Applies the director's candidates to the line: Tab completes the word or lists the choices. */
-import type { Completion } from '../../worker/protocol.ts';
-import type { Line } from './line-editor.ts';
+/** Applies completion candidates to a typed line: Tab completes the word or lists the choices. */
+
+export interface Line {
+  readonly text: string;
+  readonly cursor: number;
+}
+
+export interface Completion {
+  /** Where the word that is completed starts. */
+  readonly from: number;
+  readonly candidates: readonly string[];
+}
 
 export interface CompletionResult {
   readonly line: Line;
