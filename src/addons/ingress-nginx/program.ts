@@ -10,6 +10,12 @@
  * reject an Ingress when you create it. It has no leader election either: every replica writes the
  * status.
  */
+import {
+  derivePublicKey,
+  encodePrivateKey,
+  keyPairProblem,
+  namedKey,
+} from '../../lib/x509/keys.ts';
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
@@ -110,7 +116,8 @@ class IngressNginx {
       encodeCertificate({
         commonName: 'Kubernetes Ingress Controller Fake Certificate',
         organizations: ['Acme Co'],
-      }),
+        key: derivePublicKey(namedKey('ingress')),
+      }) + encodePrivateKey(namedKey('ingress')),
     );
     klog(process, 'I', 'nginx.go:273', '"Starting NGINX Ingress controller"');
     for (const kind of watched) {
@@ -234,8 +241,19 @@ class IngressNginx {
       service: (key) => informers.of('Service').store.get(key),
       slices: (key) => slices.get(key) ?? [],
       certificate: (key) => {
-        const text = decodeBase64(informers.of('Secret').store.get(key)?.data?.['tls.crt'] ?? '');
-        if (!text) {
+        const { data } = informers.of('Secret').store.get(key) ?? {};
+        const [text = '', privateKey = ''] = ['tls.crt', 'tls.key'].map((name) =>
+          decodeBase64(data?.[name] ?? ''),
+        );
+        const problem = keyPairProblem(text, privateKey);
+        if (data !== undefined && problem !== undefined)
+          klog(
+            process,
+            'W',
+            'backend_ssl.go:47',
+            `Error obtaining X.509 certificate: unexpected error creating SSL Cert: certificate and private key does not have a matching public key: ${problem}`,
+          );
+        if (problem !== undefined) {
           klog(
             process,
             'W',
@@ -245,7 +263,7 @@ class IngressNginx {
           return undefined;
         }
         const file = `/etc/ingress-controller/ssl/${key.replace('/', '-')}.pem`;
-        process.files.write(file, text);
+        process.files.write(file, `${text}\n${privateKey}`);
         return file;
       },
     };

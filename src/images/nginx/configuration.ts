@@ -1,4 +1,5 @@
 /** Validates a configuration as nginx does, and groups its servers by port. */
+import { sslKeyPairError } from './ssl-key-pair.ts';
 import type { Files } from '../../host/index.ts';
 import { contextOf, isTable, type DirectiveSpec, knownDirectives } from './directives-data.ts';
 import { type Directive, readConfiguration, NginxConfigError } from './syntax.ts';
@@ -97,7 +98,13 @@ const acceptsArgumentCount = ({ argumentCounts }: DirectiveSpec, count: number):
 function missingCertificate(files: Files, http: ConfigScope): string | undefined {
   for (const { block = [] } of blocksOf(http.directives, 'server')) {
     const path = directiveArgs({ directives: block, outer: http }, 'ssl_certificate')?.[0];
-    if (path === undefined || files.read(path) !== undefined) continue;
+    if (path === undefined) continue;
+    if (files.read(path) !== undefined) {
+      const key = directiveArgs({ directives: block, outer: http }, 'ssl_certificate_key')?.[0];
+      const problem = sslKeyPairError(files, path, key);
+      if (problem === undefined) continue;
+      return problem;
+    }
     return (
       `cannot load certificate "${path}": BIO_new_file() failed (SSL: error:80000002:system library::` +
       `No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`

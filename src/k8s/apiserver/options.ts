@@ -1,4 +1,7 @@
 /** The kube-apiserver flags that have an effect here (cmd/kube-apiserver/app/options). */
+import type { Process } from '../../host/index.ts';
+import { publicKeysIn } from '../../lib/x509/keys.ts';
+import { defaultTokenKey } from '../client/service-account-token.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Encryption } from './encryption.ts';
 import type { EtcdAddress } from './etcd-client.ts';
@@ -19,11 +22,16 @@ export interface ServerOptions {
   readonly isAnonymousAllowed: boolean;
   readonly advertiseAddress: string;
   readonly serviceAccountIssuer: string;
+  /** The public keys of the pair that signs ServiceAccount tokens, and of those that are accepted. */
+  readonly tokenSigningKey: string;
+  readonly tokenKeys: readonly string[];
   /** Static tokens: token → user and groups (`--token-auth-file`). */
   readonly tokenFile: string | undefined;
   /** The paths of the serving certificate and of the client CA. */
   readonly certificateFile: string | undefined;
   readonly clientCaFile: string | undefined;
+  /** The paths of the certificate and the key for connections to kubelets. */
+  readonly kubeletClientFiles: readonly string[];
   readonly takesBootstrapTokens: boolean;
   readonly requestTimeoutMs: number;
   readonly minRequestTimeoutMs: number;
@@ -37,9 +45,13 @@ export interface ServerOptions {
 export function readOptions(
   kinds: readonly Kind[],
   flags: ReadonlyMap<string, string>,
-  ownIp: string,
+  { net, files }: Process,
 ): ServerOptions {
   const text = (name: string, otherwise: string) => flags.get(name) ?? otherwise;
+  const keysAt = (name: string) =>
+    text(name, '')
+      .split(',')
+      .flatMap((path) => publicKeysIn(files.read(path) ?? ''));
   const url = text('etcd-servers', 'http://127.0.0.1:2379');
   const etcd = /\/\/([^:/]+):(\d+)/.exec(url);
   return {
@@ -60,14 +72,19 @@ export function readOptions(
     disabledPlugins: new Set(text('disable-admission-plugins', '').split(',')),
     enabledPlugins: new Set(text('enable-admission-plugins', '').split(',')),
     isAnonymousAllowed: text('anonymous-auth', 'true') === 'true',
-    advertiseAddress: text('advertise-address', ownIp),
+    advertiseAddress: text('advertise-address', net.ip ?? '127.0.0.1'),
     serviceAccountIssuer: text(
       'service-account-issuer',
       'https://kubernetes.default.svc.cluster.local',
     ),
+    tokenSigningKey: keysAt('service-account-signing-key-file')[0] ?? defaultTokenKey,
+    tokenKeys: flags.has('service-account-key-file')
+      ? keysAt('service-account-key-file')
+      : [defaultTokenKey],
     tokenFile: flags.get('token-auth-file'),
     certificateFile: flags.get('tls-cert-file'),
     clientCaFile: flags.get('client-ca-file'),
+    kubeletClientFiles: [text('kubelet-client-certificate', ''), text('kubelet-client-key', '')],
     takesBootstrapTokens: flags.get('enable-bootstrap-token-auth') === 'true',
     requestTimeoutMs: 60_000,
     minRequestTimeoutMs: 1_800_000,

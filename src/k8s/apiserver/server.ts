@@ -57,7 +57,7 @@ export const kubeApiserver = (
     if (typeof encryption === 'string') return commandFailed(process, encryption);
     const audit = auditOf(process, flags);
     if (typeof audit === 'string') return commandFailed(process, audit);
-    const read = readOptions(kinds, flags, process.net.ip ?? '127.0.0.1');
+    const read = readOptions(kinds, flags, process);
     const options = encryption === undefined ? read : { ...read, encryption };
     logStart(process, options);
     const etcdProblem = etcdFileProblem(flags, process.files);

@@ -8,7 +8,12 @@
 import type { Files } from '../../host/index.ts';
 import { missingFileError } from '../client/start-up.ts';
 import { pluginNames } from './admission/index.ts';
-import { decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
+import {
+  certificatesProblem,
+  keyPairProblem,
+  privateKeyProblem,
+  publicKeysIn,
+} from '../../lib/x509/keys.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
@@ -51,24 +56,46 @@ const aggregate = (problems: readonly string[]): string | undefined =>
 export const startProblem = (flags: Flags, disk: Files): string | undefined =>
   aggregate(invalidFlags(flags)) ?? missingFileError(disk, flags, files) ?? keyProblem(flags, disk);
 
-/** Returns the error for a missing etcd TLS file, if any. */
+/** Returns the error for etcd's TLS files, if any.*/
 export const etcdFileProblem = (flags: Flags, disk: Files): string | undefined =>
-  missingFileError(disk, flags, etcdFiles);
+  missingFileError(disk, flags, etcdFiles) ??
+  pairProblem(flags, disk, 'etcd-certfile', 'etcd-keyfile');
 
-function keyProblem(flags: Flags, disk: Files): string | undefined {
-  const [own = '', path = ''] = ['tls-cert-file', 'tls-private-key-file'].map((name) =>
-    flags.get(name),
-  );
-  if (own === '' || path === '') return undefined;
-  const [text = '', key = ''] = [own, path].map((one) => disk.read(one));
-  const certificate = decodeCertificate(text);
-  if (certificate === undefined) return 'tls: failed to find any PEM data in certificate input';
-  // A finished cluster's certificates name no key. The matching key is the file next to them.
-  const beside =
-    certificate.key === undefined ? disk.read(path.replace(/\.key$/, '.crt')) : undefined;
-  return isKeyOf(certificate, key) && (beside ?? text) === text
+function pairProblem(flags: Flags, disk: Files, ...names: [string, string]): string | undefined {
+  const [certificate, key] = names.map((name) => disk.read(flags.get(name) ?? ''));
+  return certificate === undefined || key === undefined
     ? undefined
-    : 'tls: private key does not match public key';
+    : keyPairProblem(certificate, key);
+}
+
+/** Returns the error for a file that does not hold the key or certificate that its flag needs. */
+function keyProblem(flags: Flags, disk: Files): string | undefined {
+  const check = (name: string, describe: (text: string, path: string) => string | undefined) =>
+    (flags.get(name) ?? '')
+      .split(',')
+      .map((path) => path && describe(disk.read(path) ?? '', path))
+      .find(Boolean);
+  const prefixed = (prefix: string, problem: string | undefined) => problem && prefix + problem;
+  return (
+    check('service-account-signing-key-file', (text, path) =>
+      prefixed(
+        `failed to parse service-account-issuer-key-file: error reading private key file ${path}: `,
+        privateKeyProblem(text),
+      ),
+    ) ??
+    pairProblem(flags, disk, 'tls-cert-file', 'tls-private-key-file') ??
+    check('client-ca-file', (text) =>
+      prefixed(
+        'unable to load client CA file: error loading CA bundle: ',
+        certificatesProblem(text),
+      ),
+    ) ??
+    check('service-account-key-file', (text, path) =>
+      publicKeysIn(text).length > 0
+        ? undefined
+        : `failed to parse key file "${path}": error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`,
+    )
+  );
 }
 
 function invalidFlags(flags: Flags): string[] {

@@ -5,25 +5,38 @@
  * connection's first request. Programs in Pods do not verify certificates, and `curl` verifies only
  * those of the API server and etcd.
  */
-import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
+import { keyPairProblem } from '../../lib/x509/keys.ts';
+import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
 import type { NetworkFailure } from '../client/network-failure.ts';
 import type { VerifyOptions } from '../client/wire.ts';
-import { expiryProblem, handshakeProblem, signerProblem } from '../../lib/x509/verify.ts';
+import {
+  expiryProblem,
+  handshakeProblem,
+  signerProblem,
+  verifyOptionsFor,
+} from '../../lib/x509/verify.ts';
 import type { Server } from './request-context.ts';
 
-/**
- * Each server's decoded certificates, cached by text because a disk's own files have no stable
- * entry.
- */
-const decoded = new WeakMap<object, Map<string, Certificate | undefined>>();
+/** Each server's decoded files, cached by text because a disk's own files have no stable entry. */
+const decoded = new WeakMap<object, Map<string, DecodedFile>>();
 
-function certificateAt({ process }: Server, path: string | undefined): Certificate | undefined {
+interface DecodedFile {
+  readonly certificate: Certificate | undefined;
+  readonly authorities: VerifyOptions | undefined;
+}
+
+function decodeFile({ process }: Server, path: string | undefined): DecodedFile | undefined {
   const entry = path === undefined ? undefined : process.files.stat(path);
   if (entry?.type !== 'file') return undefined;
+  const { text } = entry;
   let known = decoded.get(process);
   if (known === undefined) decoded.set(process, (known = new Map()));
-  if (!known.has(entry.text)) known.set(entry.text, decodeCertificate(entry.text));
-  return known.get(entry.text);
+  if (!known.has(text))
+    known.set(text, {
+      certificate: decodeCertificate(text),
+      authorities: verifyOptionsFor(text, ''),
+    });
+  return known.get(text);
 }
 
 /** Returns the TLS failure for a client that does not trust this server, if any. */
@@ -31,7 +44,7 @@ export function failedHandshake(
   server: Server,
   trust: VerifyOptions | undefined,
 ): NetworkFailure | undefined {
-  const shown = trust && certificateAt(server, server.options.certificateFile);
+  const shown = trust && decodeFile(server, server.options.certificateFile)?.certificate;
   const body = trust && shown && handshakeProblem(shown, trust, server.site);
   return body === undefined ? undefined : { status: 0, reason: 'tls', body };
 }
@@ -41,17 +54,16 @@ export function clientCertificateProblem(
   server: Server,
   certificate: Certificate,
 ): string | undefined {
-  const authority =
+  const trust =
     (certificate.issuerKey ?? certificate.issuer) &&
-    certificateAt(server, server.options.clientCaFile);
-  if (
-    authority &&
-    signerProblem(certificate, {
-      authority: authority.commonName,
-      authorityKey: publicKeyOf(authority),
-    })
-  ) {
-    return 'x509: certificate signed by unknown authority';
-  }
-  return expiryProblem(certificate, server.site);
+    decodeFile(server, server.options.clientCaFile)?.authorities;
+  return (trust && signerProblem(certificate, trust)) || expiryProblem(certificate, server.site);
+}
+
+/** Returns an error if the key for connections to kubelets does not belong to its certificate. */
+export function kubeletClientProblem({ options, process }: Server): string | undefined {
+  const [certificate, key] = options.kubeletClientFiles.map((path) => process.files.read(path));
+  return certificate === undefined || key === undefined
+    ? undefined
+    : keyPairProblem(certificate, key);
 }

@@ -74,7 +74,7 @@ interface Verified {
 }
 const verifiedMax = 2_000;
 
-function verify({ registry }: Server, token: string): Verified | undefined {
+function verify({ registry, options }: Server, token: string): Verified | undefined {
   let cache = verified.get(registry);
   if (cache === undefined || cache.size > verifiedMax) {
     cache = new Map();
@@ -82,7 +82,7 @@ function verify({ registry }: Server, token: string): Verified | undefined {
   }
   const cached = cache.get(token);
   if (cached !== undefined) return cached;
-  if (!hasValidSignature(token)) return undefined;
+  if (!hasValidSignature(options.tokenKeys, token)) return undefined;
   const payload = decodeBase64Url(token.split('.')[1] ?? '') ?? 'null';
   const claims = claimsOf(JSON.parse(payload) as Json as unknown as Claims | LegacyClaims);
   const found = { claims, user: userOf(claims) };

@@ -40,8 +40,9 @@ export function clientFromFlags(
   const path = flags.get('kubeconfig') ?? '';
   const text = process.files.read(path);
   if (text === undefined) return { problem: `stat ${path}: no such file or directory` };
-  const config = clientConfig(parseKubeconfig(text));
+  const config = clientConfig(parseKubeconfig(text, (file) => process.files.read(file)));
   if (config === undefined) return { problem: `invalid configuration: ${path}` };
+  if (config.problem !== undefined) return { problem: config.problem };
   const { server, credential, trust } = config;
   const userAgent = `${process.program.name}/${releaseOf(process)} (linux/amd64) kubernetes/8adc0f0`;
   return new ApiClient(process, { ...options, server, credential, trust, userAgent });

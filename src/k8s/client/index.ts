@@ -4,6 +4,7 @@ export * from './api-client.ts';
 export * from './backoff.ts';
 export type { ResponseCallback, StreamHandlers } from './in-flight-requests.ts';
 export * from '../../lib/x509/certificate.ts';
+export * from '../../lib/x509/keys.ts';
 export * from './certificate-request.ts';
 export * from './network-failure.ts';
 export * from './informer.ts';

@@ -11,6 +11,16 @@ import {
   decodeCertificate,
   encodeCertificate,
 } from '../../lib/x509/certificate.ts';
+import { encodePrivateKey, namedKey } from '../../lib/x509/keys.ts';
+import {
+  authorityProblem,
+  clientKeyProblem,
+  type KubeconfigEntry,
+  loadPem,
+  type ReadFile,
+  validateCluster,
+  validateUser,
+} from './tls-config.ts';
 import { readYaml } from './read-yaml.ts';
 import type { Credential, VerifyOptions } from './wire.ts';
 import { verifyOptionsFor, issuerOf } from '../../lib/x509/verify.ts';
@@ -20,9 +30,13 @@ export interface KubeconfigCluster {
   readonly server: string;
   readonly certificateAuthorityData?: string;
   readonly insecureSkipTlsVerify?: boolean;
+  /** The error for a CA that cannot be used. */
+  readonly problem?: string;
 }
 export interface KubeconfigUser {
   readonly credential: Credential | undefined;
+  /** The error for a certificate that cannot be used. There is no credential then. */
+  readonly problem?: string;
 }
 export interface KubeconfigContext {
   readonly cluster: string;
@@ -44,6 +58,8 @@ export interface ClientConfig {
   readonly credential: Credential | undefined;
   readonly trust?: VerifyOptions | undefined;
   readonly namespace: string;
+  /** The error with which a client refuses these settings. */
+  readonly problem?: string;
 }
 
 interface Named {
@@ -60,19 +76,19 @@ interface File {
  * Parses a kubeconfig. Throws if it is not valid YAML.
  * @param read reads the files it refers to.
  */
-export function parseKubeconfig(
-  text: string,
-  read: (path: string) => string | undefined = () => undefined,
-): Kubeconfig {
+export function parseKubeconfig(text: string, read: ReadFile = () => undefined): Kubeconfig {
   const file = readYaml(text) as File;
   return {
     clusters: new Map(
-      (file.clusters ?? []).map(({ name = '', cluster = {} }) => [name, clusterOf(cluster)]),
+      (file.clusters ?? []).map(({ name = '', cluster = {} }) => [
+        name,
+        clusterOf({ name, fields: cluster }, read),
+      ]),
     ),
     users: new Map(
       (file.users ?? []).map(({ name = '', user = {} }) => [
         name,
-        { credential: credentialOf(user, read) },
+        userOf({ name, fields: user }, read),
       ]),
     ),
     contexts: new Map(
@@ -85,12 +101,21 @@ export function parseKubeconfig(
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' && value !== '' ? value : undefined;
 
-function clusterOf(cluster: Readonly<Record<string, unknown>>): KubeconfigCluster {
-  const authority = textOf(cluster['certificate-authority-data']);
+/** Combines validation errors as clientcmd does. */
+const invalid = (problems: readonly string[]): string | undefined =>
+  problems.length === 0
+    ? undefined
+    : `invalid configuration: ${problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`}`;
+
+function clusterOf(cluster: KubeconfigEntry, read: ReadFile): KubeconfigCluster {
+  const { fields } = cluster;
+  const authority = encodeBase64(loadPem(cluster, 'certificate-authority', read));
+  const problem = invalid(validateCluster(cluster, read)) ?? authorityProblem(cluster, read);
   return {
-    server: textOf(cluster['server']) ?? '',
-    ...(authority === undefined ? {} : { certificateAuthorityData: authority }),
-    ...(cluster['insecure-skip-tls-verify'] === true ? { insecureSkipTlsVerify: true } : {}),
+    server: textOf(fields['server']) ?? '',
+    ...(authority === '' ? {} : { certificateAuthorityData: authority }),
+    ...(fields['insecure-skip-tls-verify'] === true ? { insecureSkipTlsVerify: true } : {}),
+    ...(problem === undefined ? {} : { problem }),
   };
 }
 
@@ -103,28 +128,24 @@ function contextOf(context: Readonly<Record<string, unknown>>): KubeconfigContex
   };
 }
 
-function credentialOf(
-  user: Readonly<Record<string, unknown>>,
-  read: (path: string) => string | undefined,
-): Credential | undefined {
-  const token = textOf(user['token']);
-  if (token !== undefined) return { type: 'token', token };
-  const data = textOf(user['client-certificate-data']);
-  const path = textOf(user['client-certificate']);
-  const text = path === undefined ? decodeBase64(data ?? '') : read(path);
-  return text === undefined ? undefined : certificateCredential(text);
+function userOf(user: KubeconfigEntry, read: ReadFile): KubeconfigUser {
+  const problem = invalid(validateUser(user, read)) ?? clientKeyProblem(user, read);
+  if (problem !== undefined) return { credential: undefined, problem };
+  const token = textOf(user.fields['token']);
+  if (token !== undefined) return { credential: { type: 'token', token } };
+  return { credential: certificateCredential(loadPem(user, 'client-certificate', read)) };
 }
 
 /** Returns the credential in a certificate file's text, or undefined if it has no certificate. */
 export function certificateCredential(text: string): Credential | undefined {
   const found = decodeCertificate(text);
   if (found === undefined) return undefined;
-  const { commonName, organizations, issuerKey, notAfter } = found;
+  const { commonName, organizations, key, issuerKey, notAfter } = found;
   return {
     type: 'certificate',
     commonName,
     organizations,
-    ...(issuerKey === undefined ? { issuer: issuerOf(found) } : { issuerKey }),
+    ...(issuerKey === undefined ? { issuer: issuerOf(found), ...(key && { key }) } : { issuerKey }),
     ...(notAfter === undefined ? {} : { notAfter }),
   };
 }
@@ -135,10 +156,13 @@ export function clientConfig(config: Kubeconfig, contextName?: string): ClientCo
   const cluster = config.clusters.get(context?.cluster ?? '');
   const server = cluster === undefined ? undefined : parseServer(cluster.server);
   if (context === undefined || cluster === undefined || server === undefined) return undefined;
+  const user = config.users.get(context.user);
+  const problem = cluster.problem ?? user?.problem;
   return {
     server,
     url: cluster.server,
-    credential: config.users.get(context.user)?.credential,
+    credential: user?.credential,
+    ...(problem === undefined ? {} : { problem }),
     trust: cluster.insecureSkipTlsVerify
       ? undefined
       : verifyOptionsFor(decodeBase64(cluster.certificateAuthorityData ?? ''), server.ip),
@@ -165,6 +189,8 @@ export interface KubeconfigOptions {
   readonly authority?: string;
   /** The user's certificate, or a token. */
   readonly subject?: Certificate;
+  /** The private key of the certificate. The default is that of a finished cluster. */
+  readonly privateKey?: string;
   readonly token?: string;
   /** The file with the user's certificate and key, if they are not embedded. */
   readonly certificateFile?: string;
@@ -201,16 +227,14 @@ export function writeKubeconfig(options: KubeconfigOptions): string {
   });
 }
 
-/** A placeholder for a private key that is never used. */
-export const placeholderKey =
-  '-----BEGIN PRIVATE KEY-----\nnot simulated\n-----END PRIVATE KEY-----\n';
-
 function userData(options: KubeconfigOptions): Readonly<Record<string, string>> {
   const { subject, token, certificateFile: file } = options;
   if (file !== undefined) return { 'client-certificate': file, 'client-key': file };
   if (subject === undefined) return token === undefined ? {} : { token };
   return {
     'client-certificate-data': encodeBase64(encodeCertificate(subject)),
-    'client-key-data': encodeBase64(placeholderKey),
+    'client-key-data': encodeBase64(
+      encodePrivateKey(options.privateKey ?? namedKey(subject.commonName)),
+    ),
   };
 }

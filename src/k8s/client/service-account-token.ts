@@ -6,24 +6,35 @@
 import { encodeBase64Url } from '../../lib/base64.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { hexIdFrom } from '../../host/machine-id.ts';
 
-const header = encodeBase64Url(JSON.stringify({ alg: 'RS256', kid: 'kubarium-sa-key' }));
+/** The public key of the pair that signs the tokens of a finished cluster. */
+export const defaultTokenKey = 'public key of sa';
 
-/** Returns a signed token with these claims. */
-export function signToken(claims: JsonObject): string {
-  const payload = encodeBase64Url(JSON.stringify(claims));
-  return `${header}.${payload}.${signature(payload)}`;
+/** Returns the `kid` of the tokens that a key pair signs. */
+export const keyIdOf = (publicKey: string): string =>
+  publicKey === defaultTokenKey ? 'kubarium-sa-key' : hexIdFrom(publicKey).slice(0, 15);
+
+const headerOf = (publicKey: string): string =>
+  encodeBase64Url(JSON.stringify({ alg: 'RS256', kid: keyIdOf(publicKey) }));
+
+/** Returns a token with these claims, signed by the pair with this public key. */
+export function signToken(publicKey: string, claims: JsonObject): string {
+  const signed = `${headerOf(publicKey)}.${encodeBase64Url(JSON.stringify(claims))}`;
+  return `${signed}.${signature(signed)}`;
 }
 
-/** Whether the token has a valid signature. */
-export function hasValidSignature(token: string): boolean {
-  const [head, payload = '', sign] = token.split('.');
-  return head === header && sign === signature(payload);
+/** Whether one of these key pairs signed the token. */
+export function hasValidSignature(publicKeys: readonly string[], token: string): boolean {
+  const [header, payload = '', sign] = token.split('.');
+  return (
+    publicKeys.some((key) => header === headerOf(key)) && sign === signature(`${header}.${payload}`)
+  );
 }
 
 /** Hashes the text once and expands the hash into eight words. */
-function signature(payload: string): string {
-  let word = fnv32a(`${header}.${payload}`);
+function signature(signed: string): string {
+  let word = fnv32a(signed);
   let text = '';
   for (let i = 0; i < 8; i++) {
     word = Math.imul(word ^ (word >>> 15), 0x2c1b3c6d + 2 * i) >>> 0;

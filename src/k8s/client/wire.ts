@@ -13,6 +13,8 @@ export type Credential =
       readonly type: 'certificate';
       readonly commonName: string;
       readonly organizations: readonly string[];
+      /** The holder's public key, if the certificate does not have the issuer's key. */
+      readonly key?: string;
       /** The issuer's name, if the certificate does not have the issuer's key. */
       readonly issuer?: string;
       /** The issuer's public key, if the certificate has it. */

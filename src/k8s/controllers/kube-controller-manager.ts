@@ -15,7 +15,9 @@ import {
   InformerFactory,
   isFlags,
   type KindName,
+  keyPairProblem,
   klog,
+  privateKeyProblem,
   missingFileError,
   releaseOf,
   serveHealth,
@@ -49,7 +51,8 @@ function start(process: Process): Daemon {
   serveHealth(process, Number(flags.get('secure-port') ?? healthPort), flags.get('bind-address'));
   runWhenLeader(client, flags, 'kube-controller-manager', () =>
     discover(client, (served) => {
-      const problem = missingFileError(process.files, flags, tokenFiles);
+      const problem =
+        missingFileError(process.files, flags, tokenFiles) ?? signingKeyProblem(process, flags);
       if (problem === undefined) {
         return run(client, optionsFrom(process, flags, served), isEnabled);
       }
@@ -59,6 +62,28 @@ function start(process: Process): Daemon {
     }),
   );
   return { signal: endOnSignal(process) };
+}
+
+/** Returns an error if the key for tokens or the CA for certificates cannot sign. */
+function signingKeyProblem(
+  { files }: Process,
+  flags: ReadonlyMap<string, string>,
+): string | undefined {
+  const tokenKey = flags.get('service-account-private-key-file');
+  const invalid = tokenKey && privateKeyProblem(files.read(tokenKey) ?? '');
+  if (invalid)
+    return `error reading key for service account token controller: error reading private key file ${tokenKey}: ${invalid}`;
+  const [certificate, key] = ['cert', 'key'].map((name) =>
+    flags.get(`cluster-signing-${name}-file`),
+  );
+  if (!certificate || !key) return undefined;
+  const problem =
+    missingFileError(files, flags, ['cluster-signing-cert-file', 'cluster-signing-key-file']) ??
+    keyPairProblem(files.read(certificate) ?? '', files.read(key) ?? '');
+  return (
+    problem &&
+    `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${certificate}": ${problem}`
+  );
 }
 
 /** Starts the enabled controllers. Like upstream, skips those whose kinds are not served. */

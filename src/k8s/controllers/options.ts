@@ -3,6 +3,8 @@ import {
   type Controller,
   type ControllerContext,
   type ServedResource,
+  defaultTokenKey,
+  publicKeyOfPrivateKey,
   yearMs,
 } from '../client/index.ts';
 import { nodeMonitorGracePeriodMs } from './node-lifecycle/grace-period.ts';
@@ -24,6 +26,8 @@ export interface ControllerManagerOptions {
    */
   readonly signingCa: string | undefined;
   readonly signingDurationMs: number;
+  /** The public key of `--service-account-private-key-file`. */
+  readonly tokenSigningKey: string;
 }
 
 /** Creates a reconciler. Returns undefined if the options disable it. */
@@ -67,6 +71,10 @@ export function optionsFrom(
     nodeMonitorPeriodMs: durationMs(flags.get('node-monitor-period'), 5_000),
     terminatedPodThreshold: Number(flags.get('terminated-pod-gc-threshold') ?? 12_500),
     signingCa: process.files.read(flags.get('cluster-signing-cert-file') ?? ''),
+    tokenSigningKey:
+      publicKeyOfPrivateKey(
+        process.files.read(flags.get('service-account-private-key-file') ?? '') ?? '',
+      ) ?? defaultTokenKey,
     signingDurationMs: durationMs(flags.get('cluster-signing-duration'), yearMs),
     rootCa: rootCaFile === undefined ? undefined : process.files.read(rootCaFile),
   };

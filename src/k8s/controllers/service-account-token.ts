@@ -24,7 +24,7 @@ const uidKey = 'kubernetes.io/service-account.uid';
 
 const isToken = ({ type }: Secret): boolean => type === 'kubernetes.io/service-account-token';
 
-export const serviceAccountTokens: MakeController = ({ rootCa }) => {
+export const serviceAccountTokens: MakeController = ({ rootCa, tokenSigningKey }) => {
   const ca = rootCa ?? encodeCertificate({ commonName: 'kubernetes', organizations: [] });
   return defineController({
     name: 'serviceaccount-token-controller',
@@ -36,11 +36,16 @@ export const serviceAccountTokens: MakeController = ({ rootCa }) => {
           .filter((secret) => isToken(secret) && secret.metadata.annotations?.[nameKey] === name)
           .map(keyOf),
     },
-    reconcile: (view, key) => reconcile(view, key, ca),
+    reconcile: (view, key) => reconcile(view, key, ca, tokenSigningKey),
   });
 };
 
-function reconcile(view: ReconcileView, key: string, ca: string): ReconcileResult {
+function reconcile(
+  view: ReconcileView,
+  key: string,
+  ca: string,
+  signingKey: string,
+): ReconcileResult {
   const secret = view.get('Secret', key);
   if (secret === undefined || !isToken(secret)) return nothingToDo;
   const { namespace = '', name, annotations = {} } = secret.metadata;
@@ -75,7 +80,7 @@ function reconcile(view: ReconcileView, key: string, ca: string): ReconcileResul
   const token =
     data['token'] ??
     encodeBase64(
-      signToken({
+      signToken(signingKey, {
         iss: claims,
         [`${claims}/namespace`]: namespace,
         [`${claims}/secret.name`]: name,

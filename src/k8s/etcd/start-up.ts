@@ -2,6 +2,7 @@
  * Validates etcd's flags at start-up and logs fatal errors. Upstream: server/etcdmain/etcd.go,
  * embed/etcd.go.
  */
+import { keyPairProblem } from '../../lib/x509/keys.ts';
 import type { Daemon, Process } from '../../host/index.ts';
 import { parseEtcdFlags, etcdUsage } from './flags.ts';
 import { Logger } from './logger.ts';
@@ -58,8 +59,22 @@ function checkFiles({ files }: Process, flags: EtcdFlags): string | undefined {
   const path = fileFlags
     .map((name) => flags.get(name) ?? '')
     .find((at) => at !== '' && files.read(at) === undefined);
-  return path === undefined ? undefined : `open ${path}: no such file or directory`;
+  if (path !== undefined) return `open ${path}: no such file or directory`;
+  for (const prefix of ['peer-', '']) {
+    const [certificate, key] = [flags.get(`${prefix}cert-file`), flags.get(`${prefix}key-file`)];
+    const urls = flags.get(`listen-${prefix || 'client-'}urls`) ?? '';
+    if (!urls.includes('https:') || flags.get(`${prefix}auto-tls`) === 'true') continue;
+    if (!certificate || !key) return missingPairError(prefix, urls.split(',')[0] ?? '');
+    const problem = keyPairProblem(files.read(certificate) ?? '', files.read(key) ?? '');
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
 }
+
+const missingPairError = (prefix: string, url: string): string =>
+  prefix === ''
+    ? `TLS key/cert (--cert-file, --key-file) must be provided for client url ${url} with HTTPS scheme`
+    : `cannot listen on TLS for ${url.replace('https://', '')}: KeyFile and CertFile are not presented`;
 
 /** Returns an error if a listen URL is invalid or is not an address of this machine. */
 function checkListenAddresses({ net }: Process, flags: EtcdFlags): string | undefined {

@@ -2,7 +2,8 @@
  * Mutual TLS between etcd and its clients. As with the API server, the first request on a
  * connection carries the handshake's data. Upstream: client/pkg/transport, Go's crypto/tls.
  */
-import { type Certificate, decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
+import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
+import { keyPairProblem } from '../../lib/x509/keys.ts';
 import {
   expiryProblem,
   handshakeProblem,
@@ -51,21 +52,9 @@ export function tlsFilesProblem(
     if (process.files.isUnreadable(at)) return `open ${path}: permission denied`;
     if (process.files.read(at) === undefined) return `open ${path}: no such file or directory`;
   }
-  return certificate ? pairProblem(textAt(process, certificate), textAt(process, key)) : undefined;
-}
-
-function pairProblem(text: string, key: string): string | undefined {
-  const certificate = decodeCertificate(text);
-  if (certificate === undefined) {
-    return text.includes('PRIVATE KEY')
-      ? 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'
-      : 'tls: failed to find any PEM data in certificate input';
-  }
-  if (isKeyOf(certificate, key)) return undefined;
-  if (key.includes('PRIVATE KEY')) return 'tls: private key does not match public key';
-  return decodeCertificate(key)
-    ? 'tls: found a certificate rather than a key in the PEM for the private key'
-    : 'tls: failed to find any PEM data in key input';
+  return certificate
+    ? keyPairProblem(textAt(process, certificate), textAt(process, key))
+    : undefined;
 }
 
 /**

@@ -4,6 +4,7 @@
  * the same way before it expires. Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go,
  * client-go/util/certificate.
  */
+import { hexIdFrom } from '../../host/machine-id.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import type { Process } from '../../host/index.ts';
 import type { CertificateSigningRequest } from '../../api/types.gen.ts';
@@ -22,7 +23,8 @@ import {
   kubeletKubeconfig,
   parseKubeconfig,
   releaseOf,
-  placeholderKey,
+  derivePublicKey,
+  encodePrivateKey,
   validityOf,
 } from '../client/index.ts';
 import type { DaemonTimers } from './daemon-timers.ts';
@@ -88,6 +90,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonT
   const send = (request: ApiRequest): Coroutine<ApiResponse> =>
     waitFor<ApiResponse>((done) => void client.request(request, done));
   const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+  const privateKey = hexIdFrom(`${nodeName} ${site.clock}`);
   const request = {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
@@ -97,6 +100,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonT
         encodeCertificateRequest({
           commonName: `system:node:${nodeName}`,
           organizations: ['system:nodes'],
+          key: derivePublicKey(privateKey),
         }),
       ),
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
@@ -123,7 +127,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonT
       else if (certificate !== undefined) {
         const file = certificateFileOf(site.clock);
         files.makeDirectory(credentialPaths.folder);
-        files.write(file, (decodeBase64(certificate) ?? '') + placeholderKey, 0o600);
+        files.write(file, (decodeBase64(certificate) ?? '') + encodePrivateKey(privateKey), 0o600);
         files.link(credentialPaths.current, file);
         return;
       }

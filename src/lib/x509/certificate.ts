@@ -1,9 +1,10 @@
 /**
  * Simulated certificates. They look like PEM, but hold plain text fields where real ones have DER
- * and a signature. Holding the file proves the identity, because there is no real cryptography.
+ * and a signature. See keys.ts for their key pairs.
  */
-import { decodeBase64, encodeBase64 } from '../base64.ts';
-import { sha256 } from '../sha256.ts';
+import { decodeBase64 } from '../base64.ts';
+import { decodeRealCertificate } from './der.ts';
+import { encodePem, readPemBlocks } from './pem.ts';
 
 /** The subject of a client certificate. */
 export interface CertificateSubject {
@@ -29,11 +30,12 @@ export interface Certificate extends CertificateSubject {
   readonly names?: readonly string[];
 }
 
-const begin = '-----BEGIN CERTIFICATE-----';
-const end = '-----END CERTIFICATE-----';
-
 /** Returns the text of a certificate file. */
-export function encodeCertificate(certificate: Certificate): string {
+export const encodeCertificate = (certificate: Certificate): string =>
+  encodePem('CERTIFICATE', encodeFields(certificate));
+
+/** Returns the content of a certificate or a request. */
+export function encodeFields(certificate: Certificate): string {
   const { commonName, organizations, key, issuer, issuerKey, notBefore, notAfter } = certificate;
   const facts = { key, issuer, issuerKey, notBefore, notAfter, written: certificate.written };
   const lines = [
@@ -44,17 +46,22 @@ export function encodeCertificate(certificate: Certificate): string {
     ),
     ...(certificate.names ?? []).map((name) => `name=${name}`),
   ];
-  const body = encodeBase64(`subject\n${lines.join('\n')}\n`).match(/.{1,64}/g) ?? [];
-  return [begin, ...body, end, ''].join('\n');
+  return `subject\n${lines.join('\n')}\n`;
 }
 
-/** Parses a certificate file. Returns undefined if the text is not a certificate. */
-export function decodeCertificate(text: string): Certificate | undefined {
-  const from = text.indexOf(begin);
-  const to = text.indexOf(end);
-  if (from < 0 || to < from) return undefined;
-  const body = decodeBase64(text.slice(from + begin.length, to).replaceAll(/\s/g, ''));
-  const [head, ...lines] = body?.split('\n') ?? [];
+/** Parses all certificates in a file, such as a bundle of CAs. */
+export const decodeCertificates = (text: string): Certificate[] =>
+  readPemBlocks(text).flatMap(({ type, body }) =>
+    type === 'CERTIFICATE' ? (decodeFields(body) ?? decodeRealCertificate(body) ?? []) : [],
+  );
+
+/** Parses the first certificate in a file. Returns undefined if there is none. */
+export const decodeCertificate = (text: string): Certificate | undefined =>
+  decodeCertificates(text)[0];
+
+/** Parses the content of a simulated certificate or request. */
+export function decodeFields(base64: string): Certificate | undefined {
+  const [head, ...lines] = decodeBase64(base64)?.split('\n') ?? [];
   if (head !== 'subject') return undefined;
   const values = (name: string) =>
     lines.filter((line) => line.startsWith(`${name}=`)).map((line) => line.slice(name.length + 1));
@@ -79,20 +86,6 @@ export function decodeCertificate(text: string): Certificate | undefined {
   };
 }
 
-/** Returns a certificate's public key, from which fingerprints are computed. */
+/** Returns a certificate's public key. Those of a finished cluster are named after their subject. */
 export const publicKeyOf = ({ key, commonName }: Certificate): string =>
   key ?? `public key of ${commonName}`;
-
-/** Derives a public key from a private key by hashing it. */
-export const derivePublicKey = (privateKey: string): string =>
-  [...sha256(privateKey)].map((word) => word.toString(16).padStart(8, '0')).join('');
-
-/**
- * Whether a file holds the certificate's private key. Any key matches if kubeadm did not generate
- * the pair.
- */
-export function isKeyOf({ key }: Certificate, text: string): boolean {
-  const body = /-----BEGIN RSA PRIVATE KEY-----([^-]*)/.exec(text)?.[1];
-  if (body === undefined || key?.length !== 64) return text.includes('PRIVATE KEY-----');
-  return derivePublicKey(decodeBase64(body.trim()) ?? '') === key;
-}

@@ -4,7 +4,8 @@
 
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Site } from '../../kernel/index.ts';
-import { type Certificate, decodeCertificate, publicKeyOf } from './certificate.ts';
+import { type Certificate, decodeCertificates, publicKeyOf } from './certificate.ts';
+import { realKeyPrefix } from './der.ts';
 
 /** The host name and CA against which a client verifies a server's certificate. */
 export interface VerifyOptions {
@@ -13,6 +14,10 @@ export interface VerifyOptions {
   /** The name and public key of the CA that must have signed the certificate. */
   readonly authority: string;
   readonly authorityKey: string;
+  /** The further CAs of a bundle. */
+  readonly others?: readonly Pick<VerifyOptions, 'authority' | 'authorityKey'>[];
+  /** Whether the common name counts if there is no alternative name, as it does for curl. */
+  readonly acceptsCommonName?: boolean;
 }
 
 export const yearMs = 365 * 86_400_000;
@@ -62,15 +67,31 @@ export function verifyOptionsFor(
   authority: string | undefined,
   host: string,
 ): VerifyOptions | undefined {
-  const found = decodeCertificate(authority ?? '');
-  return found && { host, authority: found.commonName, authorityKey: publicKeyOf(found) };
+  const [first, ...others] = decodeCertificates(authority ?? '').map((found) => ({
+    authority: found.commonName,
+    authorityKey: publicKeyOf(found),
+  }));
+  return first && { host, ...first, ...(others.length > 0 && { others }) };
 }
 
 /** Returns an error message if the certificate is not valid for the host. */
-export function nameProblem({ names }: Certificate, host: string): string | undefined {
-  if (names === undefined || names.includes(host)) return undefined;
-  const alike = names.filter((name) => isIp(name) === isIp(host));
-  return `x509: certificate is valid for ${alike.join(', ')}, not ${host}`;
+export function nameProblem(
+  { names, commonName, notAfter }: Certificate,
+  host: string,
+  acceptsCommonName = false,
+): string | undefined {
+  // The names of a finished cluster's certificates may be left out.
+  if (names === undefined && notAfter === undefined) return undefined;
+  const matches = (name: string) =>
+    name === host || (!isIp(host) && name === host.replace(/^[^.]+/, '*'));
+  if ((names ?? (acceptsCommonName ? [commonName] : [])).some(matches)) return undefined;
+  const alike = names?.filter((name) => isIp(name) === isIp(host)) ?? [];
+  if (alike.length > 0) return `x509: certificate is valid for ${alike.join(', ')}, not ${host}`;
+  if (isIp(host))
+    return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+  return names === undefined && matches(commonName)
+    ? 'x509: certificate relies on legacy Common Name field, use SANs instead'
+    : `x509: certificate is not valid for any names, but wanted to match ${host}`;
 }
 
 /** The options for a client without a CA file. Public CAs have signed nothing in the simulation. */
@@ -84,21 +105,32 @@ export const publicCaVerifyOptions = (host: string): VerifyOptions => ({
 export const issuerOf = ({ commonName, issuer }: Certificate): string =>
   issuer ?? (isAuthority(commonName) ? commonName : 'kubernetes');
 
-/**
- * Returns an error message unless the given CA signed the certificate. The certificates of a
- * finished cluster identify their CA by name only.
- */
+/** Returns an error message unless one of the given CAs signed the certificate. */
 export function signerProblem(
   certificate: Certificate,
   trust: Omit<VerifyOptions, 'host'>,
 ): string | undefined {
-  const [issuer, { issuerKey }] = [issuerOf(certificate), certificate];
-  if (issuerKey === undefined ? issuer === trust.authority : issuerKey === trust.authorityKey)
-    return undefined;
+  const issuer = issuerOf(certificate);
+  const authorities = [trust, ...(trust.others ?? [])];
+  if (authorities.some((one) => isSignedBy(certificate, one))) return undefined;
   const hint =
     ' (possibly because of "crypto/rsa: verification error" while trying to verify candidate ' +
-    `authority certificate "${trust.authority}")`;
-  return `x509: certificate signed by unknown authority${issuer === trust.authority ? hint : ''}`;
+    `authority certificate "${issuer}")`;
+  const hasNamesake = authorities.some(({ authority }) => authority === issuer);
+  return `x509: certificate signed by unknown authority${hasNamesake ? hint : ''}`;
+}
+
+/** The CA of a real certificate is known by name only, and must be a real one too. */
+function isSignedBy(
+  certificate: Certificate,
+  { authority, authorityKey }: Omit<VerifyOptions, 'host'>,
+): boolean {
+  const { key, issuerKey } = certificate;
+  if (issuerKey !== undefined) return issuerKey === authorityKey;
+  const commonName = issuerOf(certificate);
+  return key?.startsWith(realKeyPrefix)
+    ? authority === commonName && authorityKey.startsWith(realKeyPrefix)
+    : authorityKey === publicKeyOf({ commonName, organizations: [] });
 }
 
 /**
@@ -111,7 +143,7 @@ export function handshakeProblem(
 ): string | undefined {
   const problem =
     expiryProblem(certificate, site) ??
-    nameProblem(certificate, trust.host) ??
+    nameProblem(certificate, trust.host, trust.acceptsCommonName) ??
     signerProblem(certificate, trust);
   return problem && `tls: failed to verify certificate: ${problem}`;
 }

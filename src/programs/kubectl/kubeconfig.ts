@@ -4,14 +4,8 @@
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
-import {
-  certificateCredential,
-  type Credential,
-  parseServer,
-  type VerifyOptions,
-  verifyOptionsFor,
-} from '../../k8s/client/index.ts';
+import { type Credential, type VerifyOptions } from '../../k8s/client/index.ts';
+import { loadTls } from './client-tls.ts';
 import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { decodeYaml } from './manifest/decode.ts';
@@ -73,7 +67,8 @@ export function loadConfig(process: Process, flag: string, isLenient = false): K
   for (const path of configPaths(process, flag)) {
     const text = process.files.read(path);
     if (text === undefined) {
-      if (flag !== '' && !isLenient) throw cmdError(`stat ${flag}: no such file or directory`);
+      if (flag !== '' && flag !== '/dev/null' && !isLenient)
+        throw cmdError(`stat ${flag}: no such file or directory`);
       continue;
     }
     if (process.files.isUnreadable(path)) {
@@ -184,18 +179,24 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
         : `no server found for cluster ${JSON.stringify(clusterName)}`,
     );
   }
-  checkFlags(process, flags, { clusterName, userName });
+  checkFlags(flags, userName);
   const inCluster =
     cluster === undefined && flags.server === '' ? inClusterSettings(process) : undefined;
   const namespace = flags.namespace === '' ? textOf(context?.['namespace']) : flags.namespace;
   const server = serverOf(flags.server || textOf(cluster?.['server']) || inCluster?.server || '');
+  const entry = (list: readonly NamedEntry[], name: string) =>
+    list.find((one) => one.name === name) ?? { name, value: {} };
+  const { trust, certificate } = loadTls(process, flags, {
+    server,
+    cluster: entry(config.clusters, clusterName),
+    user: entry(config.users, userName),
+  });
+  const token = flags.token || textOf(user?.['token']);
   return {
     server,
-    trust: trustOf(process, flags, { ...cluster, server }),
-    credential:
-      flags.token === ''
-        ? (credentialOf(process, user) ?? inCluster?.credential)
-        : { type: 'token', token: flags.token },
+    trust: inCluster === undefined ? trust : undefined,
+    // The API server looks at the certificate first, so a token beside it has no effect.
+    credential: certificate ?? (token === '' ? inCluster?.credential : { type: 'token', token }),
     namespace: namespace || inCluster?.namespace || 'default',
     isNamespaceGiven: flags.namespace !== '',
     impersonate: impersonation(flags),
@@ -203,11 +204,7 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
 }
 
 /** Validates the connection flags as client-go does. */
-function checkFlags(
-  process: Process,
-  flags: GlobalFlags,
-  { clusterName, userName }: { clusterName: string; userName: string },
-): void {
+function checkFlags(flags: GlobalFlags, userName: string): void {
   const timeout = flags['request-timeout'];
   if (!/^\d+$/.test(timeout) && parseGoDuration(timeout) === undefined) {
     throw cmdError(
@@ -215,20 +212,6 @@ function checkFlags(
         'followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     );
   }
-  const isMissing = (path: string) =>
-    path !== '' && process.files.read(normalizePath(path, process.cwd)) === undefined;
-  const unread = (what: string, path: string, of: string) =>
-    cmdError(
-      `unable to read ${what} ${path} for ${of} due to open ${path}: no such file or directory`,
-    );
-  const [authority, certificate, key] = [
-    flags['certificate-authority'],
-    flags['client-certificate'],
-    flags['client-key'],
-  ];
-  if (isMissing(authority)) throw unread('certificate-authority', authority, clusterName);
-  if (isMissing(certificate)) throw unread('client-cert', certificate, userName);
-  if (isMissing(key)) throw unread('client-key', key, userName);
   if (flags.token !== '' && flags.username !== '') {
     throw cmdError(
       `more than one authentication method found for ${userName}; ` +
@@ -240,24 +223,6 @@ function checkFlags(
       `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
     );
   }
-}
-
-/** Returns the CA and the server name used to verify the server's certificate. */
-function trustOf(
-  process: Process,
-  flags: GlobalFlags,
-  cluster: JsonObject,
-): VerifyOptions | undefined {
-  if (flags['insecure-skip-tls-verify'] || cluster['insecure-skip-tls-verify'] === true)
-    return undefined;
-  const path = flags['certificate-authority'] || textOf(cluster['certificate-authority']);
-  const name = flags['tls-server-name'] || textOf(cluster['tls-server-name']);
-  return verifyOptionsFor(
-    path === ''
-      ? decodeBase64(textOf(cluster['certificate-authority-data']))
-      : process.files.read(normalizePath(path, process.cwd)),
-    name || (parseServer(textOf(cluster['server']))?.ip ?? ''),
-  );
 }
 
 function serverOf(text: string): string {
@@ -276,16 +241,6 @@ function inClusterSettings(process: Process) {
     credential: { type: 'token', token: token.trim() } satisfies Credential,
     namespace: process.files.read(`${directory}/namespace`) ?? '',
   };
-}
-
-function credentialOf(process: Process, user: JsonObject | undefined): Credential | undefined {
-  if (user === undefined) return undefined;
-  const token = textOf(user['token']);
-  if (token !== '') return { type: 'token', token };
-  const data = decodeBase64(textOf(user['client-certificate-data']));
-  const path = textOf(user['client-certificate']);
-  const text = path === '' ? data : process.files.read(path);
-  return text === undefined ? undefined : certificateCredential(text);
 }
 
 function impersonation(flags: GlobalFlags): Readonly<Record<string, string>> {

@@ -14,7 +14,7 @@ import { fileCommands } from './files.ts';
 import { gzipCommands } from './gzip.ts';
 import { jq } from './jq/index.ts';
 import { viewerCommands } from './viewers.ts';
-import { openssl } from './openssl.ts';
+import { openssl } from './openssl/index.ts';
 import { aptPrograms } from './packages/apt.ts';
 import { processCommands } from './processes.ts';
 import { wrapperCommands } from './wrappers.ts';

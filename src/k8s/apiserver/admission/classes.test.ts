@@ -5,7 +5,10 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Ingress, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';
-import { organizationsOfRequest } from '../../client/certificate-request.ts';
+import {
+  encodeCertificateRequest,
+  organizationsOfRequest,
+} from '../../client/certificate-request.ts';
 
 const rig = startRig({ apiserverArgs: ['--authorization-mode=RBAC'] });
 const inDefault = (kind: string) => `/api/v1/namespaces/default/${kind}`;
@@ -164,10 +167,9 @@ it('a mirror Pod may not reference Secrets or service account tokens', () => {
   ).toBe('pods "m" is forbidden: a mirror pod may not use ServiceAccountToken volume projections');
 });
 
-/** The subject of a request, as DER: O=system:masters. */
-const subject = String.fromCharCode(0x06, 0x03, 0x55, 0x04, 0x0a, 0x13, 14) + 'system:masters';
-const pem = (der: string) =>
-  `-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64(`0${der}0`)}\n-----END CERTIFICATE REQUEST-----\n`;
+const subject = 'system:masters';
+const pem = (group: string) =>
+  encodeCertificateRequest({ commonName: 'ann', organizations: [group] });
 
 describe('certificate requests', () => {
   const requests = '/apis/certificates.k8s.io/v1/certificatesigningrequests';

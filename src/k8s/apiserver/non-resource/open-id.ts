@@ -3,6 +3,7 @@
  * placeholder, because tokens are not signed with RSA here. Follows
  * pkg/serviceaccount/openidmetadata.go and pkg/routes/openidmetadata.go.
  */
+import { keyIdOf } from '../../client/service-account-token.ts';
 import { base64UrlLetters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import type { ApiResponse } from '../../client/wire.ts';
@@ -25,15 +26,15 @@ export function openId({ request, server }: RequestContext): ApiResponse | undef
     });
   }
   if (request.path !== keys) return undefined;
-  const key = {
+  const list = server.options.tokenKeys.map(keyIdOf).map((kid) => ({
     use: 'sig',
     kty: 'RSA',
-    kid: 'kubarium-sa-key',
+    kid,
     alg: 'RS256',
-    n: modulus(),
+    n: modulus(kid),
     e: 'AQAB',
-  };
-  return cacheableResponse('application/jwk-set+json', { keys: [key] });
+  }));
+  return cacheableResponse('application/jwk-set+json', { keys: list });
 }
 
 const cacheableResponse = (type: string, body: ApiResponse['body']): ApiResponse => ({
@@ -43,8 +44,8 @@ const cacheableResponse = (type: string, body: ApiResponse['body']): ApiResponse
 });
 
 /** Returns a fake modulus of 2,048 bits in base64url. */
-function modulus(): string {
+function modulus(keyId: string): string {
   let text = '';
-  for (let i = 0; i < 342; i++) text += base64UrlLetters[fnv32a(`kubarium-sa-key/${i}`) % 64];
+  for (let i = 0; i < 342; i++) text += base64UrlLetters[fnv32a(`${keyId}/${i}`) % 64];
   return text;
 }

@@ -2,6 +2,7 @@
  * Proxies logs, exec, attach and port-forward to the kubelet of the Pod's node, on port 10250, with
  * the same messages. Follows pkg/registry/core/pod/rest/{log,subresources}.go and strategy.go.
  */
+import { kubeletClientProblem } from '../tls.ts';
 import type { CloseReason, Connection } from '../../../host/index.ts';
 import {
   type Status,
@@ -143,8 +144,16 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
     process,
     { ip, port: kubeletPort },
     {
-      opened: (opened) =>
-        opened.send({ type: 'request', id: 1, request }, `${request.method} ${request.path}`),
+      opened: (opened) => {
+        const problem = kubeletClientProblem(context.server);
+        if (problem === undefined)
+          return opened.send(
+            { type: 'request', id: 1, request },
+            `${request.method} ${request.path}`,
+          );
+        fail(problem);
+        opened.close();
+      },
       received: (payload) => {
         const message = payload as ServerMessage;
         if (message.type === 'response') {
@@ -213,13 +222,14 @@ function kubeletUnreachable(
   problem: string,
 ): Status {
   const { subresource } = context.route;
+  const cause = problem.startsWith('tls: ') ? problem : `dial tcp ${ip}:${kubeletPort}: ${problem}`;
   if (subresource === 'proxy') {
-    const text = `error trying to reach service: dial tcp ${ip}:${kubeletPort}: ${problem}`;
+    const text = `error trying to reach service: ${cause}`;
     return serviceUnavailable(text);
   }
   const isLog = subresource === 'log';
   if (!isLog && !isTranslated(context)) {
-    return plainFailure(500, `error dialing backend: dial tcp ${ip}:${kubeletPort}: ${problem}`);
+    return plainFailure(500, `error dialing backend: ${cause}`);
   }
   const query = Object.entries(request.query ?? {})
     .filter(([key]) => key !== 'podUID')
@@ -228,7 +238,7 @@ function kubeletUnreachable(
     .toSorted(byParameter)
     .join('&');
   const url = `https://${ip}:${kubeletPort}${request.path}${query === '' ? '' : `?${query}`}`;
-  const failed = `${JSON.stringify(url)}: dial tcp ${ip}:${kubeletPort}: ${problem}`;
+  const failed = `${JSON.stringify(url)}: ${cause}`;
   return isLog
     ? plainFailure(500, `Get ${failed}`)
     : internalError(`error sending request: Post ${failed}`);

@@ -47,13 +47,13 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
   }
   const { object } = yield* findEntry(context, resource);
   const { name, namespace = '', uid } = object.metadata;
-  const { serviceAccountIssuer } = context.server.options;
+  const { serviceAccountIssuer, tokenSigningKey } = context.server.options;
   const audiences = spec.audiences?.length ? spec.audiences : [serviceAccountIssuer];
   const bound = boundClaims(context, spec, namespace);
   const now = Math.floor(context.server.site.clock / 1000);
   const isProjected = spec.expirationSeconds === warnAfter;
   const lifetime = isProjected ? extended : seconds;
-  const token = signToken({
+  const token = signToken(tokenSigningKey, {
     aud: audiences,
     exp: now + lifetime,
     iat: now,

@@ -2,9 +2,6 @@
  * The CertificateSigningRequest controllers: they approve kubelets' requests automatically, sign
  * approved requests and delete old ones. Upstream: pkg/controller/certificates
  * (approver/sarapprove.go, signer/signer.go, cleaner/cleaner.go).
- *
- * Simplified (Certificates and TLS): A certificate names its subject, signer and dates, but has no
- * cryptographic signature.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';

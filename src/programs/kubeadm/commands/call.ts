@@ -173,6 +173,7 @@ export function loadKubeconfig(kubeadm: KubeadmCall, path: string): ClientConfig
   const text = wrapError('failed to load admin kubeconfig', () => kubeadm.open(path));
   try {
     const config = clientConfig(parseKubeconfig(text, (file) => kubeadm.read(file)));
+    if (config?.problem !== undefined) throw new Error(config.problem);
     if (config !== undefined) return config;
   } catch (problem) {
     throw new KubeadmError(`failed to load admin kubeconfig: ${(problem as Error).message}`);

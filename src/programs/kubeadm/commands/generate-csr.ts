@@ -1,12 +1,13 @@
 /**
  * `kubeadm certs generate-csr`: creates keys and signing requests for an external CA. Follows
  * cmd/kubeadm/app/cmd/certs.go.
- *
- * Simplified (kubeadm): The requests of `kubeadm certs generate-csr` contain only the subject, and
- * no alternative names.
  */
-import { encodeCertificateRequest } from '../../../k8s/client/index.ts';
-import { certificates, keyFile } from '../phases/certificates.ts';
+import {
+  derivePublicKey,
+  encodeCertificateRequest,
+  encodePrivateKey,
+} from '../../../k8s/client/index.ts';
+import { certificates } from '../phases/certificates.ts';
 import { kubeconfigs, kubeconfigText } from '../phases/kubeconfigs.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import { privateKey } from './init-context.ts';
@@ -18,12 +19,15 @@ export function generateRequests(call: KubeadmCall): void {
   const { cluster, machine } = initContextOf(call);
   const isThere = (...paths: string[]) => paths.some((path) => call.read(path) !== undefined);
   call.println(`generating keys and CSRs in ${cluster.certificatesDir}`);
-  for (const { file, subject } of certificates.filter(({ authority }) => authority)) {
+  for (const { file, subject, serves } of certificates.filter(({ authority }) => authority)) {
     const path = `${cluster.certificatesDir}/${file}`;
     if (isThere(`${path}.key`, `${path}.csr`))
       throw new KubeadmError(`file already exists: key or CSR ${path}`);
-    call.write(`${path}.key`, keyFile('RSA PRIVATE', privateKey(call)));
-    call.write(`${path}.csr`, encodeCertificateRequest(subject(machine)));
+    const key = privateKey(call);
+    const { names = [], ips = [] } = serves?.(cluster, machine) ?? {};
+    const request = { ...subject(machine), key: derivePublicKey(key), names: [...names, ...ips] };
+    call.write(`${path}.key`, encodePrivateKey(key));
+    call.write(`${path}.csr`, encodeCertificateRequest(request));
     call.println(`  ${file}`);
   }
   const folder = kubeconfigFolderOf(call);
@@ -31,12 +35,22 @@ export function generateRequests(call: KubeadmCall): void {
   for (const spec of kubeconfigs) {
     const path = `${folder}/${spec.name}.conf`;
     if (isThere(path)) throw new KubeadmError(`file already exists: kube config: ${path}`);
+    const issued = { privateKey: privateKey(call) };
     // The signer adds both certificates.
     call.write(
       path,
-      kubeconfigText(cluster, machine, spec).replaceAll(/^ +\S*certificate\S*-data: .*\n/gm, ''),
+      kubeconfigText(cluster, machine, spec, { authority: '-', issued }).replaceAll(
+        /^ +\S*certificate\S*-data: .*\n/gm,
+        '',
+      ),
     );
-    call.write(`${path}.csr`, encodeCertificateRequest(spec.subject(machine)));
+    call.write(
+      `${path}.csr`,
+      encodeCertificateRequest({
+        ...spec.subject(machine),
+        key: derivePublicKey(issued.privateKey),
+      }),
+    );
     call.println(`  ${spec.name}.conf`);
   }
 }

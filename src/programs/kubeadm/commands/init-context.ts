@@ -1,4 +1,5 @@
 /** The context that the phases of `kubeadm init` share, and helpers for signing certificates. */
+import { certificatesProblem, isKeyOf, privateKeyProblem } from '../../../lib/x509/keys.ts';
 import {
   backdateMs,
   type Certificate,
@@ -45,10 +46,18 @@ function loadCa(call: KubeadmCall, path: string): Certificate {
       throw loadError(kind, `open ${files[kind]}: no such file or directory`);
   }
   const certificate = decodeCertificate(call.read(path) ?? '');
-  if (certificate !== undefined) return certificate;
-  throw loadError(
-    'certificate',
-    `error reading ${path}: data does not contain any valid RSA or ECDSA certificates`,
+  if (certificate === undefined)
+    throw loadError('certificate', `error reading ${path}: ${certificatesProblem('')}`);
+  const key = call.read(files['private key']) ?? '';
+  const problem = privateKeyProblem(key);
+  if (problem !== undefined)
+    throw loadError(
+      'private key',
+      `error reading private key file ${files['private key']}: ${problem}`,
+    );
+  if (isKeyOf(certificate, key)) return certificate;
+  throw new KubeadmError(
+    "unable to sign certificate: x509: provided PrivateKey doesn't match parent's PublicKey",
   );
 }
 

@@ -7,9 +7,10 @@ import {
   type Certificate,
   decodeCertificate,
   encodeCertificate,
+  encodePrivateKey,
 } from '../../../k8s/client/index.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
-import { certificates, keyFile, withKeyAndValidity } from '../phases/certificates.ts';
+import { certificates, withKeyAndValidity } from '../phases/certificates.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
 import type { KubeadmCall } from './call.ts';
 import { type InitContext, issueKeyAndValidity } from './init-context.ts';
@@ -79,11 +80,15 @@ export function renew(
   if (isExternalCa(call, authorityPath)) return 'external';
   const issued = issueKeyAndValidity(context, authorityPath);
   const text = encodeCertificate(withKeyAndValidity(old, issued));
+  const key = encodePrivateKey(issued.privateKey);
   if (path.endsWith('.conf')) {
-    call.write(path, (call.read(path) ?? '').replace(embedded, `$1${encodeBase64(text)}`));
+    const renewed = (call.read(path) ?? '')
+      .replace(embedded, `$1${encodeBase64(text)}`)
+      .replace(/(client-key-data: )\S+/, `$1${encodeBase64(key)}`);
+    call.write(path, renewed);
   } else {
     call.write(path, text, 0o644);
-    call.write(keyPathOf(path), keyFile('RSA PRIVATE', issued.privateKey));
+    call.write(keyPathOf(path), key);
   }
   return 'renewed';
 }

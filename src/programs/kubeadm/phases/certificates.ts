@@ -2,8 +2,8 @@
  * The phase `certs`: the certificates of a control plane. Follows cmd/kubeadm/app/phases/certs.
  * See lib/x509/certificate.ts for how certificates are simulated.
  */
-import { encodeBase64 } from '../../../lib/base64.ts';
-import { derivePublicKey } from '../../../lib/x509/certificate.ts';
+import { derivePublicKey, encodePrivateKey, namedKey } from '../../../lib/x509/keys.ts';
+import { encodePem } from '../../../lib/x509/pem.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   type Certificate,
@@ -162,10 +162,6 @@ export interface KeyAndValidity {
   readonly signed?: Pick<Certificate, 'issuer' | 'issuerKey' | 'notBefore' | 'notAfter'>;
 }
 
-/** Returns a key as PEM. */
-export const keyFile = (kind: string, key: string): string =>
-  `-----BEGIN ${kind} KEY-----\n${encodeBase64(key)}\n-----END ${kind} KEY-----\n`;
-
 /** Returns a certificate with the given key, issuer and validity. */
 export const withKeyAndValidity = (
   subject: Certificate,
@@ -178,7 +174,9 @@ export function certificateFiles(
   cluster: ClusterConfiguration,
   machine: ControlPlaneMachine,
   spec: CertificateSpec,
-  issued: KeyAndValidity = { privateKey: `key of ${spec.file}` },
+  issued: KeyAndValidity = {
+    privateKey: namedKey(spec.authority ? spec.file : spec.subject(machine).commonName),
+  },
 ): FileTable {
   const path = `${cluster.certificatesDir}/${spec.file}`;
   const { names, ips } = spec.serves?.(cluster, machine) ?? altNamesOf();
@@ -193,15 +191,15 @@ export function certificateFiles(
   );
   return {
     [`${path}.crt`]: encodeCertificate(certificate),
-    [`${path}.key`]: keyFile('RSA PRIVATE', issued.privateKey),
+    [`${path}.key`]: encodePrivateKey(issued.privateKey),
   };
 }
 
 /** The phase `certs sa`: the key with which the API server signs ServiceAccount tokens. */
 export const tokenKeyFiles = (
   { certificatesDir }: ClusterConfiguration,
-  key = 'key of sa',
+  key = namedKey('sa'),
 ): FileTable => ({
-  [`${certificatesDir}/sa.key`]: keyFile('RSA PRIVATE', key),
-  [`${certificatesDir}/sa.pub`]: keyFile('PUBLIC', key),
+  [`${certificatesDir}/sa.key`]: encodePrivateKey(key),
+  [`${certificatesDir}/sa.pub`]: encodePem('PUBLIC KEY', derivePublicKey(key)),
 });

@@ -10,7 +10,8 @@ import {
   encodeCertificate,
   kubeletKubeconfig,
   withCertificateFile,
-  placeholderKey,
+  encodePrivateKey,
+  namedKey,
 } from '../../../k8s/client/index.ts';
 import { joinedMemberFiles } from '../../../k8s/etcd/index.ts';
 import { flannelObjects } from '../../../k8s/flannel/manifest.ts';
@@ -68,7 +69,7 @@ export function nodeFiles(
 
 const kubeletCertificate = (node: string): string =>
   encodeCertificate({ commonName: `system:node:${node}`, organizations: ['system:nodes'] }) +
-  placeholderKey;
+  encodePrivateKey(namedKey(`system:node:${node}`));
 
 /** Returns the additional files of a control plane. */
 export function controlPlaneFiles(

@@ -70,6 +70,8 @@ export function kubeconfigText(
     server: serverOf(cluster, machine, { isLocal }),
     userName: user.commonName,
     subject: signing === undefined ? user : withKeyAndValidity(user, signing.issued),
-    ...(signing === undefined ? {} : { authority: signing.authority }),
+    ...(signing === undefined
+      ? {}
+      : { authority: signing.authority, privateKey: signing.issued.privateKey }),
   });
 }

@@ -1,4 +1,5 @@
 /** `kubectl create configmap` and `secret`. Follows kubectl pkg/cmd/create. */
+import { keyPairProblem } from '../../../lib/x509/keys.ts';
 import { isConfigMapKey, isEnvName } from '../../../api/name-rules.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
@@ -175,7 +176,10 @@ const tls = command(secret.children.tls, function* (context, { args }, flags) {
       throw cmdError(`Cannot read file ${path}, open ${path}: no such file or directory`);
     return text;
   };
-  const data = encoded({ 'tls.crt': read(flags.cert), 'tls.key': read(flags.key) });
+  const [certificate, key] = [read(flags.cert), read(flags.key)];
+  const problem = keyPairProblem(certificate, key);
+  if (problem !== undefined) throw cmdError(problem);
+  const data = encoded({ 'tls.crt': certificate, 'tls.key': key });
   yield* createAndPrint(context, {
     resource: secrets,
     help: secret.children.tls,

@@ -1,6 +1,7 @@
 /** curl's TLS settings, and its messages for a failed handshake (lib/vtls/openssl.c). */
-import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
-import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
+import { decodeCertificate } from '../../../lib/x509/certificate.ts';
+import { isKeyOf } from '../../../lib/x509/keys.ts';
+import { issuerOf, publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './http-messages.ts';
@@ -35,13 +36,14 @@ export function curlHandshake(
   if (certificate && !isKeyOf(certificate, read(keyFile) ?? ''))
     return { code: 58, message: `unable to set private key file: '${keyFile}' type PEM` };
   const shown: Handshake = certificate
-    ? { credential: { type: 'certificate', ...certificate } }
+    ? { credential: { type: 'certificate', ...certificate, issuer: issuerOf(certificate) } }
     : {};
   if (isInsecure) return shown;
   const authority = read(authorityFile);
   if (authorityFile !== undefined && !authority?.includes('CERTIFICATE-----'))
     return { code: 77, message: `error setting certificate file: ${authorityFile}` };
-  return { ...shown, trust: verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host) };
+  const trust = verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host);
+  return { ...shown, trust: { ...trust, acceptsCommonName: true } };
 }
 
 /**
@@ -56,7 +58,7 @@ export function handshakeFailure(problem: string, host: string): CurlFailure {
   }[problem.split('remote error: tls: ')[1] ?? ''];
   if (alert)
     return { code: 56, message: `OpenSSL SSL_read: OpenSSL/3.0.16: error:${alert}, errno 0` };
-  const why = problem.includes('is valid for')
+  const why = /valid for|IP SANs/.test(problem)
     ? `SSL: no alternative certificate subject name matches target host name '${host}'`
     : `SSL certificate problem: ${problem.includes('expired') ? 'certificate has expired' : 'unable to get local issuer certificate'}`;
   return {

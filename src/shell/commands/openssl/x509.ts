@@ -1,0 +1,151 @@
+/** `openssl x509` and `openssl verify`: sign, print and verify certificates. */
+import {
+  type Certificate,
+  type CertificateRequest,
+  decodeCertificate,
+  encodeCertificate,
+  isKeyOf,
+  issuerOf,
+  nameProblem,
+  publicCaVerifyOptions,
+  publicKeyOf,
+  signatureOf,
+  signerProblem,
+  subjectOfRequest,
+  validityOf,
+  verifyOptionsFor,
+} from '../../../k8s/client/index.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import { certificateParts, formatSubject } from './certificate-text.ts';
+import { altNamesInConfig, configValue, parseConfig } from './config-file.ts';
+import { type Invocation, OpensslError } from './invocation.ts';
+import { loadPrivateKey } from './keys.ts';
+
+function parseCertificate(text: string, what: string, path: string): Certificate {
+  const certificate = decodeCertificate(text);
+  if (certificate !== undefined) return certificate;
+  throw new OpensslError(`Could not read ${what} from ${path}\nUnable to load ${what}`);
+}
+
+/**
+ * Issues a certificate that is valid for `-days`, signed by `-CA` or else self-signed.
+ * @param mismatch the error for a CA key that does not belong to the CA's certificate.
+ */
+export function issueCertificate(
+  call: Invocation,
+  request: CertificateRequest,
+  mismatch: string,
+): string {
+  const days = call.value('days') ?? '30';
+  if (!/^-?\d+$/.test(days))
+    throw new OpensslError(`${call.process.args[1]}: Can't parse "${days}" as a number`);
+  const notBefore = Math.floor(call.process.site.clock);
+  const own = { ...request, notBefore, notAfter: notBefore + Number(days) * 86_400_000 };
+  const path = call.value('CA');
+  if (path === undefined) return encodeCertificate({ ...own, issuerKey: publicKeyOf(own) });
+  const authority = parseCertificate(call.read(path, 'CA certificate'), 'CA certificate', path);
+  const keyPath = call.value('CAkey') ?? path;
+  loadPrivateKey(call, keyPath, 'CA private key');
+  if (!isKeyOf(authority, call.read(keyPath, 'CA private key'))) throw new OpensslError(mismatch);
+  return encodeCertificate({ ...own, ...signatureOf(authority) });
+}
+
+/** `openssl x509 -req`. The request's alternative names are dropped unless they are copied. */
+function signRequest(call: Invocation, text: string): string {
+  const request = subjectOfRequest(text);
+  if (request === undefined) throw new OpensslError('Unable to load certificate request input');
+  const ownKey = call.value('signkey') ?? call.value('key');
+  if (ownKey === undefined && !call.has('CA'))
+    throw new OpensslError(
+      'We need a private key to sign with, use -signkey or -CAkey or -CA <file> with private key',
+    );
+  const { names: requested = [], ...subject } = request;
+  const path = call.value('extfile');
+  const config = parseConfig(path === undefined ? '' : call.read(path, 'extensions'));
+  const section = call.value('extensions') ?? configValue(config, 'default', 'extensions');
+  const given = path === undefined ? [] : altNamesInConfig(config, section ?? 'default');
+  const isCopied = given.length === 0 && call.value('copy_extensions')?.startsWith('copy');
+  call.process.printError(
+    `Certificate request self-signature ok\nsubject=${formatSubject(subject)}\n`,
+  );
+  return issueCertificate(
+    call,
+    {
+      ...subject,
+      ...(ownKey === undefined ? {} : { key: loadPrivateKey(call, ownKey) }),
+      names: isCopied ? requested : given,
+    },
+    'CA certificate and CA private key do not match',
+  );
+}
+
+export function* x509Command(call: Invocation): Coroutine<number> {
+  const { site } = call.process;
+  const input = yield* call.input('certificate');
+  const text = call.has('req') ? signRequest(call, input) : input;
+  const certificate = parseCertificate(text, 'certificate', call.inputName);
+  const parts = certificateParts(certificate, site, call.has('sha256'));
+  const printed = call.options
+    .map(([name, value]) => parts.get(name === 'ext' ? value : name) ?? '')
+    .join('');
+  const seconds = call.value('checkend');
+  if (seconds === undefined) {
+    call.write(printed + (call.has('noout') || call.has('nocert') ? '' : encodedAlone(text)));
+    return 0;
+  }
+  const isOver = site.clock + Number(seconds) * 1000 >= validityOf(certificate, site).notAfter;
+  call.write(`${printed}Certificate will ${isOver ? '' : 'not '}expire\n`);
+  return isOver ? 1 : 0;
+}
+
+/** Returns the first certificate of a file, without a key or further certificates. */
+const encodedAlone = (text: string): string =>
+  `${/-----BEGIN CERTIFICATE-----[^]*?-----END CERTIFICATE-----/.exec(text)?.[0]}\n`;
+
+/** Returns the number and text of a verification error (`X509_V_ERR_…`). */
+function verificationError(
+  call: Invocation,
+  certificate: Certificate,
+): [number, string] | undefined {
+  const { site } = call.process;
+  const path = call.value('CAfile') ?? call.value('trusted');
+  const trust =
+    path === undefined
+      ? publicCaVerifyOptions('')
+      : verifyOptionsFor(call.read(path, 'CA file'), '');
+  if (trust === undefined) throw new OpensslError(`Error loading file ${path}`);
+  const problem = signerProblem(certificate, trust);
+  if (problem !== undefined) {
+    if (
+      issuerOf(certificate) === certificate.commonName ||
+      certificate.issuerKey === publicKeyOf(certificate)
+    )
+      return [18, 'self-signed certificate'];
+    return problem.includes('verification error')
+      ? [7, 'certificate signature failure']
+      : [20, 'unable to get local issuer certificate'];
+  }
+  if (site.clock > validityOf(certificate, site).notAfter) return [10, 'certificate has expired'];
+  const [host, ip] = [call.value('verify_hostname'), call.value('verify_ip')];
+  if (host && nameProblem(certificate, host, true)) return [62, 'hostname mismatch'];
+  return ip && nameProblem(certificate, ip) ? [64, 'IP address mismatch'] : undefined;
+}
+
+export function* verifyCommand(call: Invocation): Coroutine<number> {
+  let code = 0;
+  for (const path of call.args.length === 0 ? [undefined] : call.args) {
+    const [what, name] = ['certificate file', path ?? 'stdin'];
+    const text = path === undefined ? yield* call.input(what) : call.read(path, what);
+    const certificate = parseCertificate(text, what, name);
+    const error = verificationError(call, certificate);
+    if (error === undefined) call.process.print(`${name}: OK\n`);
+    else {
+      call.process.printError(
+        `${formatSubject(certificate)}\nerror ${error[0]} at 0 depth lookup: ${error[1]}\n` +
+          `error ${name}: verification failed\n`,
+      );
+      code = 2;
+    }
+  }
+  return code;
+}
