@@ -7,6 +7,7 @@ import type {
   Activity,
   Flight,
   MachineView,
+  NotSimulatedView,
   OwnerView,
   PodView,
   ServiceView,
@@ -28,6 +29,7 @@ export interface SceneModel {
   ticks: Tick[];
   /** The latest narration sentences, oldest first. */
   story: readonly Activity[];
+  notSimulated: readonly NotSimulatedView[];
 }
 
 const MAX_SENTENCES = 200;
@@ -47,6 +49,7 @@ export function emptyModel(): SceneModel {
     flights: [],
     ticks: [],
     story: [],
+    notSimulated: [],
   };
 }
 
@@ -55,7 +58,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset) resetModel(model, update.now);
   const touched =
     update.reset ||
-    (update.story ?? update.cards) !== undefined ||
+    (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
@@ -70,6 +73,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.ticks.length > 0) model.ticks = mergeTicks(model.ticks, update.ticks);
   if (update.reset) model.story = [];
   if (update.story !== undefined) model.story = mergeSentences(model.story, update.story);
+  model.notSimulated = update.notSimulated ?? (update.reset ? [] : model.notSimulated);
   if (touched) model.version += 1;
   return model;
 }

@@ -206,10 +206,20 @@ export interface ViewUpdate {
   readonly terminals: readonly TerminalText[];
   /** All files that are open in an editor; absent when that has not changed. */
   readonly openFiles?: readonly OpenFile[];
+  /** Absent when unchanged; with `reset`, also when there are none. */
+  readonly notSimulated?: readonly NotSimulatedView[];
   /** The laptop's web browser. Absent when unchanged. */
   readonly browser?: BrowserView;
   /** Absent when it has not changed; with `reset`, also when there is no lesson. */
   readonly lesson?: LessonView;
+}
+
+/** Valid settings of a running program that have no effect in the simulation. */
+export interface NotSimulatedView {
+  readonly program: string;
+  /** The object that has the settings, such as `Ingress default/web`; may be empty. */
+  readonly subject: string;
+  readonly settings: readonly string[];
 }
 
 /** A file that a program has opened in the editor and is waiting for. */

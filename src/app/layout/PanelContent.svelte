@@ -5,6 +5,7 @@
   import FreePlay from '../free-play/FreePlay.svelte';
   import Lesson from '../lesson/Lesson.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
+  import NotSimulated from './NotSimulated.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 </script>
@@ -15,3 +16,4 @@
   {/await}
 {:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />
 {:else}<FreePlay {onact} />{/if}
+<NotSimulated />

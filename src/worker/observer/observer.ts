@@ -10,6 +10,7 @@ import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
+import type { NotSimulatedRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import type { Cause, PodView, ViewUpdate, Tick } from '../protocol.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
@@ -23,6 +24,7 @@ import {
   machineView,
   shownComponents,
 } from './machine-view.ts';
+import { NotSimulatedSettings } from './not-simulated.ts';
 import { OpenFiles } from './open-files.ts';
 import { isOwner, ownerView, serviceView } from './owner-view.ts';
 import { type PullFacts, type RuntimeFacts, podView } from './pod-view.ts';
@@ -85,6 +87,7 @@ export class Observer {
   /** Uids of deleted objects whose causes are still kept. */
   private readonly deleted: string[] = [];
   private readonly terminals = new Terminals();
+  private readonly notSimulated = new NotSimulatedSettings();
   private readonly openFiles = new OpenFiles();
   /** Created on the first page visit. */
   private browser: BrowserObserver | undefined;
@@ -145,6 +148,8 @@ export class Observer {
         return this.terminals.prompt(fields);
       case 'editing':
         return this.openFiles.take(fields);
+      case 'not-simulated':
+        return this.notSimulated.take(fields as unknown as NotSimulatedRecord);
       case 'flight':
         return this.flight(entry);
       case 'visit':
@@ -196,6 +201,7 @@ export class Observer {
       ...(story.length === 0 ? {} : { story }),
       terminals: this.terminals.update(reset),
       ...this.openFiles.update(reset),
+      ...this.notSimulated.update(reset),
       ...this.browser?.update(reset),
     };
     this.markSent();

@@ -197,6 +197,10 @@ export const en = {
   tryPast: 'This is an earlier moment. Anything you do here starts a new branch.',
   tryFree:
     'Right-click or long-press any object to see what you can do with it. The catalogue has lessons, and challenges to fix.',
+  notSimulated: (count: number) =>
+    `Kubarium does not simulate ${count} ${count === 1 ? 'setting' : 'settings'}`,
+  notSimulatedEffect: 'Valid in a real cluster, but without effect here:',
+
   // An object is stuck
   stuckImage: (name: string) =>
     `${name} cannot start: its image cannot be pulled. Check the image name.`,

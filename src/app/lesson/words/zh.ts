@@ -174,6 +174,8 @@ export const zh: LessonMessages = {
   tryAgain: '从第一条命令开始重放',
   tryPast: '这是过去的时刻。在这里操作会产生一个新的分支。',
   tryFree: '右键点击或长按任意对象，看看能对它做什么。课程目录里还有课程和挑战。',
+  notSimulated: (count) => `Kubarium 没有模拟这 ${count} 项设置`,
+  notSimulatedEffect: '以下设置在真实集群中有效，但在这里不起作用：',
   stuckImage: (name) => `${name} 无法启动：镜像拉取失败。请检查镜像名。`,
   stuckCrash: (name) => `${name} 反复崩溃。请查看它的日志。`,
   stuckConfig: (name, why) => `${name} 依赖的对象不存在：${why}。`,
