@@ -1,8 +1,10 @@
-/** Validates a configuration as nginx does, and groups its servers by port. */
-import { sslKeyPairError } from './ssl-key-pair.ts';
+/** Validates a configuration as nginx does, and groups its servers by address. */
 import type { Files } from '../../host/index.ts';
-import { contextOf, isTable, type DirectiveSpec, knownDirectives } from './directives-data.ts';
-import { type Directive, readConfiguration, NginxConfigError } from './syntax.ts';
+import { directiveTable } from './directives-data.ts';
+import { sslKeyPairError } from './ssl-key-pair.ts';
+import { type Directive, absolutePath, readConfiguration, NginxConfigError } from './syntax.ts';
+import { parseListenAddress, validateConfiguration } from './validation.ts';
+import { parameterOf } from './values.ts';
 
 /** A block's directives and its enclosing scope. The innermost scope that sets a directive wins. */
 export interface ConfigScope {
@@ -16,14 +18,25 @@ export interface VirtualServer {
 }
 
 export interface ListenPort {
+  /** `0.0.0.0` stands for all addresses. */
+  readonly ip: string;
   readonly number: number;
   readonly isTls: boolean;
   /** The port's servers, with the default server first. */
   readonly servers: readonly VirtualServer[];
 }
 
+export interface UpstreamServer {
+  readonly host: string;
+  readonly port: number;
+  readonly weight?: number;
+  readonly isBackup?: boolean;
+}
+
 export interface Upstream {
-  readonly servers: readonly { readonly host: string; readonly port: number }[];
+  readonly servers: readonly UpstreamServer[];
+  /** The text whose hash selects the server, with variables. */
+  readonly hashKey: string | undefined;
 }
 
 export interface NginxConfig {
@@ -51,64 +64,50 @@ export const directiveArgs = (
 export const blocksOf = (directives: readonly Directive[], name: string): readonly Directive[] =>
   directives.filter((directive) => directive.name === name && directive.block !== undefined);
 
-export function loadNginxConfig(files: Files, path: string): NginxConfig | NginxConfigError {
+/** @param moreDirectives more lines for the table of directives. */
+export function loadNginxConfig(
+  files: Files,
+  path: string,
+  moreDirectives = '',
+): NginxConfig | NginxConfigError {
   const main = readConfiguration(files, path);
   if (main instanceof NginxConfigError) return main;
-  const problem = validateBlock(main, 'm') ?? sectionProblem(main);
+  const problem = validateConfiguration(main, directiveTable + moreDirectives);
   if (problem !== undefined) return new NginxConfigError(problem);
   const http: ConfigScope = { directives: blocksOf(main, 'http')[0]?.block ?? [] };
-  const missing = missingCertificate(files, http);
+  const listens = blocksOf(http.directives, 'server').flatMap(({ block = [] }) =>
+    listeningOf(block, http),
+  );
+  const missing = duplicateDefault(listens) ?? missingCertificate(files, listens);
   if (missing !== undefined) return new NginxConfigError(missing);
   const upstreams = blocksOf(http.directives, 'upstream').map(
     ({ args, block = [] }) => [args[0] ?? '', upstreamOf(block)] as const,
   );
-  return { main, http, ports: portsOf(http), upstreams: new Map(upstreams) };
+  return { main, http, ports: portsOf(listens), upstreams: new Map(upstreams) };
 }
 
-const sectionProblem = (main: readonly Directive[]): string | undefined =>
-  blocksOf(main, 'events').length === 0 ? 'no "events" section in configuration' : undefined;
-
-function validateBlock(directives: readonly Directive[], context: string): string | undefined {
-  for (const directive of directives) {
-    const { name, block } = directive;
-    const problem = validateDirective(directive, context);
-    if (problem !== undefined) return problem + directive.location;
-    if (block === undefined || isTable(name)) continue;
-    const inner = validateBlock(block, contextOf[name] ?? '');
-    if (inner !== undefined) return inner;
-  }
-  return undefined;
+function duplicateDefault(listens: readonly Listening[]): string | undefined {
+  const defaults = listens.filter(({ isDefault }) => isDefault);
+  const second = defaults.find((one, i) => defaults.slice(0, i).some(isSameAddress(one)));
+  return second && `a duplicate default server for ${second.ip}:${second.port}${second.location}`;
 }
 
-function validateDirective({ name, args, block }: Directive, context: string): string | undefined {
-  const known = knownDirectives.get(name);
-  if (known === undefined) return `unknown directive "${name}"`;
-  const here = known.find(({ contexts }) => contexts.includes(context));
-  if (here === undefined) return `"${name}" directive is not allowed here`;
-  if (here.hasBlock && block === undefined) return `directive "${name}" has no opening "{"`;
-  if (!here.hasBlock && block !== undefined) return `directive "${name}" is not terminated by ";"`;
-  if (!acceptsArgumentCount(here, args.length))
-    return `invalid number of arguments in "${name}" directive`;
-  return undefined;
-}
-
-const acceptsArgumentCount = ({ argumentCounts }: DirectiveSpec, count: number): boolean =>
-  argumentCounts === '+' ? count > 0 : argumentCounts.includes(String(count));
-
-function missingCertificate(files: Files, http: ConfigScope): string | undefined {
-  for (const { block = [] } of blocksOf(http.directives, 'server')) {
-    const path = directiveArgs({ directives: block, outer: http }, 'ssl_certificate')?.[0];
+function missingCertificate(files: Files, listens: readonly Listening[]): string | undefined {
+  for (const one of listens) {
+    const pathOf = (name: string) => directiveArgs(one.server.scope, name)?.[0];
+    const isDefault = defaultOf(listens.filter(isSameAddress(one))) === one;
+    if (one.isTls && isDefault && pathOf('ssl_certificate') === undefined)
+      return `no "ssl_certificate" is defined for the "listen ... ssl" directive${one.location}`;
+    const [path, key] = ['ssl_certificate', 'ssl_certificate_key']
+      .map(pathOf)
+      .map((written) => written && absolutePath(written));
     if (path === undefined) continue;
-    if (files.read(path) !== undefined) {
-      const key = directiveArgs({ directives: block, outer: http }, 'ssl_certificate_key')?.[0];
-      const problem = sslKeyPairError(files, path, key);
-      if (problem === undefined) continue;
-      return problem;
-    }
-    return (
-      `cannot load certificate "${path}": BIO_new_file() failed (SSL: error:80000002:system library::` +
-      `No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`
-    );
+    const problem =
+      files.read(path) === undefined
+        ? `cannot load certificate "${path}": BIO_new_file() failed (SSL: error:80000002:system library::` +
+          `No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`
+        : sslKeyPairError(files, path, key);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
@@ -116,7 +115,14 @@ function missingCertificate(files: Files, http: ConfigScope): string | undefined
 const upstreamOf = (block: readonly Directive[]): Upstream => ({
   servers: block
     .filter(({ name, args }) => name === 'server' && !args.includes('down'))
-    .map(({ args }) => parseHostPort(args[0] ?? '')),
+    .map(({ args }) => ({
+      ...parseHostPort(args[0] ?? ''),
+      weight: Number(parameterOf(args, 'weight')) || 1,
+      isBackup: args.includes('backup'),
+    })),
+  hashKey: block.some(({ name }) => name === 'ip_hash')
+    ? '$remote_network'
+    : block.find(({ name }) => name === 'hash')?.args[0],
 });
 
 /** Parses `app:8080`. The port defaults to the scheme's. */
@@ -125,40 +131,45 @@ export function parseHostPort(text: string, defaultPort = 80): { host: string; p
   return { host, port: port === undefined ? defaultPort : Number(port) };
 }
 
+/** One `listen` directive. */
 interface Listening {
+  readonly ip: string;
   readonly port: number;
   readonly isTls: boolean;
   readonly isDefault: boolean;
   readonly server: VirtualServer;
+  readonly location: string;
 }
 
-function portsOf(http: ConfigScope): ListenPort[] {
-  const all = blocksOf(http.directives, 'server').flatMap(({ block = [] }) =>
-    listeningOf(block, http),
-  );
-  return [...new Set(all.map(({ port }) => port))].map((number) => {
-    const here = all.filter(({ port }) => port === number);
-    const first = here.find(({ isDefault }) => isDefault) ?? here[0];
-    const servers = [
-      ...new Set([first, ...here].flatMap((one) => (one === undefined ? [] : [one.server]))),
-    ];
-    return { number, isTls: here.some(({ isTls }) => isTls), servers };
+const isSameAddress = (one: Listening) => (other: Listening) =>
+  one.ip === other.ip && one.port === other.port;
+
+const defaultOf = (listens: readonly Listening[]): Listening | undefined =>
+  listens.find(({ isDefault }) => isDefault) ?? listens[0];
+
+const portsOf = (listens: readonly Listening[]): ListenPort[] =>
+  listens.flatMap((one) => {
+    const here = listens.filter(isSameAddress(one));
+    if (here[0] !== one) return [];
+    const servers = [...new Set([defaultOf(here) ?? one, ...here].map(({ server }) => server))];
+    return { ip: one.ip, number: one.port, isTls: here.some(({ isTls }) => isTls), servers };
   });
-}
 
 function listeningOf(block: readonly Directive[], http: ConfigScope): Listening[] {
   const names = block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args);
   const server = { scope: { directives: block, outer: http }, names };
-  const listens = block.filter(({ name }) => name === 'listen').map(({ args }) => args);
+  const listens = block.filter(({ name }) => name === 'listen');
   return (
-    (listens.length === 0 ? [['80']] : listens)
+    (listens.length === 0 ? [{ args: ['80'], location: '' }] : listens)
       // The simulated network has no IPv6, and no socket files.
-      .filter(([at = '']) => !at.startsWith('[') && !at.startsWith('unix:'))
-      .map(([at = '', ...options]) => ({
-        port: Number(at.split(':').pop()) || 80,
+      .filter(({ args: [at = ''] }) => !at.startsWith('[') && !at.startsWith('unix:'))
+      .map(({ args: [at = '', ...options], location }) => ({
+        ip: parseListenAddress(at).host,
+        port: parseListenAddress(at).port,
         isTls: options.includes('ssl'),
         isDefault: options.includes('default_server') || options.includes('default'),
         server,
+        location,
       }))
   );
 }

@@ -1,5 +1,4 @@
 /** Selects the server and the location for a request: src/http/ngx_http_core_module.c. */
-import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import {
   blocksOf,
   type ListenPort,
@@ -7,6 +6,7 @@ import {
   type VirtualServer,
 } from './configuration.ts';
 import type { Directive } from './syntax.ts';
+import { compilePattern } from './values.ts';
 
 /**
  * Selects by the Host header: an exact name, then a wildcard, then a regex, then the default
@@ -22,7 +22,7 @@ export function serverFor(port: ListenPort, host: string): VirtualServer {
     ) ??
     by((pattern) => pattern.startsWith('*.') && name.endsWith(pattern.slice(1))) ??
     by((pattern) => pattern.endsWith('.*') && name.startsWith(pattern.slice(0, -1))) ??
-    by((pattern) => pattern.startsWith('~') && linearRegExp(pattern.slice(1)).test(name)) ??
+    by((pattern) => pattern.startsWith('~') && compilePattern(pattern.slice(1)).test(name)) ??
     (port.servers[0] as VirtualServer)
   );
 }
@@ -64,7 +64,7 @@ export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | 
   if (inner !== undefined || prefix?.sign === '^~') return inner ?? best;
   for (const one of all) {
     if (!one.sign.startsWith('~')) continue;
-    const found = linearRegExp(one.path, one.sign === '~*' ? 'i' : '').exec(uri);
+    const found = compilePattern(one.path, one.sign === '~*').exec(uri);
     if (found !== null) return toMatch(one, scope, found.slice(1));
   }
   return best;

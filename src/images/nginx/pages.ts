@@ -1,8 +1,8 @@
 /** nginx's built-in pages and response headers. */
 import { type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { httpTime } from '../log-times.ts';
-import { findDirectives } from './configuration.ts';
-import { expandNginxVariables, type NginxRequest } from './request.ts';
+import { directiveArgs, findDirectives } from './configuration.ts';
+import { hostOf, type NginxRequest } from './request.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 
 /** The reason phrases that differ from the RFC's. */
@@ -24,7 +24,7 @@ export function buildResponse(
   type: string,
   more: Readonly<Record<string, string>> = {},
 ): HttpResponse {
-  const { process, request, version } = context;
+  const { process, version } = context;
   const { reason } = httpResponse(status, '');
   const { 'Last-Modified': modified, Location, ...rest } = more;
   const hasNoBody = status === 204 || status === 304;
@@ -37,29 +37,24 @@ export function buildResponse(
       Date: httpTime(process.site.clock),
       ...(hasNoBody ? {} : { 'Content-Type': type, 'Content-Length': String(byteLength(body)) }),
       ...(modified === undefined ? {} : { 'Last-Modified': modified }),
-      ...(Location === undefined ? {} : { Location }),
+      ...(Location === undefined ? {} : { Location: absoluteLocation(context, Location) }),
       Connection: 'keep-alive',
       ...rest,
-      ...addedHeaders(context, status),
     },
-    body: request.method === 'HEAD' || hasNoBody ? '' : body,
+    body: hasNoBody ? '' : body,
   };
 }
 
 const showsVersion = ({ scope }: NginxRequest): boolean =>
   findDirectives(scope, 'server_tokens').at(-1)?.args[0] !== 'off';
 
-const successes = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308]);
-
-/** Returns the `add_header` headers. Error responses get only those marked `always`. */
-export function addedHeaders(context: NginxRequest, status: number): Record<string, string> {
-  const added = findDirectives(context.scope, 'add_header')
-    .filter(({ args }) => successes.has(status) || args[2] === 'always')
-    .map(
-      ({ args: [name = '', value = ''] }) => [name, expandNginxVariables(context, value)] as const,
-    )
-    .filter(([, value]) => value !== '');
-  return Object.fromEntries(added);
+/** Adds the scheme, host and port to a path. The port is nginx's own, not that of a Service. */
+export function absoluteLocation(context: NginxRequest, location: string): string {
+  const isOn = (name: string) => directiveArgs(context.scope, name)?.[0] !== 'off';
+  if (!location.startsWith('/') || !isOn('absolute_redirect')) return location;
+  const { isTls, number } = context.port;
+  const port = isOn('port_in_redirect') && number !== (isTls ? 443 : 80) ? `:${number}` : '';
+  return `${isTls ? 'https' : 'http'}://${hostOf(context)}${port}${location}`;
 }
 
 /** The error for a plain HTTP request to a TLS port. */

@@ -8,10 +8,13 @@ import {
   take,
 } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { slashTime } from '../log-times.ts';
 import { type NginxConfig, loadNginxConfig, directiveArgs } from './configuration.ts';
 import { entrypointLines } from './entry-point.ts';
-import { upstreamHostsOf, type ProxyRuntime } from './proxy.ts';
+import { upstreamHostsOf } from './proxy.ts';
+import type { NginxExtension, NginxRuntime } from './request.ts';
+import { nginxDirectives, settingsOfDirectives } from './settings.ts';
 import { NginxListener } from './server.ts';
 import { NginxConfigError } from './syntax.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
@@ -26,7 +29,11 @@ const maxWorkers = 64;
  * @param version such as `1.25.5`.
  * @param logsNotices whether the image logs at level `notice`.
  */
-export const nginxProgram = (version: string, logsNotices: boolean): Program => ({
+export const nginxProgram = (
+  version: string,
+  logsNotices: boolean,
+  extension?: NginxExtension,
+): Program => ({
   name: 'nginx',
   start: (process) => {
     const { args } = process;
@@ -37,13 +44,13 @@ export const nginxProgram = (version: string, logsNotices: boolean): Program => 
       return {};
     }
     const path = args.includes('-c') ? (args[args.indexOf('-c') + 1] ?? '') : configurationPath;
-    const configuration = loadNginxConfig(process.files, path);
+    const configuration = loadNginxConfig(process.files, path, extension?.directives);
     if (args.includes('-t') || args.includes('-T'))
       return testConfiguration(process, path, configuration);
     if (configuration instanceof NginxConfigError)
       return failToStart(process, configuration.message);
     if (args.includes('-s')) return signalNginx(process, logsNotices);
-    return new Master(process, version, logsNotices, path).start(configuration);
+    return new Master(process, { version, logsNotices, extension }, path).start(configuration);
   },
 });
 
@@ -70,6 +77,7 @@ function testConfiguration(
     process.end(1);
     return {};
   }
+  reportNotSimulated(process, nginxDirectives, settingsOfDirectives(configuration.main));
   process.printError(`nginx: the configuration file ${path} syntax is ok\n${file} is successful\n`);
   if (process.args.includes('-T'))
     process.print(`# configuration file ${path}:\n${process.files.read(path) ?? ''}\n`);
@@ -116,7 +124,17 @@ function failToStart(process: Process, text: string): Daemon {
 
 type MasterEvent = { readonly call: number };
 
-class Master implements ProxyRuntime {
+interface NginxBuild {
+  readonly version: string;
+  readonly logsNotices: boolean;
+  readonly extension: NginxExtension | undefined;
+}
+
+class Master implements NginxRuntime {
+  readonly extension: NginxExtension | undefined;
+  readonly addresses = new Map([['localhost', '127.0.0.1']]);
+  readonly credits: NginxRuntime['credits'] = new WeakMap();
+  readonly buckets: NginxRuntime['buckets'] = new Map();
   private readonly process: Process;
   private readonly version: string;
   private readonly logsNotices: boolean;
@@ -124,14 +142,13 @@ class Master implements ProxyRuntime {
   private readonly workers: Process[] = [];
   /** The workers' PIDs inside the container. */
   private pids: readonly number[] = [];
-  private readonly addresses = new Map<string, string>();
-  private readonly turns = new Map<string, number>();
   private readonly timers = new Map<number, () => void>();
   private lastCall = 0;
   private errorLog = 'stderr';
   private server: NginxListener | undefined;
 
-  constructor(process: Process, version: string, logsNotices: boolean, path: string) {
+  constructor(process: Process, { version, logsNotices, extension }: NginxBuild, path: string) {
+    this.extension = extension;
     this.process = process;
     this.version = version;
     this.logsNotices = logsNotices;
@@ -191,12 +208,7 @@ class Master implements ProxyRuntime {
   private serve(configuration: NginxConfig): void {
     const { process } = this;
     this.server = new NginxListener(process, this.version, configuration, this);
-    const taken = this.server.applyConfiguration(configuration);
-    if (taken !== undefined) {
-      failToStart(process, `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
-      return;
-    }
-    const failure = writePid(process, configuration);
+    const failure = this.apply(configuration) ?? writePid(process, configuration);
     if (failure !== undefined) return void failToStart(process, failure);
     this.errorLog = errorLogOf(configuration);
     // If PID 1 daemonizes, the container exits.
@@ -216,6 +228,14 @@ class Master implements ProxyRuntime {
     );
     const refused = changeUser(process, configuration);
     if (refused !== undefined) this.killWorkers(refused);
+  }
+
+  /** Makes a configuration the current one. Returns an error message if it cannot bind a socket. */
+  private apply(configuration: NginxConfig): string | undefined {
+    const problem = this.server?.applyConfiguration(configuration);
+    if (problem === undefined)
+      reportNotSimulated(this.process, nginxDirectives, settingsOfDirectives(configuration.main));
+    return problem;
   }
 
   /** Ends the workers. The master keeps running and accepts connections that get no response. */
@@ -286,7 +306,11 @@ class Master implements ProxyRuntime {
   /** Reloads the configuration. If the new one is invalid, the old one stays in effect. */
   private reload(): void {
     this.logNotice('signal 1 (SIGHUP) received, reconfiguring', 'reconfiguring');
-    const configuration = loadNginxConfig(this.process.files, this.path);
+    const configuration = loadNginxConfig(
+      this.process.files,
+      this.path,
+      this.extension?.directives,
+    );
     const problem = (text: string) =>
       void writeLog(
         this.process,
@@ -296,14 +320,14 @@ class Master implements ProxyRuntime {
     if (configuration instanceof NginxConfigError) return problem(configuration.message);
     const old = this.workers.splice(0);
     const { pids } = this;
-    this.resolveUpstreams(configuration, (text) => {
+    this.resolveUpstreams(configuration, (unresolved) => {
+      const text = unresolved ?? this.apply(configuration);
       if (text !== undefined) {
         this.workers.push(...old);
         return problem(text);
       }
       openLogs(this.process, configuration);
       this.errorLog = errorLogOf(configuration);
-      this.server?.applyConfiguration(configuration);
       this.startWorkers(configuration);
       const next = this.pids;
       this.logNotice(
@@ -318,18 +342,14 @@ class Master implements ProxyRuntime {
     });
   }
 
-  addressOf(host: string): string | undefined {
-    return /^[\d.]+$/.test(host)
-      ? host
-      : host === 'localhost'
-        ? '127.0.0.1'
-        : this.addresses.get(host);
-  }
-
-  nextIndex(upstream: string): number {
-    const turn = this.turns.get(upstream) ?? 0;
-    this.turns.set(upstream, turn + 1);
-    return turn;
+  resolve(name: string, done: (ip: string | undefined) => void): void {
+    this.spawn({
+      name: 'nginx',
+      *main(process) {
+        done(yield* resolve(process, name));
+        return 0;
+      },
+    });
   }
 
   setTimer(ms: number, call: () => void): () => void {

@@ -1,193 +1,236 @@
-/** `proxy_pass`: src/http/modules/ngx_http_proxy_module.c and the upstream module. Plain HTTP only. */
+/** `proxy_pass`: src/http/modules/ngx_http_proxy_module.c and the upstream module. */
+import { isIp } from '../../host/net/address.ts';
 import { type HttpRequest, type HttpResponse, isHttpResponse } from '../../host/net/http.ts';
 import type { CloseReason, Connection, Endpoint } from '../../host/socket.ts';
-import { type NginxConfig, parseHostPort, findDirectives, directiveArgs } from './configuration.ts';
-import { addedHeaders, buildResponse, defaultStatusPage } from './pages.ts';
-import { logRequestError, expandNginxVariables, type NginxRequest } from './request.ts';
+import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
 import { byteLength } from '../../kernel/bytes.ts';
+import { type NginxConfig, parseHostPort, findDirectives, directiveArgs } from './configuration.ts';
+import { absoluteLocation, buildResponse, defaultStatusPage } from './pages.ts';
+import {
+  logRequestError,
+  expandNginxVariables,
+  type NginxRequest,
+  type RequestTask,
+  waitFor,
+} from './request.ts';
+import { orderServers } from './upstream.ts';
+import { allDirectives } from './validation.ts';
+import { compilePattern, parseTime } from './values.ts';
 
-/**
- * The services that proxying needs from the master: resolved addresses, round robin, and timers.
- */
-export interface ProxyRuntime {
-  addressOf(host: string): string | undefined;
-  /** Returns the next value of an upstream's round-robin counter. */
-  nextIndex(upstream: string): number;
-  /** Calls back after `ms`. Returns a function that cancels the timer. */
-  setTimer(ms: number, call: () => void): () => void;
-}
-
-const target = /^https?:\/\/([^/:]+(?::\d+)?)(\/.*)?$/;
+const target = /^(https?):\/\/([^/:?]+(?::\d+)?)([/?].*)?$/;
 
 /** Returns the host names that must resolve before nginx starts. */
 export function upstreamHostsOf({
   http,
   upstreams,
 }: NginxConfig): { host: string; place: string }[] {
-  const found: { host: string; place: string }[] = [];
-  const walk = (directives: NginxConfig['main']) => {
-    for (const {
-      name,
-      args: [first = ''],
-      block,
-      location: place,
-    } of directives) {
-      if (name === 'upstream') {
-        for (const { name: inner, args, location: at } of block ?? [])
-          if (inner === 'server')
-            found.push({ host: parseHostPort(args[0] ?? '').host, place: at });
-      } else if (block !== undefined) walk(block);
-      const host =
-        name === 'proxy_pass' && !first.includes('$')
-          ? target.exec(first)?.[1]?.split(':')[0]
-          : undefined;
-      if (host !== undefined && !upstreams.has(host)) found.push({ host, place });
-    }
-  };
-  walk(http.directives);
-  return found;
+  return allDirectives(http.directives).flatMap(({ name, args: [first], location: place }) => {
+    if (first === undefined || first.includes('$')) return [];
+    if (name === 'server') return { host: parseHostPort(first).host, place };
+    const host = name === 'proxy_pass' ? target.exec(first)?.[2]?.split(':')[0] : undefined;
+    return host === undefined || upstreams.has(host) ? [] : { host, place };
+  });
+}
+
+export interface ProxyResult {
+  readonly response: HttpResponse;
+  /** False if no server responded, and the response is nginx's own error page. */
+  readonly isFromUpstream: boolean;
 }
 
 /** Proxies a request to the upstream's servers in turn, until one responds. */
-export function proxyPass(
-  context: NginxRequest,
-  to: string,
-  { upstreams }: NginxConfig,
-  peers: ProxyRuntime,
-  done: (response: HttpResponse) => void,
-): void {
-  const [, authority = '', path] = target.exec(expandNginxVariables(context, to)) ?? [];
-  const servers = upstreams.get(authority)?.servers ?? [parseHostPort(authority)];
-  const request = requestFor(context, authority, path);
-  const first = peers.nextIndex(authority);
-  const attempt = (round: number, status: number): void => {
-    if (round >= servers.length) return done(defaultStatusPage(context, status));
-    const { host, port } = servers[(first + round) % servers.length] as {
-      host: string;
-      port: number;
-    };
-    const ip = peers.addressOf(host);
-    if (ip === undefined) {
-      logRequestError(context, `no resolver defined to resolve ${host}`);
-      return attempt(round + 1, 502);
-    }
-    context.upstream = `http://${ip}:${port}${request.path}`;
-    sendUpstream(context, { ip, port }, request, peers, (response, failure) =>
-      response === undefined
-        ? attempt(round + 1, failure)
-        : done(toClientResponse(context, response)),
+export function* proxyPass(context: NginxRequest, to: string): RequestTask<ProxyResult> {
+  const fail = (status: number) => ({
+    response: defaultStatusPage(context, status),
+    isFromUpstream: false,
+  });
+  const url = expandNginxVariables(context, to);
+  const [, scheme, authority = '', path] = target.exec(url) ?? [];
+  if (scheme === undefined) {
+    logRequestError(context, `invalid URL prefix in "${url}"`);
+    return fail(500);
+  }
+  const upstream = context.configuration.upstreams.get(authority);
+  const balanced = context.runtime.extension?.balance(context, authority);
+  if (balanced?.length === 0) return fail(503);
+  const servers = balanced ??
+    (upstream && orderServers(context, upstream)) ?? [
+      parseHostPort(authority, scheme === 'https' ? 443 : 80),
+    ];
+  context.variables.set('proxy_host', authority);
+  const request = requestFor(context, path, to.includes('$'));
+  const tries = Number(directiveArgs(context.scope, 'proxy_next_upstream_tries')?.[0]) || undefined;
+  let status = 502;
+  for (const { host, port } of servers.slice(0, tries)) {
+    const ip = yield* addressOf(context, host, balanced !== undefined);
+    if (ip === undefined) continue;
+    context.upstream = `${scheme}://${ip}:${port}${request.path}`;
+    const outcome = yield* waitFor<Outcome>((resume) =>
+      sendUpstream(context, { ip, port, isTls: scheme === 'https' }, request, resume),
     );
-  };
-  attempt(0, 502);
+    context.variables.set('upstream_status', String(outcome.status));
+    if ('type' in outcome)
+      return { response: toClientResponse(context, outcome, to), isFromUpstream: true };
+    status = outcome.status;
+    // A request that is not idempotent is not sent twice.
+    if (outcome.wasSent && /^(POST|PATCH|LOCK)$/.test(request.method)) break;
+  }
+  return fail(status);
 }
 
+/**
+ * Returns a host's address. A name that was not resolved at startup needs `resolver`, which does
+ * not use the search domains.
+ */
+function* addressOf(
+  context: NginxRequest,
+  host: string,
+  searches: boolean,
+): RequestTask<string | undefined> {
+  const known = isIp(host) ? host : context.runtime.addresses.get(host);
+  if (known !== undefined) return known;
+  if (directiveArgs(context.scope, 'resolver') === undefined) {
+    logRequestError(context, `no resolver defined to resolve ${host}`);
+    return undefined;
+  }
+  const name = searches || host.endsWith('.') ? host : `${host}.`;
+  const ip = yield* waitFor<string | undefined>((resume) => context.runtime.resolve(name, resume));
+  if (ip === undefined)
+    logRequestError(context, `${host} could not be resolved (3: Host not found)`);
+  return ip;
+}
+
+/** @param path the path in `proxy_pass`. It replaces the location's prefix, or the whole URI. */
 function requestFor(
   context: NginxRequest,
-  authority: string,
   path: string | undefined,
+  isWhole: boolean,
 ): HttpRequest {
   const { request, uri, args, prefix, scope } = context;
-  const query = args === '' ? '' : `?${args}`;
   const headers: Record<string, string> = {
     ...request.headers,
-    host: authority,
+    host: context.variables.get('proxy_host') ?? '',
     connection: 'close',
   };
-  for (const {
-    args: [name = '', value = ''],
-  } of findDirectives(scope, 'proxy_set_header')) {
-    const text = expandNginxVariables(context, value.replaceAll('$proxy_host', authority));
-    if (text === '') delete headers[name.toLowerCase()];
-    else headers[name.toLowerCase()] = text;
+  for (const { args: words } of findDirectives(scope, 'proxy_set_header')) {
+    const name = (words[0] ?? '').toLowerCase();
+    const text = expandNginxVariables(context, words[1] ?? '');
+    if (text === '') delete headers[name];
+    else headers[name] = text;
   }
+  const query = args === '' ? '' : `?${args}`;
   const rest =
     path === undefined ? uri : path + uri.slice(prefix.startsWith('/') ? prefix.length : 0);
-  return { ...request, headers, path: rest + query };
+  return {
+    ...request,
+    method: directiveArgs(scope, 'proxy_method')?.[0] ?? request.method,
+    headers,
+    path: isWhole && path !== undefined ? path : rest + query,
+    body: directiveArgs(scope, 'proxy_pass_request_body')?.[0] === 'off' ? '' : request.body,
+  };
 }
 
-const milliseconds = (context: NginxRequest, name: string): number => {
-  const [, count = '60', unit = 's'] =
-    /^(\d+)(ms|s|m)?$/.exec(directiveArgs(context.scope, name)?.[0] ?? '60s') ?? [];
-  return Number(count) * ({ ms: 1, s: 1000, m: 60_000 }[unit] ?? 1000);
-};
+const milliseconds = (context: NginxRequest, name: string): number =>
+  parseTime(directiveArgs(context.scope, name)?.[0] ?? '') ?? 60_000;
+
+const reading = 'while reading response header from upstream';
 
 const failures: Readonly<Partial<Record<CloseReason, string>>> = {
   refused: 'connect() failed (111: Connection refused) while connecting to upstream',
   unreachable: 'connect() failed (113: Host is unreachable) while connecting to upstream',
   timeout: 'upstream timed out (110: Connection timed out) while connecting to upstream',
-  closed: 'upstream prematurely closed connection while reading response header from upstream',
-  reset:
-    'recv() failed (104: Connection reset by peer) while reading response header from upstream',
+  closed: `upstream prematurely closed connection ${reading}`,
+  reset: `recv() failed (104: Connection reset by peer) ${reading}`,
 };
 
+const handshakeFailure =
+  'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';
+
+type Outcome = HttpResponse | { readonly status: number; readonly wasSent: boolean };
+
+// oxlint-disable-next-line max-params -- a request, its destination and its callback
 function sendUpstream(
   context: NginxRequest,
-  remote: Endpoint,
+  { isTls, ...remote }: Endpoint & { readonly isTls: boolean },
   request: HttpRequest,
-  peers: ProxyRuntime,
-  done: (response: HttpResponse | undefined, status: number) => void,
+  done: (outcome: Outcome) => void,
 ): void {
-  const { process } = context;
-  let isOver = false;
+  const { process, runtime, variables } = context;
   const startedAt = process.site.now;
-  const end = (response: HttpResponse | undefined, problem = '', status = 502) => {
+  let isOver = false;
+  let stopTimer: (() => void) | undefined;
+  const end = (result: HttpResponse | string, status = 502) => {
     if (isOver) return;
     isOver = true;
-    stop();
-    if (response === undefined) logRequestError(context, problem);
-    done(response, status);
+    stopTimer?.();
+    const isFailure = typeof result === 'string';
+    variables.set('upstream_response_length', String(isFailure ? 0 : byteLength(result.body)));
+    variables.set('upstream_response_time', ((process.site.now - startedAt) / 1000).toFixed(3));
+    if (isFailure) logRequestError(context, result);
+    done(isFailure ? { status, wasSent: stopTimer !== undefined } : result);
   };
   const connection: Connection = process.net.connect(
     process,
     remote,
     {
-      opened: (open) => open.send(request, `${request.method} ${request.path}`),
+      opened: (open) => {
+        open.send(isTls ? overTls(request) : request, `${request.method} ${request.path}`);
+        stopTimer = runtime.setTimer(milliseconds(context, 'proxy_read_timeout'), () => {
+          connection.close();
+          end(`upstream timed out (110: Connection timed out) ${reading}`, 504);
+        });
+      },
       received: (payload, open) => {
         open.close();
-        if (isHttpResponse(payload)) {
-          context.variables.set('upstream_status', String(payload.status));
-          context.variables.set('upstream_response_length', String(byteLength(payload.body)));
-          context.variables.set(
-            'upstream_response_time',
-            ((process.site.now - startedAt) / 1000).toFixed(3),
-          );
-          end(payload);
-        } else
-          end(
-            undefined,
-            'upstream sent no valid HTTP/1.0 header while reading response header from upstream',
-          );
+        if (isTls) end(fromTls(payload) ?? handshakeFailure);
+        else if (isHttpResponse(payload)) end(payload);
+        else end(`upstream sent no valid HTTP/1.0 header ${reading}`);
       },
-      closed: (reason) => end(undefined, failures[reason], reason === 'timeout' ? 504 : 502),
+      closed: (reason) => end(failures[reason] ?? '', reason === 'timeout' ? 504 : 502),
     },
     { timeoutMs: milliseconds(context, 'proxy_connect_timeout') },
   );
-  const stop = peers.setTimer(milliseconds(context, 'proxy_read_timeout'), () => {
-    connection.close();
-    end(
-      undefined,
-      'upstream timed out (110: Connection timed out) while reading response header from upstream',
-      504,
-    );
-  });
 }
 
+const ownHeaders =
+  /^(server|date|connection|content-length|content-type|keep-alive|transfer-encoding|x-accel-.*)$/i;
+
 /** Returns the upstream's response with nginx's own headers replacing the upstream's. */
-function toClientResponse(context: NginxRequest, response: HttpResponse): HttpResponse {
-  const own = buildResponse(
-    context,
-    response.status,
-    response.body,
-    response.headers['Content-Type'] ?? 'text/plain',
+function toClientResponse(context: NginxRequest, response: HttpResponse, to: string): HttpResponse {
+  const { status, reason, body } = response;
+  const { scope, variables, request } = context;
+  const hidden = findDirectives(scope, 'proxy_hide_header').map(({ args }) =>
+    args[0]?.toLowerCase(),
   );
-  const hidden =
-    /^(server|date|connection|content-length|content-type|keep-alive|transfer-encoding|x-accel-.*)$/i;
-  const rest = Object.fromEntries(
-    Object.entries(response.headers).filter(([name]) => !hidden.test(name)),
-  );
-  return {
-    ...own,
-    reason: response.reason,
-    headers: { ...own.headers, ...rest, ...addedHeaders(context, response.status) },
-  };
+  const passed: Record<string, string> = {};
+  for (const [name, value] of Object.entries(response.headers)) {
+    const lower = name.toLowerCase();
+    variables.set(`upstream_http_${lower.replaceAll('-', '_')}`, value);
+    if (ownHeaders.test(name) || hidden.includes(lower)) continue;
+    passed[name] = lower === 'location' ? rewriteLocation(context, value, to) : value;
+  }
+  const type = response.headers['Content-Type'] ?? response.headers['content-type'];
+  const own = buildResponse(context, status, body, type ?? 'text/plain');
+  const length = request.method === 'HEAD' ? response.headers['Content-Length'] : undefined;
+  if (length !== undefined) passed['Content-Length'] = length;
+  return { ...own, reason, headers: { ...own.headers, ...passed } };
+}
+
+/** `proxy_redirect`. By default, it replaces the URL of `proxy_pass` by the location's prefix. */
+function rewriteLocation(context: NginxRequest, location: string, to: string): string {
+  const rules = findDirectives(context.scope, 'proxy_redirect').map(({ args }) => args);
+  const usual = target.exec(to)?.[3] === undefined ? [`${to}/`, '/'] : [to, context.prefix];
+  for (const rule of rules.length === 0 ? [['default']] : rules) {
+    const [from = '', replacement] = rule[0] === 'default' ? usual : rule;
+    if (replacement === undefined) break;
+    const found = from.startsWith('~')
+      ? compilePattern(from.replace(/^~\*?/, ''), from[1] === '*').exec(location)
+      : undefined;
+    found?.forEach((text, i) => context.variables.set(String(i), text ?? ''));
+    const start = expandNginxVariables(context, from);
+    const rest = found ? '' : location.startsWith(start) ? location.slice(start.length) : undefined;
+    if (rest !== undefined)
+      return absoluteLocation(context, expandNginxVariables(context, replacement) + rest);
+  }
+  return location;
 }

@@ -1,32 +1,43 @@
 /** Processes a request through the simulated phases of src/http/ngx_http_core_module.c. */
 import type { HttpResponse } from '../../host/net/http.ts';
-import { findDirectives, directiveArgs } from './configuration.ts';
+import { applyRealIp, checkAccess, checkBodySize, limitRate } from './access.ts';
+import { type ConfigScope, blocksOf, findDirectives, directiveArgs } from './configuration.ts';
 import { type MatchedLocation, locationFor, namedLocation } from './locate.ts';
 import { buildResponse, defaultStatusPage } from './pages.ts';
-import { setUri, type RewriteResult, runRewritePhase } from './rewrite.ts';
+import { proxyPass } from './proxy.ts';
+import { setUri, runRewritePhase } from './rewrite.ts';
 import { defaultType, serveStaticFile, fileOf } from './static-files.ts';
-import { logRequestError, expandNginxVariables, type NginxRequest } from './request.ts';
-
-/** The request must be proxied to another server. */
-export interface ProxyPass {
-  readonly type: 'pass';
-  readonly to: string;
-}
+import {
+  logRequestError,
+  expandNginxVariables,
+  type NginxRequest,
+  type RequestTask,
+} from './request.ts';
 
 /** Undefined means that the connection is closed without a response. */
-export type RequestResult = HttpResponse | ProxyPass | undefined;
+export type RequestResult = RequestTask<HttpResponse | undefined>;
 
-export function processRequest(context: NginxRequest): RequestResult {
+export function* processRequest(context: NginxRequest): RequestResult {
+  applyRealIp(context);
   const done = runRewritePhase(context, context.server.scope.directives);
-  return done?.do === 'return' ? handleReturn(context, done) : processLocations(context);
+  return yield* done?.do === 'return' ? handleReturn(context, done) : processLocation(context);
 }
 
-function processLocations(context: NginxRequest): RequestResult {
+/** Processes the location that matches the URI, or the given named one. */
+function* processLocation(context: NginxRequest, named?: MatchedLocation): RequestResult {
   for (let round = 0; round < 10; round++) {
-    const location = locationFor(context.server.scope, context.uri);
-    const done = enter(context, location);
-    if (done?.do === 'return') return handleReturn(context, done);
-    if (done === undefined) return runContentPhase(context);
+    const location =
+      (round === 0 ? named : undefined) ?? locationFor(context.server.scope, context.uri);
+    enter(context, location);
+    if (!context.isInternal && directiveArgs(context.scope, 'internal') !== undefined)
+      return yield* errorPage(context, defaultStatusPage(context, 404));
+    const tooLarge = context.redirects === 0 ? checkBodySize(context) : undefined;
+    if (tooLarge !== undefined) return yield* errorPage(context, tooLarge);
+    const done = runRewritePhase(context, location?.directive.block ?? []);
+    if (done?.do === 'return') return yield* handleReturn(context, done);
+    if (done?.do === 'again') continue;
+    const refusal = context.isSubrequest ? undefined : yield* admit(context);
+    return yield* refusal === undefined ? runContentPhase(context) : errorPage(context, refusal);
   }
   logRequestError(
     context,
@@ -35,60 +46,73 @@ function processLocations(context: NginxRequest): RequestResult {
   return defaultStatusPage(context, 500);
 }
 
-function enter(context: NginxRequest, location: MatchedLocation | undefined): RewriteResult {
-  if (location === undefined) {
-    context.scope = context.server.scope;
-    return undefined;
-  }
-  context.scope = location.scope;
+function enter(context: NginxRequest, location: MatchedLocation | undefined): void {
+  context.location = location?.scope ?? context.server.scope;
+  context.scope = context.location;
+  if (location === undefined) return;
   context.prefix = location.directive.args.at(-1) ?? '';
   location.captures.forEach((text, i) => context.variables.set(String(i + 1), text ?? ''));
-  return runRewritePhase(context, location.directive.block ?? []);
+  const { method } = context.request;
+  const [limit] = blocksOf(location.scope.directives, 'limit_except');
+  // Allowing GET also allows HEAD.
+  const isExcepted = (one: string) => one === method || (one === 'GET' && method === 'HEAD');
+  if (limit !== undefined && !limit.args.some(isExcepted))
+    context.scope = { directives: limit.block ?? [], outer: context.scope };
 }
 
-function handleReturn(
+/** Runs the phases between rewriting and content. Returns the response if one of them has one. */
+function* admit(context: NginxRequest): RequestResult {
+  applyRealIp(context);
+  return (
+    context.runtime.extension?.rewrite(context) ??
+    (context.redirects === 0 ? yield* limitRate(context) : undefined) ??
+    (yield* checkAccess(context, function* (uri) {
+      const inner: NginxRequest = {
+        ...context,
+        request: { ...context.request, method: 'GET' },
+        variables: new Map([...context.variables, ['request_method', context.request.method]]),
+        isSubrequest: true,
+      };
+      setUri(inner, `${uri}?`);
+      return { response: yield* processLocation(inner), context: inner };
+    }))
+  );
+}
+
+function* handleReturn(
   context: NginxRequest,
   { status, text }: { status: number; text?: string | undefined },
 ): RequestResult {
   if (status === 444) return undefined;
-  if (status >= 301 && status <= 308 && status !== 304) {
-    const to = text ?? '';
-    const Location = to.startsWith('/')
-      ? `http://${context.request.headers['host'] ?? ''}${to}`
-      : to;
-    return defaultStatusPage(context, status, { Location });
-  }
-  if (text !== undefined) return buildResponse(context, status, text, defaultType(context));
-  return status < 300
-    ? buildResponse(context, status, '', defaultType(context))
-    : errorPage(context, defaultStatusPage(context, status));
+  if ([301, 302, 303, 307, 308].includes(status))
+    return defaultStatusPage(context, status, { Location: text ?? '' });
+  if (text !== undefined || status < 300)
+    return buildResponse(context, status, text ?? '', defaultType(context));
+  return yield* errorPage(context, defaultStatusPage(context, status));
 }
 
-function runContentPhase(context: NginxRequest): RequestResult {
-  if (!isAllowed(context)) {
-    logRequestError(context, 'access forbidden by rule');
-    return errorPage(context, defaultStatusPage(context, 403));
-  }
+function* runContentPhase(context: NginxRequest): RequestResult {
   const tries = directiveArgs({ directives: context.scope.directives }, 'try_files');
-  if (tries !== undefined) {
-    const fallback = tryFiles(context, tries);
-    if (fallback !== undefined) return useFallback(context, fallback);
+  const fallback = tries && tryFiles(context, tries);
+  if (fallback !== undefined) return yield* useFallback(context, fallback);
+  const pass = locationArgs(context, 'proxy_pass')?.[0];
+  if (pass !== undefined) {
+    const { response, isFromUpstream } = yield* proxyPass(context, pass);
+    const intercepts = directiveArgs(context.scope, 'proxy_intercept_errors')?.[0] === 'on';
+    return isFromUpstream && !intercepts ? response : yield* errorPage(context, response);
   }
-  const own = (name: string) =>
-    context.scope.directives.find((directive) => directive.name === name);
-  const pass = own('proxy_pass')?.args[0] ?? outerPass(context);
-  if (pass !== undefined) return { type: 'pass', to: pass };
-  if (own('stub_status') !== undefined) return statusPage(context);
-  return errorPage(context, serveStaticFile(context));
+  if (locationArgs(context, 'stub_status') !== undefined) return statusPage(context);
+  return yield* errorPage(context, serveStaticFile(context));
 }
 
-/** Inside an `if` block, the enclosing location's `proxy_pass` applies. */
-const outerPass = (context: NginxRequest): string | undefined => {
-  const { outer } = context.scope;
-  return outer === context.server.scope
-    ? undefined
-    : outer?.directives.find(({ name }) => name === 'proxy_pass')?.args[0];
-};
+/** Returns the arguments of a directive that `if` blocks inherit, but nested locations do not. */
+function locationArgs(context: NginxRequest, name: string): readonly string[] | undefined {
+  for (let at: ConfigScope | undefined = context.scope; at !== undefined; at = at.outer) {
+    const found = at.directives.find((directive) => directive.name === name);
+    if (found !== undefined || at === context.location) return found?.args;
+  }
+  return undefined;
+}
 
 /** `try_files`: sets the URI to the first file that exists, or else returns the fallback. */
 function tryFiles(context: NginxRequest, words: readonly string[]): string | undefined {
@@ -109,54 +133,38 @@ function useFallback(context: NginxRequest, fallback: string): RequestResult {
 }
 
 /** Redirects internally to another URI or to a named location. */
-function internalRedirect(context: NginxRequest, target: string): RequestResult {
+function* internalRedirect(context: NginxRequest, target: string): RequestResult {
   context.redirects += 1;
   if (context.redirects > 10) return defaultStatusPage(context, 500);
   if (!target.startsWith('@')) {
     setUri(context, expandNginxVariables(context, target));
-    return processLocations(context);
+    return yield* processLocation(context);
   }
-  const done = enter(context, namedLocation(context.server.scope, target));
-  return done?.do === 'return' ? handleReturn(context, done) : runContentPhase(context);
+  context.isInternal = true;
+  const named = namedLocation(context.server.scope, target);
+  if (named !== undefined) return yield* processLocation(context, named);
+  logRequestError(context, `could not find named location "${target}"`);
+  return defaultStatusPage(context, 500);
 }
 
 /** Applies `error_page` to an error response. The status is kept unless the rule changes it. */
-export function errorPage(context: NginxRequest, response: HttpResponse): RequestResult {
+function* errorPage(context: NginxRequest, response: HttpResponse): RequestResult {
   const { status } = response;
   const rule = findDirectives(context.scope, 'error_page').find(({ args }) =>
     args.slice(0, -1).includes(String(status)),
   );
   const target = rule?.args.at(-1);
   if (status < 300 || target === undefined || context.redirects > 0) return response;
-  const other = internalRedirect(context, target);
   const changed = rule?.args.find((word) => word.startsWith('='));
-  if (other === undefined || other.type === 'pass' || changed === '=') return other;
+  if (/^(https?:|\$scheme)/.test(target)) {
+    const Location = expandNginxVariables(context, target);
+    return defaultStatusPage(context, Number(changed?.slice(1)) || 302, { Location });
+  }
+  const other = yield* internalRedirect(context, target);
+  if (other === undefined || changed === '=') return other;
   if (other.status !== 200) return response;
   const now = changed === undefined ? status : Number(changed.slice(1));
   return { ...other, status: now, reason: now === status ? response.reason : other.reason };
-}
-
-function isAllowed(context: NginxRequest): boolean {
-  const rules = [
-    ...findDirectives(context.scope, 'allow'),
-    ...findDirectives(context.scope, 'deny'),
-  ];
-  if (rules.length === 0) return true;
-  const { ip } = context.connection.remote;
-  for (let at: NginxRequest['scope'] | undefined = context.scope; at !== undefined; at = at.outer) {
-    const here = at.directives.filter(({ name }) => name === 'allow' || name === 'deny');
-    if (here.length === 0) continue;
-    return here.find(({ args: [who = ''] }) => who === 'all' || contains(who, ip))?.name !== 'deny';
-  }
-  return true;
-}
-
-function contains(range: string, ip: string): boolean {
-  const [base = '', bits = '32'] = range.split('/');
-  const number = (text: string) =>
-    text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  const size = 2 ** (32 - Number(bits));
-  return Math.floor(number(base) / size) === Math.floor(number(ip) / size);
 }
 
 function statusPage(context: NginxRequest): HttpResponse {

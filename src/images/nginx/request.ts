@@ -2,22 +2,61 @@
 import type { Connection, Process } from '../../host/index.ts';
 import type { HttpRequest, HttpResponse } from '../../host/net/http.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { linearRegExp } from '../../kernel/regexp/linear.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import { commonLogTime, slashTime } from '../log-times.ts';
 import {
   blocksOf,
   type NginxConfig,
   type ListenPort,
   type ConfigScope,
+  type UpstreamServer,
   type VirtualServer,
 } from './configuration.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
+import { compilePattern } from './values.ts';
+
+/** The modules that a build of nginx adds, such as the ingress controller's Lua code. */
+export interface NginxExtension {
+  /** More lines for the table of directives. */
+  readonly directives: string;
+  /** Runs after a location's rewrite directives. A response ends the request. */
+  rewrite(context: NginxRequest): HttpResponse | undefined;
+  /**
+   * Returns the servers to try, in order; without any, the response is 503. Returns undefined for
+   * an upstream that nginx balances itself.
+   */
+  balance(context: NginxRequest, upstream: string): readonly UpstreamServer[] | undefined;
+  /** Changes the headers of the final response. */
+  filterHeaders(context: NginxRequest, headers: Record<string, string>): void;
+}
+
+/** The state that all requests of a running nginx share, and the master's services. */
+export interface NginxRuntime {
+  readonly extension: NginxExtension | undefined;
+  /** The addresses of the host names that were resolved at startup. */
+  readonly addresses: ReadonlyMap<string, string>;
+  /** The state of weighted round robin. */
+  readonly credits: WeakMap<UpstreamServer, number>;
+  /** The state of `limit_req`, by zone and key. */
+  readonly buckets: Map<string, { readonly excess: number; readonly at: number }>;
+  resolve(name: string, done: (ip: string | undefined) => void): void;
+  /** Calls back after `ms`. Returns a function that cancels the timer. */
+  setTimer(ms: number, call: () => void): () => void;
+}
+
+/** A part of a request's processing. To wait, it yields a function that takes a callback. */
+export type RequestTask<T> = Generator<(resume: (value: unknown) => void) => void, T, unknown>;
+
+/** Waits until `start` calls its callback, and returns the callback's argument. */
+export function* waitFor<T>(start: (resume: (value: T) => void) => void): RequestTask<T> {
+  return (yield start) as T;
+}
 
 export interface NginxRequest {
   readonly process: Process;
-  /** The directives outside of all blocks. */
-  readonly main: NginxConfig['main'];
+  readonly runtime: NginxRuntime;
+  readonly configuration: NginxConfig;
   readonly request: HttpRequest;
   readonly connection: Connection;
   readonly port: ListenPort;
@@ -30,6 +69,13 @@ export interface NginxRequest {
   uri: string;
   args: string;
   scope: ConfigScope;
+  /** The matched location. `scope` differs from it inside `if` and `limit_except`. */
+  location: ConfigScope;
+  /** The peer's address, or the one that a trusted proxy has sent. */
+  clientIp: string;
+  readonly isSubrequest: boolean;
+  /** Whether nginx itself has changed the URI, which gives access to `internal` locations. */
+  isInternal: boolean;
   /** The prefix of the matched location. */
   prefix: string;
   /** The path of the requested file. */
@@ -41,12 +87,12 @@ export interface NginxRequest {
 
 /** Writes an error about a request to the error log. */
 export function logRequestError(context: NginxRequest, text: string): void {
-  const { process, request, connection, server, number, upstream } = context;
+  const { process, request, clientIp, server, number, upstream } = context;
   const to = upstream === '' ? '' : `upstream: "${upstream}", `;
   writeLog(
     process,
-    errorLogOf(context, context.scope),
-    `${slashTime(process.site.clock)} [error] 29#29: *${number} ${text}, client: ${connection.remote.ip}, ` +
+    errorLogOf(context.configuration, context.scope),
+    `${slashTime(process.site.clock)} [error] 29#29: *${number} ${text}, client: ${clientIp}, ` +
       `server: ${server.names[0] ?? ''}, request: "${request.method} ${request.path} HTTP/1.1", ` +
       `${to}host: "${request.headers['host'] ?? ''}"\n`,
   );
@@ -55,6 +101,15 @@ export function logRequestError(context: NginxRequest, text: string): void {
 /** Returns the requested host, without its port. */
 export const hostOf = ({ request, server }: NginxRequest): string =>
   (request.headers['host'] ?? server.names[0] ?? '').replace(/:\d+$/, '').toLowerCase();
+
+/** Returns the user and password of an `Authorization: Basic` header. */
+export function basicCredentials({
+  request,
+}: NginxRequest): { user: string; password: string } | undefined {
+  const encoded = /^basic +(\S+)/i.exec(request.headers['authorization'] ?? '')?.[1];
+  const [user = '', password] = (decodeBase64(encoded ?? '') ?? '').split(/:(.*)/s);
+  return user === '' || password === undefined ? undefined : { user, password };
+}
 
 const builtInVariables: Readonly<Record<string, (context: NginxRequest) => string>> = {
   host: hostOf,
@@ -76,12 +131,15 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
   server_name: ({ server }) => server.names[0] ?? '',
   server_port: ({ port }) => String(port.number),
   server_addr: ({ connection }) => connection.local.ip,
-  remote_addr: ({ connection }) => connection.remote.ip,
+  remote_addr: ({ clientIp }) => clientIp,
+  realip_remote_addr: ({ connection }) => connection.remote.ip,
+  // Not a variable of nginx: the part of the address that `ip_hash` uses.
+  remote_network: ({ clientIp }) => clientIp.replace(/\d+$/, ''),
   remote_port: ({ connection }) => String(connection.remote.port),
-  binary_remote_addr: ({ connection }) => connection.remote.ip,
-  remote_user: () => '',
-  proxy_add_x_forwarded_for: ({ request, connection }) =>
-    [request.headers['x-forwarded-for'], connection.remote.ip].filter(Boolean).join(', '),
+  binary_remote_addr: ({ clientIp }) => clientIp,
+  remote_user: (context) => basicCredentials(context)?.user ?? '',
+  proxy_add_x_forwarded_for: ({ request, clientIp }) =>
+    [request.headers['x-forwarded-for'], clientIp].filter(Boolean).join(', '),
   hostname: ({ process }) => process.env['HOSTNAME'] ?? '',
   nginx_version: ({ version }) => version,
   pid: () => '29',
@@ -115,7 +173,9 @@ export function variableValue(context: NginxRequest, name: string): string | und
   if (name.startsWith('http_') && builtInVariables[name] === undefined) {
     return context.request.headers[name.slice(5).replaceAll('_', '-')] ?? '';
   }
-  if (name.startsWith('arg_')) return argument(context.args, name.slice(4));
+  if (name.startsWith('arg_')) return valueIn(context.args.split('&'), name.slice(4));
+  if (name.startsWith('cookie_'))
+    return valueIn((context.request.headers['cookie'] ?? '').split(/; */), name.slice(7));
   return builtInVariables[name]?.(context) ?? mapped(context, name);
 }
 
@@ -127,22 +187,22 @@ function mapped(context: NginxRequest, name: string): string | undefined {
   const value = expandNginxVariables(context, map.args[0] ?? '');
   const row = map.block?.find(({ name: key }) =>
     key.startsWith('~')
-      ? linearRegExp(key.replace(/^~\*?/, ''), key[1] === '*' ? 'i' : '').test(value)
+      ? compilePattern(key.replace(/^~\*?/, ''), key[1] === '*').test(value)
       : key !== 'default' && key.toLowerCase() === value.toLowerCase(),
   );
   const found = row ?? map.block?.find(({ name: key }) => key === 'default');
   return expandNginxVariables(context, found?.args[0] ?? '');
 }
 
-function argument(args: string, name: string): string {
-  const pair = args.split('&').find((one) => one.startsWith(`${name}=`));
+function valueIn(pairs: readonly string[], name: string): string {
+  const pair = pairs.find((one) => one.startsWith(`${name}=`));
   return pair?.slice(name.length + 1) ?? '';
 }
 
 /** Replaces the variables in a text with their values. */
 export const expandNginxVariables = (context: NginxRequest, text: string): string =>
   text.replaceAll(
-    /\$(?:\{(\w+)\}|(\w+))/g,
+    /\$(?:\{(\w+)\}|(\d|\w+))/g,
     (_, braced?: string, bare?: string) => variableValue(context, braced ?? bare ?? '') ?? '',
   );
 

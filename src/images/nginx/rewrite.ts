@@ -1,48 +1,55 @@
 /** Runs `return`, `rewrite`, `set` and `if` in the order in which they are written. */
-import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import type { Directive } from './syntax.ts';
 import { expandNginxVariables, variableValue, type NginxRequest } from './request.ts';
+import { compilePattern } from './values.ts';
 
 export type RewriteResult =
   | { readonly do: 'return'; readonly status: number; readonly text?: string | undefined }
   /** The location must be searched again. */
   | { readonly do: 'again' }
+  | { readonly do: 'break' }
   | undefined;
 
 export function runRewritePhase(
   context: NginxRequest,
   directives: readonly Directive[],
 ): RewriteResult {
+  let result: RewriteResult;
   for (const { name, args, block = [] } of directives) {
     if (name === 'set')
       context.variables.set((args[0] ?? '').slice(1), expandNginxVariables(context, args[1] ?? ''));
-    else if (name === 'break') return undefined;
+    else if (name === 'break') return { do: 'break' };
     else if (name === 'return') return parseReturn(context, args);
     else if (name === 'if' && evaluateCondition(context, args)) {
-      const inner = runRewritePhase(context, block);
-      if (inner !== undefined) return inner;
       // The block's other directives apply from here on.
       context.scope = { directives: block, outer: context.scope };
+      const inner = runRewritePhase(context, block);
+      if (inner !== undefined) return inner;
     } else if (name === 'rewrite') {
-      const [pattern = '', to = '', flag = ''] = args;
-      const found = perlPattern(pattern).exec(context.uri);
-      if (found === null) continue;
-      found.forEach((text, i) => context.variables.set(String(i), text ?? ''));
-      const next = expandNginxVariables(context, to);
-      if (flag === 'permanent') return { do: 'return', status: 301, text: next };
-      if (flag === 'redirect' || /^https?:/.test(next))
-        return { do: 'return', status: 302, text: next };
-      setUri(context, next);
-      if (flag === 'break') return undefined;
-      if (flag === 'last') return { do: 'again' };
+      const outcome = rewrite(context, args);
+      if (outcome === undefined) continue;
+      // Without a flag, the following directives still run.
+      if (outcome.do !== 'again' || args[2] === 'last') return outcome;
+      result = outcome;
     }
   }
-  return undefined;
+  return result;
 }
 
-/** Compiles a pattern. A leading `(?i)` makes it case-insensitive. */
-const perlPattern = (text: string): RegExp =>
-  text.startsWith('(?i)') ? linearRegExp(text.slice(4), 'i') : linearRegExp(text);
+function rewrite(
+  context: NginxRequest,
+  [pattern = '', to = '', flag]: readonly string[],
+): RewriteResult {
+  const found = compilePattern(pattern).exec(context.uri);
+  if (found === null) return undefined;
+  found.forEach((text, i) => context.variables.set(String(i), text ?? ''));
+  setUri(context, expandNginxVariables(context, to));
+  const { uri, args } = context;
+  if (flag !== 'permanent' && flag !== 'redirect' && !/^https?:/.test(uri))
+    return { do: flag === 'break' ? 'break' : 'again' };
+  const text = args === '' ? uri : `${uri}?${args}`;
+  return { do: 'return', status: flag === 'permanent' ? 301 : 302, text };
+}
 
 function parseReturn(context: NginxRequest, args: readonly string[]): RewriteResult {
   const [first = '', second] = args;
@@ -55,10 +62,10 @@ function parseReturn(context: NginxRequest, args: readonly string[]): RewriteRes
 export function setUri(context: NginxRequest, target: string): void {
   const [uri = '', args] = target.split(/\?(.*)/s);
   context.uri = uri;
-  if (args !== undefined)
-    context.args = args.endsWith('?')
-      ? args.slice(0, -1)
-      : [args, context.args].filter(Boolean).join('&');
+  context.isInternal = true;
+  // A final question mark drops the existing arguments.
+  if (target.endsWith('?')) context.args = args?.slice(0, -1) ?? '';
+  else if (args !== undefined) context.args = [args, context.args].filter(Boolean).join('&');
 }
 
 /** `($a = b)`, `($a ~ pattern)`, `(-f $file)`, `($a)`. */
@@ -80,7 +87,7 @@ function evaluateCondition(context: NginxRequest, words: readonly string[]): boo
   if (sign === undefined) return value !== '' && value !== '0';
   if (sign === '=' || sign === '!=')
     return (value === expandNginxVariables(context, right)) === (sign === '=');
-  const found = linearRegExp(right, sign.endsWith('*') ? 'i' : '').exec(value);
+  const found = compilePattern(right, sign.endsWith('*')).exec(value);
   found?.forEach((text, i) => context.variables.set(String(i), text ?? ''));
   return (found !== null) !== sign.startsWith('!');
 }

@@ -4,69 +4,102 @@ import {
   type HttpRequest,
   type HttpResponse,
   httpRequest,
+  httpResponse,
   isHttpRequest,
 } from '../../host/net/http.ts';
 import type { ApiRequest, ClientMessage } from '../../k8s/client/wire.ts';
-import type { NginxConfig, ListenPort } from './configuration.ts';
+import { decodeCertificate } from '../../lib/x509/certificate.ts';
+import { type VerifyOptions, handshakeProblem } from '../../lib/x509/verify.ts';
+import { type NginxConfig, type ListenPort, directiveArgs } from './configuration.ts';
+import { filterResponse } from './filters.ts';
 import { serverFor } from './locate.ts';
 import { logAccess } from './logging.ts';
 import { httpToHttpsError, defaultStatusPage } from './pages.ts';
-import { proxyPass, type ProxyRuntime } from './proxy.ts';
-import { errorPage, processRequest } from './request-phases.ts';
-import type { NginxRequest } from './request.ts';
+import { processRequest } from './request-phases.ts';
+import type { NginxRequest, NginxRuntime } from './request.ts';
+import { absolutePath } from './syntax.ts';
+
+const anyAddress = '0.0.0.0';
 
 export class NginxListener {
   hasWorkers = true;
   private configuration: NginxConfig;
   private readonly process: Process;
   private readonly version: string;
-  private readonly peers: ProxyRuntime;
-  private readonly listeners = new Map<number, Listener>();
+  private readonly runtime: NginxRuntime;
+  /** The sockets, by address and port. */
+  private readonly listeners = new Map<string, Listener>();
   private connections = 0;
 
-  constructor(process: Process, version: string, configuration: NginxConfig, peers: ProxyRuntime) {
+  constructor(
+    process: Process,
+    version: string,
+    configuration: NginxConfig,
+    runtime: NginxRuntime,
+  ) {
     this.process = process;
     this.version = version;
     this.configuration = configuration;
-    this.peers = peers;
+    this.runtime = runtime;
   }
 
   /**
-   * Applies a configuration: opens new ports and closes unused ones. Returns a port that is in use,
-   * if any.
+   * Opens a configuration's new sockets, then closes the unused ones. If a socket cannot be opened,
+   * it returns the error message, and the old configuration stays in effect.
    */
-  applyConfiguration(configuration: NginxConfig): number | undefined {
+  applyConfiguration(configuration: NginxConfig): string | undefined {
+    const wanted = socketsOf(configuration);
+    for (const [address, { ip, number }] of wanted) {
+      if (this.listeners.has(address)) continue;
+      const isLocal = ip === anyAddress || this.process.net.isLocal(ip);
+      const listener = isLocal ? this.listen(ip, number) : undefined;
+      if (listener === undefined) {
+        this.closeAllExcept(socketsOf(this.configuration));
+        const error = isLocal
+          ? '98: Address already in use'
+          : '99: Cannot assign requested address';
+        return `bind() to ${address} failed (${error})`;
+      }
+      this.listeners.set(address, listener);
+    }
     this.configuration = configuration;
-    const wanted = new Set(configuration.ports.map(({ number }) => number));
-    for (const [port, listener] of this.listeners) {
-      if (wanted.has(port)) continue;
-      listener.close();
-      this.listeners.delete(port);
-    }
-    for (const port of wanted) {
-      if (this.listeners.has(port)) continue;
-      const listener = this.listen(port);
-      if (listener === undefined) return port;
-      this.listeners.set(port, listener);
-    }
+    this.closeAllExcept(wanted);
     return undefined;
   }
 
-  private listen(number: number): Listener | undefined {
-    return this.process.net.listen(this.process, number, () => {
-      const connection = (this.connections += 1);
-      return { received: (payload, from) => this.received(payload, from, number, connection) };
-    });
+  private closeAllExcept(kept: ReadonlyMap<string, unknown>): void {
+    for (const [address, listener] of this.listeners) {
+      if (kept.has(address)) continue;
+      listener.close();
+      this.listeners.delete(address);
+    }
   }
 
-  private received(payload: unknown, connection: Connection, at: number, number: number): void {
-    const port = this.configuration.ports.find((one) => one.number === at);
+  private listen(ip: string, port: number): Listener | undefined {
+    const accept = () => {
+      const number = (this.connections += 1);
+      return {
+        received: (payload: unknown, from: Connection) => this.received(payload, from, number),
+      };
+    };
+    return this.process.net.listen(this.process, port, accept, { ip });
+  }
+
+  private received(payload: unknown, connection: Connection, number: number): void {
+    const ports = this.configuration.ports.filter((one) => one.number === connection.local.port);
+    const port =
+      ports.find(({ ip }) => ip === connection.local.ip) ??
+      ports.find(({ ip }) => ip === anyAddress);
     if (port === undefined || !this.hasWorkers) return;
     const tls = fromTlsRequest(payload);
     const request = tls?.request ?? (isHttpRequest(payload) ? payload : undefined);
     if (request === undefined) return;
+    const problem = port.isTls && tls?.trust ? this.verifyCertificate(port, tls.trust) : undefined;
+    if (tls !== undefined && problem !== undefined)
+      return connection.send(toTlsResponse(tls.id, httpResponse(0, problem)), 'TLS alert');
     const context = this.createRequest(request, connection, port, number);
-    const send = (response: HttpResponse) => {
+    const send = (unfiltered: HttpResponse) => {
+      const response = filterResponse(context, unfiltered);
       logAccess(context, response);
       connection.send(
         tls === undefined || !port.isTls ? response : toTlsResponse(tls.id, response),
@@ -77,20 +110,29 @@ export class NginxListener {
     if (port.isTls && tls === undefined)
       return send(defaultStatusPage(context, 400, {}, httpToHttpsError));
     if (!port.isTls && tls !== undefined) return send(defaultStatusPage(context, 400));
-    this.handleRequest(context, send);
+    const task = processRequest(context);
+    const resume = (value?: unknown): void => {
+      const step = task.next(value);
+      if (step.done !== true) step.value(resume);
+      else if (step.value === undefined) connection.close();
+      else send(step.value);
+    };
+    resume();
   }
 
-  private handleRequest(context: NginxRequest, send: (response: HttpResponse) => void): void {
-    const reply = processRequest(context);
-    if (reply === undefined) return context.connection.close();
-    if (reply.type === 'http-response') return send(reply);
-    proxyPass(context, reply.to, this.configuration, this.peers, (response) => {
-      const page =
-        response.headers['Server'] === undefined || response.status < 500
-          ? response
-          : errorPage(context, response);
-      if (page?.type === 'http-response') send(page);
-    });
+  /** Returns the error of a client that verifies the certificate for the host that it asked for. */
+  private verifyCertificate(port: ListenPort, trust: VerifyOptions): string | undefined {
+    const { files, site } = this.process;
+    const path = [serverFor(port, trust.host), ...port.servers]
+      .map(({ scope }) => directiveArgs(scope, 'ssl_certificate')?.[0])
+      .find((one) => one !== undefined);
+    const certificate = decodeCertificate(files.read(absolutePath(path ?? '')) ?? '');
+    if (certificate === undefined) return undefined;
+    // OpenSSL uses the common name if there are no alternative names.
+    const names = (certificate.names ?? [certificate.commonName]).map((name) =>
+      matchesHost(name, trust.host) ? trust.host : name,
+    );
+    return handshakeProblem({ ...certificate, names }, trust, site);
   }
 
   private createRequest(
@@ -99,12 +141,13 @@ export class NginxListener {
     port: ListenPort,
     number: number,
   ): NginxRequest {
-    const { process, version } = this;
+    const { process, version, runtime, configuration } = this;
     const server = serverFor(port, request.headers['host'] ?? '');
     const [path = '/', args = ''] = request.path.split(/\?(.*)/s);
     return {
       process,
-      main: this.configuration.main,
+      runtime,
+      configuration,
       request,
       connection,
       port,
@@ -112,9 +155,13 @@ export class NginxListener {
       version,
       number,
       startedAt: process.site.now,
+      clientIp: connection.remote.ip,
+      isSubrequest: false,
+      isInternal: false,
       uri: unescaped(path),
       args,
       scope: server.scope,
+      location: server.scope,
       prefix: '',
       file: '',
       upstream: '',
@@ -122,6 +169,21 @@ export class NginxListener {
       variables: new Map(),
     };
   }
+}
+
+/** Whether a certificate's name, which may start with `*.`, covers a host. */
+export const matchesHost = (name: string, host: string): boolean =>
+  name === host || name === host.replace(/^[^.]+/, '*');
+
+/** Returns the sockets to open. One on all addresses also serves its port's specific addresses. */
+function socketsOf({ ports }: NginxConfig): Map<string, ListenPort> {
+  const hasWildcard = (port: number) =>
+    ports.some(({ ip, number }) => ip === anyAddress && number === port);
+  return new Map(
+    ports
+      .filter(({ ip, number }) => ip === anyAddress || !hasWildcard(number))
+      .map((port) => [`${port.ip}:${port.number}`, port]),
+  );
 }
 
 function unescaped(path: string): string {
@@ -133,13 +195,15 @@ function unescaped(path: string): string {
 }
 
 /** Converts an HTTPS request, which is simulated with the API client's messages. */
-function fromTlsRequest(payload: unknown): { id: number; request: HttpRequest } | undefined {
+function fromTlsRequest(
+  payload: unknown,
+): { id: number; request: HttpRequest; trust: VerifyOptions | undefined } | undefined {
   const message = payload as ClientMessage;
   if (message.type !== 'request') return undefined;
-  const { method, path, query = {}, headers = {}, body } = message.request;
+  const { method, path, query = {}, headers = {}, body, trust } = message.request;
   const search = queryText(query);
   const text = typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body);
-  return { id: message.id, request: httpRequest(method, path + search, headers, text) };
+  return { id: message.id, request: httpRequest(method, path + search, headers, text), trust };
 }
 
 function queryText(query: NonNullable<ApiRequest['query']>): string {

@@ -24,7 +24,7 @@ function typeOf(context: NginxRequest, path: string): string {
 
 /** Maps a URI to a file path. */
 export function fileOf(context: NginxRequest, uri = context.uri): string {
-  const alias = context.scope.directives.find(({ name }) => name === 'alias')?.args[0];
+  const alias = context.location.directives.find(({ name }) => name === 'alias')?.args[0];
   if (alias !== undefined)
     return expandNginxVariables(context, alias) + uri.slice(context.prefix.length);
   const root = expandNginxVariables(context, directiveArgs(context.scope, 'root')?.[0] ?? 'html');
@@ -39,12 +39,12 @@ export function serveStaticFile(context: NginxRequest): HttpResponse {
   context.file = path;
   const entry = process.files.stat(path);
   if (entry?.type === 'directory') {
-    const host = request.headers['host'] ?? '';
-    const Location = `http://${host}${uri}/${context.args === '' ? '' : `?${context.args}`}`;
+    const Location = `${uri}/${context.args === '' ? '' : `?${context.args}`}`;
     return defaultStatusPage(context, 301, { Location });
   }
   if (entry === undefined) {
-    logRequestError(context, `open() "${path}" failed (2: No such file or directory)`);
+    if (directiveArgs(context.scope, 'log_not_found')?.[0] !== 'off')
+      logRequestError(context, `open() "${path}" failed (2: No such file or directory)`);
     return defaultStatusPage(context, 404);
   }
   return page(context, path);

@@ -25,7 +25,9 @@ export class NginxConfigError {
 }
 
 const prefix = '/etc/nginx';
-const absolute = (path: string): string => (path.startsWith('/') ? path : `${prefix}/${path}`);
+/** Resolves a path in the configuration. */
+export const absolutePath = (path: string): string =>
+  path.startsWith('/') ? path : `${prefix}/${path}`;
 
 type ParseResult = readonly Directive[] | NginxConfigError;
 
@@ -96,7 +98,7 @@ class ConfigParser {
   }
 
   private include(name: string, location: string): readonly Directive[] | NginxConfigError {
-    const path = absolute(name);
+    const path = absolutePath(name);
     const found: Directive[] = [];
     for (const one of /[*?[]/.test(path) ? this.matching(path) : [path]) {
       const directives = readConfiguration(this.files, one, location);
