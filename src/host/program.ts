@@ -1,6 +1,7 @@
 import type { CoroutineRequest, Coroutine } from '../kernel/index.ts';
 import type { Source } from './inbox.ts';
 import type { Process } from './process.ts';
+import type { OptionSpec } from '../lib/getopt.ts';
 
 export type Signal =
   'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGQUIT' | 'SIGPIPE' | 'SIGUSR1';
@@ -22,6 +23,13 @@ export const parseSignal = (word = ''): Signal | undefined =>
     (name) => name === word || name === `SIG${word}` || String(signalNumbers[name]) === word,
   );
 
+/** Whether Linux has this signal, given by name or number, and the simulation does not. */
+export const isUnsimulatedSignal = (word: string): boolean =>
+  parseSignal(word) === undefined &&
+  /^(SIG)?(ILL|TRAP|ABRT|BUS|FPE|SEGV|USR2|ALRM|STKFLT|CHLD|CONT|STOP|TSTP|TTIN|TTOU|URG|XCPU|XFSZ|VTALRM|PROF|WINCH|IO|PWR|SYS|[1-9]|[1-5]\d|6[0-4])$/.test(
+    word,
+  );
+
 /**
  * The code that a process runs. A program with `main` runs a coroutine and exits with its return
  * value. A program with `start` is a daemon, driven by events until it exits or is killed.
@@ -36,6 +44,8 @@ export interface Program {
    * script's next command would run before they have reacted.
    */
   readonly startMs?: number;
+  /** The options that a console command accepts. It refuses all others (see options.ts). */
+  readonly options?: OptionSpec;
   readonly main?: (process: Process) => Coroutine<number>;
   readonly start?: (process: Process) => Daemon;
   /**

@@ -4,6 +4,8 @@ import { type Program, sleep } from './program.ts';
 import { notBooted } from './systemctl.ts';
 import { type ShutdownMode, systemdOf } from './systemd-manager.ts';
 import { statusTime } from './systemd-text.ts';
+import { programWithOptions } from './options.ts';
+import { forceShutdown } from './sysrq.ts';
 
 function shutDown(process: Process, mode: ShutdownMode): number {
   const systemd = systemdOf(process.machine);
@@ -15,33 +17,36 @@ function shutDown(process: Process, mode: ShutdownMode): number {
   return 0;
 }
 
-const immediateShutdown = (name: string, mode: ShutdownMode): Program => ({
-  name,
-  *main(process) {
-    return shutDown(process, mode);
-  },
-});
+const immediateShutdown = (name: string, mode: ShutdownMode): Program =>
+  programWithOptions(
+    name,
+    { simulated: 'f,force p,poweroff reboot', noEffect: 'no-wall' },
+    function* (process, { has }) {
+      const wanted = has('p') ? 'off' : has('reboot') ? 'reboot' : mode;
+      return has('f') ? forceShutdown(process, wanted) : shutDown(process, wanted);
+    },
+  );
 
 const logindName = 'systemd-logind';
 
 /** `shutdown -c` and `shutdown [-r|-h|-P] [now|+MINUTES]`. The default is in one minute. */
-const shutdown: Program = {
-  name: 'shutdown',
-  *main(process) {
-    const argv = process.args.slice(1);
-    if (argv.includes('-c')) {
+const shutdown = programWithOptions(
+  'shutdown',
+  { simulated: 'c r,reboot', noEffect: 'h H,halt no-wall P,poweroff' },
+  function* (process, { operands, has }) {
+    if (has('c')) {
       for (const other of process.machine.processes.values()) {
         if (other.program.name === logindName) other.kill('SIGKILL');
       }
       return 0;
     }
-    const time = argv.find((word) => !word.startsWith('-')) ?? '+1';
+    const time = operands[0] ?? '+1';
     const minutes = time === 'now' ? 0 : Number(time.replace(/^\+/, ''));
     if (!Number.isInteger(minutes) || minutes < 0) {
       process.printError(`Failed to parse time specification: ${time}\n`);
       return 1;
     }
-    const mode = argv.some((word) => /^-\w*r|^--reboot$/.test(word)) ? 'reboot' : 'off';
+    const mode = has('r') ? 'reboot' : 'off';
     if (minutes === 0) return shutDown(process, mode);
     const what = mode === 'off' ? 'Shutdown' : 'Reboot';
     const at = statusTime(process.site.clock + minutes * 60_000);
@@ -52,7 +57,7 @@ const shutdown: Program = {
     });
     return 0;
   },
-};
+);
 
 /** Returns a program that waits and then shuts down. */
 const delayedShutdown = (minutes: number, mode: ShutdownMode): Program => ({

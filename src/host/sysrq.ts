@@ -4,6 +4,7 @@
  * to 10 s.
  */
 import type { Machine } from './machine.ts';
+import type { Process } from './process.ts';
 
 const trigger = '/proc/sysrq-trigger';
 const panicMs = 10_000;
@@ -25,4 +26,14 @@ export function installSysrq(machine: Machine): void {
     // Act in a new event, because the writer is still running.
     machine.site.after(0, address, { letter: letter.slice(0, 1) });
   });
+}
+
+/** Powers off or reboots without stopping any service, as `reboot -f` does. Returns the exit code. */
+export function forceShutdown(process: Process, mode: 'off' | 'reboot'): number {
+  if (process.identity.uid !== 0) {
+    process.printError('Must be root.\n');
+    return 1;
+  }
+  process.machine.files.write(trigger, mode === 'off' ? 'o' : 'b');
+  return 0;
 }

@@ -9,6 +9,7 @@ import { isIp } from '../host/net/address.ts';
 import { type DnsAnswer, type DnsRecord, type RecordType, reverseName } from '../host/net/dns.ts';
 import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { programWithOptions, refuseNotSimulated } from '../host/options.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';
 
@@ -18,8 +19,8 @@ function* search(
   names: readonly string[],
   server: string,
   type: RecordType,
+  timeoutMs = resolverConfig(process).timeoutMs,
 ): Coroutine<DnsAnswer | undefined> {
-  const { timeoutMs } = resolverConfig(process);
   let last: DnsAnswer | undefined;
   for (const name of names) {
     const answer = yield* queryServer(process, server, name, type, timeoutMs);
@@ -51,12 +52,16 @@ export const bindNslookup: Program = {
   *main(process) {
     const words = process.args.slice(1);
     const option = words.find((word) => /^-(type|q|query|querytype)=/.test(word));
+    const other = words.find((word) => word.startsWith('-') && word !== option);
+    if (other !== undefined) return refuseNotSimulated(process, other);
     const [host, given] = words.filter((word) => !word.startsWith('-'));
     const config = resolverConfig(process);
     const server = given ?? config.servers[0] ?? '127.0.0.1';
     const serverIp = isIp(server) ? server : ((yield* resolve(process, server)) ?? server);
     if (host === undefined) {
-      process.printError('kubarium: nslookup wants a name\n');
+      process.printError(
+        'nslookup: the interactive mode is not simulated in Kubarium. Use nslookup NAME.\n',
+      );
       return 1;
     }
     const asked = option?.replace(/^.*=/, '').toUpperCase() as RecordType | undefined;
@@ -84,47 +89,73 @@ export const bindNslookup: Program = {
   },
 };
 
-export const dig: Program = {
-  name: 'dig',
-  *main(process) {
-    const words = process.args.slice(1);
+/** The query options of dig that are simulated, or that name its behaviour here. */
+const queryOptions =
+  /^\+(short|(no)?search|noall|answer|recurse|no(tcp|edns|cookie|dnssec)|(time(out)?|tries|retry)=\d+)$/;
+
+export const dig = programWithOptions(
+  'dig',
+  { simulated: 'q= t= x=', noEffect: '4 p=53', unknown: (written) => `Invalid option: ${written}` },
+  function* (process, { operands: words, value }) {
+    const other = words.find((word) => word.startsWith('+') && !queryOptions.test(word));
+    if (other !== undefined) return refuseNotSimulated(process, other);
+    const setting = (name: string) =>
+      words.find((word) => word.startsWith(`+${name}`))?.split('=')[1];
     const config = resolverConfig(process);
     const at = words.find((word) => word.startsWith('@'))?.slice(1);
     const server = at ?? config.servers[0] ?? '127.0.0.1';
     const serverIp = isIp(server) ? server : ((yield* resolve(process, server)) ?? server);
-    const reversed = words.indexOf('-x');
-    const plain = words.filter(
-      (word, i) => !/^[-+@]/.test(word) && (reversed < 0 || i !== reversed + 1),
-    );
-    const isType = (word: string) => /^(A|AAAA|SRV|PTR|CNAME|NS|TXT|ANY)$/i.test(word);
-    const type = (reversed >= 0 ? 'PTR' : (plain.find(isType) ?? 'A').toUpperCase()) as RecordType;
-    const asked = plain.find((word) => !isType(word)) ?? '.';
-    const name = reversed >= 0 ? reverseName(words[reversed + 1] ?? '') : asked;
+    const reversed = value('x');
+    const plain = words.filter((word) => !/^[+@]/.test(word));
+    const isType = (word: string) => /^(A|AAAA|SRV|PTR|CNAME|NS|TXT|SOA|MX|ANY)$/i.test(word);
+    const type = (
+      reversed !== undefined ? 'PTR' : (value('t') ?? plain.find(isType) ?? 'A').toUpperCase()
+    ) as RecordType;
+    const asked = value('q') ?? plain.find((word) => !isType(word)) ?? '.';
+    const name = reversed === undefined ? asked : reverseName(reversed);
     const names = words.includes('+search')
       ? searchCandidates(name, config)
       : [name.replace(/\.$/, '')];
     const before = process.site.now;
-    const answer = yield* search(process, names, serverIp, type);
+    const timeoutMs = Number(setting('time')) * 1000 || undefined;
+    let answer: DnsAnswer | undefined;
+    for (
+      let left = Number(setting('tries')) || Number(setting('retry')) + 1 || 1;
+      answer === undefined && left > 0;
+      left--
+    )
+      answer = yield* search(process, names, serverIp, type, timeoutMs);
     const isShort = words.includes('+short');
     if (answer === undefined) {
-      process.print(isShort ? timedOut : `\n; <<>> DiG 9.16 <<>> ${words.join(' ')}\n${timedOut}`);
+      process.print(
+        isShort
+          ? timedOut
+          : `\n; <<>> DiG 9.16 <<>> ${process.args.slice(1).join(' ')}\n${timedOut}`,
+      );
       return 9;
     }
     if (isShort) process.print(answer.records.map((one) => `${dataOf(one)}\n`).join(''));
     else if (words.includes('+noall'))
       process.print(words.includes('+answer') ? recordLines(answer) : '');
     else
-      process.print(longAnswer(words.join(' '), answer, type, serverIp, process.site.now - before));
+      process.print(
+        longAnswer(
+          process.args.slice(1).join(' '),
+          answer,
+          type,
+          serverIp,
+          process.site.now - before,
+        ),
+      );
     return 0;
   },
-};
+);
 
-export const bindHost: Program = {
-  name: 'host',
-  *main(process) {
-    const words = process.args.slice(1);
-    const asked = words.find((_, at) => words[at - 1] === '-t');
-    const [name, given] = words.filter((word) => !word.startsWith('-') && word !== asked);
+export const bindHost = programWithOptions(
+  'host',
+  { simulated: 't= W=', noEffect: '4' },
+  function* (process, { operands: [name, given], value }) {
+    const asked = value('t');
     if (name === undefined) {
       process.printError('Usage: host [-t type] hostname [server]\n');
       return 1;
@@ -134,7 +165,13 @@ export const bindHost: Program = {
     const serverIp = isIp(server) ? server : ((yield* resolve(process, server)) ?? server);
     const names = isIp(name) ? [reverseName(name)] : searchCandidates(name, config);
     const type = (isIp(name) ? 'PTR' : (asked?.toUpperCase() ?? 'A')) as RecordType;
-    const answer = yield* search(process, names, serverIp, type);
+    const answer = yield* search(
+      process,
+      names,
+      serverIp,
+      type,
+      Number(value('W')) * 1000 || undefined,
+    );
     if (answer === undefined) {
       process.print(timedOut);
       return 1;
@@ -155,7 +192,7 @@ export const bindHost: Program = {
       process.print(`${one.name} ${verbs[one.type] ?? `has ${one.type} record`} ${dataOf(one)}\n`);
     return 0;
   },
-};
+);
 
 /** Returns a record's data. Names are fully qualified, with a trailing dot. */
 const dataOf = ({ type, data }: DnsRecord): string =>

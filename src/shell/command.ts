@@ -21,42 +21,38 @@ import {
   parseSize,
 } from './numbers.ts';
 import { errnoMessage } from './streams.ts';
+import { programWithOptions } from '../host/options.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
 
-/** The parsed options and operands of a command. */
-export interface ParsedArgs {
-  readonly operands: readonly string[];
-  /** The options that were passed: letters, and long names that have no letter. */
-  readonly given: readonly string[];
-  has(option: string): boolean;
-  /** Returns the value of an option. If the option is repeated, the last value wins. */
-  value(option: string): string | undefined;
-}
+export type { ParsedArgs };
 
 /** The options that a command accepts. */
-export interface OptionSpec {
-  /** Letters that take a value: `n` for `-n 5` and `-n5`. */
-  readonly valued?: string;
-  /** Letters that take no value. If this is set, unknown options are rejected. */
-  readonly flags?: string;
-  /** Letters that the real command has, and that are rejected here as not simulated. */
-  readonly unsupported?: string;
-  /** The exit code for an invalid option. Defaults to 1. */
-  readonly usageStatus?: number;
-  /** Long option → letter. */
-  readonly long?: Readonly<Record<string, string>>;
+export interface CommandOptions extends OptionSpec {
   /** Letters whose value must be an integer (`counts`) or a time in seconds (`seconds`). */
   readonly counts?: string;
   readonly seconds?: string;
-  /** The letter that a bare number sets: with `n`, `-5` means `-n 5`. */
-  readonly number?: string;
-  /** Whether option parsing stops at the first operand, as in `xargs kubectl run --rm …`. */
+}
+
+/** The options that `parseArgs` must know to tell values from operands. */
+interface ValuedLetters {
+  /** Letters that take a value: `n` for `-n 5` and `-n5`. */
+  readonly valued?: string;
+  /** Long option → letter. */
+  readonly long?: Readonly<Record<string, string>>;
   readonly stopsAtOperand?: boolean;
 }
 
-/** Parses options as getopt does; stops at `--`. */
+/** The earlier form of `CommandOptions`, which does not have to list all options. */
+interface LetterOptions extends ValuedLetters, Pick<CommandOptions, 'counts' | 'seconds'> {
+  readonly flags?: string;
+  readonly unsupported?: string;
+  readonly usageStatus?: number;
+}
+
+/** Splits arguments into options and operands. The caller must check the options in `given`. */
 export function parseArgs(
   args: readonly string[],
-  { valued = '', long = {}, number, stopsAtOperand: isPrefix = false }: OptionSpec,
+  { valued = '', long = {}, stopsAtOperand: isPrefix = false }: ValuedLetters,
 ): ParsedArgs {
   const values = new Map<string, string>();
   const operands: string[] = [];
@@ -73,8 +69,6 @@ export function parseArgs(
         letter,
         letter.length === 1 && valued.includes(letter) ? (value ?? args[++i] ?? '') : (value ?? ''),
       );
-    } else if (number !== undefined && /^-\d+$/.test(arg)) {
-      values.set(number, arg.slice(1));
     } else if (/^-[^-]/.test(arg)) {
       for (let j = 1; j < arg.length; j++) {
         const letter = arg[j] as string;
@@ -91,43 +85,35 @@ export function parseArgs(
     given: [...values.keys()],
     has: (option) => values.has(option),
     value: (option) => values.get(option),
+    values: (option) => (values.has(option) ? [values.get(option) ?? ''] : []),
   };
 }
 
 /** Defines a command from its name, its options and its main function. */
 export function command(
   name: string,
-  options: OptionSpec,
+  options: CommandOptions | LetterOptions,
   run: (process: Process, words: ParsedArgs) => Coroutine<number>,
 ): Program {
-  return {
-    name,
-    *main(process) {
-      try {
-        const words = parseArgs(process.args, options);
-        if (options.flags !== undefined && words.has('help')) {
-          process.print(usageOf(name, options));
-          return 0;
-        }
-        checkOptions(process, words, options);
-        checkNumbers(process, words, options);
-        return yield* run(process, words);
-      } catch (problem) {
-        // An invalid regular expression is a user error, not a bug in the simulation.
-        if (problem instanceof SyntaxError)
-          return failWith(process, 'Invalid regular expression', 2);
-        return reportError(process, problem);
-      }
-    },
-  };
+  function* main(process: Process, words: ParsedArgs): Coroutine<number> {
+    try {
+      if (!('simulated' in options)) checkLetters(process, words, options);
+      checkNumbers(process, words, options);
+      return yield* run(process, words);
+    } catch (problem) {
+      // An invalid regular expression is a user error, not a bug in the simulation.
+      if (problem instanceof SyntaxError) return failWith(process, 'Invalid regular expression', 2);
+      return reportError(process, problem);
+    }
+  }
+  return 'simulated' in options
+    ? programWithOptions(name, options, main)
+    : { name, main: (process) => main(process, parseArgs(process.args, options)) };
 }
 
-/** Returns the `--help` text, which lists the simulated options. */
-function usageOf(name: string, { flags = '', valued = '', long = {} }: OptionSpec): string {
-  const letters = (flags + valued).replaceAll(/\W/g, '');
-  const names = Object.keys(long).map((option) => `  --${option}\n`);
-  return `Usage: ${name} ${letters === '' ? '' : `[-${letters}] `}FILE...\n${names.join('')}`;
-}
+/** Creates the error for a value or a subcommand that only the real command has. */
+export const notSimulatedError = (what: string, status = 1): UsageError =>
+  new UsageError(`${what} is not simulated in Kubarium`, status);
 
 /** Creates a usage error. GNU commands add a pointer to `--help`. */
 export const usageError = (process: Process, message: string, status = 1): UsageError =>
@@ -139,7 +125,7 @@ export const usageError = (process: Process, message: string, status = 1): Usage
   );
 
 /** Throws if an option is unknown or not simulated, so that it is not silently ignored. */
-export function checkOptions(process: Process, { given }: ParsedArgs, options: OptionSpec): void {
+function checkLetters(process: Process, { given }: ParsedArgs, options: LetterOptions): void {
   const {
     flags,
     valued = '',
@@ -163,7 +149,7 @@ export function checkOptions(process: Process, { given }: ParsedArgs, options: O
 function checkNumbers(
   process: Process,
   words: ParsedArgs,
-  { counts = '', seconds = '' }: OptionSpec,
+  { counts = '', seconds = '' }: Pick<CommandOptions, 'counts' | 'seconds'>,
 ): void {
   for (const letter of counts + seconds) {
     const value = words.value(letter);

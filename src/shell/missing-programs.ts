@@ -9,12 +9,12 @@ import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 
 function advice(): Readonly<Record<string, string>> {
-  const cluster = 'There is a whole cluster here already: kubectl get nodes.';
+  const cluster = 'A cluster is already running. Try kubectl get nodes.';
   const containers =
     'There is no Docker here: containers run in containerd on the nodes. To see them: ssh worker-1 crictl ps. To run an image: kubectl run NAME --image=IMAGE.';
-  const ubuntu = 'Machines with Rocky Linux have it: they are in the world bare-rocky.';
-  const passwords = 'Nobody has a password here: log in with a key, or by su as root.';
-  const editor = 'Here are vi and nano.';
+  const ubuntu = 'This command is on the Rocky Linux machines of the world bare-rocky.';
+  const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
+  const editor = 'Use vi or nano.';
 
   return {
     docker: containers,
@@ -34,33 +34,34 @@ function advice(): Readonly<Record<string, string>> {
     aws: `Clouds are not simulated. ${cluster}`,
     az: `Clouds are not simulated. ${cluster}`,
     terraform: `Clouds are not simulated. ${cluster}`,
-    k9s: 'The page itself shows what k9s shows. In the console: kubectl get pods -A --watch.',
-    lens: 'The page itself shows the cluster.',
+    k9s: 'k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.',
+    lens: 'Lens is not simulated. Use the cluster view.',
     kubectx: 'Use kubectl config get-contexts and kubectl config use-context NAME.',
     kubens: 'Use kubectl config set-context --current --namespace=NAME.',
     stern: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
     kustomize: 'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
-    oc: 'OpenShift is not simulated; kubectl knows all that Kubernetes has.',
+    oc: 'OpenShift is not simulated. Use kubectl.',
     istioctl: 'Istio is not simulated.',
     linkerd: 'Linkerd is not simulated.',
     argocd: 'Argo CD is not simulated. Apply manifests with kubectl apply -f FILE.',
     flux: 'Flux is not simulated. Apply manifests with kubectl apply -f FILE.',
-    git: 'There is no git here. Single files come by curl -O URL where Kubarium has them; others can be dropped on the page, or typed in its editor.',
+    git: 'git is not simulated. Download a file with curl -O URL, drop it on the page, or type it in the editor.',
     yq: 'Use kubectl get … -o json | jq, or kubectl get … -o jsonpath=….',
-    'ssh-keygen': 'The laptop has a key already, which all machines know: ssh worker-1.',
-    python: 'No Python runs here. For JSON there is jq.',
-    python3: 'No Python runs here. For JSON there is jq.',
-    node: 'No JavaScript runs here. For JSON there is jq.',
-    npm: 'No JavaScript runs here.',
-    go: 'No Go runs here.',
-    java: 'No Java runs here.',
-    make: 'There is no make here; scripts run with bash FILE.',
+    'ssh-keygen':
+      'ssh-keygen is not simulated. All machines already accept your key: ssh worker-1.',
+    python: 'Python is not simulated on this machine. Use jq for JSON.',
+    python3: 'Python is not simulated on this machine. Use jq for JSON.',
+    node: 'Node.js is not simulated. Use jq for JSON.',
+    npm: 'Node.js is not simulated.',
+    go: 'Go is not simulated.',
+    java: 'Java is not simulated.',
+    make: 'make is not simulated. Run a script with bash FILE.',
     adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
     passwd: passwords,
     chpasswd: passwords,
     visudo: 'Write a file into /etc/sudoers.d instead.',
-    crontab: 'There is no cron here. To keep swap off, take its line out of /etc/fstab.',
-    chronyc: 'All clocks here are right: timedatectl.',
+    crontab: 'cron is not simulated. To keep swap off, remove its line from /etc/fstab.',
+    chronyc: 'chrony is not simulated: all clocks are synchronized. Check with timedatectl.',
     lscpu: 'Use nproc, or cat /proc/cpuinfo.',
     lsblk: 'Use df -h, and swapon --show.',
     tree: 'Use find, or ls -R.',
@@ -70,8 +71,8 @@ function advice(): Readonly<Record<string, string>> {
     dnf: ubuntu,
     setenforce: ubuntu,
     'firewall-cmd': ubuntu,
-    brew: 'Nothing can be installed on the laptop; what courses need is here.',
-    snap: 'Nothing can be installed by snap; what courses need is here.',
+    brew: 'Homebrew is not simulated. kubectl and the usual tools are already installed.',
+    snap: 'snap is not simulated. kubectl and the usual tools are already installed.',
   };
 }
 

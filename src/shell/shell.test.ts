@@ -180,7 +180,7 @@ describe('scripts', () => {
     [
       'less a.txt nosuch; seq 2 | more; man cat; echo $?',
       'one\ntwo\nthree\nnosuch: No such file or directory\n1\n2\nNo manual entry for cat\n' +
-        '(There are no manual pages here. "cat --help" may know.)\n16\n',
+        '(Kubarium has no manual pages. Try "cat --help".)\n16\n',
     ],
     [
       "expr 1 + 2 '*' 3; expr abc : 'a.*'; expr a = b; expr 3 '>' 2; expr 1 +; echo $?",
@@ -233,7 +233,7 @@ describe('scripts', () => {
     ],
     [
       'date -d "2 days ago" +%F; date -d "40 moons"; date 01020304',
-      "2025-12-30\ndate: invalid date '40 moons'\nkubarium: this process may set the clock, but here all clocks stay right\n",
+      "2025-12-30\ndate: invalid date '40 moons'\nkubarium: this process may set the clock, but setting it is not simulated\n",
     ],
     [
       'dd if=/dev/zero of=z bs=1K count=3; wc -c z; dd if=a.txt bs=4 skip=1 count=1; dd x',

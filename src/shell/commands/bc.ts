@@ -205,29 +205,33 @@ function root(value: bigint): bigint {
 
 class QuitError extends Error {}
 
-export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (process, words) {
-  const calculator = new Calculator(words.has('l') ? 20 : 0);
-  let isOver = false;
-  const run = (line: string): boolean => {
-    try {
-      process.print(calculator.line(line));
-    } catch (problem) {
-      if (problem instanceof QuitError) {
-        process.print(problem.message);
-        isOver = true;
-      } else if (problem instanceof UsageError)
-        process.printError(
-          problem.message === 'syntax error'
-            ? '(standard_in) 1: syntax error\n'
-            : `Runtime error (func=(main), adr=3): ${problem.message}\n`,
-        );
-      else throw problem;
-    }
-    return !isOver;
-  };
-  for (const path of words.operands)
-    for (const line of splitLines(process.files.read(normalizePath(path, process.cwd)) ?? ''))
-      run(line);
-  if (!isOver) yield* forEachInputLine(process, run);
-  return 0;
-});
+export const bc: Program = command(
+  'bc',
+  { simulated: 'l,mathlib', noEffect: 'q,quiet' },
+  function* (process, words) {
+    const calculator = new Calculator(words.has('l') ? 20 : 0);
+    let isOver = false;
+    const run = (line: string): boolean => {
+      try {
+        process.print(calculator.line(line));
+      } catch (problem) {
+        if (problem instanceof QuitError) {
+          process.print(problem.message);
+          isOver = true;
+        } else if (problem instanceof UsageError)
+          process.printError(
+            problem.message === 'syntax error'
+              ? '(standard_in) 1: syntax error\n'
+              : `Runtime error (func=(main), adr=3): ${problem.message}\n`,
+          );
+        else throw problem;
+      }
+      return !isOver;
+    };
+    for (const path of words.operands)
+      for (const line of splitLines(process.files.read(normalizePath(path, process.cwd)) ?? ''))
+        run(line);
+    if (!isOver) yield* forEachInputLine(process, run);
+    return 0;
+  },
+);

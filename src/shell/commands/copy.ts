@@ -1,30 +1,15 @@
 /**
  * `cp`, `mv` and `ln`.
  *
- * Simplified (Other commands): `cp -i` and `mv -i` do not ask before they overwrite. `ln` without
- * `-s` makes a copy, not a hard link.
+ * Simplified (Other commands): With `-i`, `cp`, `mv` and `rm` print a note instead of asking.
+ * `ln` without `-s` makes a copy, not a hard link.
  */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
-import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';
+import { baseName, cannotMessage, forEachPath, joinPath, noteUnasked } from './file-helpers.ts';
 import { gnuOrBusybox } from './gnu.ts';
-
-const long = {
-  archive: 'a',
-  dereference: 'L',
-  force: 'f',
-  interactive: 'i',
-  'no-clobber': 'n',
-  'no-target-directory': 'T',
-  preserve: 'p',
-  recursive: 'r',
-  symbolic: 's',
-  'target-directory': 't',
-  update: 'u',
-  verbose: 'v',
-};
 
 /**
  * A source and its destination: `from` and `to` as typed, `source` and `target` as absolute paths.
@@ -58,6 +43,16 @@ function eachPair(
     const to = isInto ? joinPath(last, baseName(from)) : last;
     return visit({ from, to, source: normalizePath(from, cwd), target: normalizePath(to, cwd) });
   });
+}
+
+/** Applies `-n`, `-u` and `-i` to an existing target. */
+function mayOverwrite(process: Process, { has }: ParsedArgs, pair: CopyPaths): boolean {
+  const { files } = process;
+  const { source, target, to } = pair;
+  if (files.stat(target)?.type !== 'file') return true;
+  if (has('n') || (has('u') && files.writtenAt(source) <= files.writtenAt(target))) return false;
+  if (has('i')) noteUnasked(process, `overwrites '${to}'`);
+  return true;
 }
 
 interface CopyOptions {
@@ -103,11 +98,15 @@ const isFileToDirectoryPath = ({ files }: Process, { to, source }: CopyPaths): b
 
 const cp = command(
   'cp',
-  { valued: 't', flags: 'adfHiLnPpRrTuvxZ', long },
+  {
+    simulated: `a,archive d H i,interactive L,dereference n,no-clobber P,no-dereference p preserve=?
+    r,R,recursive u,update t,target-directory= T,no-target-directory v,verbose`,
+    noEffect: 'f,force x,one-file-system',
+  },
   function* (process, words) {
     const { files } = process;
     const { has } = words;
-    const isDeep = has('r') || has('R') || has('a');
+    const isDeep = has('r') || has('a');
     const keepsLinks = (isDeep || has('P') || has('d')) && !has('L') && !has('H');
     return eachPair(process, words, (pair) => {
       const { from, to, source, target } = pair;
@@ -129,11 +128,14 @@ const cp = command(
           `open '${from}'${gnuOrBusybox(process, ' for reading', '')}`,
           'EACCES',
         );
-      if (has('n') && files.stat(target)?.type === 'file') return undefined;
+      if (!mayOverwrite(process, words, pair)) return undefined;
       const start = /\/\.?$/.test(from) ? files.follow(source) : source;
       const error = isFileToDirectoryPath(process, pair)
         ? 'ENOTDIR'
-        : copyTree(process, start, target, { keepsLinks, preserves: has('p') || has('a') });
+        : copyTree(process, start, target, {
+            keepsLinks,
+            preserves: has('p') || has('preserve') || has('a'),
+          });
       if (error === undefined && has('v')) process.print(`'${from}' -> '${to}'\n`);
       const what =
         entry.type === 'directory' ? 'directory ' : gnuOrBusybox(process, 'regular file ', '');
@@ -155,58 +157,73 @@ function rename(process: Process, { source, target }: CopyPaths): string | undef
   );
 }
 
-const mv = command('mv', { valued: 't', flags: 'finTuvZ', long }, function* (process, words) {
-  const { files } = process;
-  return eachPair(process, words, (pair) => {
-    const { from, to, source, target } = pair;
-    if (files.entry(source) === undefined)
-      return cannotMessage(
-        process,
-        `${gnuOrBusybox(process, 'stat', 'rename')} '${from}'`,
-        'ENOENT',
+const mv = command(
+  'mv',
+  {
+    simulated: `i,interactive n,no-clobber u,update t,target-directory= T,no-target-directory
+    v,verbose`,
+    noEffect: 'f,force',
+  },
+  function* (process, words) {
+    const { files } = process;
+    return eachPair(process, words, (pair) => {
+      const { from, to, source, target } = pair;
+      if (files.entry(source) === undefined)
+        return cannotMessage(
+          process,
+          `${gnuOrBusybox(process, 'stat', 'rename')} '${from}'`,
+          'ENOENT',
+        );
+      if (source === target) return `'${from}' and '${to}' are the same file`;
+      if (target.startsWith(joinPath(source, '')))
+        return `cannot move '${from}' to a subdirectory of itself, '${to}'`;
+      if (!mayOverwrite(process, words, pair)) return undefined;
+      const error = isFileToDirectoryPath(process, pair) ? 'ENOTDIR' : rename(process, pair);
+      if (error === undefined && words.has('v')) process.print(`renamed '${from}' -> '${to}'\n`);
+      return (
+        error &&
+        cannotMessage(
+          process,
+          gnuOrBusybox(process, `move '${from}' to '${to}'`, `rename '${from}'`),
+          error,
+        )
       );
-    if (source === target) return `'${from}' and '${to}' are the same file`;
-    if (target.startsWith(joinPath(source, '')))
-      return `cannot move '${from}' to a subdirectory of itself, '${to}'`;
-    if (words.has('n') && files.entry(target) !== undefined) return undefined;
-    const error = isFileToDirectoryPath(process, pair) ? 'ENOTDIR' : rename(process, pair);
-    if (error === undefined && words.has('v')) process.print(`renamed '${from}' -> '${to}'\n`);
-    return (
-      error &&
-      cannotMessage(
-        process,
-        gnuOrBusybox(process, `move '${from}' to '${to}'`, `rename '${from}'`),
-        error,
-      )
-    );
-  });
-});
+    });
+  },
+);
 
-const ln = command('ln', { valued: 't', flags: 'finsTv', long }, function* (process, words) {
-  const { files, cwd } = process;
-  const operands =
-    words.operands.length === 1 && !words.has('t') ? [...words.operands, '.'] : words.operands;
-  // With -n, a link to a directory is replaced, not followed.
-  const isReplaced =
-    words.has('n') && files.entry(normalizePath(operands.at(-1) ?? '', cwd))?.type === 'link';
-  const has = (option: string) => words.has(option) || (option === 'T' && isReplaced);
-  const link = ({ from, source, target }: CopyPaths): string | undefined => {
-    const old = files.entry(target);
-    if (old !== undefined && (!has('f') || old.type === 'directory')) return 'EEXIST';
-    if (files.stat(parentOf(target)) === undefined) return 'ENOENT';
-    if (has('s')) return files.link(target, from);
-    if (files.stat(source)?.type === 'directory') return 'EPERM';
-    return copyTree(process, source, target, { keepsLinks: true, preserves: true });
-  };
-  return eachPair(process, { ...words, operands, has }, (pair) => {
-    const { from, to, source } = pair;
-    if (!has('s') && files.entry(source) === undefined)
-      return `${gnuOrBusybox(process, `failed to access '${from}'`, from)}: ${errnoMessage('ENOENT')}`;
-    const error = link(pair);
-    if (error === undefined && has('v')) process.print(`'${to}' -> '${from}'\n`);
-    const what = `failed to create ${has('s') ? 'symbolic' : 'hard'} link '${to}'`;
-    return error && `${gnuOrBusybox(process, what, to)}: ${errnoMessage(error)}`;
-  });
-});
+const ln = command(
+  'ln',
+  {
+    simulated: `f,force n,no-dereference s,symbolic t,target-directory= T,no-target-directory
+    v,verbose`,
+  },
+  function* (process, words) {
+    const { files, cwd } = process;
+    const operands =
+      words.operands.length === 1 && !words.has('t') ? [...words.operands, '.'] : words.operands;
+    // With -n, a link to a directory is replaced, not followed.
+    const isReplaced =
+      words.has('n') && files.entry(normalizePath(operands.at(-1) ?? '', cwd))?.type === 'link';
+    const has = (option: string) => words.has(option) || (option === 'T' && isReplaced);
+    const link = ({ from, source, target }: CopyPaths): string | undefined => {
+      const old = files.entry(target);
+      if (old !== undefined && (!has('f') || old.type === 'directory')) return 'EEXIST';
+      if (files.stat(parentOf(target)) === undefined) return 'ENOENT';
+      if (has('s')) return files.link(target, from);
+      if (files.stat(source)?.type === 'directory') return 'EPERM';
+      return copyTree(process, source, target, { keepsLinks: true, preserves: true });
+    };
+    return eachPair(process, { ...words, operands, has }, (pair) => {
+      const { from, to, source } = pair;
+      if (!has('s') && files.entry(source) === undefined)
+        return `${gnuOrBusybox(process, `failed to access '${from}'`, from)}: ${errnoMessage('ENOENT')}`;
+      const error = link(pair);
+      if (error === undefined && has('v')) process.print(`'${to}' -> '${from}'\n`);
+      const what = `failed to create ${has('s') ? 'symbolic' : 'hard'} link '${to}'`;
+      return error && `${gnuOrBusybox(process, what, to)}: ${errnoMessage(error)}`;
+    });
+  },
+);
 
 export const copyCommands: readonly Program[] = [cp, mv, ln];

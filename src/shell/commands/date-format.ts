@@ -49,7 +49,15 @@ export function formatDate(epochMs: number, format: string, zone: TimeZone = utc
     w: String(weekday),
     D: `${twoDigits(t.month)}/${twoDigits(t.day)}/${twoDigits(t.year % 100)}`,
     R: `${twoDigits(t.hour)}:${twoDigits(t.minute)}`,
-    '3N': String(epochMs % 1000).padStart(3, '0'),
+    C: String(Math.floor(t.year / 100)),
+    h: (months[t.month - 1] ?? '').slice(0, 3),
+    j: String(
+      Math.floor((epochMs + zone.minutes * 60_000 - Date.UTC(t.year, 0)) / 86_400_000) + 1,
+    ).padStart(3, '0'),
+    k: String(t.hour).padStart(2),
+    l: String(t.hour % 12 || 12).padStart(2),
+    P: t.hour < 12 ? 'am' : 'pm',
+    q: String(Math.ceil(t.month / 3)),
     n: '\n',
     t: '\t',
     '%': '%',
@@ -58,8 +66,16 @@ export function formatDate(epochMs: number, format: string, zone: TimeZone = utc
     N: String(epochMs % 1000).padStart(3, '0') + '000000',
   };
   return format.replaceAll(
-    /%(-?)(:z|3N|[A-Za-z%])/g,
-    (whole, bare: string, letter: string) =>
-      (bare === '' ? values[letter] : values[letter]?.replace(/^[0 ](?=.)/, '')) ?? whole,
+    /%([-_0^]?)(:z|\dN|[A-Za-z%])/g,
+    (whole, flag: string, letter: string) => {
+      if (/^\dN/.test(letter)) return values['N']?.slice(0, Number(letter[0])) ?? '';
+      const composite = { c: '%a %b %e %T %Y', r: '%I:%M:%S %p', x: '%D', X: '%T' }[letter];
+      const text = composite === undefined ? values[letter] : formatDate(epochMs, composite, zone);
+      if (text === undefined || flag === '') return text ?? whole;
+      if (flag === '^') return text.toUpperCase();
+      return text.replace(/^[0 ]+(?=.)/, ({ length }) =>
+        (({ '-': '', _: ' ' })[flag] ?? '0').repeat(length),
+      );
+    },
   );
 }

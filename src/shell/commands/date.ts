@@ -1,34 +1,17 @@
 /** `date`: prints the current time or a given time. It never sets a machine's clock. */
 import { isCapable, normalizePath, type Process } from '../../host/index.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
-import { checkOptions, command, failWith, parseArgs, type ParsedArgs } from '../command.ts';
+import { command, failWith, type ParsedArgs, notSimulatedError } from '../command.ts';
 import { formatDate } from './date-format.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { utc, timeZoneOf } from './time-zones.ts';
+import { UsageError } from '../numbers.ts';
 
 const options = {
-  valued: 'drs',
-  long: {
-    date: 'd',
-    reference: 'r',
-    set: 's',
-    utc: 'u',
-    universal: 'u',
-    'iso-8601': 'I',
-    'rfc-email': 'R',
-    'rfc-3339': 'rfc-3339',
-  },
-  flags: '',
-  unsupported: 'Df',
+  simulated: 'd,date= I,iso-8601=? r,reference= R,rfc-email rfc-3339= s,set= u,utc,universal',
 };
 
-export const date = command('date', {}, function* (process) {
-  // `-I` takes an optional value, attached to it.
-  const words = parseArgs(
-    process.args.map((word) => word.replace(/^-u?I/, '--iso-8601=')),
-    options,
-  );
-  checkOptions(process, words, options);
+export const date = command('date', options, function* (process, words) {
   const now = process.site.clock;
   const file = words.value('r');
   const path = normalizePath(file ?? '/', process.cwd);
@@ -52,16 +35,29 @@ export const date = command('date', {}, function* (process) {
 });
 
 function formatOf({ has, value, operands: [first] }: ParsedArgs): string {
-  if (has('I')) return value('I')?.startsWith('s') === true ? '%FT%T%:z' : '%F';
-  if (has('rfc-3339'))
-    return `%F${{ seconds: ' %T%:z', ns: ' %T.%N%:z' }[value('rfc-3339') ?? ''] ?? ''}`;
+  const [option, formats] = has('I')
+    ? [
+        'iso-8601',
+        { date: '', hours: 'T%H%:z', minutes: 'T%R%:z', seconds: 'T%T%:z', ns: 'T%T,%N%:z' },
+      ]
+    : ['rfc-3339', { date: '', seconds: ' %T%:z', ns: ' %T.%N%:z' }];
+  const unit = value('I') ?? value('rfc-3339');
+  if (unit !== undefined) {
+    const [, time] = Object.entries(formats).find(([name]) => name.startsWith(unit)) ?? [];
+    if (time === undefined) throw new UsageError(`invalid argument ‘${unit}’ for ‘--${option}’`);
+    return `%F${time}`;
+  }
+  const [missing] =
+    /%(?:[-_0^#+]*\d*[gGUVW]|[#+EO]|\d+[A-MO-Za-z]|::)/.exec(first?.replaceAll('%%', '') ?? '') ??
+    [];
+  if (missing !== undefined) throw notSimulatedError(`the format ${missing}`);
   return has('R') ? '%a, %d %b %Y %T %z' : (first?.slice(1) ?? '%a %b %e %T %Z %Y');
 }
 
 function refuseToSet(process: Process): number {
   if (isCapable(process.identity, 'SYS_TIME')) {
     process.printError(
-      'kubarium: this process may set the clock, but here all clocks stay right\n',
+      'kubarium: this process may set the clock, but setting it is not simulated\n',
     );
     return 0;
   }

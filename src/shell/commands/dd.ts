@@ -3,10 +3,10 @@
  *
  * Simplified (Other commands): The random bytes that `dd` reads repeat after a while.
  */
-import { type Process, type Program, normalizePath, sleep } from '../../host/index.ts';
+import { type Process, normalizePath, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { failWith, readInput } from '../command.ts';
+import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
 
@@ -29,15 +29,25 @@ const known = new Set([
   'iflag',
 ]);
 
-export const dd: Program = { name: 'dd', main: copy };
+/** The operands that change what is written, with the values that are simulated. */
+const simulatedValues: Readonly<Record<string, RegExp>> = {
+  seek: /^0$/,
+  conv: /^(f(data)?sync|noerror)$/,
+  iflag: /^(direct|fullblock|nocache)$/,
+  oflag: /^(direct|d?sync|nocache)$/,
+};
 
-function* copy(process: Process): Coroutine<number> {
+export const dd = command('dd', { simulated: '' }, copy);
+
+function* copy(process: Process, { operands }: ParsedArgs): Coroutine<number> {
   const options = new Map<string, string>();
-  for (const word of process.args.slice(1)) {
+  for (const word of operands) {
     const [name = '', value] = word.split(/=(.*)/s);
     if (value === undefined || !known.has(name)) {
       return failWith(process, `unrecognized operand ${quoteForError(process, word)}`);
     }
+    if (value.split(',').some((one) => simulatedValues[name]?.test(one) === false))
+      throw notSimulatedError(word);
     options.set(name, value);
   }
   const size = sizeOf(options.get('bs') ?? options.get('ibs') ?? '512');

@@ -1,7 +1,7 @@
 /** df, as coreutils 9.1 and busybox print it. */
 import { type Process, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
-import { command, failWith } from '../command.ts';
+import { command, failWith, type ParsedArgs } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { diskUsageKiB } from './viewers.ts';
@@ -40,9 +40,12 @@ const usageAt = (spaces: readonly DiskUsage[], path: string): DiskUsage | undefi
 
 export const df = command(
   'df',
-  { valued: 't', long: { 'human-readable': 'h', 'print-type': 'T', type: 't', all: 'a' } },
+  {
+    simulated: 'h,human-readable m T,print-type t,type= x,exclude-type=',
+    noEffect: 'k l,local P,portability',
+  },
   function* (process, words) {
-    const { operands, has } = words;
+    const { operands } = words;
     const { files, cwd } = process;
     const spaces = listDiskUsage(process);
     const isGnuDf = isGnu(process);
@@ -58,11 +61,14 @@ export const df = command(
       }
     }
     if (operands.length > 0 && asked.length === 0) return status;
-    const type = words.value('t');
+    const types = words.values('t');
     const shown = (
       operands.length > 0 ? asked : spaces.filter(isGnuDf ? isListed(spaces) : Boolean)
-    ).filter((one) => type === undefined || one.type === type);
-    process.print(isGnuDf ? gnuTable(shown, has('h'), has('T')) : busyboxTable(shown, has('h')));
+    ).filter(
+      ({ type }) =>
+        (types.length === 0 || types.includes(type)) && !words.values('x').includes(type),
+    );
+    process.print(isGnuDf ? gnuTable(shown, words) : busyboxTable(shown, words));
     return status;
   },
 );
@@ -80,9 +86,15 @@ const isListed =
 
 const usePercent = ({ used, total }: DiskUsage): string => `${Math.ceil((used / total) * 100)}%`;
 
-function gnuTable(spaces: readonly DiskUsage[], isReadable: boolean, hasType: boolean): string {
-  const shown = (kibibytes: number) => (isReadable ? humanSizeGnu(kibibytes) : String(kibibytes));
-  const head = isReadable ? ['Size', 'Used', 'Avail'] : ['1K-blocks', 'Used', 'Available'];
+const blocksOf = (kibibytes: number, isMebi: boolean): string =>
+  String(isMebi ? Math.ceil(kibibytes / 1024) : kibibytes);
+
+function gnuTable(spaces: readonly DiskUsage[], { has }: ParsedArgs): string {
+  const shown = (kibibytes: number) =>
+    has('h') ? humanSizeGnu(kibibytes) : blocksOf(kibibytes, has('m'));
+  const head = has('h')
+    ? ['Size', 'Used', 'Avail']
+    : [has('m') ? '1M-blocks' : '1K-blocks', 'Used', 'Available'];
   const rows = [
     ['Filesystem', 'Type', ...head, 'Use%', 'Mounted on'],
     ...spaces.map((one) => [
@@ -102,18 +114,19 @@ function gnuTable(spaces: readonly DiskUsage[], isReadable: boolean, hasType: bo
       const cells = row.map((cell, i) =>
         i < 2 ? cell.padEnd(widths[i] ?? 0) : i < 6 ? cell.padStart(widths[i] ?? 0) : cell,
       );
-      return `${cells.filter((_, i) => hasType || i !== 1).join(' ')}\n`;
+      return `${cells.filter((_, i) => has('T') || i !== 1).join(' ')}\n`;
     })
     .join('');
 }
 
-function busyboxTable(spaces: readonly DiskUsage[], isReadable: boolean): string {
+function busyboxTable(spaces: readonly DiskUsage[], { has }: ParsedArgs): string {
   const shown = (kibibytes: number) =>
-    (isReadable ? humanSizeBusybox(kibibytes) : String(kibibytes)).padStart(9);
-  const size = isReadable ? '     Size' : '1K-blocks';
+    (has('h') ? humanSizeBusybox(kibibytes) : blocksOf(kibibytes, has('m'))).padStart(9);
+  const size = has('h') ? '     Size' : has('m') ? '1M-blocks' : '1K-blocks';
+  const typeCell = (type: string) => (has('T') ? `${type.padEnd(10)} ` : '');
   const rows = spaces.map((one) => {
     const numbers = [one.total, one.used, one.total - one.used].map(shown).join(' ');
-    return `${one.device.padEnd(20)} ${numbers} ${usePercent(one).padStart(4)} ${one.at}\n`;
+    return `${one.device.padEnd(20)} ${typeCell(one.type)}${numbers} ${usePercent(one).padStart(4)} ${one.at}\n`;
   });
-  return `Filesystem           ${size}      Used Available Use% Mounted on\n${rows.join('')}`;
+  return `Filesystem           ${typeCell('Type')}${size}      Used Available Use% Mounted on\n${rows.join('')}`;
 }

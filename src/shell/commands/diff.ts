@@ -13,27 +13,11 @@ import { formatContext, formatNormal, formatSideBySide } from './diff-formats.ts
 import { isGnu } from './gnu.ts';
 
 const options = {
-  valued: 'CUW',
+  simulated: `b,ignore-space-change c context=? C= i,ignore-case N,new-file q,brief r,recursive
+    s,report-identical-files suppress-common-lines u unified=? U= w,ignore-all-space
+    W,width= y,side-by-side Z,ignore-trailing-space`,
+  noEffect: 'a,text color=? d,minimal',
   counts: 'CUW',
-  flags: 'ad',
-  unsupported: 'BDeEFIlLnpStTvxX',
-  usageStatus: 2,
-  long: {
-    unified: 'u',
-    context: 'c',
-    brief: 'q',
-    recursive: 'r',
-    'new-file': 'N',
-    'side-by-side': 'y',
-    width: 'W',
-    'ignore-case': 'i',
-    'ignore-all-space': 'w',
-    'ignore-space-change': 'b',
-    'ignore-trailing-space': 'Z',
-    'report-identical-files': 's',
-    'suppress-common-lines': 'changes',
-    color: 'color',
-  },
 };
 
 export const diff = command('diff', options, function* (process, words) {
@@ -67,12 +51,14 @@ function* diffDirectories(
   let status = 0;
   for (const name of [...new Set([...left, ...right])].toSorted()) {
     const [one, other] = [`${a}/${name}`, `${b}/${name}`];
-    if (!left.includes(name) || !right.includes(name)) {
+    if (!words.has('N') && (!left.includes(name) || !right.includes(name))) {
       process.print(`Only in ${left.includes(name) ? a : b}: ${name}\n`);
       status = Math.max(status, 1);
       continue;
     }
-    const isFolder = process.files.stat(normalizePath(one, process.cwd))?.type === 'directory';
+    const isFolder = [one, other].some(
+      (path) => process.files.stat(normalizePath(path, process.cwd))?.type === 'directory',
+    );
     if (isFolder && !words.has('r')) {
       process.print(`Common subdirectories: ${one} and ${other}\n`);
       continue;
@@ -102,23 +88,27 @@ function* diffFiles(
   b: string,
   head = '',
 ): Coroutine<number> {
-  const before = yield* textOf(process, a);
-  const after = yield* textOf(process, b);
+  const before = yield* textOf(process, a, words.has('N'));
+  const after = yield* textOf(process, b, words.has('N'));
   if (before === undefined || after === undefined) return 2;
   const { has, value } = words;
   const edits = editScript(splitForDiff(before), splitForDiff(after), (line) =>
     comparisonKey(line, words),
   );
   const isSame = edits.every(({ sign }) => sign === ' ');
-  const hunks = () => hunksOf(edits, Number(value('U') ?? value('C') ?? (value('u') || 3)));
-  if (has('y')) process.print(formatSideBySide(edits, Number(value('W') ?? 130), !has('changes')));
+  const hunks = () =>
+    hunksOf(edits, Number(value('U') ?? value('C') ?? (value('unified') || value('context') || 3)));
+  if (has('y'))
+    process.print(
+      formatSideBySide(edits, Number(value('W') ?? 130), !has('suppress-common-lines')),
+    );
   else if (isSame) {
     if (has('s')) process.print(`Files ${a} and ${b} are identical\n`);
   } else if (has('q')) process.print(`Files ${a} and ${b} differ\n`);
-  else if (has('c') || has('C')) {
+  else if (has('c') || has('C') || has('context')) {
     process.print(`${head}*** ${a}${headerTime(process)}\n--- ${b}${headerTime(process)}\n`);
     process.print(hunks().map(formatContext).join(''));
-  } else if (has('u') || has('U') || isBusybox(process)) {
+  } else if (has('u') || has('U') || has('unified') || isBusybox(process)) {
     process.print(`${head}--- ${a}${headerTime(process)}\n+++ ${b}${headerTime(process)}\n`);
     process.print(hunks().map(hunkText).join(''));
   } else process.print(head + formatNormal(edits));
@@ -133,10 +123,15 @@ function comparisonKey(line: string, { has }: ParsedArgs): string {
   return has('Z') ? text.trimEnd() : text;
 }
 
-function* textOf(process: Process, path: string): Coroutine<string | undefined> {
+function* textOf(
+  process: Process,
+  path: string,
+  mayBeMissing: boolean,
+): Coroutine<string | undefined> {
   if (path === '-') return yield* readInput(process);
   const entry = process.files.stat(normalizePath(path, process.cwd));
   if (entry?.type === 'file') return entry.text;
+  if (mayBeMissing) return '';
   failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
   return undefined;
 }

@@ -4,7 +4,7 @@ import { md5, sha1 } from '../../lib/digests.ts';
 import { hexDigest } from '../../lib/sha256.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, splitLines, readOperand } from '../command.ts';
+import { command, splitLines, readOperand, type ParsedArgs } from '../command.ts';
 import { isGnu } from './gnu.ts';
 
 type Digest = (bytes: ArrayLike<number>) => string;
@@ -14,7 +14,7 @@ function* check(
   process: Process,
   name: string,
   digest: Digest,
-  paths: readonly string[],
+  { operands: paths, has }: ParsedArgs,
 ): Coroutine<number> {
   let wrong = 0;
   let count = 0;
@@ -26,10 +26,11 @@ function* check(
       const isSame = text !== undefined && digest(bytesOf(text)) === expected;
       count += 1;
       if (!isSame) wrong += 1;
-      process.print(`${path}: ${isSame ? 'OK' : 'FAILED'}\n`);
+      if (!has('status') && !(isSame && has('quiet')))
+        process.print(`${path}: ${isSame ? 'OK' : 'FAILED'}\n`);
     }
   }
-  if (wrong === 0) return 0;
+  if (wrong === 0 || has('status')) return Math.min(wrong, 1);
   process.printError(
     isGnu(process)
       ? `${name}: WARNING: ${wrong} computed checksum${wrong === 1 ? '' : 's'} did NOT match\n`
@@ -39,16 +40,21 @@ function* check(
 }
 
 const checksumCommand = (name: string, digest: Digest): Program =>
-  command(name, { long: { check: 'c' } }, function* (process, { operands, has }) {
-    if (has('c')) return yield* check(process, name, digest, operands);
-    let status = 0;
-    for (const path of operands.length === 0 ? ['-'] : operands) {
-      const text = yield* readOperand(process, path);
-      if (text === undefined) status = 1;
-      else process.print(`${digest(bytesOf(text))}  ${path}\n`);
-    }
-    return status;
-  });
+  command(
+    name,
+    { simulated: 'c,check quiet status,s', noEffect: 't,text' },
+    function* (process, words) {
+      const { operands } = words;
+      if (words.has('c')) return yield* check(process, name, digest, words);
+      let status = 0;
+      for (const path of operands.length === 0 ? ['-'] : operands) {
+        const text = yield* readOperand(process, path);
+        if (text === undefined) status = 1;
+        else process.print(`${digest(bytesOf(text))}  ${path}\n`);
+      }
+      return status;
+    },
+  );
 
 /** The POSIX CRC, computed over the bytes followed by their count. */
 function checksum(bytes: Uint8Array): number {
@@ -62,23 +68,19 @@ function checksum(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-const cksum = command(
-  'cksum',
-  { flags: '', unsupported: 'aclwz' },
-  function* (process, { operands }) {
-    let status = 0;
-    for (const path of operands.length === 0 ? ['-'] : operands) {
-      const text = yield* readOperand(process, path);
-      const bytes = bytesOf(text ?? '');
-      if (text === undefined) status = 1;
-      else
-        process.print(
-          `${checksum(bytes)} ${bytes.length}${operands.length === 0 ? '' : ` ${path}`}\n`,
-        );
-    }
-    return status;
-  },
-);
+const cksum = command('cksum', { simulated: '' }, function* (process, { operands }) {
+  let status = 0;
+  for (const path of operands.length === 0 ? ['-'] : operands) {
+    const text = yield* readOperand(process, path);
+    const bytes = bytesOf(text ?? '');
+    if (text === undefined) status = 1;
+    else
+      process.print(
+        `${checksum(bytes)} ${bytes.length}${operands.length === 0 ? '' : ` ${path}`}\n`,
+      );
+  }
+  return status;
+});
 
 export const digestCommands: readonly Program[] = [
   cksum,

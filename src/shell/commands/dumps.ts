@@ -2,7 +2,7 @@
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, readOperand } from '../command.ts';
+import { command, readOperand, notSimulatedError } from '../command.ts';
 import { endlessDevice } from '../devices.ts';
 import { parseCount } from '../numbers.ts';
 
@@ -65,14 +65,18 @@ function unitOf(type: string): { size: number; show: (value: number) => string }
 }
 
 /** Formats lines of 16 bytes. Repeated lines are replaced by `*`. */
-function formatDump(bytes: Uint8Array, row: (part: Uint8Array, at: number) => string): string {
+function formatDump(
+  bytes: Uint8Array,
+  showsAll: boolean,
+  row: (part: Uint8Array, at: number) => string,
+): string {
   let text = '';
   let last = '';
   let isStarred = false;
   for (let at = 0; at < bytes.length; at += 16) {
     const part = bytes.subarray(at, at + 16);
     const key = part.join();
-    if (key === last && at + 16 < bytes.length) {
+    if (!showsAll && key === last && at + 16 < bytes.length) {
       if (!isStarred) text += '*\n';
       isStarred = true;
       continue;
@@ -86,7 +90,7 @@ function formatDump(bytes: Uint8Array, row: (part: Uint8Array, at: number) => st
 
 const od = command(
   'od',
-  { valued: 'AtNjw', long: { 'address-radix': 'A', format: 't', 'read-bytes': 'N' } },
+  { simulated: 'A,address-radix= b c d N,read-bytes= t,format= v,output-duplicates x' },
   function* (process, words) {
     const given = words.value('N');
     const limit =
@@ -95,11 +99,12 @@ const od = command(
     if (bytes === undefined) return 1;
     const short = ['c', 'x', 'd', 'b'].find((letter) => words.has(letter));
     const type = words.value('t') ?? { c: 'c', x: 'x2', d: 'u2', b: 'o1' }[short ?? ''] ?? 'o2';
+    if (!/^(c|[doux][124]?)$/.test(type)) throw notSimulatedError(`the type ${type}`);
     const { size, show } = unitOf(type);
     const radix = { x: 16, d: 10, n: 0 }[words.value('A') ?? ''] ?? 8;
     const place = (at: number) =>
       radix === 0 ? '' : at.toString(radix).padStart(radix === 16 ? 6 : 7, '0');
-    const text = formatDump(bytes, (part, at) => {
+    const text = formatDump(bytes, words.has('v'), (part, at) => {
       let line = place(at);
       for (let i = 0; i < part.length; i += size) {
         let value = 0;
@@ -116,36 +121,40 @@ const od = command(
 const visible = (part: Uint8Array) =>
   [...part].map((byte) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')).join('');
 
-const hexdump = command('hexdump', { valued: 'n' }, function* (process, words) {
-  const limit = words.value('n');
-  const bytes = yield* bytesFrom(
-    process,
-    words.operands,
-    limit === undefined ? Infinity : parseCount(process, limit, 'invalid length'),
-  );
-  if (bytes === undefined) return 1;
-  const isCanonical = words.has('C');
-  const width = isCanonical ? 8 : 7;
-  const row = (part: Uint8Array, at: number) => {
-    if (!isCanonical) {
-      const pairs = Array.from({ length: Math.ceil(part.length / 2) }, (_, i) =>
-        hexOf((part[2 * i] ?? 0) + 256 * (part[2 * i + 1] ?? 0), 4),
-      );
-      return `${hexOf(at, 7)} ${pairs.join(' ')}\n`;
-    }
-    const cells = Array.from({ length: 16 }, (_, i) =>
-      i < part.length ? hexOf(part[i] ?? 0, 2) : '  ',
+const hexdump = command(
+  'hexdump',
+  { simulated: 'C,canonical n,length= v,no-squeezing' },
+  function* (process, words) {
+    const limit = words.value('n');
+    const bytes = yield* bytesFrom(
+      process,
+      words.operands,
+      limit === undefined ? Infinity : parseCount(process, limit, 'invalid length'),
     );
-    const halves = `${cells.slice(0, 8).join(' ')}  ${cells.slice(8).join(' ')}`;
-    return `${hexOf(at, 8)}  ${halves}  |${visible(part)}|\n`;
-  };
-  process.print(
-    `${formatDump(bytes, row)}${bytes.length > 0 ? `${hexOf(bytes.length, width)}\n` : ''}`,
-  );
-  return 0;
-});
+    if (bytes === undefined) return 1;
+    const isCanonical = words.has('C');
+    const width = isCanonical ? 8 : 7;
+    const row = (part: Uint8Array, at: number) => {
+      if (!isCanonical) {
+        const pairs = Array.from({ length: Math.ceil(part.length / 2) }, (_, i) =>
+          hexOf((part[2 * i] ?? 0) + 256 * (part[2 * i + 1] ?? 0), 4),
+        );
+        return `${hexOf(at, 7)} ${pairs.join(' ')}\n`;
+      }
+      const cells = Array.from({ length: 16 }, (_, i) =>
+        i < part.length ? hexOf(part[i] ?? 0, 2) : '  ',
+      );
+      const halves = `${cells.slice(0, 8).join(' ')}  ${cells.slice(8).join(' ')}`;
+      return `${hexOf(at, 8)}  ${halves}  |${visible(part)}|\n`;
+    };
+    process.print(
+      `${formatDump(bytes, words.has('v'), row)}${bytes.length > 0 ? `${hexOf(bytes.length, width)}\n` : ''}`,
+    );
+    return 0;
+  },
+);
 
-const xxd = command('xxd', { valued: 'lc' }, function* (process, words) {
+const xxd = command('xxd', { simulated: 'l= p r' }, function* (process, words) {
   const limit = words.value('l');
   const bytes = yield* bytesFrom(
     process,
@@ -172,15 +181,19 @@ const xxd = command('xxd', { valued: 'lc' }, function* (process, words) {
   return 0;
 });
 
-const strings = command('strings', { valued: 'n', number: 'n' }, function* (process, words) {
-  const least = parseCount(process, words.value('n') ?? '4', 'invalid minimum string length', {
-    least: 1,
-  });
-  const bytes = yield* bytesFrom(process, words.operands, Infinity);
-  if (bytes === undefined) return 1;
-  for (const piece of textOf(bytes).split(/[^\t -~]+/))
-    if (piece.length >= least) process.print(`${piece}\n`);
-  return 0;
-});
+const strings = command(
+  'strings',
+  { simulated: 'n,bytes=', noEffect: 'a,all', number: 'n' },
+  function* (process, words) {
+    const least = parseCount(process, words.value('n') ?? '4', 'invalid minimum string length', {
+      least: 1,
+    });
+    const bytes = yield* bytesFrom(process, words.operands, Infinity);
+    if (bytes === undefined) return 1;
+    for (const piece of textOf(bytes).split(/[^\t -~]+/))
+      if (piece.length >= least) process.print(`${piece}\n`);
+    return 0;
+  },
+);
 
 export const dumpCommands: readonly Program[] = [od, hexdump, xxd, strings];

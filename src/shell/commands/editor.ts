@@ -14,9 +14,10 @@ import {
 } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { applySedScript } from './sed/index.ts';
+import { command, type ParsedArgs } from '../command.ts';
 
-function* edit(process: Process): Coroutine<number> {
-  const name = process.args.slice(1).find((word) => !/^[-+]/.test(word));
+function* edit(process: Process, { operands }: ParsedArgs): Coroutine<number> {
+  const name = operands.find((word) => !word.startsWith('+'));
   if (process.tty === undefined) {
     process.printError('Vim: Error reading input, exiting...\n');
     return 1;
@@ -72,6 +73,6 @@ function* runExCommand(process: Process, line: string, text: string): Coroutine<
   return edited ?? text;
 }
 
-const editor = (name: string): Program => ({ name, main: edit });
+const editor = (name: string): Program => command(name, { simulated: '' }, edit);
 
 export const editors: readonly Program[] = ['vi', 'vim', 'nano', 'editor'].map(editor);

@@ -30,3 +30,7 @@ export const baseName = (path: string): string =>
 /** Appends a name to a directory path without normalizing it. */
 export const joinPath = (directory: string, name: string): string =>
   `${directory.replace(/\/$/, '')}/${name}`;
+
+/** Tells the user of `-i` that the command goes on without a question. */
+export const noteUnasked = (process: Process, action: string): void =>
+  process.printError(`kubarium: ${process.program.name} -i does not ask here, and ${action}\n`);

@@ -5,7 +5,7 @@ import { command, failWith, readOperand } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { copyCommands } from './copy.ts';
 import { find } from './find.ts';
-import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';
+import { baseName, cannotMessage, forEachPath, joinPath, noteUnasked } from './file-helpers.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { ls } from './ls.ts';
 import { applyMode, permissionCommands } from './permissions.ts';
@@ -18,7 +18,7 @@ const dirName = (path: string): string =>
 
 const mkdir = command(
   'mkdir',
-  { valued: 'm', flags: 'pvZ', long: { parents: 'p', mode: 'm', verbose: 'v' } },
+  { simulated: 'm,mode= p,parents v,verbose' },
   function* (process, { operands, has, value }) {
     const { files } = process;
     const make = (path: string, mode?: string): string | undefined => {
@@ -47,8 +47,8 @@ const mkdir = command(
 const rm = command(
   'rm',
   {
-    flags: 'dfiIrRv',
-    long: { dir: 'd', force: 'f', recursive: 'r', verbose: 'v', 'no-preserve-root': 'I' },
+    simulated: 'd,dir f,force i,I no-preserve-root r,R,recursive v,verbose',
+    noEffect: 'preserve-root',
   },
   function* (process, { operands, has }) {
     const { files } = process;
@@ -59,7 +59,7 @@ const rm = command(
       const refused = (error: string) => cannotMessage(process, `remove '${path}'`, error);
       if (entry === undefined) return has('f') ? undefined : refused('ENOENT');
       const isDirectory = entry.type === 'directory';
-      if (isDirectory && !has('r') && !has('R')) {
+      if (isDirectory && !has('r')) {
         if (!has('d')) return gnuOrBusybox(process, refused('EISDIR'), `'${path}' is a directory`);
         if (files.list(from)?.length !== 0) return refused('ENOTEMPTY');
       }
@@ -69,8 +69,9 @@ const rm = command(
           `refusing to remove '.' or '..' directory: skipping '${path}'`,
           "can't remove '.' or '..'",
         );
-      if (from === '/' && isGnu(process) && !process.args.includes('--no-preserve-root'))
+      if (from === '/' && isGnu(process) && !has('no-preserve-root'))
         return "it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe";
+      if (has('i') && !has('f')) noteUnasked(process, `removes '${path}'`);
       const output = has('v') ? verboseRemoveOutput(process, path) : '';
       const error = files.remove(from);
       if (error === undefined) process.print(output);
@@ -91,7 +92,7 @@ function verboseRemoveOutput(process: Process, path: string): string {
   return `${inner.join('')}removed directory '${path}'\n`;
 }
 
-const unlink = command('unlink', { flags: '' }, function* (process, { operands }) {
+const unlink = command('unlink', { simulated: '' }, function* (process, { operands }) {
   return forEachPath(process, operands, (path) => {
     const from = at(process, path);
     const error =
@@ -100,28 +101,32 @@ const unlink = command('unlink', { flags: '' }, function* (process, { operands }
   });
 });
 
-const rmdir = command('rmdir', { long: { parents: 'p' } }, function* (process, { operands, has }) {
-  const { files } = process;
-  const remove = (path: string): string | undefined => {
-    const from = at(process, path);
-    if (has('v')) process.print(`rmdir: removing directory, '${path}'\n`);
-    const { type = 'directory' } = files.entry(from) ?? {};
-    const error =
-      type !== 'directory'
-        ? 'ENOTDIR'
-        : files.list(from)?.length
-          ? 'ENOTEMPTY'
-          : files.remove(from);
-    if (error !== undefined)
-      return `${gnuOrBusybox(process, 'failed to remove ', '')}'${path}': ${errnoMessage(error)}`;
-    return has('p') && !/^[./]$/.test(dirName(path)) ? remove(dirName(path)) : undefined;
-  };
-  return forEachPath(process, operands, remove);
-});
+const rmdir = command(
+  'rmdir',
+  { simulated: 'p,parents v,verbose' },
+  function* (process, { operands, has }) {
+    const { files } = process;
+    const remove = (path: string): string | undefined => {
+      const from = at(process, path);
+      if (has('v')) process.print(`rmdir: removing directory, '${path}'\n`);
+      const { type = 'directory' } = files.entry(from) ?? {};
+      const error =
+        type !== 'directory'
+          ? 'ENOTDIR'
+          : files.list(from)?.length
+            ? 'ENOTEMPTY'
+            : files.remove(from);
+      if (error !== undefined)
+        return `${gnuOrBusybox(process, 'failed to remove ', '')}'${path}': ${errnoMessage(error)}`;
+      return has('p') && !/^[./]$/.test(dirName(path)) ? remove(dirName(path)) : undefined;
+    };
+    return forEachPath(process, operands, remove);
+  },
+);
 
 const touch = command(
   'touch',
-  { flags: 'afhm', valued: 'drt', long: { 'no-create': 'c', date: 'd' } },
+  { simulated: 'c,no-create d,date= r,reference= t=', noEffect: 'a f m' },
   function* (process, { operands, has, value }) {
     const { files, umask, site } = process;
     const date =
@@ -149,22 +154,22 @@ const touch = command(
 );
 
 /** Does nothing: writes reach the disk immediately. */
-const sync = command('sync', {}, function* () {
+const sync = command('sync', { simulated: '', noEffect: 'd,data f,file-system' }, function* () {
   return 0;
 });
 
-const base64Options = { flags: 'dDi', valued: 'w', counts: 'w', long: { decode: 'd', wrap: 'w' } };
+const base64Options = { simulated: 'd,D,decode i,ignore-garbage w,wrap=', counts: 'w' };
 
 const base64 = command('base64', base64Options, function* (process, { operands, has, value }) {
   const text = yield* readOperand(process, operands[0] ?? '-');
   if (text === undefined) return 1;
-  if (!has('d') && !has('D')) {
+  if (!has('d')) {
     const width = Number(value('w') ?? 76);
     const encoded = encodeBase64(text);
     process.print(width === 0 ? encoded : wrapped(encoded, width));
     return 0;
   }
-  const decoded = decodeBase64(text.replaceAll(/\s/g, ''));
+  const decoded = decodeBase64(text.replaceAll(has('i') ? /[^A-Za-z0-9+/=]/g : /\s/g, ''));
   if (decoded === undefined) return failWith(process, 'invalid input');
   process.print(decoded);
   return 0;
@@ -179,7 +184,7 @@ function wrapped(text: string, width: number): string {
 
 const basename = command(
   'basename',
-  { flags: 'a', unsupported: 'z', valued: 's' },
+  { simulated: 'a,multiple s,suffix=' },
   function* (process, { operands, has, value }) {
     const isMany = has('a') || has('s');
     const suffix = (isMany ? value('s') : operands[1]) ?? '';
@@ -191,13 +196,9 @@ const basename = command(
   },
 );
 
-const dirname = command(
-  'dirname',
-  { flags: '', unsupported: 'z' },
-  function* (process, { operands }) {
-    return forEachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
-  },
-);
+const dirname = command('dirname', { simulated: '' }, function* (process, { operands }) {
+  return forEachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
+});
 
 export const fileCommands: readonly Program[] = [
   ls,

@@ -2,13 +2,13 @@
  * POSIX `find` with the common GNU extensions.
  *
  * Simplified (Other commands): `find` has no `-ls`, has no time formats in `-printf`, and does not
- * follow symbolic links.
+ * descend into symbolic links to directories.
  */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { failWith } from '../command.ts';
+import { failWith, notSimulatedError } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
@@ -75,7 +75,7 @@ class Search {
   private *walk(path: string, depth: number): Coroutine {
     const { process, depths, expression } = this;
     const at = normalizePath(path, process.cwd);
-    const entry = path.endsWith('/') ? process.files.stat(at) : process.files.entry(at);
+    const entry = path.endsWith('/') ? process.files.stat(at) : this.entryAt(at, depth);
     if (entry === undefined) {
       this.status = failWith(
         process,
@@ -91,6 +91,16 @@ class Search {
         yield* this.walk(joinPath(path, name), depth + 1);
     }
     if (isDeepEnough && this.isDepthFirst) yield* this.evaluate(expression, visit);
+  }
+
+  /** `-H` follows a link that is a starting point, and `-L` also links to files below it. */
+  private entryAt(at: string, depth: number): FileEntry | undefined {
+    const { files, args } = this.process;
+    const target =
+      args[1] === '-L' || (args[1] === '-H' && depth === 0) ? files.stat(at) : undefined;
+    return target !== undefined && (depth === 0 || target.type === 'file')
+      ? target
+      : files.entry(at);
   }
 
   private *evaluate(one: Expression, visit: Visit): Coroutine<boolean> {
@@ -253,6 +263,8 @@ class Search {
         return ({ entry }) => entry.type !== 'link' && hasMode(mode, entry.mode);
       }
       default:
+        if (realPredicates().includes(name.replace(/^(-newer)\w\w$/, '$1XY')))
+          throw notSimulatedError(name);
         throw new UsageError(
           name.startsWith('-')
             ? `unknown predicate \`${name}'`
@@ -261,6 +273,14 @@ class Search {
     }
   }
 }
+
+/** The options, tests and actions of GNU find that are not simulated. */
+const realPredicates = (): readonly string[] =>
+  `-D -O -amin -anewer -atime -cmin -cnewer -context -ctime -d -daystart -execdir -executable -false
+  -files0-from -fls -follow -fprint -fprint0 -fprintf -fstype -gid -group -help --help -ignore_readdir_race
+  -ilname -inum -iregex -iwholename -links -lname -ls -mount -newerXY -nogroup -noignore_readdir_race -noleaf
+  -nouser -nowarn -ok -okdir -quit -readable -regextype -samefile -uid -used -version --version -warn
+  -wholename -writable -xtype`.split(/\s+/);
 
 /** Expands the format of `-printf`. */
 function expandPrintf({ files }: Process, { path, entry, depth }: Visit, format: string): string {

@@ -1,8 +1,8 @@
-/** Whether the system has GNU's commands (Debian, Ubuntu, CentOS) rather than BusyBox's. */
+/** Messages that differ between GNU's commands and BusyBox's. */
 import type { Process } from '../../host/index.ts';
+import { isGnu } from '../../host/options.ts';
 
-export const isGnu = ({ files }: Process): boolean =>
-  /debian|ubuntu|centos/i.test(files.read('/etc/os-release') ?? '');
+export { isGnu };
 
 /** Quotes a word for an error message, in the system's style. */
 export const quoteForError = (process: Process, word: string): string =>

@@ -3,47 +3,12 @@
  *
  * Simplified (Text tools): `grep` has no colours, and does not detect binary files.
  */
-import type { Files, Program } from '../../host/index.ts';
+import { type Files, type Program, normalizePath, type Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { posixToRegExpSource } from '../posix-regexp.ts';
-
-const long = {
-  'ignore-case': 'i',
-  'invert-match': 'v',
-  'extended-regexp': 'E',
-  'fixed-strings': 'F',
-  count: 'c',
-  'line-number': 'n',
-  'files-with-matches': 'l',
-  'files-without-match': 'L',
-  recursive: 'r',
-  'only-matching': 'o',
-  quiet: 'q',
-  silent: 'q',
-  'word-regexp': 'w',
-  'line-regexp': 'x',
-  regexp: 'e',
-  'after-context': 'A',
-  'before-context': 'B',
-  context: 'C',
-  'max-count': 'm',
-  'no-filename': 'h',
-  'with-filename': 'H',
-  'no-messages': 's',
-  file: 'f',
-  'perl-regexp': 'P',
-  // These options have no letter, so they map to placeholders.
-  include: '<',
-  exclude: '>',
-  color: '-',
-  colour: '-',
-  'line-buffered': '-',
-  text: 'a',
-  'exclude-dir': '/',
-};
 
 /** Compiles the pattern. Each of its lines is an alternative. Throws a SyntaxError. */
 function expressionOf(words: ParsedArgs, pattern: string): RegExp {
@@ -83,13 +48,13 @@ function pathsOf(
   words: ParsedArgs,
   operands: readonly string[],
 ): readonly string[] {
-  if (!words.has('r') && !words.has('R')) return operands;
-  const isLike = (name: string, option: string, otherwise: boolean) => {
-    const pattern = words.value(option);
-    return pattern === undefined ? otherwise : patternToRegExp(pattern).test(name);
-  };
+  if (!words.has('r')) return operands;
+  const isLike = (name: string, option: string) =>
+    words.values(option).some((pattern) => patternToRegExp(pattern).test(name));
   const isIncluded = (name: string, isDirectory = false) =>
-    isDirectory ? !isLike(name, '/', false) : isLike(name, '<', true) && !isLike(name, '>', false);
+    isDirectory
+      ? !isLike(name, 'exclude-dir')
+      : (!words.has('include') || isLike(name, 'include')) && !isLike(name, 'exclude');
   return (operands.length === 0 ? ['.'] : operands).flatMap((path) => {
     const at = path.startsWith('/') ? path : `${cwd}/${path}`;
     if (files.stat(at)?.type !== 'directory') return [path];
@@ -101,24 +66,27 @@ function pathsOf(
   });
 }
 
+function isReadable({ files, cwd }: Process, path: string): boolean {
+  const at = normalizePath(path, cwd);
+  return files.read(at) !== undefined && !files.isUnreadable(at);
+}
+
 export const grep: Program = command(
   'grep',
   {
-    valued: 'efABCm<>/',
-    flags: 'aGIRU',
-    unsupported: 'bdDTVzZ',
-    usageStatus: 2,
+    simulated: `A,after-context= B,before-context= c,count C,context= e,regexp= E,extended-regexp
+    exclude= exclude-dir= f,file= F,fixed-strings h,no-filename H,with-filename
+    i,ignore-case include= l,files-with-matches L,files-without-match m,max-count=
+    n,line-number o,only-matching P,perl-regexp q,quiet,silent
+    r,R,recursive,dereference-recursive s,no-messages v,invert-match w,word-regexp
+    x,line-regexp`,
+    noEffect: 'a,text color,colour=? G,basic-regexp I line-buffered U,binary',
     counts: 'ABCm',
-    long,
     number: 'C',
   },
   function* (process, words) {
     const operands = [...words.operands];
-    const { args } = process;
-    // `-e` may be repeated.
-    const given = args.flatMap((arg, at) =>
-      /^-[a-zA-Z]*e$/.test(arg) ? [args[at + 1] ?? ''] : [],
-    );
+    const given = [...words.values('e')];
     const file = words.value('f');
     const listed = file === undefined ? '' : yield* readOperand(process, file);
     if (listed === undefined) return 2;
@@ -136,7 +104,7 @@ export const grep: Program = command(
     const list = isList ? new Set(given.flatMap((lines) => lines.split('\n'))) : undefined;
     const matches = isList ? /.+/g : expressionOf(words, pattern);
     const paths = pathsOf(process.files, process.cwd, words, operands);
-    const isMany = paths.length > 1 || words.has('r') || words.has('R') || words.has('H');
+    const isMany = paths.length > 1 || words.has('r') || words.has('H');
     const isNamed = isMany && !words.has('h');
     const around = (option: string) => Number(words.value(option) ?? words.value('C') ?? 0);
     const [after, before, maxCount] = [
@@ -149,6 +117,10 @@ export const grep: Program = command(
     let status = 0;
     let hasPrinted = false;
     for (const path of paths.length === 0 ? ['-'] : paths) {
+      if (words.has('s') && path !== '-' && !isReadable(process, path)) {
+        status = 2;
+        continue;
+      }
       let [found, contextLeft, number, last] = [0, 0, 0, 0];
       const held: (readonly [number, string])[] = [];
       const shown = path === '-' ? '(standard input)' : path;
@@ -194,6 +166,7 @@ export const grep: Program = command(
 
 /** Creates an alias of grep that implies an option. */
 const grepAlias = (name: string, option: string): Program => ({
+  ...grep,
   name,
   main(process) {
     (process as { args: readonly string[] }).args = [name, option, ...process.args.slice(1)];

@@ -6,13 +6,15 @@ import { gunzipSync, gzipSync } from 'fflate';
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { failWith, parseArgs, readInput, type ParsedArgs } from '../command.ts';
+import { failWith, readInput, type ParsedArgs, command } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 
 const suffix = '.gz';
 
 const options = {
-  long: { stdout: 'c', 'to-stdout': 'c', decompress: 'd', uncompress: 'd', keep: 'k', force: 'f' },
+  simulated: `c,stdout,to-stdout d,decompress,uncompress f,force k,keep 1,fast 2 3 4 5 6 7 8
+    9,best`,
+  noEffect: 'n,no-name q,quiet',
 };
 
 function* run(process: Process, words: ParsedArgs, isCompressing: boolean): Coroutine<number> {
@@ -42,7 +44,7 @@ function* processFile(
   if (!isToOutput && !isCompressing && !name.endsWith(suffix)) {
     return failWith(process, `${name}: unknown suffix - ignored`);
   }
-  const changed = isCompressing ? compress(text) : decompress(text);
+  const changed = isCompressing ? compress(text, words) : decompress(text);
   if (changed === undefined) return failWith(process, 'invalid magic');
   if (isToOutput) {
     process.print(changed);
@@ -71,7 +73,10 @@ function replace(
 }
 
 /** Compresses without a timestamp, so that the same input gives the same stream. */
-const compress = (text: string): string => textOf(gzipSync(bytesOf(text), { mtime: 0 }));
+function compress(text: string, { given }: ParsedArgs): string {
+  const level = Number(given.findLast((name) => /^\d$/.test(name)) ?? 6) as 6;
+  return textOf(gzipSync(bytesOf(text), { mtime: 0, level }));
+}
 
 function decompress(text: string): string | undefined {
   try {
@@ -81,14 +86,11 @@ function decompress(text: string): string | undefined {
   }
 }
 
-const program = (name: string, isCompressing: boolean, isToOutput: boolean): Program => ({
-  name,
-  *main(process) {
-    const given = parseArgs(process.args, options);
+const program = (name: string, isCompressing: boolean, isToOutput: boolean): Program =>
+  command(name, options, (process, given) => {
     const words = isToOutput ? { ...given, has: (o: string) => o === 'c' || given.has(o) } : given;
-    return yield* run(process, words, isCompressing && !given.has('d'));
-  },
-});
+    return run(process, words, isCompressing && !given.has('d'));
+  });
 
 export const gzipCommands: readonly Program[] = [
   program('gzip', true, false),

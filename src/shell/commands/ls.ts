@@ -132,24 +132,10 @@ function columnLines(names: readonly string[], width: number, isEven: boolean): 
 export const ls = command(
   'ls',
   {
-    flags: '1aACdFhklLmnNpQrRStU',
-    valued: 'I',
-    unsupported: 'bBcDfgGHioqsTuvwxXZ',
-    usageStatus: 2,
-    long: {
-      all: 'a',
-      'almost-all': 'A',
-      'human-readable': 'h',
-      classify: 'F',
-      dereference: 'L',
-      directory: 'd',
-      ignore: 'I',
-      recursive: 'R',
-      reverse: 'r',
-      'numeric-uid-gid': 'n',
-      color: 'color',
-      'group-directories-first': 'grouped',
-    },
+    simulated: `1 a,all A,almost-all C d,directory F,classify group-directories-first
+    h,human-readable I,ignore= l L,dereference m n,numeric-uid-gid p Q,quote-name
+    r,reverse R,recursive S t`,
+    noEffect: 'color=? k,kibibytes N,literal U',
   },
   function* (process, { operands, has, value }) {
     const isLong = has('l') || has('n');
@@ -160,7 +146,7 @@ export const ls = command(
       if (has('S')) rows.sort((a, b) => b.bytes - a.bytes);
       if (has('r')) rows.reverse();
       const rank = ({ entry }: Row) => Number(entry.type !== 'directory');
-      return has('grouped') ? rows.sort((a, b) => rank(a) - rank(b)) : rows;
+      return has('group-directories-first') ? rows.sort((a, b) => rank(a) - rank(b)) : rows;
     };
     const show = (directory: string, names: readonly string[]) => {
       const rows = order(names.flatMap((name) => rowOf(process, directory, name, has('L')) ?? []));

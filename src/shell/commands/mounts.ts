@@ -8,26 +8,37 @@ import {
   take,
 } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
-import { command, failWith } from '../command.ts';
+import { command, failWith, notSimulatedError } from '../command.ts';
 import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { sharedSink } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 
 /** Lists the mounts. It cannot mount anything. */
-const mount = command('mount', { valued: 'ot' }, function* (process, { operands }) {
-  if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {
-    if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
-    const why = process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';
-    const more = 'dmesg(1) may have more information after failed mount system call.';
-    return failWith(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
-  }
-  if (operands.length > 0) return failWith(process, 'kubarium mounts volumes of Pods only', 1);
-  for (const { device, at, type, options } of mountsOf(process)) {
-    process.print(`${device} on ${at} type ${type} (${options})\n`);
-  }
-  return 0;
-});
+const mount = command(
+  'mount',
+  {
+    simulated: 'a,all t,types=',
+    noEffect: 'B,bind l,show-labels make-rshared make-shared o,options= r,read-only w,rw',
+  },
+  function* (process, { operands, has, value }) {
+    if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {
+      if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
+      const why =
+        process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';
+      const more = 'dmesg(1) may have more information after failed mount system call.';
+      return failWith(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
+    }
+    if (operands.length > 0) throw notSimulatedError('mounting a file system');
+    // The file systems in /etc/fstab are always mounted.
+    if (has('a')) return 0;
+    for (const { device, at, type, options } of mountsOf(process)) {
+      if (value('t')?.split(',').includes(type) !== false)
+        process.print(`${device} on ${at} type ${type} (${options})\n`);
+    }
+    return 0;
+  },
+);
 
 /**
  * Returns the built-in programs for a new root. Its other executables name the machine's programs.
@@ -41,10 +52,10 @@ function programsBelow({ machine, programs }: Process, at: string) {
 /**
  * `chroot /host` after `kubectl debug node/worker-1 -it --image=busybox` gives a shell on the node.
  */
-const chroot: Program = {
-  name: 'chroot',
-  *main(process) {
-    const [operand, ...rest] = process.args.slice(1);
+const chroot = command(
+  'chroot',
+  { simulated: '', stopsAtOperand: true },
+  function* (process, { operands: [operand, ...rest] }) {
     if (operand === undefined) return failWith(process, 'missing operand', 125);
     const at = normalizePath(operand, process.cwd);
     const { files, identity } = process;
@@ -90,6 +101,6 @@ const chroot: Program = {
     };
     return (yield* take(child.exit)) ?? child.exitCode ?? 0;
   },
-};
+);
 
 export const mountCommands: readonly Program[] = [mount, chroot];

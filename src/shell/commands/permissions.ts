@@ -15,8 +15,6 @@ import { quoteForError, gnuOrBusybox } from './gnu.ts';
 
 type FileOrDirectory = Exclude<FileEntry, { type: 'link' }>;
 
-const long = { recursive: 'R' };
-
 /** Applies a mode such as `755` or `u+x,go-w` to an entry's bits. Throws a UsageError. */
 export function applyMode(process: Process, text: string, { mode, type }: FileOrDirectory): number {
   if (/^0?[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
@@ -81,43 +79,47 @@ function changeAll(
   });
 }
 
-const chmod = command('chmod', { long }, function* (process, { operands, has }) {
-  // `-w` looks like an option.
-  const [mode = '', ...paths] = [
-    ...process.args.filter((word) => /^-[rwxXst]+$/.test(word)),
-    ...operands,
-  ];
-  const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
-  return changeAll(process, all, 'permissions', (at, entry) =>
-    process.files.setAttributes(at, { mode: applyMode(process, mode, entry) }),
-  );
-});
+const chmod = command(
+  'chmod',
+  { simulated: 'R,recursive', operand: /^-[rwxXst]+$/ },
+  function* (process, { operands, has }) {
+    const [mode = '', ...paths] = operands;
+    const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
+    return changeAll(process, all, 'permissions', (at, entry) =>
+      process.files.setAttributes(at, { mode: applyMode(process, mode, entry) }),
+    );
+  },
+);
 
 const ownerCommand = (name: 'chown' | 'chgrp'): Program =>
-  command(name, { long }, function* (process, { operands: [ownerSpec = '', ...paths], has }) {
-    const { files, identity, container } = process;
-    const [user = '', group = ''] = name === 'chgrp' ? ['', ownerSpec] : ownerSpec.split(':');
-    const id = (kind: string, file: string, word: string): number => {
-      const found = accountId(files, file, word);
-      if (found !== undefined) return found;
-      throw new UsageError(
-        gnuOrBusybox(
-          process,
-          `invalid ${kind}: ${quoteForError(process, ownerSpec)}`,
-          `unknown ${kind} ${word}`,
-        ),
+  command(
+    name,
+    { simulated: 'R,recursive' },
+    function* (process, { operands: [ownerSpec = '', ...paths], has }) {
+      const { files, identity, container } = process;
+      const [user = '', group = ''] = name === 'chgrp' ? ['', ownerSpec] : ownerSpec.split(':');
+      const id = (kind: string, file: string, word: string): number => {
+        const found = accountId(files, file, word);
+        if (found !== undefined) return found;
+        throw new UsageError(
+          gnuOrBusybox(
+            process,
+            `invalid ${kind}: ${quoteForError(process, ownerSpec)}`,
+            `unknown ${kind} ${word}`,
+          ),
+        );
+      };
+      const to = {
+        ...(user === '' ? {} : { owner: id('user', '/etc/passwd', user) }),
+        ...(group === '' ? {} : { group: id('group', '/etc/group', group) }),
+      };
+      const isRefused = !isCapable(identity, 'CHOWN') && container !== undefined;
+      const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
+      return changeAll(process, all, name === 'chgrp' ? 'group' : 'ownership', (at) =>
+        isRefused ? 'EPERM' : files.setAttributes(at, to),
       );
-    };
-    const to = {
-      ...(user === '' ? {} : { owner: id('user', '/etc/passwd', user) }),
-      ...(group === '' ? {} : { group: id('group', '/etc/group', group) }),
-    };
-    const isRefused = !isCapable(identity, 'CHOWN') && container !== undefined;
-    const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
-    return changeAll(process, all, name === 'chgrp' ? 'group' : 'ownership', (at) =>
-      isRefused ? 'EPERM' : files.setAttributes(at, to),
-    );
-  });
+    },
+  );
 
 export const permissionCommands: readonly Program[] = [
   chmod,

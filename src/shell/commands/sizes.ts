@@ -3,41 +3,38 @@ import { type FileEntry, type Process, type Program, normalizePath } from '../..
 import { mountsOf } from '../../host/runtime/index.ts';
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { command, failWith, splitLines, readOperand } from '../command.ts';
+import { command, failWith, splitLines, readOperand, notSimulatedError } from '../command.ts';
 import { parseCount } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { formatMode } from './ls.ts';
+import { expandEscapes } from '../printf.ts';
 
 /** The largest file that these commands create. */
 const maxBytes = 128 * 1024 * 1024;
 
-const fallocate = command(
-  'fallocate',
-  { valued: 'lo', long: { length: 'l', offset: 'o' } },
-  function* (process, words) {
-    const [path] = words.operands;
-    const length = words.value('l');
-    if (length === undefined) return failWith(process, 'no length argument specified');
-    if (path === undefined) return failWith(process, 'no filename specified');
-    const size = parseCount(process, length, 'invalid length value specified', { least: 1 });
-    const { container, machine, files, cwd } = process;
-    if (size > maxBytes && container === undefined && size < machine.description.diskBytes / 2) {
-      // For a machine's swap file, write a placeholder that records the size.
-      const error = files.write(normalizePath(path, cwd), `room for ${size} bytes\n`);
-      return error === undefined
-        ? 0
-        : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
-    }
-    if (size > maxBytes) return failWith(process, 'fallocate failed: No space left on device');
-    return resize(process, path, (old) => Math.max(old, size));
-  },
-);
+const fallocate = command('fallocate', { simulated: 'l,length=' }, function* (process, words) {
+  const [path] = words.operands;
+  const length = words.value('l');
+  if (length === undefined) return failWith(process, 'no length argument specified');
+  if (path === undefined) return failWith(process, 'no filename specified');
+  const size = parseCount(process, length, 'invalid length value specified', { least: 1 });
+  const { container, machine, files, cwd } = process;
+  if (size > maxBytes && container === undefined && size < machine.description.diskBytes / 2) {
+    // For a machine's swap file, write a placeholder that records the size.
+    const error = files.write(normalizePath(path, cwd), `room for ${size} bytes\n`);
+    return error === undefined
+      ? 0
+      : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
+  }
+  if (size > maxBytes) return failWith(process, 'fallocate failed: No space left on device');
+  return resize(process, path, (old) => Math.max(old, size));
+});
 
 const truncate = command(
   'truncate',
-  { flags: '', unsupported: 'o', valued: 'sr', long: { size: 's', 'no-create': 'c' } },
+  { simulated: 'c,no-create s,size=' },
   function* (process, words) {
     const given = words.value('s');
     if (given === undefined)
@@ -47,6 +44,7 @@ const truncate = command(
     if (words.operands.length === 0) return failWith(process, 'missing file operand');
     let status = 0;
     for (const path of words.operands) {
+      if (words.has('c') && !process.files.stat(normalizePath(path, process.cwd))) continue;
       const sizeFor = (old: number) =>
         ({
           '+': old + size,
@@ -88,13 +86,7 @@ const maxParts = 676;
 
 const split = command(
   'split',
-  {
-    flags: '',
-    unsupported: 'Cetux',
-    valued: 'lbna',
-    number: 'l',
-    long: { lines: 'l', bytes: 'b', 'numeric-suffixes': 'd' },
-  },
+  { simulated: 'b,bytes= d,numeric-suffixes l,lines= n,number=', number: 'l' },
   function* (process, words) {
     const [path = '-', prefix = 'x'] = words.operands;
     const text = yield* readOperand(process, path);
@@ -216,14 +208,16 @@ const formatStat = (process: Process, fact: Readonly<Record<string, string>>): s
 
 const stat = command(
   'stat',
-  {
-    flags: 'f',
-    unsupported: 't',
-    valued: 'c',
-    long: { format: 'c', printf: 'c', dereference: 'L' },
-  },
+  { simulated: 'c,format= f,file-system L,dereference printf=' },
   function* (process, { operands, has, value }) {
     if (operands.length === 0) return failWith(process, 'missing operand');
+    if (has('f') && value('c') !== '%T') throw notSimulatedError('-f without -c %T');
+    const format = has('printf') ? expandEscapes(value('printf') ?? '') : value('c')?.concat('\n');
+    const [missing] =
+      /%([CHLmrRtTwW]|[-#.\d]+[A-Za-z])/.exec(
+        has('f') ? '' : (format ?? '').replaceAll('%%', ''),
+      ) ?? [];
+    if (missing !== undefined) throw notSimulatedError(`the format ${missing}`);
     let status = 0;
     for (const path of operands) {
       const at = normalizePath(path, process.cwd);
@@ -235,7 +229,7 @@ const stat = command(
         );
         continue;
       }
-      if (has('f') && value('c') === '%T') {
+      if (has('f')) {
         const { type = '' } =
           mountsOf(process)
             .toSorted((a, b) => b.at.length - a.at.length)
@@ -246,11 +240,13 @@ const stat = command(
         continue;
       }
       const fields = statFields(process, path, entry);
-      const format = value('c');
       process.print(
         format === undefined
           ? formatStat(process, fields)
-          : `${format.replaceAll(/%([%a-zA-Z])/g, (_, letter: string) => fields[letter] ?? letter)}\n`,
+          : format.replaceAll(
+              /%([%a-zA-Z])/g,
+              (_, letter: string) => fields[letter] ?? (letter === '%' ? '%' : '?'),
+            ),
       );
     }
     return status;

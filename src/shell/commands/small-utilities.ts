@@ -4,10 +4,24 @@
 import { type Process, type Program, normalizePath, parentOf, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { command, failWith, forEachLine, splitLines, readInput, readOperand } from '../command.ts';
+import {
+  command,
+  failWith,
+  forEachLine,
+  splitLines,
+  readInput,
+  readOperand,
+  type ParsedArgs,
+  notSimulatedError,
+} from '../command.ts';
 import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { errnoMessage, fileSink, sharedSink } from '../streams.ts';
+import { accountId } from './accounts.ts';
+import { applyMode } from './permissions.ts';
+import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';
+import { quoteForError } from './gnu.ts';
+import { UsageError } from '../numbers.ts';
 
 /** Evaluates the arguments of POSIX expr. */
 class Expression {
@@ -125,52 +139,62 @@ const expr: Program = {
   },
 };
 
-/** Resolves a path's symbolic links. Returns undefined if its parent directory is missing. */
-function resolvePath(process: Process, path: string): string | undefined {
+/** Resolves a path's symbolic links. Its directory must exist: with `-e` also the path, with `-m` neither. */
+function resolvePath(process: Process, path: string, has: ParsedArgs['has']): string | undefined {
   let at = normalizePath(path, process.cwd);
   for (let hops = 0; hops < 40; hops += 1) {
     const entry = process.files.entry(at);
     if (entry?.type !== 'link') break;
     at = normalizePath(entry.target, parentOf(at));
   }
-  return process.files.stat(parentOf(at)) === undefined ? undefined : at;
+  return has('m') || process.files.stat(has('e') ? at : parentOf(at)) ? at : undefined;
 }
 
 const realpath = command(
   'realpath',
-  { flags: 'emqP', unsupported: 'Lsz' },
-  function* (process, { operands }) {
+  { simulated: 'e,canonicalize-existing m,canonicalize-missing q,quiet', noEffect: 'P,physical' },
+  function* (process, { operands, has }) {
     let status = 0;
     for (const path of operands) {
-      const found = resolvePath(process, path);
+      const found = resolvePath(process, path, has);
       if (found !== undefined) process.print(`${found}\n`);
-      else status = failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
+      else status = has('q') ? 1 : failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
     }
     return status;
   },
 );
 
-const readlink = command('readlink', {}, function* (process, { operands, has }) {
-  let status = 0;
-  for (const path of operands) {
-    const entry = process.files.entry(normalizePath(path, process.cwd));
-    const link = entry?.type === 'link' ? entry.target : undefined;
-    const found = has('f') || has('e') || has('m') ? resolvePath(process, path) : link;
-    if (found === undefined) status = 1;
-    else process.print(has('n') ? found : `${found}\n`);
-  }
-  return status;
-});
+const readlink = command(
+  'readlink',
+  {
+    simulated: 'e,canonicalize-existing f,canonicalize m,canonicalize-missing n,no-newline',
+    noEffect: 'q,quiet s,silent',
+  },
+  function* (process, { operands, has }) {
+    let status = 0;
+    for (const path of operands) {
+      const entry = process.files.entry(normalizePath(path, process.cwd));
+      const link = entry?.type === 'link' ? entry.target : undefined;
+      const found = has('f') || has('e') || has('m') ? resolvePath(process, path, has) : link;
+      if (found === undefined) status = 1;
+      else process.print(has('n') ? found : `${found}\n`);
+    }
+    return status;
+  },
+);
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
-const mktempOptions = { valued: 'pS', long: { directory: 'd', 'dry-run': 'u', suffix: 'S' } };
+const mktempOptions = { simulated: 'd,directory p= suffix= t tmpdir=? u,dry-run' };
 
 const mktemp = command('mktemp', mktempOptions, function* (process, { operands, has, value }) {
   const [given] = operands;
   const folder =
-    value('p') ?? (given === undefined || has('t') ? (process.env['TMPDIR'] ?? '/tmp') : undefined);
-  const template = `${folder === undefined ? '' : `${folder}/`}${given ?? 'tmp.XXXXXXXXXX'}${value('S') ?? ''}`;
+    (value('p') ?? value('tmpdir')) ||
+    (given === undefined || has('t') || has('tmpdir')
+      ? (process.env['TMPDIR'] ?? '/tmp')
+      : undefined);
+  const template = `${folder === undefined ? '' : `${folder}/`}${given ?? 'tmp.XXXXXXXXXX'}${value('suffix') ?? ''}`;
   const name = template.replace(/X{3,}(?=[^X/]*$)/, (run) =>
     Array.from(run, () => letters[process.site.random.below(letters.length)]).join(''),
   );
@@ -202,7 +226,7 @@ function* readAll(process: Process, operands: readonly string[]): Coroutine<stri
   return all;
 }
 
-const tac = command('tac', { flags: '', unsupported: 'brs' }, function* (process, { operands }) {
+const tac = command('tac', { simulated: '' }, function* (process, { operands }) {
   const text = yield* readAll(process, operands);
   if (text === undefined) return 1;
   for (const line of splitLines(text).reverse()) process.print(`${line}\n`);
@@ -211,7 +235,10 @@ const tac = command('tac', { flags: '', unsupported: 'brs' }, function* (process
 
 const nl = command(
   'nl',
-  { valued: 'bsvw', counts: 'vw', flags: '', unsupported: 'dfhilnp' },
+  {
+    simulated: 'b,body-numbering=a|t s,number-separator= v,starting-line-number= w,number-width=',
+    counts: 'vw',
+  },
   function* (process, { operands, value }) {
     let number = Number(value('v') ?? 1);
     const [width, gap] = [Number(value('w') ?? 6), value('s') ?? '\t'];
@@ -224,7 +251,7 @@ const nl = command(
 
 const column = command(
   'column',
-  { flags: 't', unsupported: 'cdeEHJnNoRTWx', valued: 's' },
+  { simulated: 's,separator= t,table' },
   function* (process, { operands, has, value }) {
     const text = yield* readAll(process, operands);
     if (text === undefined) return 1;
@@ -232,10 +259,7 @@ const column = command(
     const rows = splitLines(text)
       .filter((line) => line.trim() !== '')
       .map((line) => (separator === undefined ? line.trim().split(/\s+/) : line.split(separator)));
-    if (!has('t')) {
-      process.print(text);
-      return 0;
-    }
+    if (!has('t')) throw notSimulatedError('filling columns without -t');
     const widths: number[] = [];
     for (const row of rows)
       row.forEach((cell, i) => (widths[i] = Math.max(widths[i] ?? 0, cell.length)));
@@ -252,26 +276,30 @@ const column = command(
 /**
  * Substitutes environment variables in its input. With an operand, only the variables named there.
  */
-const envsubst = command('envsubst', {}, function* (process, { operands: [format] }) {
-  const given = format?.match(/[A-Za-z_]\w*/g);
-  const text = yield* readInput(process);
-  process.print(
-    text.replaceAll(
-      /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g,
-      (all, inner?: string, plain?: string) => {
-        const name = inner ?? plain ?? '';
-        return !given || given.includes(name) ? (process.env[name] ?? '') : all;
-      },
-    ),
-  );
-  return 0;
-});
+const envsubst = command(
+  'envsubst',
+  { simulated: '' },
+  function* (process, { operands: [format] }) {
+    const given = format?.match(/[A-Za-z_]\w*/g);
+    const text = yield* readInput(process);
+    process.print(
+      text.replaceAll(
+        /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g,
+        (all, inner?: string, plain?: string) => {
+          const name = inner ?? plain ?? '';
+          return !given || given.includes(name) ? (process.env[name] ?? '') : all;
+        },
+      ),
+    );
+    return 0;
+  },
+);
 
 /** Runs a command that ignores SIGHUP. On a terminal, its output goes to nohup.out. */
-const nohup: Program = {
-  name: 'nohup',
-  *main(process) {
-    const [name, ...rest] = process.args.slice(1);
+const nohup = command(
+  'nohup',
+  { simulated: '', stopsAtOperand: true },
+  function* (process, { operands: [name, ...rest] }) {
     if (name === undefined) return failWith(process, 'missing operand', 125);
     const found = findProgram(process, new ShellState(process.env, []), name);
     if (typeof found === 'string') {
@@ -295,39 +323,66 @@ const nohup: Program = {
     };
     return (yield* take(child.exit)) ?? child.exitCode ?? 0;
   },
-};
+);
 
 /** Copies files and sets their mode. */
-const install = command('install', { valued: 'mogt' }, function* (process, words) {
-  const { files, cwd } = process;
-  if (words.has('d')) {
-    for (const path of words.operands) files.makeDirectory(normalizePath(path, cwd));
-    return 0;
-  }
-  const folder = words.value('t');
-  const sources = folder === undefined ? words.operands.slice(0, -1) : words.operands;
-  const to = folder ?? words.operands.at(-1);
-  if (to === undefined) return failWith(process, 'missing file operand');
-  if (sources.length === 0) {
-    return failWith(process, `missing destination file operand after '${to}'`);
-  }
-  const at = normalizePath(to, cwd);
-  if (words.has('D')) files.makeDirectory(folder === undefined ? parentOf(at) : at);
-  const isFolder = files.stat(at)?.type === 'directory';
-  if (!isFolder && (sources.length > 1 || folder !== undefined)) {
-    return failWith(process, `target '${to}': No such file or directory`);
-  }
-  for (const from of sources) {
-    const text = yield* readOperand(process, from);
-    if (text === undefined) return 1;
-    const target = isFolder ? `${at}/${from.split('/').pop()}` : at;
-    const error = files.write(target, text, parseInt(words.value('m') ?? '755', 8));
-    if (error !== undefined) {
-      return failWith(process, `cannot create regular file '${to}': ${errnoMessage(error)}`);
+const install = command(
+  'install',
+  {
+    simulated: 'd,directory D g,group= m,mode= o,owner= t,target-directory= v,verbose',
+    noEffect: 'c',
+  },
+  function* (process, words) {
+    const { files, cwd } = process;
+    const idOf = (option: string, kind: string, file: string) => {
+      const name = words.value(option) ?? '';
+      const id = accountId(files, file, name);
+      if (id === undefined) throw new UsageError(`invalid ${kind} ${quoteForError(process, name)}`);
+      return id;
+    };
+    const attributes = {
+      mode: applyMode(process, words.value('m') ?? '755', { type: 'directory', mode: 0 }),
+      ...(words.has('o') ? { owner: idOf('o', 'user', '/etc/passwd') } : {}),
+      ...(words.has('g') ? { group: idOf('g', 'group', '/etc/group') } : {}),
+    };
+    if (words.has('d')) {
+      return forEachPath(process, words.operands, (path) => {
+        const at = normalizePath(path, cwd);
+        const error = files.makeDirectory(at) ?? files.setAttributes(at, attributes);
+        return (
+          error && cannotMessage(process, `create directory ${quoteForError(process, path)}`, error)
+        );
+      });
     }
-  }
-  return 0;
-});
+    const folder = words.value('t');
+    const sources = folder === undefined ? words.operands.slice(0, -1) : words.operands;
+    const to = folder ?? words.operands.at(-1);
+    if (to === undefined) return failWith(process, 'missing file operand');
+    if (sources.length === 0) {
+      return failWith(process, `missing destination file operand after '${to}'`);
+    }
+    const at = normalizePath(to, cwd);
+    if (words.has('D')) files.makeDirectory(folder === undefined ? parentOf(at) : at);
+    const isFolder = files.stat(at)?.type === 'directory';
+    if (!isFolder && (sources.length > 1 || folder !== undefined)) {
+      return failWith(process, `target '${to}': No such file or directory`);
+    }
+    for (const from of sources) {
+      const text = yield* readOperand(process, from);
+      if (text === undefined) return 1;
+      const target = isFolder ? `${at}/${from.split('/').pop()}` : at;
+      const error =
+        files.write(target, text, attributes.mode) ??
+        (words.has('o') || words.has('g') ? files.setAttributes(target, attributes) : undefined);
+      if (error === undefined && words.has('v'))
+        process.print(`'${from}' -> '${isFolder ? joinPath(to, baseName(from)) : to}'\n`);
+      if (error !== undefined) {
+        return failWith(process, `cannot create regular file '${to}': ${errnoMessage(error)}`);
+      }
+    }
+    return 0;
+  },
+);
 
 export const smallUtilities: readonly Program[] = [
   install,

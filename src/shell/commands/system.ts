@@ -8,11 +8,12 @@ import { command, failWith, parseDurationMs } from '../command.ts';
 import { formatPrintf, expandEscapes } from '../printf.ts';
 import { countSteps, throttle } from '../step-limits.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
-import { UsageError, invalidNumberError } from '../numbers.ts';
+import { invalidNumberError } from '../numbers.ts';
 import { findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { readHosts } from '../../host/net/hosts-file.ts';
 import { loadOf } from '../../host/runtime/index.ts';
+import { formatDate } from './date-format.ts';
 
 const echo: Program = {
   name: 'echo',
@@ -39,6 +40,12 @@ const printf: Program = {
   name: 'printf',
   *main(process) {
     const words = process.args.slice(1);
+    if (/^-(?!-$)./.test(words[0] ?? '') && isGnu(process))
+      return failWith(
+        process,
+        `${words[0]?.slice(0, 2)}: invalid option\nprintf: usage: printf [-v var] format [arguments]`,
+        2,
+      );
     const [format, ...values] = words[0] === '--' ? words.slice(1) : words;
     if (format === undefined) {
       return failWith(process, 'usage: printf [-v var] format [arguments]', 2);
@@ -48,13 +55,7 @@ const printf: Program = {
   },
 };
 
-const sleep = command('sleep', {}, function* (process, { operands }) {
-  const negative = process.args.slice(1).find((word) => /^-\.?\d/.test(word));
-  if (negative !== undefined && isGnu(process))
-    throw new UsageError(
-      `invalid option -- '${negative[1]}'\nTry 'sleep --help' for more information.`,
-    );
-  if (negative !== undefined) throw new UsageError(`unrecognized option: ${negative[1]}`);
+const sleep = command('sleep', { simulated: '' }, function* (process, { operands }) {
   const [first] = operands;
   if (first === undefined) return failWith(process, 'missing operand');
   let total = 0;
@@ -70,19 +71,20 @@ const sleep = command('sleep', {}, function* (process, { operands }) {
   return 0;
 });
 
-const hostname: Program = {
-  name: 'hostname',
-  *main(process) {
-    if (process.args[1] === '-i' || process.args[1] === '-I') {
+const hostname = command(
+  'hostname',
+  { simulated: 'd,domain f,fqdn,long i,ip-address I,all-ip-addresses s,short' },
+  function* (process, { has, operands }) {
+    if (has('i') || has('I')) {
       process.print(`${process.net.ip ?? ''}\n`);
       return 0;
     }
-    if (/^\w/.test(process.args[1] ?? '')) {
+    if (operands.length > 0) {
       const isRoot = isCapable(process.identity, 'SYS_ADMIN');
       return failWith(
         process,
         isRoot
-          ? 'kubarium: give a machine its name with hostnamectl set-hostname'
+          ? 'setting the name is not simulated in Kubarium. Use hostnamectl set-hostname NAME.'
           : gnuOrBusybox(
               process,
               'you must be root to change the host name',
@@ -90,18 +92,18 @@ const hostname: Program = {
             ),
       );
     }
-    if (process.args[1] === '-d') {
+    if (has('d')) {
       const full = canonicalName(process, hostnameOf(process)) ?? '';
       process.print(full.includes('.') ? `${full.replace(/^[^.]*\./, '')}\n` : '');
       return 0;
     }
-    const wantsFull = ['-f', '--fqdn', '--long'].includes(process.args[1] ?? '');
+
     const whole = hostnameOf(process);
-    const name = /^(-s|--short)$/.test(process.args[1] ?? '') ? whole.replace(/\..*/, '') : whole;
-    process.print(`${wantsFull ? (canonicalName(process, name) ?? name) : name}\n`);
+    const name = has('s') ? whole.replace(/\..*/, '') : whole;
+    process.print(`${has('f') ? (canonicalName(process, name) ?? name) : name}\n`);
     return 0;
   },
-};
+);
 
 /** Returns the first name on the line of /etc/hosts that contains `name`. */
 function canonicalName({ files }: Process, name: string): string | undefined {
@@ -111,17 +113,14 @@ function canonicalName({ files }: Process, name: string): string | undefined {
 const hostnameOf = (process: Process) =>
   process.files.read('/etc/hostname')?.trim() ?? process.env['HOSTNAME'] ?? process.machine.name;
 
-const whoami: Program = {
-  name: 'whoami',
-  *main(process) {
-    const { uid } = process.identity;
-    const name = process.container === undefined ? process.user : undefined;
-    const known = name ?? accountName(process.files, '/etc/passwd', uid);
-    if (known === undefined) return failWith(process, `unknown uid ${uid}`);
-    process.print(`${known}\n`);
-    return 0;
-  },
-};
+const whoami = command('whoami', { simulated: '' }, function* (process) {
+  const { uid } = process.identity;
+  const name = process.container === undefined ? process.user : undefined;
+  const known = name ?? accountName(process.files, '/etc/passwd', uid);
+  if (known === undefined) return failWith(process, `unknown uid ${uid}`);
+  process.print(`${known}\n`);
+  return 0;
+});
 
 /** Formats an id like `1000(learner)`, or as a bare number if it has no name. */
 const formatId = ({ files }: Process, file: string, id: number): string => {
@@ -129,43 +128,56 @@ const formatId = ({ files }: Process, file: string, id: number): string => {
   return name === undefined ? String(id) : `${id}(${name})`;
 };
 
-const id = command('id', {}, function* (process, { has, operands: [user] }) {
-  const identity =
-    user === undefined ? process.identity : lookupAccount(process.files, user)?.identity;
-  if (identity === undefined)
-    return failWith(process, `${quoteForError(process, user ?? '')}: no such user`);
-  const { uid, gid, groups } = identity;
-  const all = [...new Set([gid, ...groups])];
-  const group = (one: number) => formatId(process, '/etc/group', one);
-  if (has('u') || has('g') || has('G')) {
-    const [file, wanted] = has('u')
-      ? ['/etc/passwd', [uid]]
-      : ['/etc/group', has('g') ? [gid] : all];
-    const shown = (one: number) =>
-      (has('n') ? accountName(process.files, file, one) : undefined) ?? one;
-    process.print(`${wanted.map(shown).join(' ')}\n`);
+const id = command(
+  'id',
+  { simulated: 'g,group G,groups n,name u,user', noEffect: 'r,real' },
+  function* (process, { has, operands: [user] }) {
+    const identity =
+      user === undefined ? process.identity : lookupAccount(process.files, user)?.identity;
+    if (identity === undefined)
+      return failWith(process, `${quoteForError(process, user ?? '')}: no such user`);
+    const { uid, gid, groups } = identity;
+    const all = [...new Set([gid, ...groups])];
+    const group = (one: number) => formatId(process, '/etc/group', one);
+    if (has('u') || has('g') || has('G')) {
+      const [file, wanted] = has('u')
+        ? ['/etc/passwd', [uid]]
+        : ['/etc/group', has('g') ? [gid] : all];
+      const shown = (one: number) =>
+        (has('n') ? accountName(process.files, file, one) : undefined) ?? one;
+      process.print(`${wanted.map(shown).join(' ')}\n`);
+      return 0;
+    }
+    process.print(
+      `uid=${formatId(process, '/etc/passwd', uid)} gid=${group(gid)} groups=${all.map(group).join(',')}\n`,
+    );
     return 0;
-  }
-  process.print(
-    `uid=${formatId(process, '/etc/passwd', uid)} gid=${group(gid)} groups=${all.map(group).join(',')}\n`,
-  );
-  return 0;
-});
+  },
+);
 
-const uname = command('uname', {}, function* (process, { has }) {
-  const release = kernelRelease(process.machine.files);
-  const facts = {
-    s: 'Linux',
-    n: hostnameOf(process),
-    r: release,
-    v: '#1 SMP PREEMPT_DYNAMIC',
-    m: 'x86_64',
-    o: 'GNU/Linux',
-  };
-  const asked = Object.entries(facts).filter(([letter]) => has('a') || has(letter));
-  process.print(`${asked.map(([, fact]) => fact).join(' ') || (has('p') ? facts.m : facts.s)}\n`);
-  return 0;
-});
+const uname = command(
+  'uname',
+  {
+    simulated: `a,all i,hardware-platform m,machine n,nodename o,operating-system p,processor
+    r,kernel-release s,kernel-name v,kernel-version`,
+  },
+  function* (process, { has }) {
+    const release = kernelRelease(process.machine.files);
+    const facts = {
+      s: 'Linux',
+      n: hostnameOf(process),
+      r: release,
+      v: '#1 SMP PREEMPT_DYNAMIC',
+      m: 'x86_64',
+      ...(has('p') ? { p: 'x86_64' } : {}),
+      ...(has('i') ? { i: 'x86_64' } : {}),
+      o: 'GNU/Linux',
+    };
+    const asked = Object.entries(facts).filter(([letter]) => has('a') || has(letter));
+    process.print(`${asked.map(([, fact]) => fact).join(' ') || facts.s}\n`);
+    return 0;
+  },
+);
 
 /** Formats the time, the uptime and the load average. */
 export function uptimeLine({ site, machine }: Process): string {
@@ -178,26 +190,28 @@ export function uptimeLine({ site, machine }: Process): string {
   return ` ${formatTime(site.clock).slice(11, 19)} up ${up},  1 user,  load average: ${load}, ${load}, ${load}`;
 }
 
-const arch = command('arch', {}, function* (process) {
+const arch = command('arch', { simulated: '' }, function* (process) {
   process.print('x86_64\n');
   return 0;
 });
 
-const uptime = command('uptime', {}, function* (process) {
-  process.print(`${uptimeLine(process)}\n`);
+const uptime = command('uptime', { simulated: 'p,pretty s,since' }, function* (process, { has }) {
+  const ms = process.site.now - process.machine.bootedAt;
+  const count = (number: number, unit: string) => `${number} ${unit}${number === 1 ? '' : 's'}`;
+  const hours = ms < 3_600_000 ? '' : `${count(Math.floor(ms / 3_600_000), 'hour')}, `;
+  if (has('s')) process.print(`${formatDate(Math.round(process.site.clock - ms), '%F %T')}\n`);
+  else if (has('p')) process.print(`up ${hours}${count(Math.floor(ms / 60_000) % 60, 'minute')}\n`);
+  else process.print(`${uptimeLine(process)}\n`);
   return 0;
 });
 
 /** The number of values printed at a time. */
 const seqBlock = 10_000;
 
-const seqOptions = { valued: 'sf', long: { separator: 's', format: 'f', 'equal-width': 'w' } };
+const seqOptions = { simulated: 'f,format= s,separator= w,equal-width', operand: /^-\.?\d/ };
 
 const seq = command('seq', seqOptions, function* (process, words) {
-  // An argument that looks like an option may be a negative number.
-  const operands = process.args
-    .slice(1)
-    .filter((word) => /^-\.?\d/.test(word) || words.operands.includes(word));
+  const { operands } = words;
   const usage = "missing operand\nTry 'seq --help' for more information.";
   if (operands.length === 0) return failWith(process, usage);
   if (operands.length > 3)
@@ -236,53 +250,52 @@ const seq = command('seq', seqOptions, function* (process, words) {
   return 0;
 });
 
-const yes: Program = {
-  name: 'yes',
-  *main(process) {
-    const line = `${process.args.slice(1).join(' ') || 'y'}\n`;
-    // Write a block at a time, as the real yes does.
-    const block = line.repeat(Math.ceil(4096 / line.length));
-    for (;;) {
-      process.print(block);
-      yield* pass(1);
-    }
-  },
-};
-
-const usleep = command('usleep', {}, function* (process, { operands: [first = ''] }) {
-  if (!/^\d+$/.test(first)) throw invalidNumberError(process, first, 'invalid number');
-  yield* pass(Math.min(Number(first) / 1000, 1e12));
-  return 0;
+const yes = command('yes', { simulated: '' }, function* (process, { operands }) {
+  const line = `${operands.join(' ') || 'y'}\n`;
+  // Write a block at a time, as the real yes does.
+  const block = line.repeat(Math.ceil(4096 / line.length));
+  for (;;) {
+    process.print(block);
+    yield* pass(1);
+  }
 });
 
-const which: Program = {
-  name: 'which',
-  *main(process) {
+const usleep = command(
+  'usleep',
+  { simulated: '' },
+  function* (process, { operands: [first = ''] }) {
+    if (!/^\d+$/.test(first)) throw invalidNumberError(process, first, 'invalid number');
+    yield* pass(Math.min(Number(first) / 1000, 1e12));
+    return 0;
+  },
+);
+
+const which = command(
+  'which',
+  {
+    simulated: '',
+    unknown: (written) => `Illegal option ${written.slice(0, 2)}\nUsage: /usr/bin/which [-a] args`,
+  },
+  function* (process, { operands }) {
     let status = 0;
-    for (const name of process.args.slice(1)) {
+    for (const name of operands) {
       const found = findProgram(process, new ShellState(process.env, []), name);
       if (typeof found === 'string') status = 1;
       else process.print(`${found.path}\n`);
     }
     return status;
   },
-};
+);
 
-const clear: Program = {
-  name: 'clear',
-  *main(process) {
-    process.print('\x1b[H\x1b[2J\x1b[3J');
-    return 0;
-  },
-};
+const clear = command('clear', { simulated: '' }, function* (process) {
+  process.print('\x1b[H\x1b[2J\x1b[3J');
+  return 0;
+});
 
-const nproc: Program = {
-  name: 'nproc',
-  *main(process) {
-    process.print(`${process.machine.description.cpus}\n`);
-    return 0;
-  },
-};
+const nproc = command('nproc', { simulated: '', noEffect: 'all' }, function* (process) {
+  process.print(`${process.machine.description.cpus}\n`);
+  return 0;
+});
 
 /**
  * Creates the executable form of `true` or `false`, which POSIX requires: `kubectl exec POD --
@@ -295,13 +308,14 @@ const exitWith = (name: string, code: number): Program => ({
   },
 });
 
-const pwd: Program = {
-  name: 'pwd',
-  *main(process) {
-    process.print(`${process.cwd}\n`);
+const pwd = command(
+  'pwd',
+  { simulated: 'P,physical', noEffect: 'L,logical' },
+  function* (process, { has }) {
+    process.print(`${has('P') ? process.files.follow(process.cwd) : process.cwd}\n`);
     return 0;
   },
-};
+);
 
 export const systemCommands: readonly Program[] = [
   exitWith('true', 0),

@@ -2,11 +2,11 @@
  * tar: create, extract and list. The messages are GNU's on Debian and Ubuntu, otherwise BusyBox's.
  */
 import { gunzipSync, gzipSync } from 'fflate';
-import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
+import { type Process, normalizePath, parentOf } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { failWith, readInput } from '../command.ts';
+import { failWith, readInput, command } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
@@ -17,105 +17,60 @@ interface TarArgs {
   readonly archive: string;
   readonly directory: string | undefined;
   readonly operands: readonly string[];
-  readonly unknown: string | undefined;
+
   /** `--strip-components`: the number of leading path components to remove. */
   readonly stripped: number;
   readonly excluded: readonly RegExp[];
 }
 
-const valued = 'fC';
-const known = 'cxtfCmvpokhPz';
-const longNames: Readonly<Record<string, string>> = {
-  create: 'c',
-  extract: 'x',
-  get: 'x',
-  list: 't',
-  file: 'f',
-  directory: 'C',
-  touch: 'm',
-  verbose: 'v',
-  'no-same-permissions': 'o',
-  'no-same-owner': 'o',
-  'same-permissions': 'p',
-  'preserve-permissions': 'p',
-  'absolute-names': 'P',
-  dereference: 'h',
-  gzip: 'z',
-  gunzip: 'z',
-  ungzip: 'z',
+const options = {
+  simulated: `c,create C,directory= exclude= f,file= P,absolute-names strip-components= t,list v,verbose
+    x,extract,get z,gzip,gunzip,ungzip`,
+  noEffect:
+    'm,touch no-same-permissions o,no-same-owner overwrite p,preserve-permissions,same-permissions',
+  normalize: expandOldStyle,
 };
 
-/** Parses the old style (`tar cf - x`), short options and long options. */
-function parseTarArgs(args: readonly string[]): TarArgs {
-  const letters = new Set<string>();
-  const values: Record<string, string> = {};
-  const operands: string[] = [];
-  let unknown: string | undefined;
-  let stripped = 0;
-  const excluded: RegExp[] = [];
-  const rest = args.slice(1);
-  const take = (letter: string, value?: string) => {
-    if (!known.includes(letter)) unknown ??= letter;
-    letters.add(letter);
-    if (valued.includes(letter)) values[letter] = value ?? rest.shift() ?? '';
-  };
-  for (let isFirst = true; rest.length > 0; isFirst = false) {
-    const word = rest.shift() ?? '';
-    if (word.startsWith('--')) {
-      const [name = '', value] = word.slice(2).split(/=(.*)/s);
-      if (/^strip(-components)?$/.test(name)) stripped = Number(value ?? rest.shift());
-      else if (name === 'exclude') excluded.push(patternToRegExp(value ?? rest.shift() ?? ''));
-      else take(longNames[name] ?? word, value);
-    } else if (/^-./.test(word)) parseShortOptions(word.slice(1), take);
-    else if (isFirst) for (const letter of word) take(letter);
-    else operands.push(word);
-  }
-  return {
-    letters,
-    archive: values['f'] ?? '-',
-    directory: values['C'],
+/** Rewrites the old style, `tar cf - x`, as `tar -c -f - x`. */
+function expandOldStyle(args: readonly string[]): readonly string[] {
+  const [first = '-', ...rest] = args;
+  if (first.startsWith('-')) return args;
+  const given = [...first].flatMap((letter) => [
+    `-${letter}`,
+    ...rest.splice(0, Number('fC'.includes(letter))),
+  ]);
+  return [...given, ...rest];
+}
+
+export const tar = command('tar', options, function* (process, { given, operands, value, values }) {
+  const words: TarArgs = {
+    letters: new Set(given),
+    archive: value('f') ?? '-',
+    directory: value('C'),
     operands,
-    unknown,
-    stripped,
-    excluded,
+    stripped: Number(value('strip-components') ?? 0),
+    excluded: values('exclude').map((pattern) => patternToRegExp(pattern)),
   };
-}
-
-/** Parses short options like `-xmf -` or `-C/tmp`, where a value may be attached. */
-function parseShortOptions(word: string, take: (letter: string, value?: string) => void): void {
-  for (let i = 0; i < word.length; i++) {
-    const letter = word[i] ?? '';
-    if (!valued.includes(letter)) take(letter);
-    else return take(letter, word.slice(i + 1) || undefined);
+  const messages = isGnu(process) ? gnu : busybox;
+  const { letters, directory = '.' } = words;
+  if (!['c', 'x', 't'].some((letter) => letters.has(letter))) {
+    return fail(process, messages.nothing, messages.fatal);
   }
-}
-
-export const tar: Program = {
-  name: 'tar',
-  *main(process) {
-    const words = parseTarArgs(process.args);
-    const messages = isGnu(process) ? gnu : busybox;
-    const { letters, directory = '.', unknown } = words;
-    if (unknown !== undefined) return fail(process, messages.unknown(unknown), messages.fatal);
-    if (!['c', 'x', 't'].some((letter) => letters.has(letter))) {
-      return fail(process, messages.nothing, messages.fatal);
-    }
-    const base = normalizePath(directory, process.cwd);
-    const found = process.files.stat(base);
-    if (found?.type !== 'directory') {
-      const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
-      return fail(process, messages.noDirectory(directory, problem), messages.fatal);
-    }
-    return letters.has('c')
-      ? create(process, words, base, messages)
-      : yield* unpack(process, words, base, messages);
-  },
-};
+  const base = normalizePath(directory, process.cwd);
+  const found = process.files.stat(base);
+  if (found?.type !== 'directory') {
+    const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
+    return fail(process, messages.noDirectory(directory, problem), messages.fatal);
+  }
+  return letters.has('c')
+    ? create(process, words, base, messages)
+    : yield* unpack(process, words, base, messages);
+});
 
 interface Messages {
   readonly fatal: number;
   readonly nothing: string;
-  unknown(option: string): string;
+
   noDirectory(path: string, problem: string): string;
   noFile(path: string, problem: string): string;
   noArchive(path: string, problem: string): string;
@@ -129,11 +84,6 @@ const gnu: Messages = {
   fatal: 2,
   nothing:
     "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options\n" +
-    "Try 'tar --help' or 'tar --usage' for more information.",
-  unknown: (option) =>
-    (option.startsWith('--')
-      ? `unrecognized option '${option}'\n`
-      : `invalid option -- '${option}'\n`) +
     "Try 'tar --help' or 'tar --usage' for more information.",
   noDirectory: (path, problem) =>
     `${path}: Cannot open: ${problem}\ntar: Error is not recoverable: exiting now`,
@@ -150,8 +100,6 @@ const gnu: Messages = {
 const busybox: Messages = {
   fatal: 1,
   nothing: "must specify one of '-c', '-x', or '-t'",
-  unknown: (option) =>
-    option.startsWith('--') ? `unrecognized option '${option}'` : `invalid option -- '${option}'`,
   noDirectory: (path, problem) => `can't change directory to '${path}': ${problem}`,
   noFile: (path, problem) => `${path}: ${problem}`,
   noArchive: (path, problem) => `can't open '${path}': ${problem}`,

@@ -33,8 +33,9 @@ function showNonPrinting(text: string, has: (option: string) => boolean): string
 }
 
 const catOptions = {
-  flags: 'AbeEnstTuv',
-  long: { number: 'n', 'show-all': 'A', 'show-ends': 'E', 'show-tabs': 'T' },
+  simulated: `A,show-all b,number-nonblank e E,show-ends n,number s,squeeze-blank t T,show-tabs
+    v,show-nonprinting`,
+  noEffect: 'u',
 };
 
 const cat = command('cat', catOptions, function* (process, { operands, has }) {
@@ -82,9 +83,10 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
 
 const tee = command(
   'tee',
-  { flags: 'aip', long: { append: 'a' } },
+  { simulated: 'a,append i,ignore-interrupts' },
   function* (process, { operands, has }) {
     let status = 0;
+    if (has('i')) process.trap = (signal) => signal === 'SIGINT';
     const sinks = operands.flatMap((path) => {
       const sink = fileSink(process, path, has('a'));
       if (typeof sink !== 'string') return [sink];
@@ -100,7 +102,7 @@ const tee = command(
   },
 );
 
-const rev = command('rev', { flags: '' }, function* (process, { operands }) {
+const rev = command('rev', { simulated: '' }, function* (process, { operands }) {
   return yield* forEachLine(process, operands, (line) =>
     process.print(`${[...line].toReversed().join('')}\n`),
   );

@@ -12,14 +12,15 @@ import {
   memoryOf,
   runningContainers,
 } from '../../host/runtime/index.ts';
-import { command } from '../command.ts';
+import { command, type ParsedArgs } from '../command.ts';
 import { parseSecondsToMs } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
 import { visibleProcesses } from './ps.ts';
 import { uptimeLine } from './system.ts';
 
-/** Returns the processes, sorted by CPU usage. */
-function rowsOf(viewer: Process) {
+/** Returns the selected processes, sorted by CPU or memory usage. */
+function rowsOf(viewer: Process, { value, values }: ParsedArgs) {
+  const pids = values('p').flatMap((list) => list.split(','));
   const containers = new Map(runningContainers(viewer.machine).map((one) => [one.process, one]));
   const { total } = memoryOf(viewer.machine);
   return visibleProcesses(viewer)
@@ -39,7 +40,8 @@ function rowsOf(viewer: Process) {
         ms,
       };
     })
-    .sort((a, b) => b.cpu - a.cpu);
+    .filter(({ pid }) => pids.length === 0 || pids.includes(String(pid)))
+    .sort((a, b) => (value('o') === '%MEM' ? b.size - a.size : b.cpu - a.cpu));
 }
 
 const cell = (value: number, width: number, digits = 0): string =>
@@ -48,10 +50,10 @@ const cell = (value: number, width: number, digits = 0): string =>
 const busyShare = ({ machine }: Process): number =>
   Math.min(100, (100 * loadOf(machine)) / machine.description.cpus);
 
-function procps(viewer: Process): string[] {
+function procps(viewer: Process, words: ParsedArgs): string[] {
   const { total, free, used, cache, swap, available } = memoryOf(viewer.machine);
   const mebi = (bytes: number) => cell(bytes / 2 ** 20, 9, 1);
-  const rows = rowsOf(viewer);
+  const rows = rowsOf(viewer, words);
   const running = rows.filter(({ state }) => state === 'R').length;
   const busy = busyShare(viewer);
   return [
@@ -62,14 +64,14 @@ function procps(viewer: Process): string[] {
     `MiB Swap:${mebi(swap)} total,${mebi(swap)} free,${mebi(0)} used.${mebi(available)} avail Mem`,
     '',
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
-    ...rows.map(({ process: { user, program }, pid, state, size, share, cpu, ms }) => {
+    ...rows.map(({ process: { user, program, args }, pid, state, size, share, cpu, ms }) => {
       const time = `${cell(Math.floor(ms / 60_000), 4)}:${((ms / 1000) % 60).toFixed(2).padStart(5, '0')}`;
-      return `${cell(pid, 7)} ${user.padEnd(9)} 20   0${cell(size, 8)}${cell(size, 7)}      0 ${state}${cell(cpu, 6, 1)}${cell(share, 6, 1)}${time} ${program.name}`;
+      return `${cell(pid, 7)} ${user.padEnd(9)} 20   0${cell(size, 8)}${cell(size, 7)}      0 ${state}${cell(cpu, 6, 1)}${cell(share, 6, 1)}${time} ${words.has('c') ? args.join(' ') : program.name}`;
     }),
   ];
 }
 
-function busybox(viewer: Process): string[] {
+function busybox(viewer: Process, words: ParsedArgs): string[] {
   const { machine } = viewer;
   const { total, free, shared, cache } = memoryOf(machine);
   const kibi = (bytes: number) => `${Math.floor(bytes / 1024)}K`;
@@ -79,7 +81,7 @@ function busybox(viewer: Process): string[] {
     `CPU:${cell(busy, 5, 1)}% usr  0.0% sys  0.0% nic${cell(100 - busy, 5, 1)}% idle  0.0% io  0.0% irq  0.0% sirq`,
     `Load average: ${machine.files.read('/proc/loadavg')?.trim() ?? ''}`,
     '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND',
-    ...rowsOf(viewer).map(
+    ...rowsOf(viewer, words).map(
       ({ process: { user, args, parent }, pid, state, size, share, cpu }) =>
         `${cell(pid, 5)}${cell(parent?.pidFor(viewer) ?? 0, 6)} ${user.padEnd(8)} ${state}  ${cell(size, 7)}${cell(share, 5, 1)}   0${cell(cpu / machine.description.cpus, 5, 1)} ${args.join(' ')}`,
     ),
@@ -88,11 +90,18 @@ function busybox(viewer: Process): string[] {
 
 export const top = command(
   'top',
-  { valued: 'nd', counts: 'n', seconds: 'd' },
-  function* (process, { value, has }) {
+  {
+    simulated: `b,batch-mode c,cmdline-toggle d,delay= n,iterations= o,sort-override=%CPU|%MEM
+    p,pid=`,
+    noEffect: 'w,width=?',
+    counts: 'n',
+    seconds: 'd',
+  },
+  function* (process, words) {
+    const { value, has } = words;
     const delayMs = Math.max(100, parseSecondsToMs(value('d') ?? '3') ?? 0);
     for (let left = Number(value('n') ?? Infinity); ; left -= 1) {
-      process.print(`${(isGnu(process) ? procps : busybox)(process).join('\n')}\n`);
+      process.print(`${(isGnu(process) ? procps : busybox)(process, words).join('\n')}\n`);
       if (!(left > 1)) return 0;
       if (has('b') || process.tty === undefined) yield* sleep(delayMs);
       else {

@@ -4,13 +4,13 @@
  */
 import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
-import { command, failWith, parseArgs, readInput } from '../command.ts';
+import { command, failWith, readInput } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 
 const pager = (name: 'less' | 'more'): Program =>
-  command(name, {}, function* (process, words) {
+  command(name, { simulated: '', noEffect: 'e,E F i,I r,R S X' }, function* (process, words) {
     const { operands } = words;
     if (operands.length === 0) {
       if (process.stdin.isClosed || !isStdinTerminal(process)) {
@@ -48,22 +48,19 @@ export const isStdinTerminal = ({ tty, stdin }: Process): boolean =>
   tty !== undefined && 'input' in tty && tty.input === stdin;
 
 /** Debian's minimal images have no manual pages, and neither has kubectl. */
-const man: Program = {
-  name: 'man',
-  *main(process) {
-    const words = parseArgs(process.args, {}).operands.filter((word) => !/^\d$/.test(word));
-    if (words.length === 0) {
-      process.print("What manual page do you want?\nFor example, try 'man man'.\n");
-      return 1;
-    }
-    for (const word of words) {
-      process.printError(`No manual entry for ${word}\n`);
-      if (process.files.stat(`/usr/bin/${word}`) === undefined) continue;
-      process.printError(`(There are no manual pages here. "${word} --help" may know.)\n`);
-    }
-    return 16;
-  },
-};
+const man = command('man', { simulated: '' }, function* (process, { operands }) {
+  const words = operands.filter((word) => !/^\d$/.test(word));
+  if (words.length === 0) {
+    process.print("What manual page do you want?\nFor example, try 'man man'.\n");
+    return 1;
+  }
+  for (const word of words) {
+    process.printError(`No manual entry for ${word}\n`);
+    if (process.files.stat(`/usr/bin/${word}`) === undefined) continue;
+    process.printError(`(Kubarium has no manual pages. Try "${word} --help".)\n`);
+  }
+  return 16;
+});
 
 /** Returns the disk usage of a path in KiB, counting each file and directory in 4 KiB blocks. */
 export function diskUsageKiB(files: Files, path: string): number {
@@ -79,16 +76,10 @@ export function diskUsageKiB(files: Files, path: string): number {
 const du = command(
   'du',
   {
-    valued: 'd',
+    simulated:
+      'a,all b,bytes c,total d,max-depth= h,human-readable m s,summarize x,one-file-system',
+    noEffect: 'k',
     counts: 'd',
-    long: {
-      'max-depth': 'd',
-      summarize: 's',
-      all: 'a',
-      'human-readable': 'h',
-      bytes: 'b',
-      total: 'c',
-    },
   },
   function* (process, { operands, has, value }) {
     const { files } = process;
@@ -102,6 +93,7 @@ const du = command(
       has('b') ? byteLength(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
+      if (has('x') && depth > 0 && files.isMountPoint(at)) return 0;
       const isFolder = files.entry(at)?.type === 'directory';
       let sum = isFolder ? 4 : sizeOf(at);
       const names = isFolder ? (files.list(at) ?? []) : [];

@@ -16,8 +16,8 @@ import {
   failWith,
   parseDurationMs,
   splitLines,
-  parseArgs,
   readOperand,
+  notSimulatedError,
 } from '../command.ts';
 import { argvFor, findProgram } from '../find-program.ts';
 import { adviceForMissing } from '../missing-programs.ts';
@@ -26,44 +26,42 @@ import { ShellState } from '../state.ts';
 import { Collector, sharedSink } from '../streams.ts';
 import { lookupAccount, maySudo } from './accounts.ts';
 import { quoteForError } from './gnu.ts';
+import { isUnsimulatedSignal } from '../../host/program.ts';
+import { refuseNotSimulated } from '../../host/options.ts';
 
 function printEnvironment(process: Process): number {
   for (const [name, value] of Object.entries(process.env)) process.print(`${name}=${value}\n`);
   return 0;
 }
 
-const env: Program = {
-  name: 'env',
-  *main(process) {
-    const words = process.args.slice(1);
-    const isEmpty = words[0] === '-i' || words[0] === '-';
-    if (isEmpty) words.shift();
-    const variables: Record<string, string> = isEmpty ? {} : { ...process.env };
-    while (words[0] === '-u' || words[0]?.includes('=')) {
-      const word = words.shift() as string;
-      if (word === '-u') delete variables[words.shift() ?? ''];
-      else variables[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
+const env = command(
+  'env',
+  { simulated: 'i,ignore-environment u,unset=', stopsAtOperand: true },
+  function* (process, { operands, has, values }) {
+    const words = operands.slice(Number(operands[0] === '-'));
+    const variables: Record<string, string> =
+      has('i') || operands[0] === '-' ? {} : { ...process.env };
+    for (const name of values('u')) delete variables[name];
+    while (words[0]?.includes('=')) {
+      const [name = '', value = ''] = words.shift()?.split(/=(.*)/s) ?? [];
+      variables[name] = value;
     }
     process.env = variables;
     if (words.length === 0) return printEnvironment(process);
     return Number(yield* runCommand(process, words));
   },
-};
-
-const printenv = command(
-  'printenv',
-  { flags: '', unsupported: '0' },
-  function* (process, { operands }) {
-    if (operands.length === 0) return printEnvironment(process);
-    let status = 0;
-    for (const name of operands) {
-      const value = process.env[name];
-      if (value === undefined) status = 1;
-      else process.print(`${value}\n`);
-    }
-    return status;
-  },
 );
+
+const printenv = command('printenv', { simulated: '' }, function* (process, { operands }) {
+  if (operands.length === 0) return printEnvironment(process);
+  let status = 0;
+  for (const name of operands) {
+    const value = process.env[name];
+    if (value === undefined) status = 1;
+    else process.print(`${value}\n`);
+  }
+  return status;
+});
 
 /** Runs another command with the same streams. Returns its exit code. */
 export function* runCommand(
@@ -134,14 +132,16 @@ function asUser(process: Process, user: string, given: Process['env'] = {}) {
   return { user, identity, files: machine.files, env: { ...login, ...own } };
 }
 
-const timeout: Program = {
-  name: 'timeout',
-  *main(process) {
-    const { s: asked = 'TERM', k: killAfter, rest: words } = leadingOptions(process.args, 'sk');
+const timeout = command(
+  'timeout',
+  { simulated: 'k,kill-after= s,signal=', noEffect: 'foreground t', stopsAtOperand: true },
+  function* (process, { operands, value }) {
+    const [asked, killAfter] = [value('s') ?? 'TERM', value('k')];
     const signal = parseSignal(asked);
+    if (isUnsimulatedSignal(asked)) throw notSimulatedError(`the signal ${asked}`, 125);
     if (signal === undefined)
       return failWith(process, `${quoteForError(process, asked)}: invalid signal`, 125);
-    const [limit, ...args] = words;
+    const [limit, ...args] = operands;
     if (limit === undefined || args.length === 0) return failWith(process, 'missing operand', 125);
     const timeoutMs = parseDurationMs(limit);
     const killMs = killAfter === undefined ? undefined : parseDurationMs(killAfter);
@@ -160,40 +160,25 @@ const timeout: Program = {
     });
     return code === 'timeout' ? 124 : code;
   },
-};
-
-/** Parses the options before the first operand: `-s KILL`, `--signal=KILL`. */
-function leadingOptions(
-  args: readonly string[],
-  valued: string,
-): Readonly<Record<string, string | undefined>> & { readonly rest: readonly string[] } {
-  const found: Record<string, string> = {};
-  let at = 1;
-  for (; /^-[a-zA-Z-]/.test(args[at] ?? ''); at++) {
-    // A long option maps to its first letter.
-    const word = (args[at] ?? '').replace(/^--([a-z])[a-z-]*=?/, '-$1');
-    const [letter = '', value] = [word[1], word.slice(2)];
-    found[letter] = valued.includes(letter) ? value || (args[(at += 1)] ?? '') : '';
-  }
-  return { ...found, rest: args.slice(at) } as never;
-}
+);
 
 /** Just runs the command, because output is never buffered here. */
-const stdbuf: Program = {
-  name: 'stdbuf',
-  *main(process) {
-    const { operands } = parseArgs(process.args, { valued: 'ioe', stopsAtOperand: true });
+const stdbuf = command(
+  'stdbuf',
+  { simulated: '', noEffect: 'e,error= i,input= o,output=', stopsAtOperand: true },
+  function* (process, { operands }) {
     if (operands.length === 0) return failWith(process, 'missing operand', 125);
     const code = yield* runCommand(process, operands);
     return code === 'timeout' ? 1 : code;
   },
-};
+);
 
 /** Just runs the command, because processes do not compete for the CPU here. */
-const nice: Program = {
-  name: 'nice',
-  *main(process) {
-    const { n = '10', rest: words } = leadingOptions(process.args, 'n');
+const nice = command(
+  'nice',
+  { simulated: '', noEffect: 'n,adjustment=', number: 'n', stopsAtOperand: true },
+  function* (process, { operands: words, value }) {
+    const n = value('n') ?? '10';
     if (!/^[-+]?\d+$/.test(n)) throw invalidNumberError(process, n, 'invalid adjustment ', 125);
     if (words.length === 0) {
       process.print('0\n');
@@ -202,57 +187,47 @@ const nice: Program = {
     const code = yield* runCommand(process, words);
     return code === 'timeout' ? 1 : code;
   },
-};
+);
 
-const watch: Program = {
-  name: 'watch',
-  *main(process) {
-    let words = process.args.slice(1);
-    let seconds = 2;
-    while (words[0]?.startsWith('-')) {
-      const inline = /^-n(\d.*)$/.exec(words[0]);
-      if (inline !== null) seconds = Number(inline[1]);
-      else if (words[0] === '-n' || words[0] === '--interval') {
-        seconds = Number(words[1]);
-        words = words.slice(1);
-      }
-      words = words.slice(1);
-    }
+/** Simplified (Other commands): `watch -d` highlights nothing, and `xargs -P` runs one command at a time. */
+const watch = command(
+  'watch',
+  {
+    simulated: 'g,chgexit n,interval= t,no-title x,exec',
+    noEffect: 'c,color d,differences=? p,precise',
+    stopsAtOperand: true,
+  },
+  function* (process, { operands: words, has, value }) {
+    let seconds = Number(value('n') ?? 2);
     if (words.length === 0) return failWith(process, 'missing command');
-    const args = words.length === 1 ? ['sh', '-c', words[0] as string] : words;
+    const args = words.length === 1 && !has('x') ? ['sh', '-c', words[0] as string] : words;
     if (!(seconds >= 0)) return failWith(process, 'failed to parse argument: interval');
     seconds = Math.min(Math.max(seconds, 0.1), 4_294_967);
-    for (;;) {
+    for (let first: string | undefined; ;) {
       const collector = new Collector();
       yield* runCommand(process, args, { collector });
-      const title = `Every ${seconds.toFixed(1)}s: ${words.join(' ')}`;
-      process.print(`\x1b[H\x1b[2J${title}\n\n${collector.text}`);
+      const title = has('t') ? '' : `Every ${seconds.toFixed(1)}s: ${words.join(' ')}\n\n`;
+      process.print(`\x1b[H\x1b[2J${title}${collector.text}`);
+      first ??= collector.text;
+      if (has('g') && collector.text !== first) return 0;
       yield* pass(seconds * 1000);
     }
   },
-};
+);
 
 const xargs = command(
   'xargs',
   {
-    valued: 'nILPda',
+    simulated: `0,null a,arg-file= d,delimiter= i,replace=? I= L= n,max-args= r,no-run-if-empty
+    t,verbose`,
+    noEffect: 'P,max-procs=',
     counts: 'nLP',
     stopsAtOperand: true,
-    flags: 'i',
-    unsupported: 'eElopsx',
-    long: {
-      null: '0',
-      'no-run-if-empty': 'r',
-      verbose: 't',
-      'max-args': 'n',
-      'max-procs': 'P',
-      delimiter: 'd',
-    },
   },
   function* (process, words) {
     const input = yield* readOperand(process, words.value('a') ?? '-');
     if (input === undefined) return 1;
-    const replace = words.has('i') ? '{}' : words.value('I');
+    const replace = words.has('i') ? words.value('i') || '{}' : words.value('I');
     const fixed = words.operands.length === 0 ? ['echo'] : words.operands;
     const separator = words.has('0') ? '\0' : words.value('d')?.replace('\\n', '\n');
     const items =
@@ -300,23 +275,23 @@ const sudoUsage = [
   .join('');
 
 /** Runs a command or a shell (-i, -s) as root. It never asks for a password. */
-const sudo: Program = {
-  name: 'sudo',
-  *main(process) {
-    let args = process.args.slice(1);
-    let isShell = false;
-    let user = 'root';
-    const env: Record<string, string> = {};
-    for (;;) {
-      const [, name, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[0] ?? '') ?? [];
-      if (name !== undefined && value !== undefined) env[name] = value;
-      else if (args[0]?.startsWith('-')) isShell ||= /^-[a-zA-Z]*[is]/.test(args[0]);
-      else break;
-      if (args[0] === '-E') Object.assign(env, process.env);
-      if (args[0] === '-u') user = args[1] ?? user;
-      args = args.slice(args[0] === '-u' ? 2 : 1);
+const sudo = command(
+  'sudo',
+  {
+    simulated: 'E,preserve-env i,login s,shell u,user= v,validate',
+    noEffect: 'H,set-home k,reset-timestamp n,non-interactive p,prompt= S,stdin',
+    stopsAtOperand: true,
+  },
+  function* (process, { operands, has, value }) {
+    const args = [...operands];
+    const isShell = has('i') || has('s');
+    const user = value('u') ?? 'root';
+    const env: Record<string, string> = has('E') ? { ...process.env } : {};
+    while (/^[A-Za-z_]\w*=/.test(args[0] ?? '')) {
+      const [name = '', text = ''] = args.shift()?.split(/=(.*)/s) ?? [];
+      env[name] = text;
     }
-    if (args.length === 0 && !isShell) {
+    if (args.length === 0 && !isShell && !has('v') && !has('k')) {
       process.printError(sudoUsage);
       return 1;
     }
@@ -325,11 +300,15 @@ const sudo: Program = {
       process.printError(`${process.user} is not in the sudoers file.\n`);
       return 1;
     }
+    if (args.length === 0 && !isShell) return 0;
+    // On the laptop, root shares the learner's home.
+    if (has('i') && process.machine.description.role !== 'workstation')
+      process.cwd = lookupAccount(process.files, user)?.home ?? process.cwd;
     const words = isShell ? ['bash', ...(args.length === 0 ? [] : ['-c', args.join(' ')])] : args;
     const code = yield* runCommand(process, words, { user, env });
     return code === 'timeout' ? 1 : code;
   },
-};
+);
 
 const isUser = ({ files }: Process, user: string): boolean =>
   user === 'root' || `\n${files.read('/etc/passwd')}`.includes(`\n${user}:`);
@@ -337,7 +316,7 @@ const isUser = ({ files }: Process, user: string): boolean =>
 /** Only root can switch users, because no account has a password. */
 const su = command(
   'su',
-  { valued: 'c', long: { login: 'l' } },
+  { simulated: 'c,command= l,login', noEffect: 's,shell=' },
   function* (process, { operands, has, value }) {
     const user = operands.find((word) => word !== '-') ?? 'root';
     if (!isUser(process, user)) {
@@ -364,6 +343,11 @@ export const busybox: Program = {
   name: 'busybox',
   *main(process) {
     const words = process.args.slice(1);
+    if (words[0] === '--install') return refuseNotSimulated(process, words[0]);
+    if (/^-(?!-(list|help)$)/.test(words[0] ?? '')) {
+      process.printError(`${words[0]}: applet not found\n`);
+      return 127;
+    }
     if (/^(|-.*)$/.test(words[0] ?? '')) {
       const names = process.files.list('/bin') ?? [];
       process.print(

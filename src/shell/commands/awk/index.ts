@@ -4,9 +4,9 @@
  * Simplified (Text tools): `awk` runs `system()` and output pipes after its program ends, and
  * cannot read a command's output. In `BEGIN`, `getline` reads only named files.
  */
-import { type Process, type Program, normalizePath } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { failWith, forEachLine, readOperand } from '../../command.ts';
+import { failWith, forEachLine, readOperand, command } from '../../command.ts';
 import { AwkInterpreter } from './interpreter.ts';
 import type { Script } from './ast.ts';
 import { parseAwk } from './parser.ts';
@@ -15,25 +15,25 @@ import { AwkSyntaxError } from './tokens.ts';
 const usage = 'usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]\n';
 const unescaped = (text: string) => text.replaceAll('\\t', '\t').replaceAll('\\n', '\n');
 
-export const awk: Program = {
-  name: 'awk',
-  *main(process) {
-    const assignments: (readonly [string, string])[] = [];
-    const programs: string[] = [];
-    const rest = process.args.slice(1);
-    while (/^-[Fvf]/.test(rest[0] ?? '')) {
-      const word = rest.shift() ?? '';
-      const value = word.slice(2) || (rest.shift() ?? '');
-      if (word[1] === 'F') assignments.push(['FS', value === 't' ? '\t' : unescaped(value)]);
-      else if (word[1] === 'f')
-        programs.push(process.files.read(normalizePath(value, process.cwd)) ?? '');
-      else
-        assignments.push([
-          value.split('=')[0] ?? '',
-          unescaped(value.slice(value.indexOf('=') + 1)),
-        ]);
-    }
-    if (rest[0] === '--') rest.shift();
+export const awk = command(
+  'awk',
+  {
+    simulated: 'f= F= v=',
+    stopsAtOperand: true,
+    unknown: (written) => `awk: not an option: ${written}`,
+  },
+  function* (process, { operands, value, values }) {
+    const assignments = values('v').map((word): readonly [string, string] => [
+      word.split('=')[0] ?? '',
+      unescaped(word.slice(word.indexOf('=') + 1)),
+    ]);
+    const separator = value('F');
+    if (separator !== undefined)
+      assignments.unshift(['FS', separator === 't' ? '\t' : unescaped(separator)]);
+    const programs = values('f').map(
+      (path) => process.files.read(normalizePath(path, process.cwd)) ?? '',
+    );
+    const rest = [...operands];
     if (programs.length === 0) {
       const program = rest.shift();
       if (program === undefined) {
@@ -77,7 +77,7 @@ export const awk: Program = {
       return failWith(process, problem.message, 2);
     }
   },
-};
+);
 
 /** Feeds input line by line, or all at once if the program uses `getline` or RS. */
 function* feed(

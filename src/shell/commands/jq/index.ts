@@ -4,8 +4,8 @@
  * Simplified (Text tools): `jq` has no modules, streaming or colours.
  */
 import { type Json, isObject, isList } from '../../../lib/json.ts';
-import { type Process, type Program, normalizePath } from '../../../host/index.ts';
-import { splitLines, readInput, readOperand } from '../../command.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
+import { splitLines, readInput, readOperand, command, type ParsedArgs } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
 import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
@@ -21,61 +21,50 @@ interface Options {
   readonly indent: number;
 }
 
-const long: Readonly<Record<string, string>> = {
-  'null-input': 'n',
-  'raw-input': 'R',
-  slurp: 's',
-  'compact-output': 'c',
-  'raw-output': 'r',
-  'join-output': 'j',
-  'ascii-output': 'a',
-  'sort-keys': 'S',
-  'exit-status': 'e',
-  'color-output': 'C',
-  'monochrome-output': 'M',
-  tab: 't',
-  'from-file': 'f',
+const spec = {
+  simulated: `arg= argjson= args c,compact-output e,exit-status f,from-file indent= j,join-output jsonargs
+    n,null-input r,raw-output R,raw-input rawfile= s,slurp S,sort-keys slurpfile= tab`,
+  noEffect: 'C,color-output M,monochrome-output unbuffered',
+  normalize: joinBindings,
+  unknown: (written: string) =>
+    `jq: Unknown option ${written}\nUse jq --help for help with command-line options,\n` +
+    'or see the jq manpage, or online docs  at https://stedolan.github.io/jq',
 };
 
-/** Parses the command line. Throws a FilterError for an unknown option. */
-function parseOptions({ args, files, cwd }: Process): Options {
-  const flags = new Set<string>();
-  const operands: string[] = [];
+const bindings = ['arg', 'argjson', 'slurpfile', 'rawfile'];
+
+/** Rewrites `--arg NAME VALUE` as `--arg=NAME=VALUE`. */
+function joinBindings(args: readonly string[]): readonly string[] {
+  const words = [...args];
+  for (let at = 0; at + 2 < words.length; at++)
+    if (bindings.some((name) => words[at] === `--${name}`))
+      words.splice(at, 3, words.slice(at, at + 3).join('='));
+  return words;
+}
+
+/** Reads the variables and the output format. Throws a SyntaxError for invalid JSON. */
+function parseOptions({ files, cwd }: Process, given: ParsedArgs): Options {
+  const flags = new Set(given.given);
+  const operands = [...given.operands];
   let scope: Scope | undefined;
-  let indent = 2;
+  const indent = Number(given.value('indent') ?? 2);
   const named: Record<string, Json> = {};
   const bind = (name: string, value: Json) => {
     named[name] = value;
     scope = { name: `$${name}`, value, outer: scope };
   };
-  for (let at = 1; at < args.length; at++) {
-    const arg = args[at] as string;
-    const name = arg.slice(2);
-    if (!arg.startsWith('-') || arg === '-') operands.push(arg);
-    else if (arg === '--indent') indent = Number(args[(at += 1)]);
-    else if (['--arg', '--argjson', '--slurpfile', '--rawfile'].includes(arg)) {
-      const [key = '', value = ''] = [args[(at += 1)], args[(at += 1)]];
-      const text = arg.endsWith('file') ? (files.read(normalizePath(value, cwd)) ?? '') : value;
-      bind(
-        key,
-        arg === '--arg' || arg === '--rawfile'
-          ? text
-          : arg === '--argjson'
-            ? (JSON.parse(text) as Json)
-            : parseDocuments(text),
-      );
-    } else if (name === 'args' || name === 'jsonargs') flags.add(name);
-    else if (arg.startsWith('--') && long[name] !== undefined) flags.add(long[name]);
-    else if (/^-[nRscrjaSeCMf]+$/.test(arg)) for (const letter of arg.slice(1)) flags.add(letter);
-    else
-      throw new FilterError(
-        `Unknown arguments\nUse jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq`,
-      );
+  for (const kind of bindings) {
+    for (const word of given.values(kind)) {
+      const [key = '', value = ''] = word.split(/=(.*)/s);
+      const text = kind.endsWith('file') ? (files.read(normalizePath(value, cwd)) ?? '') : value;
+      if (kind === 'slurpfile') bind(key, parseDocuments(text));
+      else bind(key, kind === 'argjson' ? (JSON.parse(text) as Json) : text);
+    }
   }
   const words = flags.has('args') || flags.has('jsonargs') ? operands.splice(1) : [];
   const positional = flags.has('args') ? words : words.flatMap(parseDocuments);
   bind('ARGS', { positional, named: { ...named } });
-  return { flags, operands, scope, indent: flags.has('t') ? -1 : flags.has('c') ? 0 : indent };
+  return { flags, operands, scope, indent: flags.has('tab') ? -1 : flags.has('c') ? 0 : indent };
 }
 
 /** Parses a sequence of JSON documents. Throws a SyntaxError. */
@@ -126,96 +115,93 @@ function formatOutput(value: Json, { flags, indent }: Options): string {
   return JSON.stringify(shown, undefined, indent < 0 ? '\t' : indent);
 }
 
-export const jq: Program = {
-  name: 'jq',
-  *main(process) {
-    const fail = (text: string, status: number) => {
-      process.printError(`jq: ${text}\n`);
-      return status;
-    };
-    let options: Options;
-    let filter: Filter;
-    let paths: readonly string[];
+export const jq = command('jq', spec, function* (process, words) {
+  const fail = (text: string, status: number) => {
+    process.printError(`jq: ${text}\n`);
+    return status;
+  };
+  let options: Options;
+  let filter: Filter;
+  let paths: readonly string[];
+  try {
+    options = parseOptions(process, words);
+    const [given, ...files] = options.operands;
+    if (given === undefined) {
+      process.printError(
+        'Usage:\tjq [OPTIONS] FILTER [FILES...]\n\tjq [OPTIONS] --args FILTER [ARGUMENTS...]\n\n',
+      );
+      return 2;
+    }
+    paths = files;
+    const script = options.flags.has('f')
+      ? (process.files.read(normalizePath(given, process.cwd)) ?? '')
+      : given;
+    filter = parseFilter(script);
+  } catch (problem) {
+    if (problem instanceof SyntaxError) return fail('invalid JSON text passed to --argjson', 2);
+    if (!(problem instanceof FilterError)) throw problem;
+    return fail(
+      `error: ${problem.message} at <top-level>, line 1:\n${process.args.find((arg, at) => at > 0 && !arg.startsWith('-')) ?? ''}\njq: 1 compile error`,
+      3,
+    );
+  }
+  const { flags, scope } = options;
+  let text = '';
+  let status = 0;
+  if (!flags.has('n') || /\binputs?\b/.test(process.args.join(' '))) {
+    if (paths.length === 0) text = yield* readInput(process);
+    for (const path of paths) {
+      const one = yield* readOperand(process, path);
+      if (one === undefined) status = 2;
+      else text += one;
+    }
+  }
+  let inputs: Json[];
+  try {
+    inputs = flags.has('R')
+      ? flags.has('s')
+        ? [text]
+        : splitLines(text)
+      : [...parseDocuments(text)];
+    if (flags.has('s') && !flags.has('R')) inputs = [inputs];
+  } catch {
+    const column = (/^\s*\S*/.exec(text)?.[0].length ?? 0) + 1;
+    process.printError(`parse error: Invalid literal at line 1, column ${column}\n`);
+    return 4;
+  }
+  let taken = 0;
+  const next = () => inputs[taken++];
+  const runner = new JqInterpreter({ env: process.env, nowMs: process.site.clock, next });
+  let lines: number | undefined;
+  let last: Json | undefined;
+  const one = (input: Json) => {
     try {
-      options = parseOptions(process);
-      const [given, ...files] = options.operands;
-      if (given === undefined) {
-        process.printError(
-          'Usage:\tjq [OPTIONS] FILTER [FILES...]\n\tjq [OPTIONS] --args FILTER [ARGUMENTS...]\n\n',
-        );
-        return 2;
+      for (const value of runner.results(filter, input, scope)) {
+        last = value;
+        process.print(formatOutput(value, options) + (flags.has('j') ? '' : '\n'));
       }
-      paths = files;
-      const script = options.flags.has('f')
-        ? (process.files.read(normalizePath(given, process.cwd)) ?? '')
-        : given;
-      filter = parseFilter(script);
     } catch (problem) {
-      if (problem instanceof SyntaxError) return fail('invalid JSON text passed to --argjson', 2);
-      if (!(problem instanceof FilterError)) throw problem;
-      return fail(
-        `error: ${problem.message} at <top-level>, line 1:\n${process.args.find((arg, at) => at > 0 && !arg.startsWith('-')) ?? ''}\njq: 1 compile error`,
-        3,
+      if (!(problem instanceof JqError)) throw problem;
+      status = fail(
+        `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= splitLines(text).length)}): ${problem.message}`,
+        5,
       );
     }
-    const { flags, scope } = options;
-    let text = '';
-    let status = 0;
-    if (!flags.has('n') || /\binputs?\b/.test(process.args.join(' '))) {
-      if (paths.length === 0) text = yield* readInput(process);
-      for (const path of paths) {
-        const one = yield* readOperand(process, path);
-        if (one === undefined) status = 2;
-        else text += one;
+  };
+  try {
+    if (flags.has('n')) one(null);
+    else
+      for (let input = next(); input !== undefined; input = next()) {
+        if (countSteps(process)) yield* throttle(process);
+        one(input);
       }
-    }
-    let inputs: Json[];
-    try {
-      inputs = flags.has('R')
-        ? flags.has('s')
-          ? [text]
-          : splitLines(text)
-        : [...parseDocuments(text)];
-      if (flags.has('s') && !flags.has('R')) inputs = [inputs];
-    } catch {
-      const column = (/^\s*\S*/.exec(text)?.[0].length ?? 0) + 1;
-      process.printError(`parse error: Invalid literal at line 1, column ${column}\n`);
-      return 4;
-    }
-    let taken = 0;
-    const next = () => inputs[taken++];
-    const runner = new JqInterpreter({ env: process.env, nowMs: process.site.clock, next });
-    let lines: number | undefined;
-    let last: Json | undefined;
-    const one = (input: Json) => {
-      try {
-        for (const value of runner.results(filter, input, scope)) {
-          last = value;
-          process.print(formatOutput(value, options) + (flags.has('j') ? '' : '\n'));
-        }
-      } catch (problem) {
-        if (!(problem instanceof JqError)) throw problem;
-        status = fail(
-          `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= splitLines(text).length)}): ${problem.message}`,
-          5,
-        );
-      }
-    };
-    try {
-      if (flags.has('n')) one(null);
-      else
-        for (let input = next(); input !== undefined; input = next()) {
-          if (countSteps(process)) yield* throttle(process);
-          one(input);
-        }
-    } catch (problem) {
-      if (!(problem instanceof UnknownFunctionError)) throw problem;
-      return fail(
-        `error: ${problem.message} is not defined at <top-level>, line 1:\n${options.operands[0]}\njq: 1 compile error`,
-        3,
-      );
-    }
-    if (status !== 0 || !flags.has('e')) return status;
-    return last === undefined ? 4 : isTrue(last) ? 0 : 1;
-  },
-};
+  } catch (problem) {
+    if (!(problem instanceof UnknownFunctionError)) throw problem;
+    return fail(
+      `error: ${problem.message} is not defined at <top-level>, line 1:\n${options.operands[0]}\njq: 1 compile error`,
+      3,
+    );
+  }
+  if (status !== 0 || !flags.has('e')) return status;
+  return last === undefined ? 4 : isTrue(last) ? 0 : 1;
+});

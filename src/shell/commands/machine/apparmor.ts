@@ -8,7 +8,10 @@ import {
 } from '../../../host/kernel-facts/apparmor.ts';
 import { command, failWith, readOperand } from '../../command.ts';
 
-const options = { long: { replace: 'r', remove: 'R' } };
+const options = {
+  simulated: 'r,replace R,remove',
+  noEffect: 'a,add K,skip-cache q,quiet T,skip-read-cache W,write-cache',
+};
 
 const parser = command('apparmor_parser', options, function* (process, { operands, has }) {
   const { files } = process;
@@ -18,7 +21,8 @@ const parser = command('apparmor_parser', options, function* (process, { operand
     const file = yield* readOperand(process, path);
     if (file === undefined) return 1;
     const profiles = profilesIn(file);
-    if (profiles.size === 0) return failWith(process, 'kubarium reads `profile NAME { … }` only');
+    if (profiles.size === 0)
+      return failWith(process, 'Kubarium simulates only profiles of the form `profile NAME { … }`');
     for (const [name, text] of profiles) {
       if (!has('r') && !has('R') && loadedProfiles(files).includes(name))
         return failWith(process, `Unable to add "${name}".  Profile already exists`);
@@ -29,7 +33,7 @@ const parser = command('apparmor_parser', options, function* (process, { operand
 });
 
 const status = (name: string): Program =>
-  command(name, {}, function* (process) {
+  command(name, { simulated: '' }, function* (process) {
     const names = loadedProfiles(process.files);
     process.print(`apparmor module is loaded.\n${names.length} profiles are loaded.\n`);
     for (const mode of ['enforce', 'complain']) {

@@ -10,7 +10,7 @@ function writeEntry({ files }: Process, words: readonly (string | undefined)[]):
   for (const [path, text] of Object.entries(table)) files.write(path, text);
 }
 
-export const updateGrub = command('update-grub', {}, function* (process) {
+export const updateGrub = command('update-grub', { simulated: '' }, function* (process) {
   if (process.identity.uid !== 0) {
     process.printError('grub-mkconfig: You must run this as root\n');
     return 1;
@@ -30,21 +30,21 @@ export const updateGrub = command('update-grub', {}, function* (process) {
 
 export const grubby = command(
   'grubby',
-  { valued: 'UARI', long: { 'update-kernel': 'U', args: 'A', 'remove-args': 'R', info: 'I' } },
+  { simulated: 'args= info= remove-args= update-kernel=' },
   function* (process, { has, value }) {
     const { release, args: words } = bootEntryOf(process.files);
     if (process.identity.uid !== 0)
       return failWith(process, '/boot/loader/entries: Permission denied');
-    if (has('I')) {
+    if (has('info')) {
       process.print(
         `index=0\nkernel="/boot/vmlinuz-${release}"\nargs="${words.slice(1).join(' ')}"\n`,
       );
       return 0;
     }
-    if (!has('U')) return failWith(process, 'no action specified');
-    const added = value('A')?.split(/\s+/) ?? [];
+    if (!has('update-kernel')) return failWith(process, 'no action specified');
+    const added = value('args')?.split(/\s+/) ?? [];
     const nameOf = (word: string) => word.split('=')[0];
-    const gone = [...added, ...(value('R')?.split(/\s+/) ?? [])].map(nameOf);
+    const gone = [...added, ...(value('remove-args')?.split(/\s+/) ?? [])].map(nameOf);
     writeEntry(process, [...words.filter((word) => !gone.includes(nameOf(word))), ...added]);
     return 0;
   },

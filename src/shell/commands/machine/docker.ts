@@ -40,7 +40,7 @@ const docker: Program = {
       );
     }
     process.printError(
-      "kubarium: Docker's own containers are not simulated; kubelets use containerd, and crictl shows what runs there\n",
+      "kubarium: Docker's containers are not simulated. The kubelet uses containerd; list its containers with crictl ps.\n",
     );
     return isHelp ? 0 : 1;
   },

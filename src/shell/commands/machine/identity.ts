@@ -1,7 +1,7 @@
 /** `hostnamectl` and `timedatectl` (systemd 255), and `lsb_release`. */
-import type { Process, Program } from '../../../host/index.ts';
+import type { Process } from '../../../host/index.ts';
 import { kernelRelease } from '../../../host/kernel-facts/index.ts';
-import { command, failWith } from '../../command.ts';
+import { command, failWith, notSimulatedError } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
 
 const valueIn = ({ files }: Process, path: string, name: string): string | undefined =>
@@ -10,13 +10,20 @@ const valueIn = ({ files }: Process, path: string, name: string): string | undef
 const osReleaseField = (process: Process, name: string) =>
   valueIn(process, '/etc/os-release', name);
 
-const hostnamectl: Program = {
-  name: 'hostnamectl',
-  *main(process) {
+const hostnamectl = command(
+  'hostnamectl',
+  { simulated: 'static', noEffect: 'no-ask-password no-pager' },
+  function* (process, { operands: words, has }) {
     const { files, identity } = process;
-    const words = process.args.slice(1).filter((word) => !word.startsWith('-'));
+
     const [verb = 'status', name] = words;
     const current = files.read('/etc/hostname')?.trim() ?? process.machine.name;
+    if (verb === 'status' && has('static')) {
+      process.print(`${current}\n`);
+      return 0;
+    }
+    if (/^(set-)?(icon-name|chassis|deployment|location)$/.test(verb))
+      throw notSimulatedError(verb);
     if (verb === 'status') {
       const id = files.read('/sys/class/dmi/id/product_uuid')?.trim().replaceAll('-', '');
       process.print(
@@ -48,21 +55,28 @@ const hostnamectl: Program = {
     files.write('/etc/hostname', `${name}\n`);
     return 0;
   },
-};
+);
 
-const timedatectl: Program = {
-  name: 'timedatectl',
-  *main(process) {
-    const [verb = 'status'] = process.args.slice(1).filter((word) => !word.startsWith('-'));
+const timedatectl = command(
+  'timedatectl',
+  { simulated: '', noEffect: 'no-ask-password no-pager' },
+  function* (process, { operands }) {
+    const [verb = 'status'] = operands;
     // Guides use these settings, which are already in effect.
     if (
       /^(set-ntp (true|yes|on|1)|set-local-rtc 0|set-timezone (Etc\/)?UTC)$/.test(
-        process.args.slice(1).join(' '),
+        operands.join(' '),
       )
     )
       return 0;
+    if (
+      /^(show(-timesync)?|set-(time|timezone|local-rtc|ntp)|list-timezones|timesync-status)$/.test(
+        verb,
+      )
+    )
+      throw notSimulatedError(operands.join(' '));
     if (verb !== 'status') {
-      process.printError(`kubarium: clocks and time zones are not set here: ${verb}\n`);
+      process.printError(`Unknown command verb ${verb}.\n`);
       return 1;
     }
     const now = formatDate(process.site.clock, '%a %Y-%m-%d %H:%M:%S');
@@ -74,11 +88,11 @@ const timedatectl: Program = {
     );
     return 0;
   },
-};
+);
 
 const lsbRelease = command(
   'lsb_release',
-  { long: { codename: 'c', short: 's', id: 'i', release: 'r', description: 'd', all: 'a' } },
+  { simulated: 'a,all c,codename d,description i,id r,release s,short' },
   function* (process, { has, operands }) {
     if (operands.length > 0) return failWith(process, 'error: No arguments are permitted', 2);
     const rows = [

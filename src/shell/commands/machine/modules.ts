@@ -6,12 +6,19 @@ import {
   modulesPath,
   unloadModule,
 } from '../../../host/kernel-facts/index.ts';
-import type { Program } from '../../../host/index.ts';
 import { command, failWith } from '../../command.ts';
+
+const folderOf = (name: string): string =>
+  ({
+    br_netfilter: 'net/bridge',
+    bridge: 'net/bridge',
+    overlay: 'fs/overlayfs',
+    vxlan: 'drivers/net/vxlan',
+  })[name] ?? (name.startsWith('ip_vs') ? 'net/netfilter/ipvs' : 'net/netfilter');
 
 const modprobe = command(
   'modprobe',
-  { long: { remove: 'r', all: 'a', quiet: 'q', verbose: 'v' } },
+  { simulated: 'a,all q,quiet r,remove v,verbose' },
   function* (process, { operands, has }) {
     const { machine, identity } = process;
     const [first] = operands;
@@ -21,6 +28,7 @@ const modprobe = command(
         if (identity.uid !== 0)
           return failWith(process, `ERROR: could not remove '${name}': Operation not permitted`);
         const problem = unloadModule(machine.files, name);
+        if (problem === undefined && has('v')) process.print(`rmmod ${name}\n`);
         if (problem === undefined) continue;
         process.printError(`${problem}\n`);
         return 1;
@@ -28,7 +36,15 @@ const modprobe = command(
       if (identity.uid !== 0 && !loadedModules(machine.files).includes(name)) {
         return failWith(process, `ERROR: could not insert '${name}': Operation not permitted`);
       }
-      if (loadModule(machine.files, name)) continue;
+      const isNew = !loadedModules(machine.files).includes(name);
+      if (loadModule(machine.files, name)) {
+        if (has('v') && isNew)
+          process.print(
+            `insmod /lib/modules/${kernelRelease(machine.files)}/kernel/${folderOf(name)}/${name}.ko.zst \n`,
+          );
+        continue;
+      }
+      if (has('q')) return 1;
       return failWith(
         process,
         `FATAL: Module ${name} not found in directory /lib/modules/${kernelRelease(machine.files)}`,
@@ -38,7 +54,7 @@ const modprobe = command(
   },
 );
 
-const rmmod = command('rmmod', {}, function* (process, { operands }) {
+const rmmod = command('rmmod', { simulated: '' }, function* (process, { operands }) {
   for (const name of operands) {
     if (!loadedModules(process.machine.files).includes(name)) {
       return failWith(process, `ERROR: Module ${name} is not currently loaded`);
@@ -53,18 +69,15 @@ const rmmod = command('rmmod', {}, function* (process, { operands }) {
   return 0;
 });
 
-const lsmod: Program = {
-  name: 'lsmod',
-  *main(process) {
-    process.print('Module                  Size  Used by\n');
-    for (const line of (process.machine.files.read(modulesPath) ?? '').split('\n')) {
-      const [name = '', size = '', count, by = ''] = line.split(' ');
-      if (name === '') continue;
-      const users = by === '-' ? '' : ` ${by.replace(/,$/, '')}`;
-      process.print(`${name.padEnd(19)} ${size.padStart(8)}  ${count}${users}\n`);
-    }
-    return 0;
-  },
-};
+const lsmod = command('lsmod', { simulated: '' }, function* (process) {
+  process.print('Module                  Size  Used by\n');
+  for (const line of (process.machine.files.read(modulesPath) ?? '').split('\n')) {
+    const [name = '', size = '', count, by = ''] = line.split(' ');
+    if (name === '') continue;
+    const users = by === '-' ? '' : ` ${by.replace(/,$/, '')}`;
+    process.print(`${name.padEnd(19)} ${size.padStart(8)}  ${count}${users}\n`);
+  }
+  return 0;
+});
 
 export const moduleCommands = [modprobe, rmmod, lsmod];

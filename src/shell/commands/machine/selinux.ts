@@ -13,25 +13,29 @@ function modeOf(files: Files): string {
   return text === undefined ? 'Disabled' : text === '0' ? 'Permissive' : 'Enforcing';
 }
 
-const getenforce = command('getenforce', {}, function* (process) {
+const getenforce = command('getenforce', { simulated: '' }, function* (process) {
   process.print(`${modeOf(process.files)}\n`);
   return 0;
 });
 
-const setenforce = command('setenforce', {}, function* (process, { operands: [mode = ''] }) {
-  if (modeOf(process.files) === 'Disabled') return failWith(process, 'SELinux is disabled');
-  if (!/^(0|1|enforcing|permissive)$/i.test(mode)) {
-    process.printError('usage:  setenforce [ Enforcing | Permissive | 1 | 0 ]\n');
-    return 1;
-  }
-  if (process.identity.uid !== 0) {
-    return failWith(process, ' security_setenforce() failed:  Permission denied', 2);
-  }
-  process.files.write(enforcePath, /^[1e]/i.test(mode) ? '1' : '0');
-  return 0;
-});
+const setenforce = command(
+  'setenforce',
+  { simulated: '' },
+  function* (process, { operands: [mode = ''] }) {
+    if (modeOf(process.files) === 'Disabled') return failWith(process, 'SELinux is disabled');
+    if (!/^(0|1|enforcing|permissive)$/i.test(mode)) {
+      process.printError('usage:  setenforce [ Enforcing | Permissive | 1 | 0 ]\n');
+      return 1;
+    }
+    if (process.identity.uid !== 0) {
+      return failWith(process, ' security_setenforce() failed:  Permission denied', 2);
+    }
+    process.files.write(enforcePath, /^[1e]/i.test(mode) ? '1' : '0');
+    return 0;
+  },
+);
 
-const sestatus = command('sestatus', {}, function* (process) {
+const sestatus = command('sestatus', { simulated: '' }, function* (process) {
   const mode = modeOf(process.files).toLowerCase();
   const rows =
     mode === 'disabled'

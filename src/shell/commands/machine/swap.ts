@@ -14,26 +14,32 @@ import { errnoMessage } from '../../streams.ts';
 
 const notRoot = 'Not superuser.';
 
-const swapoff = command('swapoff', { long: { all: 'a' } }, function* (process, { operands, has }) {
-  const { machine, identity } = process;
-  if (!has('a') && operands.length === 0) return failWith(process, 'bad usage', 1);
-  if (identity.uid !== 0) return failWith(process, notRoot, 1);
-  const swaps = swapsOf(machine.files);
-  const unknown = operands.filter((path) => !swaps.some((swap) => swap.path === path));
-  for (const path of unknown) {
-    const isThere = process.files.stat(path) !== undefined;
-    failWith(
-      process,
-      `${path}: swapoff failed: ${isThere ? 'Invalid argument' : 'No such file or directory'}`,
-    );
-  }
-  writeSwaps(machine.files, has('a') ? [] : swaps.filter(({ path }) => !operands.includes(path)));
-  return unknown.length === 0 ? 0 : 4;
-});
+const swapoff = command(
+  'swapoff',
+  { simulated: 'a,all v,verbose' },
+  function* (process, { operands, has }) {
+    const { machine, identity } = process;
+    if (!has('a') && operands.length === 0) return failWith(process, 'bad usage', 1);
+    if (identity.uid !== 0) return failWith(process, notRoot, 1);
+    const swaps = swapsOf(machine.files);
+    const unknown = operands.filter((path) => !swaps.some((swap) => swap.path === path));
+    for (const path of unknown) {
+      const isThere = process.files.stat(path) !== undefined;
+      failWith(
+        process,
+        `${path}: swapoff failed: ${isThere ? 'Invalid argument' : 'No such file or directory'}`,
+      );
+    }
+    for (const { path } of has('v') ? swaps : [])
+      if (has('a') || operands.includes(path)) process.print(`swapoff ${path}\n`);
+    writeSwaps(machine.files, has('a') ? [] : swaps.filter(({ path }) => !operands.includes(path)));
+    return unknown.length === 0 ? 0 : 4;
+  },
+);
 
 const swapon = command(
   'swapon',
-  { long: { all: 'a', summary: 's', show: 'show' } },
+  { simulated: 'a,all s,summary show v,verbose' },
   function* (process, { operands, has }) {
     const { files } = process.machine;
     if (has('s')) {
@@ -52,6 +58,7 @@ const swapon = command(
         return failWith(process, `${path}: read swap header failed`, 255);
       }
       addSwap(files, path);
+      if (has('v')) process.print(`swapon ${path}\n`);
     }
     return 0;
   },
@@ -59,29 +66,39 @@ const swapon = command(
 
 const pageBytes = 4_096;
 
-const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
-  if (path === undefined) return failWith(process, 'error: Nowhere to set up swap on?');
-  const at = normalizePath(path, process.cwd);
-  const text = process.files.read(at);
-  if (text === undefined)
-    return failWith(process, `cannot open ${path}: No such file or directory`);
-  const bytes = Number(/^[a-z ]+ (\d+) bytes/.exec(text)?.[1] ?? text.length) - pageBytes;
-  if (bytes < 9 * pageBytes)
-    return failWith(process, 'error: swap area needs to be at least 40 KiB');
-  const problem = process.files.write(at, `swap area of ${bytes} bytes\n`);
-  if (problem !== undefined)
-    return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
-  process.print(
-    `Setting up swapspace version 1, size = ${formatSize(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
-      `no label, UUID=${uuidFrom(hexIdFrom(process.machine.name + at))}\n`,
-  );
-  return 0;
-});
+const mkswap = command(
+  'mkswap',
+  { simulated: '', noEffect: 'f,force' },
+  function* (process, { operands: [path] }) {
+    if (path === undefined) return failWith(process, 'error: Nowhere to set up swap on?');
+    const at = normalizePath(path, process.cwd);
+    const text = process.files.read(at);
+    if (text === undefined)
+      return failWith(process, `cannot open ${path}: No such file or directory`);
+    const bytes = Number(/^[a-z ]+ (\d+) bytes/.exec(text)?.[1] ?? text.length) - pageBytes;
+    if (bytes < 9 * pageBytes)
+      return failWith(process, 'error: swap area needs to be at least 40 KiB');
+    const problem = process.files.write(at, `swap area of ${bytes} bytes\n`);
+    if (problem !== undefined)
+      return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
+    process.print(
+      `Setting up swapspace version 1, size = ${formatSize(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
+        `no label, UUID=${uuidFrom(hexIdFrom(process.machine.name + at))}\n`,
+    );
+    return 0;
+  },
+);
 
 /** kubeadm checks that this command exists. There are no loop devices to list. */
-const losetup = command('losetup', {}, function* (process, { operands }) {
-  return operands.length === 0 ? 0 : failWith(process, 'kubarium has no loop devices');
-});
+const losetup = command(
+  'losetup',
+  { simulated: '', noEffect: 'a,all l,list' },
+  function* (process, { operands }) {
+    return operands.length === 0
+      ? 0
+      : failWith(process, 'loop devices are not simulated in Kubarium');
+  },
+);
 
 function show(process: Process): number {
   const swaps = swapsOf(process.machine.files);
@@ -111,7 +128,7 @@ function formatSize(bytes: number): string {
 
 const free = command(
   'free',
-  { long: { human: 'h', kibi: 'k', mebi: 'm', gibi: 'g', bytes: 'b' } },
+  { simulated: 'b,bytes g,gibi h,human m,mebi t,total', noEffect: 'k,kibi' },
   function* (process, { has }) {
     const { total, used, free: unused, shared, cache, available, swap } = memoryOf(process.machine);
     const unit = has('b') ? 1 : has('m') ? 2 ** 20 : has('g') ? 2 ** 30 : 1024;
@@ -122,6 +139,8 @@ const free = command(
       '               total        used        free      shared  buff/cache   available\n' +
         `Mem:    ${memory.map(cell).join('')}\nSwap:   ${[swap, 0, swap].map(cell).join('')}\n`,
     );
+    if (has('t'))
+      process.print(`Total:  ${[total + swap, used, unused + swap].map(cell).join('')}\n`);
     return 0;
   },
 );

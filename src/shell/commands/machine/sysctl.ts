@@ -6,13 +6,9 @@ import {
   setParameter,
   startParameters,
 } from '../../../host/kernel-facts/index.ts';
-import {
-  type NetNamespace,
-  normalizePath,
-  type Process,
-  type Program,
-} from '../../../host/index.ts';
+import { type NetNamespace, normalizePath, type Process } from '../../../host/index.ts';
 import { gnuOrBusybox } from '../gnu.ts';
+import { command, type ParsedArgs } from '../../command.ts';
 
 const podParameters = new WeakMap<NetNamespace, Map<string, string>>();
 
@@ -25,17 +21,18 @@ function parametersOfPod({ net, machine }: Process): Map<string, string> | undef
 }
 
 /** Prints a parameter (`name`) or sets it (`name=value`). */
-function apply(process: Process, word: string, isShort: boolean): number {
+function apply(process: Process, word: string, words: ParsedArgs): number {
   const { files } = process.machine;
   const [, given = '', value] = /^-?([^=]*?)\s*(?:=\s*(.*))?$/s.exec(word) ?? [];
   const name = given.replaceAll('/', '.');
   const path = parameterPath(name);
   const entry = files.stat(path);
   if (entry === undefined) {
+    if (words.has('e')) return 0;
     process.printError(`sysctl: cannot stat ${path}: No such file or directory\n`);
     return 1;
   }
-  if (entry.type === 'directory') return printAll(process, name, isShort);
+  if (entry.type === 'directory') return printAll(process, name, words);
   const own = name.startsWith('net.') ? parametersOfPod(process) : undefined;
   if (value !== undefined) {
     // /proc/sys is writable only in a privileged container.
@@ -54,23 +51,25 @@ function apply(process: Process, word: string, isShort: boolean): number {
     }
     if (own === undefined) setParameter(files, name, value);
     else own.set(name, value);
-    if (process.args.some((arg) => /^(-[a-z]*q|--quiet)/.test(arg))) return 0;
+    if (words.has('q')) return 0;
   }
   const shown = own?.get(name) ?? files.read(path)?.trimEnd() ?? '';
-  process.print(isShort ? `${shown}\n` : `${name} = ${shown}\n`);
+  process.print(
+    words.has('n') ? `${shown}\n` : words.has('N') ? `${name}\n` : `${name} = ${shown}\n`,
+  );
   return 0;
 }
 
-function printAll(process: Process, below: string, isShort: boolean): number {
+function printAll(process: Process, below: string, words: ParsedArgs): number {
   const { files } = process.machine;
   for (const entry of files.list(parameterPath(below)) ?? []) {
-    apply(process, below === '' ? entry : `${below}.${entry}`, isShort);
+    apply(process, below === '' ? entry : `${below}.${entry}`, words);
   }
   return 0;
 }
 
 /** Applies the settings in files. Reports unknown parameters and still sets the others. */
-function load(process: Process, paths: readonly string[]): number {
+function load(process: Process, paths: readonly string[], words: ParsedArgs): number {
   let code = 0;
   for (const path of paths) {
     const text = process.files.read(normalizePath(path, process.cwd));
@@ -79,35 +78,37 @@ function load(process: Process, paths: readonly string[]): number {
       code = 1;
     }
     for (const [name, value] of readParameters(text ?? '')) {
-      code = apply(process, `${name}=${value}`, false) || code;
+      code = apply(process, `${name}=${value}`, words) || code;
     }
   }
   return code;
 }
 
-export const sysctl: Program = {
-  name: 'sysctl',
-  *main(process) {
-    const words = process.args.slice(1);
-    const operands = words.filter((word) => !word.startsWith('-'));
-    const has = (pattern: RegExp) => words.some((word) => pattern.test(word));
+export const sysctl = command(
+  'sysctl',
+  {
+    simulated: 'a,A,X,all e,ignore n,values N,names p,f,load=? q,quiet system',
+    noEffect: 'w,write',
+  },
+  function* (process, words) {
+    const { operands, has } = words;
     startParameters(process.machine.files);
-    if (has(/^--system$/)) {
+    if (has('system')) {
       const paths = parameterFiles(process.files);
-      process.print(paths.map((path) => `* Applying ${path} ...\n`).join(''));
-      return load(process, paths);
+      if (!has('q')) process.print(paths.map((path) => `* Applying ${path} ...\n`).join(''));
+      return load(process, paths, words);
     }
-    if (has(/^(-[a-z]*p|--load)/)) {
-      return load(process, operands.length === 0 ? ['/etc/sysctl.conf'] : operands);
+    if (has('p')) {
+      const paths = [...words.values('p').filter(Boolean), ...operands];
+      return load(process, paths.length === 0 ? ['/etc/sysctl.conf'] : paths, words);
     }
-    const isShort = has(/^(-[a-z]*n|--values$)/);
-    if (has(/^(-[a-z]*a|--all$)/)) return printAll(process, '', isShort);
+    if (has('a')) return printAll(process, '', words);
     if (operands.length === 0) {
       process.printError(
         "sysctl: no variables specified\nTry `sysctl --help' for more information.\n",
       );
       return 1;
     }
-    return operands.reduce((code, word) => apply(process, word, isShort) || code, 0);
+    return operands.reduce((code, word) => apply(process, word, words) || code, 0);
   },
-};
+);

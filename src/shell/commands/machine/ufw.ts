@@ -73,24 +73,31 @@ function parseRule(line: string): string | undefined {
 /** Whether a rule also applies to IPv6, which it does if it has no address. */
 const isDualStack = (rule: string): boolean => rule.endsWith(any);
 
-function status(machine: Machine): string {
+function status(machine: Machine, style = ''): string {
   const rules = rulesOf(machine.files);
   if (!isActive(machine)) return 'Status: inactive';
   const row = (rule: string, mark = '') => {
     const [to = '', action = '', from] = rule.split(' ');
-    return `${(to + mark).padEnd(26)} ${action.padEnd(12)}${from}${mark}`;
+    const direction = style !== '' && /^(ALLOW|DENY)$/.test(action) ? ' IN' : '';
+    return `${(to + mark).padEnd(26)} ${(action + direction).padEnd(12)}${from}${mark}`;
   };
   const rows = [
     ...['To Action From', '-- ------ ----', ...rules].map((rule) => row(rule)),
     ...rules.filter(isDualStack).map((rule) => row(rule, ' (v6)')),
-  ];
-  return `Status: active${rows.length > 2 ? `\n\n${rows.join('\n')}\n` : ''}`;
+  ].map((line, at) =>
+    style !== 'numbered' ? line : `${at < 2 ? '    ' : `[${String(at - 1).padStart(2)}]`} ${line}`,
+  );
+  const details =
+    style === 'verbose'
+      ? '\nLogging: on (low)\nDefault: deny (incoming), allow (outgoing), deny (routed)\nNew profiles: skip'
+      : '';
+  return `Status: active${details}${rows.length > 2 ? `\n\n${rows.join('\n')}\n` : ''}`;
 }
 
 /** Runs a ufw command and returns its output, or undefined if the command is not supported. */
 function runUfw(machine: Machine, line: string): string | undefined {
   const { files } = machine;
-  if (line.startsWith('status')) return status(machine);
+  if (/^status( verbose| numbered)?$/.test(line)) return status(machine, line.split(' ')[1]);
   // Guides set these policies, which are already in effect.
   const [, policy, direction] =
     /^default (deny(?= in)|allow(?= out| rou)) (incoming|outgoing|routed)$/.exec(line) ?? [];
@@ -135,7 +142,7 @@ export const ufw: Program = {
     const output = runUfw(process.machine, line);
     if (output === undefined) {
       process.printError(
-        'kubarium: ufw knows status, enable, disable, reload, and [delete] allow|deny PORT or from RANGE\n',
+        'kubarium: ufw simulates only status, enable, disable, reload, and [delete] allow|deny with a PORT or from RANGE\n',
       );
       return 1;
     }

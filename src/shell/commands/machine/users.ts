@@ -196,27 +196,12 @@ function apply(process: Process, tool: string, edit: Edit, words: ParsedArgs): n
   return 0;
 }
 
-const long = {
-  append: 'a',
-  comment: 'c',
-  'create-home': 'm',
-  force: 'f',
-  gid: 'g',
-  groups: 'G',
-  'home-dir': 'd',
-  'no-create-home': 'M',
-  remove: 'r',
-  shell: 's',
-  system: 'r',
-  uid: 'u',
-};
-
-const editor = (name: string, flags: string, valued: string, edit: Edit): Program =>
-  command(name, { flags, valued, long }, function* (process, words) {
+const editor = (name: string, edit: Edit, simulated: string, noEffect = ''): Program =>
+  command(name, { simulated, noEffect }, function* (process, words) {
     return apply(process, name, edit, words);
   });
 
-const groups = command('groups', {}, function* (process, { operands: [user] }) {
+const groups = command('groups', { simulated: '' }, function* (process, { operands: [user] }) {
   const { files } = process;
   const identity = user === undefined ? process.identity : lookupAccount(files, user)?.identity;
   if (identity === undefined) return failWith(process, `‘${user}’: no such user`);
@@ -229,10 +214,15 @@ const groups = command('groups', {}, function* (process, { operands: [user] }) {
 
 /** The account commands, which every machine has. */
 export const userCommands: readonly Program[] = [
-  editor('useradd', 'mMrU', 'cdgGsu', useradd),
-  editor('usermod', 'a', 'cdgGs', usermod),
-  editor('userdel', 'fr', '', userdel),
-  editor('groupadd', 'fr', 'g', groupadd),
-  editor('groupdel', '', '', groupdel),
+  editor(
+    'useradd',
+    useradd,
+    'c,comment= d,home-dir= g,gid= G,groups= m,create-home M,no-create-home r,system s,shell= u,uid=',
+    'U,user-group',
+  ),
+  editor('usermod', usermod, 'a,append c,comment= d,home= g,gid= G,groups= s,shell='),
+  editor('userdel', userdel, 'f,force r,remove'),
+  editor('groupadd', groupadd, 'f,force g,gid= r,system'),
+  editor('groupdel', groupdel, ''),
   groups,
 ];

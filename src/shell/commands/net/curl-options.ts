@@ -3,6 +3,8 @@ import { normalizePath, type Process } from '../../../host/index.ts';
 import { parseSecondsToMs } from '../../numbers.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { findOption, type OptionSpec } from '../../../lib/getopt.ts';
+import { realOptionsOf } from '../../../host/options.ts';
 
 /** curl's parsed command line. */
 export interface CurlOptions {
@@ -10,7 +12,7 @@ export interface CurlOptions {
   readonly method: string | undefined;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | undefined;
-  readonly isSilent: boolean;
+
   readonly showsErrors: boolean;
   readonly showsHeaders: boolean;
   readonly isHead: boolean;
@@ -34,6 +36,9 @@ export interface CurlOptions {
   readonly retryDelayMs: number | undefined;
   readonly retriesRefusals: boolean;
   readonly retriesAll: boolean;
+  readonly retryMaxMs: number;
+  readonly maxRedirects: number;
+  readonly showsProgress: boolean;
   readonly failsWithBody: boolean;
   /** `-D`: the file for the response headers. */
   readonly headerFile: string | undefined;
@@ -41,31 +46,22 @@ export interface CurlOptions {
   readonly addresses: ReadonlyMap<string, string>;
 }
 
-/** The simulated options, as `name:letter`. `=` marks an option that takes a value. */
-const simulated =
-  (): string => `cacert= cert=:E connect-timeout= cookie=:b data=:d data-binary= data-raw=
-  data-urlencode= dump-header=:D fail:f fail-with-body get:G head:I header=:H include:i insecure:k json= key=
-  location:L max-time=:m output=:o referer=:e remote-name:O request=:X resolve= retry= retry-all-errors
-  retry-connrefused retry-delay= show-error:S silent:s url= user=:u user-agent=:A verbose:v write-out=:w`;
+export const curlSpec: OptionSpec = {
+  simulated: `cacert= cert,E= connect-timeout= cookie,b= data,d= data-binary= data-raw= data-urlencode=
+    dump-header,D= fail,f fail-with-body get,G head,I header,H= include,i insecure,k json= key= location,L
+    max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
+    retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
+    user-agent,A= verbose,v write-out,w=`,
+  noEffect: `compressed globoff,g http1.0,0 http1.1 ipv4,4 no-buffer,N no-keepalive noproxy= progress-bar,#
+    proto= tlsv1.2 tlsv1.3`,
+};
 
-/** Options that are accepted and ignored. */
-const ignored = (): string => `compressed globoff:g http1.0:0 http1.1 ipv4:4 max-redirs= no-buffer:N
-  no-keepalive no-progress-meter noproxy= progress-bar:# proto= retry-max-time= tlsv1.2 tlsv1.3`;
-
-/** Options of the real curl that are not simulated. */
-const unsupported =
-  (): string => `config:K connect-to continue-at:C cookie-jar:c create-dirs form:F http2 interface
-  ipv6:6 limit-rate netrc:n parallel:Z proxy:x range:r trace trace-ascii unix-socket upload-file:T version:V`;
-
-/** Finds `--name` or `-x` in a list of options. */
-function optionIn(list: string, written: string): { name: string; isValued: boolean } | undefined {
-  for (const one of list.split(/\s+/)) {
-    const [, name = '', valued, letter] = /^([^=:]+)(=)?(?::(.))?$/.exec(one) ?? [];
-    if (written === `--${name}` || written === `-${letter ?? '-'}`)
-      return { name, isValued: valued !== undefined };
-  }
-  return undefined;
-}
+/** Returns the real curl's options. It also accepts `--no-NAME` for its switches. */
+const realOptions = (process: Process) =>
+  realOptionsOf(process)?.flatMap((one) => [
+    one,
+    one.startsWith('--no-') ? `--${one.slice(5)}` : one.replace('--', '--no-'),
+  ]);
 
 /** Parses curl's arguments. Returns an error message if they are invalid. */
 export function* parseCurlOptions(process: Process): Coroutine<CurlOptions | string> {
@@ -80,14 +76,17 @@ export function* parseCurlOptions(process: Process): Coroutine<CurlOptions | str
     }
     const written = word.startsWith('--') ? word : word.slice(0, 2);
     const rest = word.slice(written.length);
-    const option = optionIn(`${simulated()} ${ignored()}`, written);
-    if (option === undefined)
-      return `option ${written}: ${optionIn(unsupported(), written) ? 'is not simulated in Kubarium' : 'is unknown'}`;
+    const found = findOption(curlSpec, written, () => realOptions(process));
+    if ('problem' in found) {
+      const isReal = found.problem === 'not simulated';
+      return `option ${written}: is ${isReal ? 'not simulated in Kubarium' : found.problem}`;
+    }
+    const option = { name: found.names[0] ?? '', isValued: found.takes === 'value' };
     if (!option.isValued && rest !== '') words.unshift(`-${rest}`);
     const value = option.isValued ? rest || words.shift() : '';
     if (value === undefined) return `option ${written}: requires parameter`;
     if (
-      /^(connect-timeout|max-time|retry|retry-delay)$/.test(option.name) &&
+      /^(connect-timeout|max-time|max-redirs|retry(-delay|-max-time)?)$/.test(option.name) &&
       parseSecondsToMs(value) === undefined
     )
       return `option --${option.name}: expected a proper numerical parameter`;
@@ -153,7 +152,7 @@ function optionsOf(values: ReadonlyMap<string, readonly string[]>): CurlOptions 
     headers,
     body,
     method: last('request'),
-    isSilent: values.has('silent'),
+
     showsErrors: !values.has('silent') || values.has('show-error'),
     showsHeaders: values.has('include') || values.has('head'),
     isHead: values.has('head'),
@@ -170,6 +169,9 @@ function optionsOf(values: ReadonlyMap<string, readonly string[]>): CurlOptions 
     retryDelayMs: ms('retry-delay') || undefined,
     retriesRefusals: values.has('retry-connrefused'),
     retriesAll: values.has('retry-all-errors'),
+    retryMaxMs: ms('retry-max-time') || Infinity,
+    maxRedirects: Number(last('max-redirs') ?? 50),
+    showsProgress: !values.has('silent') && !values.has('no-progress-meter'),
     connectTimeoutMs: ms('connect-timeout'),
     maxTimeMs: ms('max-time'),
     output: last('output'),

@@ -10,15 +10,14 @@ import { isPublic } from '../../../host/net/address.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { ConnectionPool } from './connection-pool.ts';
-import { type CurlOptions, parseCurlOptions } from './curl-options.ts';
+import { type CurlOptions, parseCurlOptions, curlSpec } from './curl-options.ts';
 import { formatProgressMeter } from './curl-progress.ts';
 import { type CurlFailure, handshakeFailure, curlHandshake } from './curl-tls.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { fileSink } from '../../streams.ts';
-
-const maxRedirects = 50;
+import { readOptions } from '../../../host/options.ts';
 
 interface Transfer {
   readonly response: HttpResponse;
@@ -28,7 +27,10 @@ interface Transfer {
 
 export const curl: Program = {
   name: 'curl',
+  options: curlSpec,
   *main(process) {
+    if (process.args.some((word) => word === '--help' || word === '-h'))
+      return Number(readOptions(process, curlSpec, ['--help']));
     const options = yield* parseCurlOptions(process);
     const help = "curl: try 'curl --help' or 'curl --manual' for more information\n";
     if (typeof options === 'string') {
@@ -55,7 +57,7 @@ function* transfer(
   options: CurlOptions,
 ): Coroutine<number> {
   const isMetered =
-    !options.isSilent &&
+    options.showsProgress &&
     process.tty === undefined &&
     options.output === undefined &&
     !options.isRemoteName;
@@ -93,13 +95,14 @@ function* withRetries(
   attempt: () => Coroutine<Transfer | CurlFailure>,
 ): Coroutine<Transfer | CurlFailure> {
   const { retriesAll, retriesRefusals, retryDelayMs } = options;
+  const until = process.site.now + options.retryMaxMs;
   for (let [left, pauseMs] = [options.retries, 1_000]; ; left -= 1, pauseMs *= 2) {
     const done = yield* attempt();
     const isTransient =
       'code' in done
         ? retriesAll || done.code === 6 || done.code === 28 || (done.code === 7 && retriesRefusals)
         : [408, 429, 500, 502, 503, 504].includes(done.response.status);
-    if (left < 1 || !isTransient) return done;
+    if (left < 1 || process.site.now >= until || !isTransient) return done;
     if ('code' in done) report(process, options, done);
     yield* sleep(retryDelayMs ?? Math.min(pauseMs, 600_000));
   }
@@ -124,6 +127,7 @@ function* followRedirects(
     const { status, headers } = done.response;
     const location = headers['Location'] ?? headers['location'];
     if (status < 300 || status > 399 || location === undefined) return done;
+    const { maxRedirects } = options;
     if (hops >= maxRedirects)
       return { code: 47, message: `Maximum (${maxRedirects}) redirects followed` };
     const next = location.startsWith('/') ? { ...address, path: location } : parseUrl(location);

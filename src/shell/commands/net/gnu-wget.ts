@@ -1,5 +1,5 @@
 /** GNU Wget 1.21, as on Debian and Ubuntu, with its verbose output (src/http.c, src/progress.c). */
-import { normalizePath, type Process } from '../../../host/index.ts';
+import { normalizePath, type Process, sleep } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
@@ -10,6 +10,7 @@ import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
+import { joinPath } from '../file-helpers.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -23,7 +24,8 @@ const stamp = ({ site }: Process): string => formatDate(site.clock, '%F %T');
 /** Downloads a URL. Exits with 4 for a network failure and 8 for an error response. */
 export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coroutine<number> {
   const log = (text: string) => {
-    if (!words.has('q')) process.printError(text);
+    if (!words.has('q') && (!words.has('no-verbose') || /ERROR|failed|unable/i.test(text)))
+      process.printError(text);
   };
   let address = parseUrl(url);
   for (let hops = 0; hops <= 20; hops++) {
@@ -32,10 +34,24 @@ export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coro
       return 1;
     }
     log(`--${stamp(process)}--  ${address.scheme}://${address.authority}${address.path}\n`);
-    const response: HttpResponse | undefined = yield* sendRequest(process, address, words, log);
-    if (response === undefined) return 4;
+    let response: HttpResponse | 'timeout' | undefined = yield* sendRequest(
+      process,
+      address,
+      words,
+      log,
+    );
+    for (let left = Number(words.value('t') ?? 1); response === 'timeout' && left > 1; left--) {
+      log('Retrying.\n\n');
+      yield* sleep(1000);
+      response = yield* sendRequest(process, address, words, log);
+    }
+    if (typeof response !== 'object') return 4;
     const { status, reason, headers } = response;
-    log(`HTTP request sent, awaiting response... ${status} ${reason}\n`);
+    log(`HTTP request sent, awaiting response... ${words.has('S') ? '' : `${status} ${reason}`}\n`);
+    if (words.has('S')) {
+      const lines = Object.entries(headers).map(([name, value]) => `  ${name}: ${value}\n`);
+      process.printError(`  HTTP/1.1 ${status} ${reason}\n${lines.join('')}`);
+    }
     const location = headers['Location'] ?? headers['location'];
     if (status >= 300 && status < 400 && location !== undefined) {
       log(`Location: ${location} [following]\n`);
@@ -59,7 +75,7 @@ function* sendRequest(
   address: WebAddress,
   words: ParsedArgs,
   log: Log,
-): Coroutine<HttpResponse | undefined> {
+): Coroutine<HttpResponse | 'timeout' | undefined> {
   const { host, port, path, authority } = address;
   const isAddress = /^[\d.]+$/.test(host);
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
@@ -69,13 +85,13 @@ function* sendRequest(
     log(`wget: unable to resolve host address \u2018${host}\u2019\n`);
     return undefined;
   }
-  const data = words.value('D');
+  const data = words.value('post-data');
   const headers = {
     host: authority,
     'user-agent': words.value('U') ?? 'Wget/1.21.4',
     accept: '*/*',
     connection: 'Keep-Alive',
-    ...parseHeaderOptions(process.args),
+    ...parseHeaderOptions(words.values('header')),
   };
   log(`Connecting to ${isAddress ? `${host}:${port}` : `${host} (${host})|${ip}|:${port}`}... `);
   const result = yield* exchange(
@@ -100,7 +116,7 @@ function* sendRequest(
       ? 'HTTP request sent, awaiting response... No data received.\n'
       : `failed: ${reasons[result.reason] ?? result.reason}.\n`,
   );
-  return undefined;
+  return result.type === 'failure' && /late|timeout/.test(result.reason) ? 'timeout' : undefined;
 }
 
 // oxlint-disable-next-line max-params -- the request, the response and the logger
@@ -115,13 +131,13 @@ function save(
   const bytes = byteLength(body);
   const type = headers['Content-Type']?.split(';')[0] ?? 'application/octet-stream';
   log(`Length: ${bytes} [${type}]\n`);
-  if (words.has('s')) {
+  if (words.has('spider')) {
     log('Remote file exists.\n\n');
     return 0;
   }
+  const path = downloadPath(process, address, words);
   const name =
-    words.value('O') ??
-    freeName(process, address.path.replace(/\?.*/, '').split('/').at(-1) || 'index.html');
+    words.value('O') ?? (words.has('c') || words.has('N') ? path : freeName(process, path));
   const isOut = name === '-';
   log(`Saving to: \u2018${isOut ? 'STDOUT' : name}\u2019\n\n`);
   if (isOut) process.print(body);
@@ -138,9 +154,26 @@ function save(
       ? `     0K ${'.'.repeat(Math.min(50, Math.floor(bytes / 1024))).padEnd(54)} 100% 5.71M=0s\n`
       : `${shown} 100%[===================>] ${String(bytes).padStart(7)}  --.-KB/s    in 0s      \n`,
   );
+  if (words.has('no-verbose') && !words.has('q'))
+    process.printError(
+      `${stamp(process)} URL:${address.scheme}://${address.authority}${address.path} [${bytes}/${bytes}] -> "${name}" [1]\n`,
+    );
   const end = isOut ? 'written to stdout' : `\u2018${name}\u2019 saved`;
   log(`\n${stamp(process)} (5.71 MB/s) - ${end} [${bytes}/${bytes}]\n\n`);
   return 0;
+}
+
+/** Returns the default name of a download. Creates the directory of `-P`. */
+export function downloadPath(
+  { files, cwd }: Process,
+  { path }: WebAddress,
+  { value }: ParsedArgs,
+): string {
+  const name = path.replace(/\?.*/, '').split('/').at(-1) || 'index.html';
+  const directory = value('P');
+  if (directory === undefined) return name;
+  files.makeDirectory(normalizePath(directory, cwd));
+  return joinPath(directory, name);
 }
 
 /** Returns an unused file name. If `name` exists, the download is saved as `name.1`. */

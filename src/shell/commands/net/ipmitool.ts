@@ -4,10 +4,10 @@
  *
  * Simplified (Network tools): `ipmitool` needs no password to power a machine on or off.
  */
-import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
+import { Inbox, type Process, select } from '../../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../../host/net/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
-import { parseArgs } from '../../command.ts';
+import { command, notSimulatedError } from '../../command.ts';
 
 /** The name that ipmitool prints for each completed action. */
 const actionNames: Readonly<Record<Exclude<PowerVerb, 'status'>, string>> = {
@@ -21,11 +21,18 @@ const verbs = 'chassis power Commands: status, on, off, cycle, reset, diag, soft
 /** The total timeout. ipmitool tries four times before it gives up. */
 const timeoutMs = 20_000;
 
-export const ipmitool: Program = {
-  name: 'ipmitool',
-  *main(process) {
-    const { operands, value } = parseArgs(process.args, { valued: 'HIULPpEC' });
+export const ipmitool = command(
+  'ipmitool',
+  { simulated: 'H=', noEffect: 'C= E I= L= p= P= U=' },
+  function* (process, { operands, value }) {
     const [group, verb = ''] = operands[0] === 'chassis' ? operands.slice(1) : operands;
+    if (
+      /^(bmc|bootdev|channel|fru|identify|lan|mc|raw|sdr|sel|sensor|sol|status|user)$/.test(
+        group ?? '',
+      ) ||
+      verb === 'diag'
+    )
+      throw notSimulatedError(operands.join(' '));
     if (group !== 'power') return fail(process, `Invalid command: ${operands.join(' ')}\n`);
     if (verb !== 'status' && !(verb in actionNames)) return fail(process, verbs);
     const host = value('H');
@@ -50,7 +57,7 @@ export const ipmitool: Program = {
     }
     return printResult(process, verb as PowerVerb, found.value as PowerResponse);
   },
-};
+);
 
 function printResult(process: Process, verb: PowerVerb, { isDone, isOn }: PowerResponse): number {
   if (verb === 'status') {

@@ -112,7 +112,8 @@ export const route: Program = command('route', {}, function* (process) {
 const baseOf = (destination: string): number => parseCidr(destination)?.base ?? 0;
 
 const netstatOptions = {
-  long: { tcp: 't', udp: 'u', listening: 'l', all: 'a', numeric: 'n', programs: 'p', route: 'r' },
+  simulated: 'a,all l,listening p,programs r,route t,tcp u,udp',
+  noEffect: '4 n,numeric W,wide',
 };
 
 export const netstat: Program = command('netstat', netstatOptions, function* (process, words) {
@@ -166,38 +167,46 @@ function* run(program: Program, process: Process) {
   return (yield* program.main?.(process) ?? []) ?? 0;
 }
 
-export const telnet: Program = command('telnet', {}, function* (process, words) {
-  const [host, portText = '23'] = words.operands;
-  const port = Number(portText);
-  const isGnuTelnet = isGnu(process);
-  if (host === undefined) return failWith(process, 'give a host, and a port');
-  if (!isPort(port)) return failWith(process, `bad port '${portText}'`);
-  const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-  if (ip === undefined) {
-    process.printError(
-      isGnuTelnet
-        ? `telnet: could not resolve ${host}/${port}: Name or service not known\n`
-        : `telnet: bad address '${host}'\n`,
+export const telnet: Program = command(
+  'telnet',
+  { simulated: '', noEffect: '4,ipv4' },
+  function* (process, words) {
+    const [host, portText = '23'] = words.operands;
+    const port = Number(portText);
+    const isGnuTelnet = isGnu(process);
+    if (host === undefined)
+      return failWith(
+        process,
+        'the interactive mode is not simulated in Kubarium. Use telnet HOST PORT.',
+      );
+    if (!isPort(port)) return failWith(process, `bad port '${portText}'`);
+    const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
+    if (ip === undefined) {
+      process.printError(
+        isGnuTelnet
+          ? `telnet: could not resolve ${host}/${port}: Name or service not known\n`
+          : `telnet: bad address '${host}'\n`,
+      );
+      return 1;
+    }
+    if (isGnuTelnet) process.print(`Trying ${ip}...\n`);
+    const line = yield* connectText(process, { ip, port });
+    if (typeof line === 'string') {
+      process.printError(
+        isGnuTelnet
+          ? `telnet: Unable to connect to remote host: ${line}\n`
+          : `telnet: can't connect to remote host (${ip}): ${line}\n`,
+      );
+      return 1;
+    }
+    process.print(
+      isGnuTelnet ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
     );
-    return 1;
-  }
-  if (isGnuTelnet) process.print(`Trying ${ip}...\n`);
-  const line = yield* connectText(process, { ip, port });
-  if (typeof line === 'string') {
+    yield* line.relay(true);
     process.printError(
-      isGnuTelnet
-        ? `telnet: Unable to connect to remote host: ${line}\n`
-        : `telnet: can't connect to remote host (${ip}): ${line}\n`,
+      isGnuTelnet ? 'Connection closed by foreign host.\n' : 'Connection closed by foreign host\n',
     );
-    return 1;
-  }
-  process.print(
-    isGnuTelnet ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
-  );
-  yield* line.relay(true);
-  process.printError(
-    isGnuTelnet ? 'Connection closed by foreign host.\n' : 'Connection closed by foreign host\n',
-  );
-  line.close();
-  return isGnuTelnet ? 1 : 0;
-});
+    line.close();
+    return isGnuTelnet ? 1 : 0;
+  },
+);

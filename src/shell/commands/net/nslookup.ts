@@ -14,9 +14,11 @@ import {
 import { resolve, resolverConfig } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith } from '../../command.ts';
+import { refuseNotSimulated } from '../../../host/options.ts';
 
 const timeoutMs = 5_000;
 const tries = 2;
+const typeOption = /^-(?:q|query|querytype|t|type)=(.+)$/;
 const types: readonly RecordType[] = ['SOA', 'NS', 'A', 'AAAA', 'CNAME', 'TXT', 'SRV', 'PTR'];
 
 interface Question {
@@ -42,8 +44,17 @@ export const nslookup: Program = {
       process.printError(usage);
       return 1;
     }
-    const asked = words.flatMap((word) => /^-(?:q|query)?(?:t|type)=(.+)$/.exec(word)?.[1] ?? []);
+    const asked = words.flatMap((word) => typeOption.exec(word)?.[1] ?? []);
+    const option = words.find((word) => word.startsWith('-') && !typeOption.test(word));
+    if (/^-(debug|port|retry|timeout)(=|$)/.test(option ?? ''))
+      return refuseNotSimulated(process, option ?? '');
+    if (option !== undefined) {
+      process.printError(usage);
+      return 1;
+    }
     const unknown = asked.find((type) => !types.includes(type.toUpperCase() as RecordType));
+    if (/^(mx|any)$/i.test(unknown ?? ''))
+      return refuseNotSimulated(process, `the query type ${unknown}`);
     if (unknown !== undefined) return failWith(process, `invalid query type "${unknown}"`);
     const config = resolverConfig(process);
     const server = given === undefined ? config.servers[0] : yield* resolve(process, given);

@@ -18,7 +18,7 @@ import { isGnu } from '../gnu.ts';
 
 export const ping: Program = command(
   'ping',
-  { valued: 'cwWitsIM', counts: 'cts', seconds: 'wWi' },
+  { simulated: 'c= i= q s= t= w= W=', noEffect: '4 n', counts: 'cts', seconds: 'wWi' },
   function* (process, words) {
     const [host] = words.operands;
     const isBusybox = !isGnu(process);
@@ -30,11 +30,12 @@ export const ping: Program = command(
         ? failWith(process, `bad address '${host}'`)
         : failWith(process, `${host}: Name or service not known`, 2);
     }
-    const run = new PingRun(process, host, ip, isBusybox);
+    const run = new PingRun(process, host, ip, words);
+    const { size } = run;
     process.print(
       isBusybox
-        ? `PING ${host} (${ip}): 56 data bytes\n`
-        : `PING ${host} (${ip}) 56(84) bytes of data.\n`,
+        ? `PING ${host} (${ip}): ${size} data bytes\n`
+        : `PING ${host} (${ip}) ${size}(${size + 28}) bytes of data.\n`,
     );
     // Like iputils, Alpine's BusyBox does not need a raw socket.
     const isRaw =
@@ -44,7 +45,7 @@ export const ping: Program = command(
     if (isRaw && !isCapable(process.identity, 'NET_RAW'))
       return failWith(process, 'permission denied (are you root?)');
     process.daemon = { signal: (signal) => signal === 'SIGINT' && run.stop() };
-    return yield* run.run(words);
+    return yield* run.run();
   },
 );
 
@@ -56,6 +57,9 @@ class PingRun {
   private readonly host: string;
   private readonly ip: string;
   private readonly isBusybox: boolean;
+  private readonly words: ParsedArgs;
+  /** The bytes of data in each request. Packets of any size arrive. */
+  readonly size: number;
   private readonly times: number[] = [];
   private readonly answers = new Inbox<void>();
   private readonly startedAt: number;
@@ -63,16 +67,19 @@ class PingRun {
   private lastSentAt: number;
   private errors = 0;
 
-  constructor(process: Process, host: string, ip: string, isBusybox: boolean) {
+  constructor(process: Process, host: string, ip: string, words: ParsedArgs) {
     this.process = process;
     this.host = host;
     this.ip = ip;
-    this.isBusybox = isBusybox;
+    this.isBusybox = !isGnu(process);
+    this.words = words;
+    this.size = Number(words.value('s') ?? 56);
     this.startedAt = process.site.now;
     this.lastSentAt = this.startedAt;
   }
 
-  *run(words: ParsedArgs): Coroutine<number> {
+  *run(): Coroutine<number> {
+    const { words } = this;
     const { site } = this.process;
     const count = Number(words.value('c') ?? Infinity);
     const interval = Math.max(minIntervalMs, Number(words.value('i') ?? 1) * 1000);
@@ -104,20 +111,26 @@ class PingRun {
     const seq = this.sent;
     const { net } = this.process;
     if (!(net instanceof Namespace)) return;
-    net.probe(this.process, { ip: this.ip, seq }, (answer) => this.onAnswer(seq, answer));
+    const ttl = this.words.value('t');
+    net.probe(
+      this.process,
+      { ip: this.ip, seq, ...(ttl === undefined ? {} : { ttl: Number(ttl) }) },
+      (answer) => this.onAnswer(seq, answer),
+    );
   }
 
   private onAnswer(seq: number, { type, from, ttl, ms }: ProbeResponse): void {
     if (type === 'reply') {
       this.times.push(ms);
-      this.process.print(
-        this.isBusybox
-          ? `64 bytes from ${from}: seq=${seq - 1} ttl=${ttl} time=${ms.toFixed(3)} ms\n`
-          : `64 bytes from ${from}: icmp_seq=${seq} ttl=${ttl} time=${shortMs(ms)} ms\n`,
-      );
+      if (!this.words.has('q'))
+        this.process.print(
+          this.isBusybox
+            ? `${this.size + 8} bytes from ${from}: seq=${seq - 1} ttl=${ttl} time=${ms.toFixed(3)} ms\n`
+            : `${this.size + 8} bytes from ${from}: icmp_seq=${seq} ttl=${ttl} time=${shortMs(ms)} ms\n`,
+        );
     } else {
       this.errors += 1;
-      this.printError(seq, type, from);
+      if (!this.words.has('q')) this.printError(seq, type, from);
     }
     this.answers.push();
   }

@@ -1,17 +1,24 @@
 /**
  * `scp`: copies files to and from another machine over `ssh`.
  *
- * Simplified (SSH): `scp` does not copy directories.
+ * Simplified (SSH): `scp` copies the contents of files, but not their modes or times, even with `-p`.
  */
-import { type Process, type Program, normalizePath, take } from '../../../host/index.ts';
+import { type Process, normalizePath, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { parseArgs } from '../../command.ts';
+import { command, notSimulatedError, type ParsedArgs, splitLines } from '../../command.ts';
 import { Collector, errnoMessage, inboxOf } from '../../streams.ts';
 import { ssh } from './ssh.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
+import { baseName, joinPath } from '../file-helpers.ts';
 
 const usage =
   'usage: scp [-346ABCOpqRrsTv] [-i identity_file] [-l limit] [-P port] source ... target\n';
+
+/** A remote machine, and the options for reaching it. */
+interface Remote {
+  readonly host: string;
+  readonly words: ParsedArgs;
+}
 
 /** Splits `worker-1:/tmp/x` into host and path. Returns undefined for a local path. */
 const parseRemotePath = (word: string): readonly [string, string] | undefined => {
@@ -27,8 +34,8 @@ const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
  */
 function* runRemote(
   process: Process,
-  host: string,
-  command: string,
+  { host, words }: Remote,
+  line: string,
   about: string,
   input = '',
 ): Coroutine<string | undefined> {
@@ -36,7 +43,14 @@ function* runRemote(
   const problem = new Collector();
   const child = process.machine.spawn({
     program: ssh,
-    args: ['ssh', host, command],
+    args: [
+      'ssh',
+      ...['i', 'o', 'P'].flatMap((name) =>
+        words.values(name).flatMap((value) => [`-${name.toLowerCase()}`, value]),
+      ),
+      host,
+      line,
+    ],
     parent: process,
     stdin: inboxOf(input),
     stdout: output,
@@ -52,7 +66,20 @@ function* runRemote(
   return undefined;
 }
 
-function* upload(process: Process, source: string, host: string, path: string): Coroutine<number> {
+function* upload(process: Process, source: string, host: Remote, path: string): Coroutine<number> {
+  const names = host.words.has('r')
+    ? process.files.list(normalizePath(source, process.cwd))
+    : undefined;
+  if (names !== undefined) {
+    const within = joinPath(path, baseName(source));
+    const line = `d=${quoted(path)}; if [ -d "$d" ]; then d=${quoted(within)}; fi; mkdir -p "$d" && echo "$d"`;
+    const made = yield* runRemote(process, host, line, `remote mkdir "${path}"`);
+    if (made === undefined) return 1;
+    let status = 0;
+    for (const name of names)
+      status = (yield* upload(process, joinPath(source, name), host, made.trimEnd())) || status;
+    return status;
+  }
   const text = process.files.read(normalizePath(source, process.cwd));
   if (text === undefined) {
     const isFolder = process.files.stat(normalizePath(source, process.cwd)) !== undefined;
@@ -66,29 +93,45 @@ function* upload(process: Process, source: string, host: string, path: string): 
   }
   const to = quoted(path);
   const within = quoted(`${path.replace(/\/$/, '')}/${nameOf(source)}`);
-  const command = `if [ -d ${to} ]; then cat > ${within}; else cat > ${to}; fi`;
-  if ((yield* runRemote(process, host, command, `dest open "${path}"`, text)) === undefined)
-    return 1;
-  progress(process, nameOf(source), text);
+  const line = `if [ -d ${to} ]; then cat > ${within}; else cat > ${to}; fi`;
+  if ((yield* runRemote(process, host, line, `dest open "${path}"`, text)) === undefined) return 1;
+  if (!host.words.has('q')) progress(process, nameOf(source), text);
   return 0;
 }
 
 function* download(
   process: Process,
-  host: string,
+  host: Remote,
   path: string,
   target: string,
 ): Coroutine<number> {
-  const text = yield* runRemote(process, host, `cat ${quoted(path)}`, path);
-  if (text === undefined) return 1;
   const at = normalizePath(target, process.cwd);
   const isFolder = process.files.stat(at)?.type === 'directory';
+  const listing = host.words.has('r')
+    ? yield* runRemote(
+        process,
+        host,
+        `if [ -d ${quoted(path)} ]; then ls -a ${quoted(path)}; fi`,
+        path,
+      )
+    : '';
+  if (listing === undefined) return 1;
+  if (listing !== '') {
+    const folder = isFolder ? joinPath(at, baseName(path)) : at;
+    process.files.makeDirectory(folder);
+    let status = 0;
+    for (const name of splitLines(listing).filter((one) => !/^\.\.?$/.test(one)))
+      status = (yield* download(process, host, joinPath(path, name), folder)) || status;
+    return status;
+  }
+  const text = yield* runRemote(process, host, `cat ${quoted(path)}`, path);
+  if (text === undefined) return 1;
   const error = process.files.write(isFolder ? `${at}/${nameOf(path)}` : at, text);
   if (error !== undefined) {
     process.printError(`scp: open local "${target}": ${errnoMessage(error)}\n`);
     return 1;
   }
-  progress(process, nameOf(path), text);
+  if (!host.words.has('q')) progress(process, nameOf(path), text);
   return 0;
 }
 
@@ -102,10 +145,15 @@ function progress(process: Process, name: string, text: string): void {
   );
 }
 
-export const scp: Program = {
-  name: 'scp',
-  *main(process) {
-    const { operands } = parseArgs(process.args, { valued: 'iloFJPcDSX' });
+export const scp = command(
+  'scp',
+  {
+    simulated: 'i= o= P= q r',
+    noEffect: '4 B C O p',
+    unknown: (written) => `scp: unknown option -- ${written[1]}\n${usage.trimEnd()}`,
+  },
+  function* (process, words) {
+    const { operands } = words;
     const target = operands.at(-1) ?? '';
     if (operands.length < 2) {
       process.printError(usage);
@@ -115,14 +163,16 @@ export const scp: Program = {
     let status = 0;
     for (const source of operands.slice(0, -1)) {
       const from = parseRemotePath(source);
-      const code =
-        to !== undefined
-          ? yield* upload(process, source, ...to)
-          : from === undefined
-            ? 1
-            : yield* download(process, ...from, target);
+      const [host, path = ''] = to ?? from ?? [];
+      if (host === undefined || (to !== undefined && from !== undefined))
+        throw notSimulatedError(
+          `copying between two ${host === undefined ? 'local' : 'remote'} paths`,
+        );
+      const code = yield* to === undefined
+        ? download(process, { host, words }, path, target)
+        : upload(process, source, { host, words }, path);
       status ||= code;
     }
     return status;
   },
-};
+);

@@ -2,20 +2,21 @@
  * `ssh`: a shell or one command on another machine, with the messages of OpenSSH 9.2.
  *
  * Simplified (SSH): `ssh` does not verify host keys, and reads only `User` from `~/.ssh/config`.
- * The options `-l`, `-p` and `-t` work; others, such as `-i` and `-o`, are ignored.
+ * It has no port forwarding and no jump hosts.
  */
 import { isPort } from './nc.ts';
 import {
   type CloseReason,
   Inbox,
   type Process,
-  type Program,
   select,
+  normalizePath,
 } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { parseArgs } from '../../command.ts';
+import { command, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { type SshMessage, sshPort } from './sshd.ts';
+import { readOptions } from '../../../host/options.ts';
 
 const reasons: Readonly<Record<CloseReason, string>> = {
   closed: 'Connection closed',
@@ -32,59 +33,94 @@ type ConnectionEvent =
   | { readonly type: 'message'; readonly message: SshMessage }
   | { readonly type: 'closed'; readonly reason: CloseReason };
 
-export const ssh: Program = {
-  name: 'ssh',
-  *main(process) {
-    // Everything after the destination, including options, is the remote command.
-    const at = destinationAt(process.args);
-    const words = parseArgs(process.args.slice(0, at), { valued: 'lpioFJ' });
-    const destination = process.args[at];
-    if (destination === undefined) return fail(process, usage);
-    const [, login, host = ''] = /^(?:(.*)@)?(.*)$/.exec(destination) ?? [];
-    const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-    if (ip === undefined) {
-      return fail(process, `ssh: Could not resolve hostname ${host}: Name or service not known\n`);
-    }
-    const user = login ?? words.value('l') ?? configuredUser(process) ?? process.user;
-    const command = process.args.slice(at + 1).join(' ');
-    const port = Number(words.value('p') ?? sshPort);
-    if (!isPort(port)) return fail(process, `Bad port '${words.value('p')}'\n`);
-    const hasTty = process.tty !== undefined && (command === '' || words.has('t'));
-    return yield* runSession(
-      process,
-      { host, ip, port },
-      {
-        type: 'open',
-        user,
-        key: keyOf(process),
-        ...(command === '' ? {} : { command }),
-        ...(hasTty ? { columns: process.tty?.columns ?? 80 } : {}),
-      },
-    );
-  },
+const options = {
+  simulated: 'i= l= n o= p= q t T',
+  noEffect: '4 a A C x',
+  stopsAtOperand: true,
+  unknown: (written: string) => `unknown option -- ${written[1]}\n${usage.trimEnd()}`,
 };
 
-/** Returns the index of the first argument that is neither an option nor an option's value. */
-function destinationAt(args: readonly string[]): number {
-  let at = 1;
-  while (args[at]?.startsWith('-')) at += /^-[lpioFJ]$/.test(args[at] ?? '') ? 2 : 1;
-  return at;
+/** Reads the values of `-o`, by lower-case name. The first value of a name wins. Throws a UsageError. */
+function readSettings(given: readonly string[]): ReadonlyMap<string, string> {
+  const settings = new Map<string, string>();
+  for (const text of given.toReversed()) {
+    const [name = '', value = ''] = text.split(/[= ]+(.*)/);
+    const isSimulated = /^(ConnectTimeout|IdentityFile|Port|User)$/i.test(name);
+    const hasNoEffect =
+      /^(BatchMode|CheckHostIP|Compression|ForwardAgent|GSSAPIAuthentication|IdentitiesOnly|LogLevel|PasswordAuthentication|ServerAlive(Interval|CountMax)|StrictHostKeyChecking|TCPKeepAlive|(Global|User)KnownHostsFile)$/i.test(
+        name,
+      );
+    if (!isSimulated && !hasNoEffect) throw notSimulatedError(`-o ${name}`, 255);
+    settings.set(name.toLowerCase(), value);
+  }
+  return settings;
 }
+
+export const ssh = command('ssh', options, function* (process, { operands }) {
+  const [destination, ...rest] = operands;
+  if (destination === undefined) return fail(process, usage);
+  // Options may also follow the destination.
+  const before = process.args.slice(1, -operands.length);
+  const words = readOptions(process, options, [...before, ...rest]);
+  if (typeof words === 'number') return words;
+  const settings = readSettings(words.values('o'));
+  const [, login, host = ''] = /^(?:(.*)@)?(.*)$/.exec(destination) ?? [];
+  const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
+  if (ip === undefined) {
+    return fail(process, `ssh: Could not resolve hostname ${host}: Name or service not known\n`);
+  }
+  const user =
+    login ?? words.value('l') ?? settings.get('user') ?? configuredUser(process) ?? process.user;
+  const line = words.operands.join(' ');
+  const portText = words.value('p') ?? settings.get('port');
+  const port = Number(portText ?? sshPort);
+  if (!isPort(port)) return fail(process, `Bad port '${portText}'\n`);
+  const hasTty = process.tty !== undefined && !words.has('T') && (line === '' || words.has('t'));
+  return yield* runSession(
+    process,
+    { host, ip, port, words, timeoutMs: Number(settings.get('connecttimeout')) * 1000 },
+    {
+      type: 'open',
+      user,
+      key: keyOf(process, words.value('i') ?? settings.get('identityfile')),
+      ...(line === '' ? {} : { command: line }),
+      ...(hasTty ? { columns: process.tty?.columns ?? 80 } : {}),
+    },
+  );
+});
 
 const configuredUser = ({ files, env }: Process): string | undefined =>
   /^\s*User\s+(\S+)/m.exec(files.read(`${env['HOME'] ?? '/root'}/.ssh/config`) ?? '')?.[1];
 
-const keyOf = ({ files, env }: Process): string =>
-  files.read(`${env['HOME'] ?? '/root'}/.ssh/id_ed25519.pub`)?.trim() ?? '';
+/** Returns the public key of an identity file. Falls back to the user's default key. */
+function keyOf(process: Process, identity: string | undefined): string {
+  const { files, env, cwd } = process;
+  const path = identity === undefined ? undefined : normalizePath(identity, cwd);
+  if (path !== undefined && files.stat(path) === undefined)
+    process.printError(
+      `Warning: Identity file ${identity} not accessible: No such file or directory.\n`,
+    );
+  const own = path === undefined ? undefined : files.read(`${path}.pub`);
+  return (own ?? files.read(`${env['HOME'] ?? '/root'}/.ssh/id_ed25519.pub`))?.trim() ?? '';
+}
 
 function fail(process: Process, text: string): number {
   process.printError(text);
   return 255;
 }
 
+interface Target {
+  readonly host: string;
+  readonly ip: string;
+  readonly port: number;
+  readonly words: ParsedArgs;
+  /** The timeout for connecting, or NaN for the default. */
+  readonly timeoutMs: number;
+}
+
 function* runSession(
   process: Process,
-  { host, ip, port }: { host: string; ip: string; port: number },
+  { host, ip, port, words, timeoutMs }: Target,
   open: SshMessage & { type: 'open' },
 ): Coroutine<number> {
   const inbox = new Inbox<ConnectionEvent>();
@@ -96,6 +132,7 @@ function* runSession(
       received: (payload) => inbox.push({ type: 'message', message: payload as SshMessage }),
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     },
+    timeoutMs > 0 ? { timeoutMs } : undefined,
   );
   const send = (message: SshMessage) => connection.send(message, 'ssh');
   const isShell = open.columns !== undefined;
@@ -106,7 +143,7 @@ function* runSession(
     };
   }
   let isConnected = false;
-  let isReading = true;
+  let isReading = !words.has('n');
   for (;;) {
     const found = yield* select(isConnected && isReading ? [inbox, process.stdin] : [inbox]);
     if (found?.index === 1) {
@@ -119,15 +156,21 @@ function* runSession(
     if (event.type === 'opened') {
       isConnected = true;
       send(open);
+      if (!isReading) send({ type: 'end-of-input' });
     } else if (event.type === 'closed') {
       if (!isConnected) {
         const reason = reasons[event.reason];
+        if (words.has('q')) return 255;
         return fail(process, `ssh: connect to host ${host} port ${port}: ${reason}\n`);
       }
       const lost = `Connection to ${host} closed by remote host.\n`;
       return fail(process, `${lost}${isShell ? `Connection to ${host} closed.\n` : ''}`);
     } else {
-      const code = handleMessage(process, event.message, { host, user: open.user, isShell });
+      const code = handleMessage(process, event.message, {
+        host,
+        user: open.user,
+        isShell: isShell && !words.has('q'),
+      });
       if (code === undefined) continue;
       connection.close();
       return code;

@@ -7,6 +7,7 @@ import { stackOf } from '../../../host/net/stack.ts';
 import { civilTime, twoDigits, monthNames, weekdayNames } from '../../../kernel/calendar.ts';
 import { command } from '../../command.ts';
 import { netNamespaceOf } from './ip.ts';
+import { parseSocketFilter } from './socket-filter.ts';
 
 export const iptablesSave: Program = command(
   'iptables-save',
@@ -59,15 +60,16 @@ function asctime(clock: number): string {
 export const ss: Program = command(
   'ss',
   {
-    valued: '',
-    long: { tcp: 't', udp: 'u', listening: 'l', all: 'a', numeric: 'n', processes: 'p' },
+    simulated: 'a,all H,no-header l,listening p,processes t,tcp u,udp',
+    noEffect: '4,ipv4 n,numeric',
   },
   function* (process, words) {
     const net = netNamespaceOf(process);
     const wantsTcp = words.has('t') || !words.has('u');
     const wantsUdp = words.has('u') || !words.has('t');
-    const wantsListening = words.has('l') || words.has('a');
-    const wantsOpen = !words.has('l');
+    const filter = parseSocketFilter(words.operands);
+    const wantsListening = words.has('l') || words.has('a') || filter.hasStates;
+    const wantsOpen = !words.has('l') || filter.hasStates;
     const rows: string[][] = [];
     const user = (owner: Process) =>
       words.has('p') ? `users:(("${owner.program.name}",pid=${owner.pid},fd=3))` : '';
@@ -112,7 +114,13 @@ export const ss: Program = command(
       'Peer Address:Port',
       'Process',
     ];
-    process.print(layOut([head, ...rows].map((row) => (isBoth ? row : row.slice(1)))));
+    process.print(
+      layOut(
+        [...(words.has('H') ? [] : [head]), ...rows.filter(filter.matches)].map((row) =>
+          isBoth ? row : row.slice(1),
+        ),
+      ),
+    );
     return 0;
   },
 );

@@ -9,7 +9,12 @@ const firstPort = 33_434;
 
 export const traceroute: Program = command(
   'traceroute',
-  { valued: 'mqwpfis', counts: 'mqpfs', seconds: 'w' },
+  {
+    simulated: 'f,first= I,icmp m,max-hops= n p,port= q,queries= w,wait=',
+    noEffect: '4',
+    counts: 'mqpf',
+    seconds: 'w',
+  },
   function* (process, words) {
     const [host] = words.operands;
     if (host === undefined) return failWith(process, 'usage: traceroute HOST');
@@ -20,12 +25,12 @@ export const traceroute: Program = command(
     const waitMs = Number(words.value('w') ?? 5) * 1000;
     const useEcho = words.has('I');
     process.print(`traceroute to ${host} (${ip}), ${hopsMax} hops max, 46 byte packets\n`);
-    for (let ttl = 1, sent = 0; ttl <= hopsMax; ttl++) {
+    for (let ttl = Number(words.value('f') ?? 1), sent = 0; ttl <= hopsMax; ttl++) {
       process.print(String(ttl).padStart(2));
       let last = '';
       let isThere = false;
       for (let i = 0; i < probes; i++, sent++) {
-        const port = useEcho ? undefined : firstPort + sent;
+        const port = useEcho ? undefined : Number(words.value('p') ?? firstPort) + sent;
         const answer = yield* probe(process, ip, ttl, port, waitMs);
         if (answer === undefined) {
           process.print('  *');

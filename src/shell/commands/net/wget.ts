@@ -6,7 +6,7 @@ import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
-import { gnuWget } from './gnu-wget.ts';
+import { gnuWget, downloadPath } from './gnu-wget.ts';
 import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -24,50 +24,49 @@ const defaultTimeoutSeconds = 900;
 export const wget: Program = command(
   'wget',
   {
-    valued: 'OTUHt',
+    simulated: `c,continue header= no-verbose N,timestamping O,output-document= P,directory-prefix=
+    post-data= q,quiet S,server-response spider,s t,tries=
+    T,timeout,connect-timeout,read-timeout= U,user-agent=`,
+    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-proxy progress=
+    show-progress`,
     counts: 't',
     seconds: 'T',
-    long: {
-      'output-document': 'O',
-      timeout: 'T',
-      quiet: 'q',
-      header: 'H',
-      spider: 's',
-      'post-data': 'D',
-      'no-check-certificate': 'N',
-      'server-response': 'S',
-      'user-agent': 'U',
-      tries: 't',
-    },
+    normalize: (args) =>
+      args.map((word) => word.replace(/^-nv$/, '--no-verbose').replace(/^-n[cdHp]$/, '-n')),
   },
   function* (process, words) {
-    const [url] = words.operands;
-    if (url !== undefined && isGnu(process)) return yield* gnuWget(process, url, words);
-    if (url === undefined) {
+    if (words.operands.length === 0) {
       process.printError('wget: missing URL\n');
       return 1;
     }
-    let address = parseUrl(url);
-    for (let hops = 0; hops <= maxRedirects; hops++) {
-      if (address === undefined || !['http', 'https'].includes(address.scheme)) {
-        return failWith(process, `not an http or ftp url: ${url}`);
-      }
-      const response: HttpResponse | number = yield* sendRequest(process, address, words);
-      if (typeof response === 'number') return response;
-      const { status, reason, headers } = response;
-      const location = headers['Location'] ?? headers['location'];
-      if (status >= 300 && status < 400 && location !== undefined) {
-        address = location.startsWith('/') ? { ...address, path: location } : parseUrl(location);
-        continue;
-      }
-      if (status < 200 || status > 299) {
-        return failWith(process, `server returned error: HTTP/1.1 ${status} ${reason}`);
-      }
-      return save(process, address, words, response);
-    }
-    return failWith(process, 'too many redirections');
+    let status = 0;
+    for (const url of words.operands)
+      status = (yield* (isGnu(process) ? gnuWget : download)(process, url, words)) || status;
+    return status;
   },
 );
+
+function* download(process: Process, url: string, words: ParsedArgs): Coroutine<number> {
+  let address = parseUrl(url);
+  for (let hops = 0; hops <= maxRedirects; hops++) {
+    if (address === undefined || !['http', 'https'].includes(address.scheme)) {
+      return failWith(process, `not an http or ftp url: ${url}`);
+    }
+    const response: HttpResponse | number = yield* sendRequest(process, address, words);
+    if (typeof response === 'number') return response;
+    const { status, reason, headers } = response;
+    const location = headers['Location'] ?? headers['location'];
+    if (status >= 300 && status < 400 && location !== undefined) {
+      address = location.startsWith('/') ? { ...address, path: location } : parseUrl(location);
+      continue;
+    }
+    if (status < 200 || status > 299) {
+      return failWith(process, `server returned error: HTTP/1.1 ${status} ${reason}`);
+    }
+    return save(process, address, words, response);
+  }
+  return failWith(process, 'too many redirections');
+}
 
 function* sendRequest(
   process: Process,
@@ -79,12 +78,12 @@ function* sendRequest(
   if (ip === undefined) return failWith(process, `bad address '${host}'`);
   if (!words.has('q')) process.printError(`Connecting to ${host} (${ip}:${port})\n`);
   const seconds = words.value('T');
-  const data = words.value('D');
+  const data = words.value('post-data');
   const headers = {
     host: authority,
     'user-agent': words.value('U') ?? 'Wget',
     connection: 'close',
-    ...parseHeaderOptions(process.args),
+    ...parseHeaderOptions(words.values('header')),
   };
   const method = data === undefined ? 'GET' : 'POST';
   const request = requestTo(address, { method, headers, body: data });
@@ -121,17 +120,17 @@ function save(
   response: HttpResponse,
 ): number {
   const isQuiet = words.has('q');
-  if (words.has('s')) {
+  if (words.has('spider')) {
     if (!isQuiet) process.printError('remote file exists\n');
     return 0;
   }
-  const name =
-    words.value('O') ?? (address.path.replace(/\?.*/, '').split('/').at(-1) || 'index.html');
+  const name = words.value('O') ?? downloadPath(process, address, words);
   const isOut = name === '-';
   if (!isQuiet) process.printError(isOut ? 'writing to stdout\n' : `saving to '${name}'\n`);
   if (isOut) process.print(response.body);
   else if (
-    words.value('O') === undefined &&
+    !words.has('O') &&
+    !words.has('c') &&
     process.files.stat(normalizePath(name, process.cwd)) !== undefined
   ) {
     return failWith(process, `can't open '${name}': File exists`);

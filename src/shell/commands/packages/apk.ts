@@ -3,7 +3,8 @@
  *
  * Simplified (Packages): `apk` installs dependencies only for curl.
  */
-import { executable, type Process, type Program, sleep } from '../../../host/index.ts';
+import { executable, type Process, sleep } from '../../../host/index.ts';
+import { command, notSimulatedError } from '../../command.ts';
 
 /** Packages of Alpine 3.21, as `name version: commands`. */
 const table = `
@@ -39,10 +40,18 @@ const packages = new Map(
 
 const mirror = 'https://dl-cdn.alpinelinux.org/alpine/v3.21';
 
-export const apk: Program = {
-  name: 'apk',
-  *main(process) {
-    const [verb = '', ...names] = process.args.slice(1).filter((word) => !word.startsWith('-'));
+export const apk = command(
+  'apk',
+  { simulated: 'q,quiet', noEffect: 'no-cache no-progress u,upgrade U,update,update-cache' },
+  function* (process, { operands, has }) {
+    const [verb = '', ...names] = operands;
+    const log = (text: string) => process.print(has('q') ? '' : text);
+    if (
+      /^(audit|cache|dot|fetch|fix|index|info|list|manifest|policy|search|stats|verify|version)$/.test(
+        verb,
+      )
+    )
+      throw notSimulatedError(verb);
     if (!['add', 'update', 'upgrade', 'del'].includes(verb)) {
       process.printError(`ERROR: unknown command: ${verb}\n`);
       return 1;
@@ -58,7 +67,7 @@ export const apk: Program = {
     if (verb === 'del') return remove(process, names);
     for (const part of ['main', 'community']) {
       yield* sleep(250);
-      process.print(`fetch ${mirror}/${part}/x86_64/APKINDEX.tar.gz\n`);
+      log(`fetch ${mirror}/${part}/x86_64/APKINDEX.tar.gz\n`);
     }
     const unknown = names.filter((name) => !packages.has(name));
     if (unknown.length > 0) {
@@ -79,17 +88,17 @@ export const apk: Program = {
       ]);
     for (const [i, one] of all.entries()) {
       yield* sleep(80);
-      process.print(`(${i + 1}/${all.length}) Installing ${one.replace(' ', ' (')})\n`);
+      log(`(${i + 1}/${all.length}) Installing ${one.replace(' ', ' (')})\n`);
     }
     for (const name of names.filter(isNew)) {
       for (const one of packages.get(name)?.commands ?? [])
         process.files.write(`/usr/bin/${one}`, executable(one), 0o755);
     }
-    if (all.length > 0) process.print('Executing busybox-1.37.0-r12.trigger\n');
-    process.print(`OK: ${7 + all.length} MiB in ${15 + all.length} packages\n`);
+    if (all.length > 0) log('Executing busybox-1.37.0-r12.trigger\n');
+    log(`OK: ${7 + all.length} MiB in ${15 + all.length} packages\n`);
     return 0;
   },
-};
+);
 
 function remove(process: Process, names: readonly string[]): number {
   for (const [i, name] of names.entries()) {

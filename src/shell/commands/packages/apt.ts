@@ -18,6 +18,9 @@ import {
   readAnswer,
   formatAptSize,
 } from './archive.ts';
+import { aptOptions, assumesYes, refuseUnsimulated } from './apt-options.ts';
+import { command, notSimulatedError } from '../../command.ts';
+import { withDashes } from '../../../lib/getopt.ts';
 
 const lists = '/var/lib/apt/lists';
 const errnoTexts: Readonly<Record<string, string>> = {
@@ -144,8 +147,8 @@ const isInstalled = ({ files }: Process, name: string): boolean => {
   const { commands = [] } = toolPackages.get(name) ?? {};
   return (
     commands.length > 0 &&
-    commands.every((command) =>
-      ['/usr/bin', '/bin'].some((place) => files.stat(`${place}/${command}`) !== undefined),
+    commands.every((one) =>
+      ['/usr/bin', '/bin'].some((place) => files.stat(`${place}/${one}`) !== undefined),
     )
   );
 };
@@ -153,7 +156,7 @@ const isInstalled = ({ files }: Process, name: string): boolean => {
 function* install(
   process: Process,
   names: readonly string[],
-  assumesYes: boolean,
+  isConfirmed: boolean,
 ): Coroutine<number> {
   const lock = '/var/lib/dpkg/lock-frontend';
   process.files.makeDirectory('/var/lib/dpkg');
@@ -182,11 +185,11 @@ function* install(
   const all = [...new Set(missing.flatMap((name) => toolPackages.get(name)?.brings ?? []))].filter(
     (name) => !isInstalled(process, name),
   );
-  if (!(yield* confirmInstall(process, missing, all, assumesYes))) return 1;
+  if (!(yield* confirmInstall(process, missing, all, isConfirmed))) return 1;
   if (all.length > 0) yield* unpack(process, all);
   for (const name of missing) {
-    for (const command of toolPackages.get(name)?.commands ?? []) {
-      process.files.write(`/usr/bin/${command}`, executable(command), 0o755);
+    for (const one of toolPackages.get(name)?.commands ?? []) {
+      process.files.write(`/usr/bin/${one}`, executable(one), 0o755);
     }
   }
   return 0;
@@ -197,7 +200,7 @@ function* confirmInstall(
   process: Process,
   missing: readonly string[],
   all: readonly string[],
-  assumesYes: boolean,
+  isConfirmed: boolean,
 ): Coroutine<boolean> {
   const more = all.filter((name) => !missing.includes(name));
   const sum = (of: (one: Package) => number) =>
@@ -215,7 +218,7 @@ function* confirmInstall(
     `Need to get ${formatAptSize(sum(({ kilobytes }) => kilobytes))} of archives.\n` +
       `After this operation, ${formatAptSize(sum(({ installed }) => installed * 1.024))} of additional disk space will be used.\n`,
   );
-  if (assumesYes || more.length === 0) return true;
+  if (isConfirmed || more.length === 0) return true;
   process.print('Do you want to continue? [Y/n] ');
   const answer = yield* readAnswer(process);
   if (answer !== undefined && /^(y.*|)$/i.test(answer)) return true;
@@ -267,22 +270,23 @@ function remove(process: Process, names: readonly string[]): number {
     `${formatAptList('The following packages will be REMOVED:', here)}0 upgraded, 0 newly installed, ${here.length} to remove and 0 not upgraded.\n`,
   );
   for (const name of here) {
-    for (const command of toolPackages.get(name)?.commands ?? [])
-      process.files.remove(`/usr/bin/${command}`);
+    for (const one of toolPackages.get(name)?.commands ?? [])
+      process.files.remove(`/usr/bin/${one}`);
     process.print(`Removing ${name} (${packages.get(name)?.version}) ...\n`);
   }
   return 0;
 }
 
-const apt = (name: string): Program => ({
-  name,
-  *main(process) {
-    if (process.container === undefined) return yield* aptOnMachine(process, name);
-    const given = process.args.slice(1).filter((word) => !word.startsWith('-'));
-    const [verb = '', ...names] = given;
-    const isQuiet = process.args.some((word) => /^-[a-z]*qq/.test(word));
-    const assumesYes =
-      isQuiet || process.args.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word));
+const apt = (name: string): Program =>
+  command(name, aptOptions, function* (process, words) {
+    if (process.container === undefined) return yield* aptOnMachine(process, words);
+    refuseUnsimulated(words);
+    const [verb = '', ...names] = words.operands;
+    const other = ['s', 'only-upgrade'].find(words.has);
+    if (other !== undefined) throw notSimulatedError(`in a container, ${withDashes(other)}`, 100);
+    if (/^(list|show|policy|reinstall)$/.test(verb))
+      throw notSimulatedError(`in a container, ${verb}`, 100);
+    const isQuiet = words.values('q').length > 1;
     if (name === 'apt' && process.tty === undefined) {
       process.printError(
         '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n',
@@ -295,24 +299,25 @@ const apt = (name: string): Program => ({
         return yield* install(
           process,
           names.map((one) => one.replace(/=.*$/, '')),
-          assumesYes,
+          assumesYes(words),
         );
       case 'remove':
       case 'purge':
         return remove(process, names);
       case 'upgrade':
       case 'dist-upgrade':
+      case 'full-upgrade':
       case 'autoremove':
         printReadingLists(process);
         process.print('0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n');
         return 0;
       case 'clean':
+      case 'autoclean':
         return 0;
       default:
         process.printError(`E: Invalid operation ${verb}\n`);
         return 100;
     }
-  },
-});
+  });
 
 export const aptPrograms: readonly Program[] = [apt('apt-get'), apt('apt')];

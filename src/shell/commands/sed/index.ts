@@ -3,9 +3,9 @@
  *
  * Simplified (Text tools): `sed` has no `e` command, and does not run `#!` scripts.
  */
-import { type Process, type Program, normalizePath } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { checkOptions, failWith, parseArgs } from '../../command.ts';
+import { failWith, command } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
 import { isGnu, gnuOrBusybox } from '../gnu.ts';
 import { SedInterpreter } from './interpreter.ts';
@@ -16,42 +16,17 @@ const usage =
   'Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n\n' +
   '  -n, --quiet, --silent\n  -e script, --expression=script\n  -f script-file, --file=script-file\n' +
   '  -E, -r, --regexp-extended\n  -i[SUFFIX], --in-place[=SUFFIX]\n  -s, --separate\n';
-const long = {
-  quiet: 'n',
-  silent: 'n',
-  expression: 'e',
-  file: 'f',
-  'regexp-extended': 'E',
-  'in-place': 'i',
-  separate: 's',
-  'null-data': 'z',
-  unbuffered: 'u',
-  'follow-symlinks': 'u',
-  help: 'help',
-};
 
-export const sed: Program = {
-  name: 'sed',
-  *main(process) {
-    const scripts: string[] = [];
-    let suffix = '';
-    // First extract the options that may repeat or have an optional value.
-    const rest = ['sed'];
-    for (let at = 1; at < process.args.length; at++) {
-      const arg = process.args[at] as string;
-      const inPlace = /^(?:-([nErsuz]*)i(.*)|--in-place(?:=(.*))?)$/.exec(arg);
-      const script = /^(?:-([nErsuz]*)e|--expression=)([\s\S]*)$/.exec(arg);
-      if (inPlace !== null) {
-        suffix = inPlace[2] ?? inPlace[3] ?? '';
-        rest.push(`-${inPlace[1] ?? ''}i`);
-      } else if (script !== null) {
-        if (script[1]) rest.push(`-${script[1]}`);
-        scripts.push(script[2] || (process.args[(at += 1)] ?? ''));
-      } else rest.push(arg);
-    }
-    const options = { valued: 'f', flags: 'r', unsupported: 'l', long };
-    const words = parseArgs(rest, options);
-    checkOptions(process, words, options);
+export const sed = command(
+  'sed',
+  {
+    simulated: `e,expression= E,r,regexp-extended f,file= i,in-place=? n,quiet,silent s,separate
+    z,null-data`,
+    noEffect: 'follow-symlinks u,unbuffered',
+  },
+  function* (process, words) {
+    const scripts = [...words.values('e')];
+    const suffix = words.value('i') ?? '';
     const end = words.has('z') ? '\0' : '\n';
     const operands = [...words.operands];
     const file = words.value('f');
@@ -67,7 +42,7 @@ export const sed: Program = {
     }
     let commands: readonly Command[];
     try {
-      commands = parseScript(scripts.join('\n'), words.has('E') || words.has('r'));
+      commands = parseScript(scripts.join('\n'), words.has('E'));
     } catch (problem) {
       if (problem instanceof SedScriptError) return failWith(process, problem.message);
       throw problem;
@@ -107,7 +82,7 @@ export const sed: Program = {
     }
     return status;
   },
-};
+);
 
 /** `-i` writes a temporary file and renames it over the original. Either step can fail. */
 function replaceInPlace(process: Process, path: string, text: string, suffix: string): number {

@@ -33,18 +33,9 @@ function spansOf(
 }
 
 const cutOptions = {
-  valued: 'dfcbO',
-  flags: 'n',
-  unsupported: 'z',
-  long: {
-    delimiter: 'd',
-    fields: 'f',
-    characters: 'c',
-    bytes: 'b',
-    'only-delimited': 's',
-    'output-delimiter': 'O',
-    complement: 'v',
-  },
+  simulated: `b,bytes= c,characters= complement d,delimiter= f,fields= output-delimiter=
+    s,only-delimited`,
+  noEffect: 'n',
 };
 
 export const cut = command('cut', cutOptions, function* (process, words) {
@@ -54,11 +45,11 @@ export const cut = command('cut', cutOptions, function* (process, words) {
     return failWith(process, 'you must specify a list of bytes, characters, or fields');
   const spans = spansOf(process, list, fields !== undefined);
   const isWanted = (at: number) =>
-    spans.some(([from, to]) => at >= from && at < to) !== words.has('v');
+    spans.some(([from, to]) => at >= from && at < to) !== words.has('complement');
   const separator = fields === undefined ? '' : (words.value('d') ?? '\t');
   if (fields !== undefined && separator.length !== 1)
     return failWith(process, 'the delimiter must be a single character');
-  const between = words.value('O') ?? separator;
+  const between = words.value('output-delimiter') ?? separator;
   return yield* forEachLine(process, words.operands, (line) => {
     if (separator !== '' && !line.includes(separator)) {
       if (!words.has('s')) process.print(`${line}\n`);
@@ -76,7 +67,7 @@ export const cut = command('cut', cutOptions, function* (process, words) {
 /** Merges the lines of files side by side. With `-s`, joins each file's lines into one. */
 export const paste = command(
   'paste',
-  { flags: '', unsupported: 'z', valued: 'd', long: { delimiters: 'd', serial: 's' } },
+  { simulated: 'd,delimiters= s,serial' },
   function* (process, words) {
     const given = (words.value('d') ?? '\t').replaceAll('\\t', '\t').replaceAll('\\n', '\n');
     const between = (at: number) => (given === '' ? '' : (given[at % given.length] ?? ''));
@@ -114,7 +105,7 @@ export const paste = command(
 
 export const expand = command(
   'expand',
-  { flags: '', unsupported: 'i', valued: 't', number: 't', long: { tabs: 't' } },
+  { simulated: 't,tabs=', number: 't' },
   function* (process, words) {
     const width = parseCount(process, words.value('t') ?? '8', 'tab size', { least: 1 });
     if (width > 4_096) throw new UsageError('tab size is too large');
@@ -129,7 +120,7 @@ export const expand = command(
 
 export const fold = command(
   'fold',
-  { flags: '', valued: 'w', number: 'w', long: { width: 'w', spaces: 's', bytes: 'b' } },
+  { simulated: 's,spaces w,width=', noEffect: 'b,bytes', number: 'w' },
   function* (process, words) {
     const width = parseCount(process, words.value('w') ?? '80', 'invalid number of columns', {
       least: 1,
@@ -163,7 +154,7 @@ function newlinesIn(text: string): number {
 
 export const wc = command(
   'wc',
-  { flags: '', long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' } },
+  { simulated: 'c,bytes l,lines L,max-line-length m,chars w,words' },
   function* (process, { operands, has }) {
     const asked = counts.filter(([letter]) => has(letter));
     const wanted = asked.length > 0 ? asked : counts.filter(([letter]) => 'lwc'.includes(letter));

@@ -41,13 +41,7 @@ function headerPrinter(words: ParsedArgs): (process: Process, path: string, at: 
   };
 }
 
-const options = {
-  valued: 'ncs',
-  flags: 'F',
-  unsupported: 'z',
-  number: 'n',
-  long: { bytes: 'c', lines: 'n', quiet: 'q', silent: 'q', verbose: 'v', follow: 'f', retry: 'F' },
-};
+const options = { simulated: 'c,bytes= n,lines= q,quiet,silent v,verbose', number: 'n' };
 
 export const head = command('head', options, function* (process, words) {
   const { unit, sign, count } = amountOf(process, words);
@@ -96,40 +90,45 @@ function* readPrefix(process: Process, path: string, bytes: number): Coroutine<s
   return text;
 }
 
-export const tail = command('tail', options, function* (process, words) {
-  const { unit, sign, count } = amountOf(process, words);
-  const [path] = words.operands;
-  const isNamed = words.has('F');
-  if ((words.has('f') || isNamed) && path !== undefined) {
-    return yield* follow(process, path, isNamed, count);
-  }
-  const title = headerPrinter(words);
-  let status = 0;
-  for (const [at, each] of (words.operands.length === 0 ? ['-'] : words.operands).entries()) {
-    if (endlessDevice(process, each) !== undefined) yield* exhaustMemory(process);
-    const text = yield* readOperand(process, each);
-    if (text === undefined) {
-      status = 1;
-      continue;
+export const tail = command(
+  'tail',
+  {
+    ...options,
+    simulated: `${options.simulated} f follow=? F,retry`,
+    noEffect: 's,sleep-interval=',
+  },
+  function* (process, words) {
+    const { unit, sign, count } = amountOf(process, words);
+    if (['f', 'follow', 'F'].some(words.has) && words.operands.length > 0)
+      return yield* follow(process, words);
+    const title = headerPrinter(words);
+    let status = 0;
+    for (const [at, each] of (words.operands.length === 0 ? ['-'] : words.operands).entries()) {
+      if (endlessDevice(process, each) !== undefined) yield* exhaustMemory(process);
+      const text = yield* readOperand(process, each);
+      if (text === undefined) {
+        status = 1;
+        continue;
+      }
+      title(process, each, at);
+      const part = <T extends { slice(from: number): T }>(all: T, length: number) =>
+        all.slice(sign === '+' ? Math.max(0, count - 1) : Math.max(0, length - count));
+      if (unit === 'bytes') {
+        const bytes = bytesOf(text);
+        process.print(textOf(part(bytes, bytes.length)));
+      } else {
+        const lines = splitLines(text);
+        const kept = part(lines, lines.length);
+        // The last line may have no newline.
+        const end = text.endsWith('\n') || kept.length === 0 ? '' : '\n';
+        process.print(
+          `${kept.map((line) => `${line}\n`).join('')}`.slice(0, -end.length || undefined),
+        );
+      }
     }
-    title(process, each, at);
-    const part = <T extends { slice(from: number): T }>(all: T, length: number) =>
-      all.slice(sign === '+' ? Math.max(0, count - 1) : Math.max(0, length - count));
-    if (unit === 'bytes') {
-      const bytes = bytesOf(text);
-      process.print(textOf(part(bytes, bytes.length)));
-    } else {
-      const lines = splitLines(text);
-      const kept = part(lines, lines.length);
-      // The last line may have no newline.
-      const end = text.endsWith('\n') || kept.length === 0 ? '' : '\n';
-      process.print(
-        `${kept.map((line) => `${line}\n`).join('')}`.slice(0, -end.length || undefined),
-      );
-    }
-  }
-  return status;
-});
+    return status;
+  },
+);
 
 /** Simulates buffering an endless line: memory grows until the process is OOM-killed. */
 function* exhaustMemory(process: Process): Coroutine<never> {
@@ -145,41 +144,46 @@ function* exhaustMemory(process: Process): Coroutine<never> {
  * `tail -f`, and `-F`, which waits for the file to appear and restarts if it is replaced. Polls
  * once a second, as BusyBox does.
  */
-function* follow(
-  process: Process,
-  path: string,
-  isNamed: boolean,
-  last: number,
-): Coroutine<number> {
-  const read = () => process.files.read(normalizePath(path, process.cwd));
-  let seen = read();
-  if (seen === undefined) {
-    const problem = 'No such file or directory';
-    failWith(
-      process,
-      gnuOrBusybox(
+function* follow(process: Process, words: ParsedArgs): Coroutine<number> {
+  const { unit, sign, count } = amountOf(process, words);
+  const read = (path: string) => process.files.read(normalizePath(path, process.cwd));
+  const title = headerPrinter(words);
+  const seen = new Map<string, string | undefined>();
+  let lastPath: string | undefined;
+  const show = (path: string, text: string) => {
+    if (path !== lastPath) title(process, path, Number(lastPath !== undefined));
+    lastPath = path;
+    if (text !== '') process.print(text);
+  };
+  for (const path of words.operands) {
+    const text = read(path);
+    if (text !== undefined || words.has('F')) seen.set(path, text);
+    if (text === undefined) {
+      const what = gnuOrBusybox(
         process,
-        `cannot open '${path}' for reading: ${problem}`,
-        `can't open '${path}': ${problem}`,
-      ),
-    );
-    if (!isNamed) return failWith(process, gnuOrBusybox(process, 'no files remaining', 'no files'));
-  } else if (last > 0) {
-    process.print(
-      splitLines(seen)
-        .slice(-last)
-        .map((line) => `${line}\n`)
-        .join(''),
+        `cannot open '${path}' for reading`,
+        `can't open '${path}'`,
+      );
+      failWith(process, `${what}: No such file or directory`);
+      continue;
+    }
+    const pieces = unit === 'bytes' ? [...text] : splitLines(text).map((line) => `${line}\n`);
+    show(
+      path,
+      pieces.slice(Math.max(0, sign === '+' ? count - 1 : pieces.length - count)).join(''),
     );
   }
+  if (seen.size === 0)
+    return failWith(process, gnuOrBusybox(process, 'no files remaining', 'no files'));
   for (;;) {
     yield* sleep(1000);
-    const now = read();
-    if (now === undefined || now === seen) continue;
-    if (seen === undefined) {
-      process.printError(`tail: ${path} has appeared; following end of new file\n`);
+    for (const [path, before] of seen) {
+      const now = read(path);
+      if (now === undefined || now === before) continue;
+      if (before === undefined)
+        process.printError(`tail: ${path} has appeared; following end of new file\n`);
+      show(path, before !== undefined && now.startsWith(before) ? now.slice(before.length) : now);
+      seen.set(path, now);
     }
-    process.print(seen !== undefined && now.startsWith(seen) ? now.slice(seen.length) : now);
-    seen = now;
   }
 }

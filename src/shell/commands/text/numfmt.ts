@@ -1,5 +1,5 @@
 /** numfmt: converts numbers to and from human-readable sizes. */
-import { command, forEachLine } from '../../command.ts';
+import { command, forEachLine, notSimulatedError } from '../../command.ts';
 import { UsageError } from '../../numbers.ts';
 
 const letters = 'KMGTPE';
@@ -34,22 +34,18 @@ function formatScaled(number: number, unit: string): string {
 
 export const numfmt = command(
   'numfmt',
-  {
-    flags: '',
-    unsupported: 'dz',
-    valued: 'FTNS',
-    counts: 'N',
-    long: { from: 'F', to: 'T', field: 'N', suffix: 'S' },
-  },
+  { simulated: 'field= from= suffix= to=' },
   function* (process, { operands, value }) {
-    const [from = 'none', to = 'none', suffix = ''] = ['F', 'T', 'S'].map(value);
+    const [from = 'none', to = 'none', suffix = ''] = ['from', 'to', 'suffix'].map(value);
     for (const unit of [from, to])
       if (!/^(none|auto|si|iec|iec-i)$/.test(unit))
         throw new UsageError(`invalid argument ‘${unit}’`);
+    const wanted = Number(value('field') ?? 1);
+    if (!Number.isInteger(wanted)) throw notSimulatedError('a range of fields');
     const convert = (line: string): void => {
       let field = 0;
       const converted = line.replaceAll(/\S+/g, (word) => {
-        if (++field !== Number(value('N') ?? 1)) return word;
+        if (++field !== wanted) return word;
         const bare = suffix !== '' && word.endsWith(suffix) ? word.slice(0, -suffix.length) : word;
         return formatScaled(parseScaled(bare, from), to) + suffix;
       });

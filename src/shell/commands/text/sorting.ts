@@ -96,7 +96,8 @@ function rankOf(text: string, how: string): string | number {
   }
   if (/[ng]/.test(how)) return Number.parseFloat(text) || 0;
   if (how.includes('M')) return months.indexOf(text.trim().slice(0, 3).toUpperCase());
-  const folded = how.includes('f') ? text.toUpperCase() : text;
+  const trimmed = how.includes('b') ? text.trimStart() : text;
+  const folded = how.includes('f') ? trimmed.toUpperCase() : trimmed;
   return how.includes('d') ? folded.replaceAll(/[^\w\s]/g, '') : folded;
 }
 
@@ -114,37 +115,16 @@ function versionOrder(a: string, b: string): number {
 }
 
 const sortOptions = {
-  valued: 'ktoST',
-  flags: 'bdm',
-  unsupported: 'CiRz',
-  usageStatus: 2,
-  long: {
-    key: 'k',
-    'field-separator': 't',
-    output: 'o',
-    'numeric-sort': 'n',
-    'human-numeric-sort': 'h',
-    'version-sort': 'V',
-    'general-numeric-sort': 'g',
-    'month-sort': 'M',
-    reverse: 'r',
-    unique: 'u',
-    'ignore-case': 'f',
-    stable: 's',
-    check: 'c',
-  },
+  simulated: `b,ignore-leading-blanks c,check d,dictionary-order f,ignore-case
+    g,general-numeric-sort h,human-numeric-sort k,key= M,month-sort n,numeric-sort
+    o,output= r,reverse s,stable t,field-separator= u,unique V,version-sort`,
+  noEffect: 'm,merge S,buffer-size= T,temporary-directory=',
 };
 
 export const sort = command('sort', sortOptions, function* (process, words) {
   const separator = words.value('t')?.replace('\\t', '\t');
-  const given = process.args.flatMap((arg, at) => {
-    const [, inline] = /^(?:-k|--key=)(.*)$/s.exec(arg) ?? [];
-    return inline === undefined ? [] : [inline === '' ? (process.args[at + 1] ?? '') : inline];
-  });
   const whole = [...'nhVgMfdbr'].filter(words.has).join('');
-  const keys = (given.length > 0 ? given : [words.value('k') ?? '']).flatMap((text) =>
-    text === '' ? [] : [keyOf(process, text)],
-  );
+  const keys = words.values('k').map((text) => keyOf(process, text));
   const lines = yield* allLines(process, words.operands);
   if (lines === undefined) return 2;
   const hows = keys.length === 0 ? [whole] : keys.map(({ how }) => how || whole);
@@ -194,10 +174,8 @@ export const sort = command('sort', sortOptions, function* (process, words) {
 });
 
 const uniqOptions = {
-  valued: 'fsw',
-  flags: '',
-  unsupported: 'Dz',
-  long: { count: 'c', repeated: 'd', unique: 'u', 'ignore-case': 'i', 'skip-fields': 'f' },
+  simulated: `c,count d,repeated f,skip-fields= i,ignore-case s,skip-chars= u,unique
+    w,check-chars=`,
 };
 
 export const uniq = command('uniq', uniqOptions, function* (process, words) {
@@ -237,92 +215,79 @@ export const uniq = command('uniq', uniqOptions, function* (process, words) {
 });
 
 /** Prints three columns: lines only in the first sorted file, only in the second, and in both. */
-export const comm = command(
-  'comm',
-  { flags: '123', unsupported: 'z' },
-  function* (process, { operands, has }) {
-    const [first, second] = operands;
-    if (first === undefined || second === undefined) return failWith(process, 'missing operand');
-    const left = yield* allLines(process, [first]);
-    const right = yield* allLines(process, [second]);
-    if (left === undefined || right === undefined) return 1;
-    const out: string[] = [];
-    const put = (column: number, line: string) => {
-      if (has(String(column))) return;
-      const before = [1, 2, 3].filter((other) => other < column && !has(String(other)));
-      out.push('\t'.repeat(before.length) + line);
-    };
-    for (let i = 0, j = 0; i < left.length || j < right.length;) {
-      const [a, b] = [left[i], right[j]];
-      if (a !== undefined && a === b) {
-        put(3, a);
-        i += 1;
-        j += 1;
-      } else if (b === undefined || (a !== undefined && a < b)) {
-        put(1, a ?? '');
-        i += 1;
-      } else {
-        put(2, b);
-        j += 1;
-      }
+export const comm = command('comm', { simulated: '1 2 3' }, function* (process, { operands, has }) {
+  const [first, second] = operands;
+  if (first === undefined || second === undefined) return failWith(process, 'missing operand');
+  const left = yield* allLines(process, [first]);
+  const right = yield* allLines(process, [second]);
+  if (left === undefined || right === undefined) return 1;
+  const out: string[] = [];
+  const put = (column: number, line: string) => {
+    if (has(String(column))) return;
+    const before = [1, 2, 3].filter((other) => other < column && !has(String(other)));
+    out.push('\t'.repeat(before.length) + line);
+  };
+  for (let i = 0, j = 0; i < left.length || j < right.length;) {
+    const [a, b] = [left[i], right[j]];
+    if (a !== undefined && a === b) {
+      put(3, a);
+      i += 1;
+      j += 1;
+    } else if (b === undefined || (a !== undefined && a < b)) {
+      put(1, a ?? '');
+      i += 1;
+    } else {
+      put(2, b);
+      j += 1;
     }
-    print(process, out);
-    return 0;
-  },
-);
+  }
+  print(process, out);
+  return 0;
+});
 
 /**
  * Joins the lines of two files on a common field.
  *
  * Simplified (Text tools): `join` has no `-o` or `-a`.
  */
-export const join = command(
-  'join',
-  { flags: '', unsupported: 'aeiovz', valued: 't12j' },
-  function* (process, words) {
-    const [first, second] = words.operands;
-    if (first === undefined || second === undefined) return failWith(process, 'missing operand');
-    const left = yield* allLines(process, [first]);
-    const right = yield* allLines(process, [second]);
-    if (left === undefined || right === undefined) return 1;
-    const separator = words.value('t');
-    const split = (line: string) =>
-      separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
-    const field = (letter: string) =>
-      parseCount(process, words.value(letter) ?? words.value('j') ?? '1', 'invalid field number', {
-        least: 1,
-      }) - 1;
-    const [one, two] = [field('1'), field('2')];
-    const others = new Map<string, string[][]>();
-    for (const cells of right.map(split)) {
-      const key = cells[two] ?? '';
-      others.set(key, [...(others.get(key) ?? []), cells]);
-    }
-    const without = (cells: readonly string[], at: number) => cells.filter((_, i) => i !== at);
-    print(
-      process,
-      left.map(split).flatMap((cells) => {
-        const key = cells[one] ?? '';
-        return (others.get(key) ?? []).map((other) =>
-          [key, ...without(cells, one), ...without(other, two)].join(separator ?? ' '),
-        );
-      }),
-    );
-    return 0;
-  },
-);
+export const join = command('join', { simulated: '1= 2= j= t=' }, function* (process, words) {
+  const [first, second] = words.operands;
+  if (first === undefined || second === undefined) return failWith(process, 'missing operand');
+  const left = yield* allLines(process, [first]);
+  const right = yield* allLines(process, [second]);
+  if (left === undefined || right === undefined) return 1;
+  const separator = words.value('t');
+  const split = (line: string) =>
+    separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
+  const field = (letter: string) =>
+    parseCount(process, words.value(letter) ?? words.value('j') ?? '1', 'invalid field number', {
+      least: 1,
+    }) - 1;
+  const [one, two] = [field('1'), field('2')];
+  const others = new Map<string, string[][]>();
+  for (const cells of right.map(split)) {
+    const key = cells[two] ?? '';
+    others.set(key, [...(others.get(key) ?? []), cells]);
+  }
+  const without = (cells: readonly string[], at: number) => cells.filter((_, i) => i !== at);
+  print(
+    process,
+    left.map(split).flatMap((cells) => {
+      const key = cells[one] ?? '';
+      return (others.get(key) ?? []).map((other) =>
+        [key, ...without(cells, one), ...without(other, two)].join(separator ?? ' '),
+      );
+    }),
+  );
+  return 0;
+});
 
 /** The largest range that is shuffled in memory. */
 const maxRange = 1_000_000;
 
 export const shuf = command(
   'shuf',
-  {
-    flags: '',
-    unsupported: 'z',
-    valued: 'nio',
-    long: { 'head-count': 'n', 'input-range': 'i', echo: 'e', repeat: 'r' },
-  },
+  { simulated: 'e,echo i,input-range= n,head-count= o,output=' },
   function* (process, words) {
     const range = words.value('i');
     let lines: readonly string[] | undefined;

@@ -78,11 +78,7 @@ function plain(letter: string): string {
 
 export const tr = command(
   'tr',
-  {
-    flags: 'C',
-    stopsAtOperand: true,
-    long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's', 'truncate-set1': 't' },
-  },
+  { simulated: 'c,C,complement d,delete s,squeeze-repeats', stopsAtOperand: true },
   function* (process, { operands, has }) {
     const [first, second] = operands;
     if (first === undefined) return failWith(process, 'missing operand');
@@ -94,7 +90,7 @@ export const tr = command(
     const to = second === undefined ? [] : expandSet(second, from.length);
     if (second === '' && !deletes)
       return failWith(process, 'when not truncating set1, string2 must be non-empty');
-    const isOther = has('c') || has('C');
+    const isOther = has('c');
     const place = new Map(from.map((letter, at) => [letter, at] as const).toReversed());
     const squeezed = new Set(second === undefined ? from : to);
     const translates = !deletes && second !== undefined;

@@ -18,11 +18,9 @@ import { type Filter, compileFilter, type Header, hostNamesIn, tokenizeFilter } 
 import { formatHeader, formatPacket, packetText } from './line.ts';
 
 const options = {
-  valued: 'icsTrw',
+  simulated: 'A c= D,list-interfaces i,interface= t T=vxlan',
+  noEffect: 'l n N p,no-promiscuous-mode q s,snapshot-length= S U,packet-buffered v',
   counts: 'c',
-  flags: 'AlnNpqStUv',
-  unsupported: 'eXxrw',
-  long: { interface: 'i', 'list-interfaces': 'D' },
 };
 
 export const tcpdump = command('tcpdump', options, function* (process, words) {
@@ -56,8 +54,10 @@ function* capture(
 ): Coroutine<number> {
   const link = device === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
   process.printError(
-    "kubarium: the cluster's own talk (the API, probes, etcd) and ssh are left out\n" +
-      'tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\n' +
+    'kubarium: SSH and control plane traffic (API server, etcd, probes) is not captured\n' +
+      (words.has('v') || words.has('q')
+        ? 'kubarium: -v and -q do not change the output here\n'
+        : 'tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\n') +
       `listening on ${device}, link-type ${link}, snapshot length 262144 bytes\n`,
   );
   const lines = new Inbox<string>();

@@ -12,6 +12,7 @@ import {
   availableUpgrades,
 } from './resolver.ts';
 import { downloadPackage, startUnits, uninstall, unpackPackage } from './unpack.ts';
+import { assumesYes } from '../apt-options.ts';
 
 /** One run of apt. */
 export interface AptJob extends PackageCatalogue {
@@ -70,7 +71,7 @@ export function* runAptTransaction(job: AptJob, transaction: Transaction): Corou
   ];
   const [risk, flag] = risks.find(([, name]) => !words.has(`allow-${name}`)) ?? [];
   const refusal =
-    words.has('y') && risk !== undefined
+    assumesYes(words) && risk !== undefined
       ? `E: ${risk} and -y was used without --allow-${flag}.\n`
       : changes.map(({ offer }) => (offer.isAbsent ? notSimulatedNotice(offer) : '')).join('');
   process.printError(refusal);
@@ -86,7 +87,7 @@ export function* runAptTransaction(job: AptJob, transaction: Transaction): Corou
     verb === 'install' &&
     risks.length + removals.length === 0 &&
     changes.every((one) => one.isWanted);
-  if (!words.has('y') && !isAsAsked) {
+  if (!assumesYes(words) && !isAsAsked) {
     process.print('Do you want to continue? [Y/n] ');
     if (!/^(y.*|)$/i.test((yield* readAnswer(process)) ?? 'n')) {
       process.print('Abort.\n');

@@ -1,7 +1,7 @@
 /** `apt` and `apt-get` (2.8) on a machine: they install packages from repositories. */
 import type { Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { parseArgs } from '../../../command.ts';
+import type { ParsedArgs } from '../../../command.ts';
 import { formatAptList } from '../archive.ts';
 import { aptQueries } from './apt-queries.ts';
 import { type AptJob, runAptTransaction } from './apt-transaction.ts';
@@ -16,6 +16,7 @@ import {
   versionsOf,
 } from './resolver.ts';
 import { readCatalogue, aptUpdate } from './update.ts';
+import { refuseUnsimulated } from '../apt-options.ts';
 
 /** Whether a tool is preinstalled on the system. */
 const isPreinstalled = (process: Process, offer: PackageOffer): boolean =>
@@ -41,6 +42,8 @@ function* install(job: AptJob, asked: readonly string[]): Coroutine<number> {
         problems += `E: Version '${version}' for '${name}' was not found\n${laterPatchNotice(word)}`;
       else if (note !== undefined) process.printError(note);
       else problems += `E: Unable to locate package ${name}\n`;
+    } else if (own === undefined && words.has('only-upgrade')) {
+      process.print(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
     } else if (!isReinstall && (offer.version === own?.version || isPreinstalled(process, offer))) {
       process.print(`${name} is already the newest version (${offer.version}).\n`);
     } else wanted.push(offer);
@@ -95,10 +98,10 @@ function* remove(job: AptJob, patterns: readonly string[]): Coroutine<number> {
 
 const lock = '/var/lib/dpkg/lock-frontend';
 
-/** @param name `apt`, `apt-get` or `apt-cache`. */
-export function* aptOnMachine(process: Process, name: string): Coroutine<number> {
-  const long = { yes: 'y', 'assume-yes': 'y', simulate: 's', 'dry-run': 's', 'all-versions': 'a' };
-  const words = parseArgs(process.args, { valued: 'ot', long });
+/** Runs `apt`, `apt-get` or `apt-cache`. */
+export function* aptOnMachine(process: Process, words: ParsedArgs): Coroutine<number> {
+  const { name } = process.program;
+  refuseUnsimulated(words);
   const [verb = '', ...names] = words.operands;
   const fail = (text: string) => {
     process.printError(text);
@@ -112,11 +115,7 @@ export function* aptOnMachine(process: Process, name: string): Coroutine<number>
   const query = name === 'apt-get' ? undefined : aptQueries().get(verb);
   const changes = /^(update|(re)?install|(auto)?(remove|clean)|purge|(dist-|full-)?upgrade)$/;
   if (query === undefined && (name === 'apt-cache' || !changes.test(verb))) {
-    return fail(
-      /^(search|r?depends|download|source|showpkg)$/.test(verb)
-        ? `kubarium: ${name} ${verb} is not simulated\n`
-        : `E: Invalid operation ${verb}\n`,
-    );
+    return fail(`E: Invalid operation ${verb}\n`);
   }
   if (verb === 'update') return yield* aptUpdate(process, name === 'apt');
   if (query === undefined && process.identity.uid !== 0) {

@@ -6,6 +6,7 @@ import { DnfError, progressLine } from './dnf-text.ts';
 import { controlField, type PackageOffer, readPackageList } from './lists.ts';
 import { matchesWildcard } from './resolver.ts';
 import { downloadMs } from './unpack.ts';
+import type { ParsedArgs } from '../../../command.ts';
 
 export const reposFolder = '/etc/yum.repos.d';
 export const cacheFolder = '/var/cache/dnf';
@@ -47,26 +48,21 @@ function readIni(text: string): Map<string, Section> | undefined {
 const wordsOf = (text = ''): readonly string[] => text.split(/[\s,]+/).filter(Boolean);
 const isOn = (text = '1'): boolean => /^(1|true|yes|on)$/i.test(text);
 
-/**
- * Returns all values of repeatable options.
- * @param names a regular expression for their names.
- */
-const optionValues = ({ args }: Process, names: string): readonly string[] =>
-  [...args.join(' ').matchAll(new RegExp(` --(?:${names})[= ](\\S+)`, 'g'))].flatMap(([, value]) =>
-    wordsOf(value),
-  );
-
 /** Reads all repositories from the `.repo` files. */
-export function readRepos(process: Process): readonly Repo[] {
+export function readRepos(process: Process, words: ParsedArgs): readonly Repo[] {
   const { files, web } = process.machine;
   const main = readIni(files.read('/etc/dnf/dnf.conf') ?? '')?.get('main');
-  const lifted = optionValues(process, 'disableexcludes|setopt[= ]disable_excludes');
+  const optionValues = (name: string) => words.values(name).flatMap((value) => wordsOf(value));
+  const lifted = [
+    ...optionValues('disableexcludes'),
+    ...words.values('setopt').flatMap((one) => wordsOf(/^disable_excludes=(.*)/.exec(one)?.[1])),
+  ];
   const excluded = (id: string, section: Section | undefined) =>
     lifted.includes(id) || lifted.includes('all')
       ? []
       : wordsOf(section?.get('exclude') ?? section?.get('excludepkgs'));
   const isNamed = (id: string, option: string) =>
-    optionValues(process, option).some((one) => matchesWildcard(id, one));
+    optionValues(option).some((one) => matchesWildcard(id, one));
   const names = (files.list(reposFolder) ?? []).filter((name) => name.endsWith('.repo'));
   return names.flatMap((file) => {
     const path = `${reposFolder}/${file}`;
@@ -84,11 +80,7 @@ export function readRepos(process: Process): readonly Repo[] {
           (isOn(section.get('enabled')) && !isNamed(id, 'disablerepo')),
         checksSignatures: isOn(section.get('gpgcheck') ?? main?.get('gpgcheck')),
         keyUrls: wordsOf(section.get('gpgkey')),
-        excludes: [
-          ...excluded(id, section),
-          ...excluded('main', main),
-          ...optionValues(process, 'exclude'),
-        ],
+        excludes: [...excluded(id, section), ...excluded('main', main), ...optionValues('exclude')],
       };
     });
   });

@@ -5,7 +5,7 @@
  */
 import type { Process, Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { command, type ParsedArgs } from '../../../command.ts';
+import { command, type ParsedArgs, notSimulatedError } from '../../../command.ts';
 import { sortPackages, installedPackages } from './database.ts';
 import { cacheFolder, fetchErrorMessage, loadOffers, reposFolder, readRepos } from './dnf-repos.ts';
 import { DnfError, fullName, plainName, rowFormatter } from './dnf-text.ts';
@@ -123,7 +123,7 @@ function list(job: DnfJob, operands: readonly string[]): void {
 function addRepo(process: Process, url: string | undefined): void {
   if (url === undefined || !url.endsWith('.repo')) {
     throw new DnfError(
-      `kubarium: config-manager knows --add-repo URL.repo; edit the files in ${reposFolder}`,
+      `kubarium: config-manager simulates only --add-repo URL.repo. Edit the files in ${reposFolder}`,
     );
   }
   process.print(`Adding repo from: ${url}\n`);
@@ -149,10 +149,10 @@ function verbOf({ identity, program }: Process, word: string): string {
   }
   const { name } = program;
   throw new DnfError(
-    /^(|help|search|info|group\w*|module|history|provides|check-update|repoquery|localinstall)$/.test(
+    /^(|help|search|info|group\w*|module|history|provides|check-update|repoquery|localinstall|alias|check|deplist|distro-sync|download|mark|repoinfo|shell|swap|updateinfo|versionlock|whatprovides)$/.test(
       verb,
     )
-      ? `kubarium: ${name} knows install, reinstall, upgrade, downgrade, remove, list, repolist, makecache, clean and config-manager`
+      ? `kubarium: ${name} simulates only install, reinstall, upgrade, downgrade, remove, list, repolist, makecache, clean and config-manager`
       : `No such command: ${word}. Please use /usr/bin/${name} --help\n` +
           `It could be a ${name.toUpperCase()} plugin command, try: "${name} install 'dnf-command(${word})'"`,
   );
@@ -165,7 +165,7 @@ function* run(
 ): Coroutine {
   const { files } = process.machine;
   const verb = verbOf(process, word);
-  if (verb === 'config-manager') return addRepo(process, words.value('A'));
+  if (verb === 'config-manager') return addRepo(process, words.value('add-repo'));
   if (verb === 'clean') {
     process.print(`${files.list(cacheFolder)?.length ?? 0} files removed\n`);
     return void files.remove(cacheFolder);
@@ -174,7 +174,7 @@ function* run(
     const { name } = process.program;
     throw new DnfError(`${name} ${verb}: error: the following arguments are required: PACKAGE`);
   }
-  const repos = readRepos(process).filter(({ isEnabled }) => isEnabled);
+  const repos = readRepos(process, words).filter(({ isEnabled }) => isEnabled);
   if (verb === 'repolist') {
     const rows = [['repo id', 'repo name'], ...repos.map(({ id, name }) => [id, name]).sort()];
     return void process.print(rows.map(rowFormatter(rows)).join(''));
@@ -190,16 +190,17 @@ function* run(
 
 /** @param verb a verb that the program's name implies. */
 function dnf(name: string, ...verb: string[]): Program {
-  // The options mapped to `O` may be repeated. dnf-repos.ts reads them.
-  const repeated = {
-    disableexcludes: 'O',
-    disablerepo: 'O',
-    enablerepo: 'O',
-    exclude: 'O',
-    setopt: 'O',
+  const options = {
+    simulated: `add-repo= assumeno available disableexcludes,disableexcludepkgs= disablerepo= enablerepo=
+      exclude,x,excludepkgs= installed nogpgcheck refresh setopt= showduplicates y,assumeyes`,
+    noEffect: '4 allowerasing b,best color= nobest nodocs q,quiet skip-broken',
+    unknown: (written: string) => `${name}: error: unrecognized arguments: ${written}`,
   };
-  const long = { ...repeated, assumeyes: 'y', 'add-repo': 'A' };
-  return command(name, { valued: 'AO', long }, function* (process, words) {
+  return command(name, options, function* (process, words) {
+    const setting = words
+      .values('setopt')
+      .find((one) => !/^(disable_excludes|install_weak_deps|obsoletes|tsflags)=/.test(one));
+    if (setting !== undefined) throw notSimulatedError(`--setopt=${setting}`);
     try {
       yield* run(process, words, [...verb, ...words.operands]);
       return 0;

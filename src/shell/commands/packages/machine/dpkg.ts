@@ -1,10 +1,11 @@
 /** `dpkg` (1.22): lists installed packages and their files, and installs a .deb file. */
-import { normalizePath, type Process, type Program } from '../../../../host/index.ts';
+import { normalizePath, type Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { unpackAndConfigure } from './apt-transaction.ts';
 import { type InstalledPackage, installedPackages, statusText } from './database.ts';
 import { archiveOf, readOffer } from './lists.ts';
 import { matchesWildcard, planInstall } from './resolver.ts';
+import { command } from '../../../command.ts';
 
 function table(rows: readonly InstalledPackage[]): string {
   const wide = Math.max(14, ...rows.map(({ name }) => name.length));
@@ -48,10 +49,14 @@ function* install(process: Process, path: string): Coroutine<string | undefined>
   return undefined;
 }
 
-export const dpkg: Program = {
-  name: 'dpkg',
-  *main(process) {
-    const [verb = '', ...names] = process.args.slice(1);
+export const dpkg = command(
+  'dpkg',
+  {
+    simulated: 'get-selections i,install l,list L,listfiles print-architecture s,status',
+    noEffect: 'no-pager',
+    unknown: (written) => `dpkg: error: unknown option ${written}`,
+  },
+  function* (process, { operands: names, has }) {
     const print = (text: string) => {
       process.print(text);
       return 0;
@@ -60,8 +65,8 @@ export const dpkg: Program = {
       process.printError(`${text}\n`);
       return code;
     };
-    if (verb === '--print-architecture') return print('amd64\n');
-    if (/^(-i|--install)$/.test(verb)) {
+    if (has('print-architecture')) return print('amd64\n');
+    if (has('i')) {
       for (const path of names) {
         const problem = yield* install(process, path);
         if (problem !== undefined) return fail(problem);
@@ -71,17 +76,17 @@ export const dpkg: Program = {
     const found = [...installedPackages(process.machine.files).values()].filter(
       ({ name }) => names.length === 0 || names.some((pattern) => matchesWildcard(name, pattern)),
     );
-    if (/^(-l|--list|--get-selections)$/.test(verb)) {
+    if (has('l') || has('get-selections')) {
       if (found.length === 0) return fail(`dpkg-query: no packages found matching ${names[0]}`);
       const selection = (one: InstalledPackage) =>
         `${one.name}\t\t\t\t\t${one.isHeld ? 'hold' : 'install'}\n`;
-      return print(verb === '--get-selections' ? found.map(selection).join('') : table(found));
+      return print(has('get-selections') ? found.map(selection).join('') : table(found));
     }
-    if (!/^(-L|--listfiles|-s|--status)$/.test(verb)) {
-      return fail(`kubarium: dpkg knows -i, -l, -L and -s here; apt does the rest: ${verb}`, 2);
+    if (!has('L') && !has('s')) {
+      return fail('dpkg: error: need an action option', 2);
     }
     if (found.length === 0) return fail(`dpkg-query: package '${names[0]}' is not installed`);
-    if (verb.includes('-s')) {
+    if (has('s')) {
       return print(
         found
           .map(statusText)
@@ -92,4 +97,4 @@ export const dpkg: Program = {
     const paths = found.flatMap((one) => Object.keys(archiveOf(process, one).files).sort());
     return print(paths.map((path) => `${normalizePath(path)}\n`).join(''));
   },
-};
+);

@@ -41,12 +41,12 @@ function importAll(process: Process, urls: readonly string[]): number {
 
 export const rpm = command(
   'rpm',
-  { long: { query: 'q', all: 'a', list: 'l', file: 'f', requires: 'R', configfiles: 'c' } },
+  { simulated: 'a,all c,configfiles f,file import l,list q,query R,requires' },
   function* (process, { has, operands }) {
     if (has('import')) return importAll(process, operands);
-    if (!has('q') || has('i')) {
+    if (!has('q')) {
       process.printError(
-        'kubarium: rpm knows -q with -a, -c, -f, -l and -R, and --import; dnf does the rest\n',
+        'kubarium: rpm simulates only --import, and -q with -a, -c, -f, -l or -R. Use dnf to install.\n',
       );
       return 1;
     }

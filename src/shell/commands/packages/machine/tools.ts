@@ -1,28 +1,29 @@
 /**
  * apt's companion tools: `apt-mark`, `apt-cache`, `apt-key`, `add-apt-repository`, `dpkg`, `gpg`.
  */
-import { normalizePath, type Process, type Program, take } from '../../../../host/index.ts';
-import { failWith, readInput, readOperand } from '../../../command.ts';
+import { normalizePath, type Program, take } from '../../../../host/index.ts';
+import { failWith, readInput, readOperand, command, notSimulatedError } from '../../../command.ts';
 import { aptOnMachine } from './apt.ts';
 import { installedPackages, recordPackage } from './database.ts';
 import { dpkg } from './dpkg.ts';
 import { formatFingerprint, isArmoured, parseSigningKeys, withoutArmour } from './keys.ts';
 import { legacyKeys } from './sources.ts';
 import { aptUpdate } from './update.ts';
+import { aptOptions, unknownAptOption } from '../apt-options.ts';
 
-const operandsOf = ({ args }: Process): readonly string[] =>
-  args.slice(1).filter((word) => !word.startsWith('-'));
-
-const aptMark: Program = {
-  name: 'apt-mark',
-  *main(process) {
-    const [verb = '', ...names] = operandsOf(process);
+const aptMark = command(
+  'apt-mark',
+  { simulated: '', noEffect: 'q,quiet', unknown: unknownAptOption },
+  function* (process, { operands }) {
+    const [verb = '', ...names] = operands;
     const { files } = process.machine;
     const installed = installedPackages(files);
     if (verb === 'showhold') {
       for (const [name, { isHeld }] of installed) if (isHeld) process.print(`${name}\n`);
       return 0;
     }
+    if (/^((show)?(auto|manual|install|remove|purge)|minimize-manual)$/.test(verb))
+      throw notSimulatedError(verb, 100);
     if (verb !== 'hold' && verb !== 'unhold') {
       process.printError(`E: Invalid operation ${verb}\n`);
       return 100;
@@ -53,54 +54,50 @@ const aptMark: Program = {
     }
     return 0;
   },
-};
+);
 
-const aptCache: Program = {
-  name: 'apt-cache',
-  main: (process) => aptOnMachine(process, 'apt-cache'),
-};
+const aptCache = command('apt-cache', aptOptions, aptOnMachine);
 
-const aptKey: Program = {
-  name: 'apt-key',
-  *main(process) {
-    const [verb = '', path] = process.args.slice(1);
-    const { files } = process.machine;
-    process.printError(
-      'Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n',
-    );
-    if (verb === 'add') {
-      if (process.identity.uid !== 0) {
-        process.printError('E: This command can only be used by root.\n');
-        return 1;
-      }
-      const text =
-        path === undefined ? yield* readInput(process) : yield* readOperand(process, path);
-      const key = text !== undefined && isArmoured(text) ? withoutArmour(text) : text;
-      if (!key?.includes('public key')) {
-        process.printError('gpg: no valid OpenPGP data found.\n');
-        return 2;
-      }
-      files.append(legacyKeys, key);
-      process.print('OK\n');
-      return 0;
-    }
-    if (verb !== 'list' && verb !== 'fingerprint') {
-      process.printError(`kubarium: apt-key adds and lists keys here: ${verb}\n`);
+const aptKey = command('apt-key', { simulated: '' }, function* (process, { operands }) {
+  const [verb = '', path] = operands;
+  const { files } = process.machine;
+  process.printError(
+    'Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n',
+  );
+  if (verb === 'add') {
+    if (process.identity.uid !== 0) {
+      process.printError('E: This command can only be used by root.\n');
       return 1;
     }
-    for (const { fingerprint, kind, user } of parseSigningKeys(files.read(legacyKeys))) {
-      if (!fingerprint.endsWith(path ?? '')) continue;
-      const grouped = formatFingerprint(fingerprint).replace(/^(\S{4} ){5}/, '$& ');
-      process.print(`pub   ${kind}\n      ${grouped}\nuid           [ unknown] ${user}\n\n`);
+    const text = path === undefined ? yield* readInput(process) : yield* readOperand(process, path);
+    const key = text !== undefined && isArmoured(text) ? withoutArmour(text) : text;
+    if (!key?.includes('public key')) {
+      process.printError('gpg: no valid OpenPGP data found.\n');
+      return 2;
     }
+    files.append(legacyKeys, key);
+    process.print('OK\n');
     return 0;
-  },
-};
+  }
+  if (verb !== 'list' && verb !== 'fingerprint') {
+    process.printError(
+      `kubarium: apt-key ${verb} is not simulated, only add, list and fingerprint\n`,
+    );
+    return 1;
+  }
+  for (const { fingerprint, kind, user } of parseSigningKeys(files.read(legacyKeys))) {
+    if (!fingerprint.endsWith(path ?? '')) continue;
+    const grouped = formatFingerprint(fingerprint).replace(/^(\S{4} ){5}/, '$& ');
+    process.print(`pub   ${kind}\n      ${grouped}\nuid           [ unknown] ${user}\n\n`);
+  }
+  return 0;
+});
 
-const addAptRepository: Program = {
-  name: 'add-apt-repository',
-  *main(process) {
-    const line = operandsOf(process).join(' ').trim();
+const addAptRepository = command(
+  'add-apt-repository',
+  { simulated: 'n,no-update y,yes', noEffect: 'u,update' },
+  function* (process, { operands, has }) {
+    const line = operands.join(' ').trim();
     if (process.identity.uid !== 0) {
       process.printError('Error: must run as root\n');
       return 1;
@@ -116,7 +113,7 @@ const addAptRepository: Program = {
       `Repository: '${line}'\nDescription:\nArchive for codename: ${suite} components: ${components.replaceAll(' ', ',')}\n` +
         `More info: ${address}\nAdding repository.\n`,
     );
-    if (process.tty !== undefined && !process.args.some((word) => /^(-y|--yes)$/.test(word))) {
+    if (process.tty !== undefined && !has('y')) {
       process.print('Press [ENTER] to continue or Ctrl-c to cancel.');
       yield* take(process.stdin);
     }
@@ -126,21 +123,19 @@ const addAptRepository: Program = {
       file,
       `deb ${options}${address} ${suite} ${components}\n# deb-src ${options}${address} ${suite} ${components}\n`,
     );
-    return yield* aptUpdate(process, false);
+    return has('n') ? 0 : yield* aptUpdate(process, false);
   },
-};
+);
 
-const gpg: Program = {
-  name: 'gpg',
-  *main(process) {
-    const words = process.args.slice(1);
-    if (!words.some((word) => /^--dearmou?r$/.test(word))) {
-      process.printError('kubarium: of gpg only --dearmor is simulated\n');
+const gpg = command(
+  'gpg',
+  { simulated: 'dearmor,dearmour o,output= yes', noEffect: 'batch no-tty q,quiet' },
+  function* (process, { operands: inputs, has, value }) {
+    if (!has('dearmor')) {
+      process.printError('kubarium: gpg simulates only --dearmor\n');
       return 2;
     }
-    const at = words.findIndex((word) => word === '-o' || word === '--output');
-    const output = at < 0 ? undefined : normalizePath(words[at + 1] ?? '', process.cwd);
-    const inputs = words.filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at + 1));
+    const output = has('o') ? normalizePath(value('o') ?? '', process.cwd) : undefined;
     const text =
       inputs[0] === undefined ? yield* readInput(process) : yield* readOperand(process, inputs[0]);
     if (text === undefined || !isArmoured(text)) {
@@ -151,7 +146,7 @@ const gpg: Program = {
       process.print(withoutArmour(text));
       return 0;
     }
-    if (process.files.stat(output) !== undefined && !words.includes('--yes')) {
+    if (process.files.stat(output) !== undefined && !has('yes')) {
       process.printError(`gpg: cannot open '/dev/tty': No such device or address\n`);
       return 2;
     }
@@ -163,7 +158,7 @@ const gpg: Program = {
     );
     return failWith(process, `dearmoring failed: ${why}`, 2);
   },
-};
+);
 
 export const packageTools: readonly Program[] = [
   aptMark,
