@@ -77,7 +77,7 @@ export class Process {
   readonly pid: number;
   readonly parent: Process | undefined;
   readonly program: Program;
-  readonly args: readonly string[];
+  args: readonly string[];
   env: Readonly<Record<string, string>>;
   cwd: string;
   /** The permission bits that are cleared on files that it creates. */

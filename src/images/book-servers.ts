@@ -3,6 +3,8 @@ import type { Process, Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
+import { readGoFlags } from './options.ts';
+import { kuardFlags } from './settings.ts';
 import { slashTime } from './log-times.ts';
 
 const MB = 1_000_000;
@@ -84,8 +86,11 @@ const kuard = (colour: string): Program => ({
     const log = (text: string) => process.printError(`${slashTime(process.site.clock)} ${text}\n`);
     const look = `background: ${kuardColours[colour] ?? '#333'}; color: #fff; font-family: sans-serif`;
     log(`Starting kuard version: v0.10.0-${colour}`);
-    log('Serving on HTTP on :8080');
-    serveHttp(process, 8080, (request, { remote }) => {
+    const options = readGoFlags(process, kuardFlags);
+    if (options === undefined) return {};
+    const address = options.value('address') ?? ':8080';
+    log(`Serving on HTTP on ${address}`);
+    serveHttp(process, address, (request, { remote }) => {
       const path = pathOf(request);
       log(`${remote.ip}:${remote.port} ${request.method} ${path}`);
       if (path === '/healthy' || path === '/ready') return httpResponse(200, 'ok');

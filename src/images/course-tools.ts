@@ -4,6 +4,8 @@ import { httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
+import { readGoFlags } from './options.ts';
+import { podinfoFlags } from './settings.ts';
 import { nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 
@@ -22,14 +24,19 @@ const podinfoVersion = '6.9.0';
 const podinfoServer: Program = {
   name: 'podinfo',
   start: (process) => {
-    const { env, args } = process;
-    const option = args.find((word) => word.startsWith('--port='))?.slice('--port='.length);
-    const message = env['PODINFO_UI_MESSAGE'] ?? `greetings from podinfo v${podinfoVersion}`;
+    const { env } = process;
+    const options = readGoFlags(process, podinfoFlags);
+    if (options === undefined) return {};
+    const port = options.value('port') ?? '9898';
+    const message =
+      options.value('ui-message') ??
+      env['PODINFO_UI_MESSAGE'] ??
+      `greetings from podinfo v${podinfoVersion}`;
     const about = {
       hostname: hostname(process),
       version: podinfoVersion,
       revision: 'unknown',
-      color: env['PODINFO_UI_COLOR'] ?? '#34577c',
+      color: options.value('ui-color') ?? env['PODINFO_UI_COLOR'] ?? '#34577c',
       logo: 'https://raw.githubusercontent.com/stefanprodan/podinfo/gh-pages/cuddle_clap.gif',
       message,
       goos: 'linux',
@@ -49,14 +56,18 @@ const podinfoServer: Program = {
     };
     process.printError(
       `{"level":"info","ts":"${formatTime(process.site.clock)}","caller":"podinfo/main.go:153",` +
-        `"msg":"Starting podinfo","version":"${podinfoVersion}","revision":"unknown","port":"${option ?? 9898}"}\n`,
+        `"msg":"Starting podinfo","version":"${podinfoVersion}","revision":"unknown","port":"${port}"}\n`,
     );
-    serveHttp(process, Number(option ?? 9898), (request) => {
-      const page = pages[pathOf(request)];
-      return page === undefined
-        ? httpResponse(404, '404 page not found\n', plain)
-        : httpResponse(200, JSON.stringify(page, undefined, 2), json);
-    });
+    serveHttp(
+      process,
+      `${options.value('host') ?? env['PODINFO_HOST'] ?? ''}:${port}`,
+      (request) => {
+        const page = pages[pathOf(request)];
+        return page === undefined
+          ? httpResponse(404, '404 page not found\n', plain)
+          : httpResponse(200, JSON.stringify(page, undefined, 2), json);
+      },
+    );
     return { signal: endOnSignal(process) };
   },
 };

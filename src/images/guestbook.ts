@@ -8,8 +8,9 @@ import { exchange } from '../host/net/exchange.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { defineImage } from './define-image.ts';
-import { pathOf, queryOf, serveHttp } from './http-server.ts';
+import { pathOf, queryOf, sendResponse } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
 import { byteLength } from '../kernel/bytes.ts';
 
@@ -51,15 +52,15 @@ const frontend = (tiers: RedisServices): Program => ({
   name: 'apache2',
   start: (process) => {
     const visits = new Inbox<QueuedRequest>();
-    process.printError(
-      "AH00558: apache2: Could not reliably determine the server's fully qualified " +
-        `domain name, using ${process.net.ip ?? '127.0.0.1'}. Set the 'ServerName' ` +
-        'directive globally to suppress this message\n',
+    const daemon = startDebianApache(
+      process,
+      '2.4.38 (Debian) PHP/7.4.3',
+      (request, connection) => {
+        visits.push({ request, connection });
+        return undefined;
+      },
     );
-    serveHttp(process, 80, (request, connection) => {
-      visits.push({ request, connection });
-      return undefined;
-    });
+    if (!process.isRunning) return daemon;
     process.machine.spawn({
       program: worker(process, tiers, visits),
       args: ['apache2', '-DFOREGROUND'],
@@ -68,13 +69,7 @@ const frontend = (tiers: RedisServices): Program => ({
       stdout: process.stdout,
       stderr: process.stderr,
     });
-    return {
-      signal: (signal) => {
-        if (!['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)) return false;
-        process.end(0);
-        return true;
-      },
-    };
+    return daemon;
   },
 });
 
@@ -86,7 +81,7 @@ const worker = (master: Process, tiers: RedisServices, visits: Inbox<QueuedReque
       if (visit === undefined) return 0;
       const { request, connection } = visit;
       const response = yield* handleRequest(process, tiers, request);
-      connection.send(response, `${response.status} ${response.reason}`);
+      sendResponse(connection, request, response);
       master.print(
         `${connection.remote.ip} - - [${commonLogTime(process.site.clock)}] "${request.method} ` +
           `${request.path} HTTP/1.1" ${response.status} ${byteLength(response.body)} "-" ` +
@@ -148,6 +143,7 @@ const web = (tiers: RedisServices) => ({
 const frontendIn = (repository: string, tag: string, tiers: RedisServices) =>
   defineImage({
     repository,
+    ...debianApacheImage(tag === 'v5' ? 0o1777 : 0o755),
     command: ['apache2-foreground'],
     sizeBytes: 173 * MB,
     layers: 16,

@@ -8,10 +8,10 @@ const helloPage: Program = {
   name: 'sh',
   start: (process) => {
     process.print('httpd started\n');
-    serveHttp(process, Number(process.env['PORT'] ?? '8000'), (request, { remote }) => {
+    serveHttp(process, Number(process.env['PORT'] ?? '8000'), (_, { remote }) => {
       process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:200\n`);
       const page = process.files.read('/www/index.html') ?? '';
-      return httpResponse(200, request.method === 'HEAD' ? '' : page, {
+      return httpResponse(200, page, {
         'Content-Type': 'text/html',
       });
     });

@@ -1,37 +1,85 @@
-import type { Connection, Process } from '../host/index.ts';
+import { bindTcp, listenAddress, splitHostPort } from '../host/bind.ts';
+import { errnoMessage, errnoNumber } from '../host/errno.ts';
+import type { Connection, ConnectionHandler, Process } from '../host/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
   httpResponse,
   isHttpRequest,
+  responseFor,
 } from '../host/net/http.ts';
 
-/**
- * Serves HTTP on a port. Returns false if the port is in use. If `answer` returns undefined, no
- * response is sent.
- */
-export function serveHttp(
+/** Returns the response to a request, or undefined to send it later with `sendResponse`. */
+export type HttpHandler = (
+  request: HttpRequest,
+  connection: Connection,
+) => HttpResponse | undefined;
+
+/** Serves HTTP on a port or on `host:port`. If it cannot, the process exits and it returns false. */
+export const serveHttp = (
   process: Process,
-  port: number,
-  answer: (request: HttpRequest, connection: Connection) => HttpResponse | undefined,
-): boolean {
-  if (!isPort(process, port)) return false;
-  const listener = process.net.listen(process, port, () => ({
-    received: (payload, connection) => {
-      const response = isHttpRequest(payload) ? answer(payload, connection) : badRequest;
-      if (response === undefined) return;
-      connection.send(response, `${response.status} ${response.reason}`);
-    },
-  }));
-  return listener !== undefined;
+  address: number | string,
+  answer: HttpHandler,
+): boolean => listenOrExit(process, address, () => httpConnection(answer));
+
+/** Returns the handler of one HTTP connection. */
+export const httpConnection = (answer: HttpHandler): ConnectionHandler => ({
+  received: (payload, connection) => {
+    if (!isHttpRequest(payload)) return connection.send(badRequest, '400 Bad Request');
+    const response = answer(payload, connection);
+    if (response !== undefined) sendResponse(connection, payload, response);
+  },
+});
+
+export function sendResponse(
+  connection: Connection,
+  request: HttpRequest,
+  response: HttpResponse,
+): void {
+  connection.send(responseFor(request, response), `${response.status} ${response.reason}`);
 }
 
-/** Validates a user-supplied port. If it is invalid, prints Go's error and exits. */
-function isPort(process: Process, port: number): boolean {
-  if (Number.isInteger(port) && port >= 0 && port < 65_536) return true;
-  process.printError(`listen tcp: address :${port}: invalid port\n`);
+/** Listens on a port or on `host:port`. If it cannot, the process exits and it returns false. */
+export function listenOrExit(
+  process: Process,
+  address: number | string,
+  accept: (connection: Connection) => ConnectionHandler,
+): boolean {
+  const problem = listen(process, typeof address === 'number' ? `:${address}` : address, accept);
+  if (problem === undefined) return true;
+  process.printError(`${problem}\n`);
   process.end(1);
   return false;
+}
+
+/** Returns the error message on failure. */
+function listen(
+  process: Process,
+  address: string,
+  accept: (connection: Connection) => ConnectionHandler,
+): string | undefined {
+  if (!address.includes(':')) return `listen tcp: address ${address}: missing port in address`;
+  const [host, portText] = splitHostPort(address);
+  const port = Number(portText);
+  if (!Number.isInteger(port) || port < 0 || port > 65_535)
+    return `listen tcp: address :${portText}: invalid port`;
+  const ip = listenAddress(process, host);
+  if (ip === undefined) return `listen tcp: lookup ${host}: no such host`;
+  const listener = bindTcp(process, { ip, port }, accept);
+  return typeof listener === 'string' ? describeBindError(process, listener, address) : undefined;
+}
+
+/** Formats an error in the words of the server's language. The default is Go. */
+function describeBindError({ program }: Process, error: string, address: string): string {
+  const [number, text] = [errnoNumber(error), errnoMessage(error)];
+  if (program.name === 'node') return `Error: listen ${error}: ${text.toLowerCase()} ::${address}`;
+  if (program.name.startsWith('python'))
+    return `${error === 'EACCES' ? 'Permission' : 'OS'}Error: [Errno ${number}] ${text}`;
+  if (program.name === 'java') return `java.net.BindException: ${text}`;
+  if (program.name === 'sh') return `httpd: bind: ${text}`;
+  if (program.name === 'nginx')
+    return `nginx: [emerg] bind() to 0.0.0.0${address} failed (${number}: ${text})`;
+  return `listen tcp ${address}: bind: ${text.toLowerCase()}`;
 }
 
 /** The response to data that is not an HTTP request, such as a TLS hello. */

@@ -1,97 +1,139 @@
-import { type Connection, defaultPath, type Process, type Program } from '../host/index.ts';
-import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
-import { defineImage, type TagDefinition } from './define-image.ts';
-import { pathOf, serveHttp } from './http-server.ts';
-import { apacheTime, commonLogTime, httpTime } from './log-times.ts';
-import { releaseTags } from './releases.ts';
+/** Apache's server as its official image runs it. */
+import { type Daemon, defaultPath, type Process, type Program } from '../host/index.ts';
+import { reportNotSimulated } from '../host/not-simulated.ts';
 import { byteLength } from '../kernel/bytes.ts';
+import { ApacheConfiguration, syntaxError } from './apache/configuration.ts';
+import { apacheFlags } from './apache/settings.ts';
+import { describeError, type ErrorLog, openLog, startApache } from './apache/start-up.ts';
+import { documentRootOf, serveFile } from './apache/static-files.ts';
+import { defineImage, type TagDefinition } from './define-image.ts';
+import { reportStartError, StartError } from './entry-point.ts';
+import type { HttpHandler } from './http-server.ts';
+import { commonLogTime, httpTime } from './log-times.ts';
+import { parseOptions, type ParsedOptions, refuseOption } from './options.ts';
+import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 const prefix = '/usr/local/apache2';
-const root = `${prefix}/htdocs`;
 
-/** Apache's server as its official image runs it. */
 const httpdProgram = (version: string): Program => ({
   name: 'httpd',
   start: (process) => {
-    if (process.args.some((word) => /^-v$/i.test(word))) {
-      process.print(`Server version: Apache/${version} (Unix)\n`);
-      process.end(0);
+    try {
+      return start(process, `${version} (Unix)`);
+    } catch (problem) {
+      process.end(reportStartError(process, problem));
       return {};
     }
-    const note = (module: string, level: string, text: string) =>
-      process.printError(
-        `[${apacheTime(process.site.clock)}] [${module}:${level}] [pid 1:tid 1] ${text}\n`,
-      );
-    const ip = process.net.ip ?? '127.0.0.1';
-    const unnamed =
-      "AH00558: httpd: Could not reliably determine the server's fully qualified " +
-      `domain name, using ${ip}. Set the 'ServerName' directive globally to suppress this message\n`;
-    process.printError(unnamed + unnamed);
-    if (
-      !serveHttp(process, 80, (request, connection) =>
-        serveFile(process, version, request, connection),
-      )
-    ) {
-      process.printError(
-        '(98)Address already in use: AH00072: make_sock: ' +
-          'could not bind to address 0.0.0.0:80\n',
-      );
-      process.end(1);
-      return {};
-    }
-    note(
-      'mpm_event',
-      'notice',
-      `AH00489: Apache/${version} (Unix) configured -- resuming normal operations`,
-    );
-    note('core', 'notice', "AH00094: Command line: 'httpd -D FOREGROUND'");
-    return {
-      signal: (signal) => {
-        if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
-        note('mpm_event', 'notice', 'AH00491: caught SIGTERM, shutting down');
-        process.end(0);
-        return true;
-      },
-    };
   },
 });
 
-function serveFile(
-  process: Process,
-  version: string,
-  request: HttpRequest,
-  connection: Connection,
-): HttpResponse {
-  const now = process.site.clock;
-  const path = pathOf(request);
-  const text = process.files.read(`${root}${path.endsWith('/') ? `${path}index.html` : path}`);
-  const base = { Date: httpTime(now), Server: `Apache/${version} (Unix)` };
-  const response =
-    text === undefined
-      ? httpResponse(404, notFoundPage, {
-          ...base,
-          'Content-Type': 'text/html; charset=iso-8859-1',
-        })
-      : httpResponse(200, request.method === 'HEAD' ? '' : text, {
-          ...base,
-          'Accept-Ranges': 'bytes',
-          'Content-Type': 'text/html',
-        });
-  process.print(
-    `${connection.remote.ip} - - [${commonLogTime(now)}] ` +
-      `"${request.method} ${request.path} HTTP/1.1" ${response.status} ${byteLength(response.body)}\n`,
+function start(process: Process, version: string): Daemon {
+  const letters = [...'vVtfcCDhlLSMTXdeEk'].map((letter) => `${letter}=${letter}`).join(' ');
+  const options = parseOptions(process.args.slice(1), { flags: apacheFlags, letters });
+  if (options.invalid !== undefined || options.operands.length > 0)
+    throw new StartError('Usage: httpd [-D name] [-d directory] [-f file]');
+  if (options.has('v') || options.has('V')) {
+    process.print(`Server version: Apache/${version}\n`);
+    throw new StartError('', 0);
+  }
+  if ([...'hlLSMk'].some((letter) => options.has(letter)))
+    throw new StartError('', refuseOption(process, options.notSimulated ?? ''));
+  const configuration = readConfiguration(process, options);
+  if (options.has('t')) throw new StartError('Syntax OK', 0);
+  reportNotSimulated(process, apacheFlags, options.given);
+  return startApache(process, configuration, version, (log) =>
+    createHandler(process, configuration, version, log),
   );
-  return response;
 }
 
-const notFoundPage = `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">
-<html><head>
-<title>404 Not Found</title>
-</head><body>
-<h1>Not Found</h1>
-<p>The requested URL was not found on this server.</p>
-</body></html>
+function readConfiguration(process: Process, options: ParsedOptions): ApacheConfiguration {
+  const configuration = new ApacheConfiguration(process, prefix);
+  const readOption = (letter: string) => {
+    for (const [name, text] of options.given)
+      if (name === letter) configuration.readText(text, '-c/-C directives');
+  };
+  readOption('C');
+  configuration.readFile(configuration.path(options.value('f') ?? 'conf/httpd.conf'));
+  readOption('c');
+  if (!configuration.all('loadmodule').some(({ args }) => args[0]?.startsWith('mpm_')))
+    throw new StartError('AH00534: httpd: Configuration error: No MPM loaded.');
+  const root = documentRootOf(configuration);
+  if (process.files.list(root) === undefined) {
+    const place = configuration.all('documentroot').at(-1)?.place ?? '';
+    throw syntaxError(place, `DocumentRoot '${root}' is not a directory, or is not readable`);
+  }
+  // Reading the addresses validates them.
+  void configuration.endpoints;
+  return configuration;
+}
+
+function createHandler(
+  process: Process,
+  configuration: ApacheConfiguration,
+  version: string,
+  log: ErrorLog,
+): HttpHandler {
+  const fail = (source: string, text: string, last: string) => {
+    log(`${source}:error`, text);
+    return new StartError(last);
+  };
+  const accessLogs = configuration.all('customlog').map(({ args }) => {
+    const path = configuration.path(args[0] ?? '');
+    const write = openLog(process, path);
+    if (typeof write !== 'string') return write;
+    const text = `${describeError(write)}: AH00649: could not open transfer log file ${path}.`;
+    throw fail('log_config', text, 'AH00015: Unable to open logs');
+  });
+  const types = configuration.path(configuration.value('typesconfig') ?? 'conf/mime.types');
+  if (configuration.hasModule('mime_module') && process.files.read(types) === undefined) {
+    const text = `${describeError('ENOENT')}: AH01597: could not open mime types config file ${types}.`;
+    throw fail('mime', text, 'AH00016: Configuration Failed');
+  }
+  return (request, { remote }) => {
+    const now = process.site.clock;
+    const response = serveFile(process, configuration, request, log);
+    const size = request.method === 'HEAD' ? '-' : byteLength(response.body);
+    const line = `"${request.method} ${request.path} HTTP/1.1" ${response.status} ${size}`;
+    for (const write of accessLogs) write(`${remote.ip} - - [${commonLogTime(now)}] ${line}\n`);
+    const headers = { Date: httpTime(now), Server: `Apache/${version}`, ...response.headers };
+    return { ...response, headers };
+  };
+}
+
+/** The directives of the image's httpd.conf that the simulation follows. */
+const defaultConfiguration = `ServerRoot "/usr/local/apache2"
+Listen 80
+
+LoadModule mpm_event_module modules/mod_mpm_event.so
+LoadModule authz_core_module modules/mod_authz_core.so
+LoadModule mime_module modules/mod_mime.so
+LoadModule log_config_module modules/mod_log_config.so
+LoadModule unixd_module modules/mod_unixd.so
+LoadModule autoindex_module modules/mod_autoindex.so
+LoadModule dir_module modules/mod_dir.so
+
+User www-data
+Group www-data
+#ServerName www.example.com:80
+
+<Directory />
+    AllowOverride none
+    Require all denied
+</Directory>
+
+DocumentRoot "/usr/local/apache2/htdocs"
+<Directory "/usr/local/apache2/htdocs">
+    Options Indexes FollowSymLinks
+    AllowOverride None
+    Require all granted
+</Directory>
+DirectoryIndex index.html
+
+ErrorLog /proc/self/fd/2
+LogLevel warn
+CustomLog /proc/self/fd/1 common
+TypesConfig conf/mime.types
 `;
 
 const tag = (version: string, sizeBytes: number): TagDefinition => ({
@@ -119,6 +161,8 @@ export const httpd = defineImage({
   memoryBytes: 8 * MB,
   files: {
     '/usr/local/apache2/logs/': '',
+    '/usr/local/apache2/conf/httpd.conf': defaultConfiguration,
+    '/usr/local/apache2/conf/mime.types': 'text/html html htm\ntext/plain txt\n',
     '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
   },
   tags: {

@@ -34,6 +34,7 @@ import { courseTools } from './course-tools.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
 import { perl } from './perl.ts';
+import { memcached, mongo, rabbitmq } from './port-only-servers.ts';
 import { postgres } from './databases/postgres.ts';
 import { pythonImage } from './python.ts';
 import { guestbookFollower, redis } from './databases/redis.ts';
@@ -47,9 +48,6 @@ import {
   hpaExampleImage,
   httpEcho,
   kubernetesBootcamp,
-  memcached,
-  mongo,
-  rabbitmq,
   updatedBootcamp,
   nodeHello,
   whoamiImage,

@@ -1,10 +1,10 @@
 /** The small Node.js servers used in courses for the Kubernetes certifications. */
 import { type Connection, Inbox, type Process, type Program, take } from '../host/index.ts';
-import { type HttpResponse, httpResponse } from '../host/net/http.ts';
+import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { defineImage } from './define-image.ts';
-import { serveHttp } from './http-server.ts';
+import { sendResponse, serveHttp } from './http-server.ts';
 import { connectSql } from './databases/sql/wire.ts';
 
 /** Handles a request. A string is the uncaught exception with which Node.js exits. */
@@ -21,11 +21,9 @@ const windowMs = 15 * 60_000;
 const server = (port: number, answer: Handler): Program => ({
   name: 'node',
   *main(process) {
-    const visits = new Inbox<Connection>();
-    if (!serveHttp(process, port, (_, connection) => void visits.push(connection))) {
-      process.printError(`Error: listen EADDRINUSE: address already in use :::${port}\n`);
+    const visits = new Inbox<[Connection, HttpRequest]>();
+    if (!serveHttp(process, port, (request, connection) => void visits.push([connection, request])))
       return 1;
-    }
     process.print(
       answer === hello
         ? `Magic happens on port ${port}\n`
@@ -34,14 +32,14 @@ const server = (port: number, answer: Handler): Program => ({
     // The times of the last few successful requests.
     let earlier: number[] = [];
     for (;;) {
-      const connection = yield* take(visits);
+      const visit = yield* take(visits);
       const response = yield* answer(process, earlier);
       if (typeof response === 'string') {
         process.printError(`${response}\n`);
         return 1;
       }
       if (response.status === 200) earlier = [...earlier, process.site.now].slice(-maxCalls);
-      if (connection?.isOpen) connection.send(response, `${response.status} ${response.reason}`);
+      if (visit?.[0].isOpen) sendResponse(...visit, response);
     }
   },
 });

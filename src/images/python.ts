@@ -3,44 +3,67 @@
  *
  * Simplified (Container images): Python has numbers, strings, lists, conditions, loops, and a
  * little of os, sys, time and random. You cannot define functions or classes, and there is no
- * interactive prompt.
+ * interactive prompt. `http.server` logs its first line at once, although the real one buffers it.
  */
 import { Inbox, normalizePath, type Process, type Program, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
-import { readAllInput } from './databases/mysql-client.ts';
+import { readAllInput } from './standard-input.ts';
+import { listenAddress } from '../host/bind.ts';
+import { reportNotSimulated } from '../host/not-simulated.ts';
+import type { Coroutine } from '../kernel/index.ts';
+import { parseOptions, refuseOption } from './options.ts';
+import { pythonFlags, pythonServerFlags } from './settings.ts';
+import { BufferedOutput } from './python/output.ts';
 import { runPython } from './python/run.ts';
 import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 
+const letters =
+  'u=u B=B s=s S=S q=q c=c m=m b=b d=d E=E i=i I=I O=O P=P v=v x=x W=W X=X V=version h=help';
+
 const python = (version: string): Program => ({
   name: 'python3',
   *main(process) {
-    const [first = '-', ...rest] = process.args.slice(process.args[1] === '-u' ? 2 : 1);
-    const [name = '', ...words] = rest;
-    const isServer = first === '-m' && name === 'http.server';
+    // The words after `-c SCRIPT` or `-m MODULE` are not Python's own.
+    const all = process.args.slice(1);
+    const end = all.findIndex((word) => /^-[a-zA-Z]*[cm]$/.test(word));
+    const own = end < 0 ? all : all.slice(0, end + 2);
+    const options = parseOptions(own, { flags: pythonFlags, letters, stopsAtOperand: true });
+    const words = [...options.operands, ...all.slice(own.length)];
+    if (options.invalid !== undefined) {
+      process.printError(
+        `Unknown option: ${options.invalid}\nTry \`python -h' for more information.\n`,
+      );
+      return 2;
+    }
+    if (options.notSimulated !== undefined) return refuseOption(process, options.notSimulated);
+    const [script, moduleName] = [options.value('c'), options.value('m')];
+    const isServer = moduleName === 'http.server';
+    const isUnbuffered = options.has('u') || !/^0*$/.test(process.env['PYTHONUNBUFFERED'] ?? '');
+    const output = new BufferedOutput(process, isUnbuffered || process.tty !== undefined);
     process.trap = (signal) => {
       if (signal !== 'SIGINT') return false;
       process.printError(
         isServer ? '\nKeyboard interrupt received, exiting.\n' : 'KeyboardInterrupt\n',
       );
+      output.flush();
       process.end(isServer ? 0 : 130);
       return true;
     };
-    if (first === '-V' || first === '--version') {
+    if (options.has('version')) {
       process.print(`Python ${version}\n`);
       return 0;
     }
-    if (isServer) {
-      serve(process, version, words);
-      yield* take(new Inbox());
-    }
-    if (first === '-c') return yield* runPython(process, name, [first, ...words]);
+    if (isServer) return yield* serve(process, version, words);
+    if (script !== undefined) return yield* runPython(output, script, ['-c', ...words]);
+    const [first = '-', ...rest] = words;
     if (
-      first === '-' ? process.tty !== undefined && !process.stdin.isReady : first.startsWith('-')
+      moduleName !== undefined ||
+      (first === '-' && process.tty !== undefined && !process.stdin.isReady)
     ) {
       process.printError(
         'This simulated Python runs small scripts (-c, or a file) and `-m http.server`.\n',
@@ -49,7 +72,7 @@ const python = (version: string): Program => ({
     }
     const path = normalizePath(first, process.cwd);
     const text = first === '-' ? yield* readAllInput(process) : process.files.read(path);
-    if (text !== undefined) return yield* runPython(process, text, [first, ...rest]);
+    if (text !== undefined) return yield* runPython(output, text, [first, ...rest]);
     process.printError(
       `${process.args[0]}: can't open file '${path}': [Errno 2] No such file or directory\n`,
     );
@@ -57,13 +80,25 @@ const python = (version: string): Program => ({
   },
 });
 
-function serve(process: Process, version: string, words: readonly string[]): void {
-  const at = words.findIndex((word) => word === '-d' || word === '--directory');
-  const folder = at < 0 ? process.cwd : (words[at + 1] ?? '/');
-  const port = Number(
-    words.find((word, i) => /^\d+$/.test(word) && words[i - 1] !== '--bind') ?? 8000,
-  );
-  const isOpen = serveHttp(process, port, (request, connection) => {
+function* serve(process: Process, version: string, words: readonly string[]): Coroutine<number> {
+  const syntax = { flags: pythonServerFlags, letters: 'b=bind d=directory p=protocol h=help' };
+  const options = parseOptions(words, syntax);
+  const [port = '8000', extra = options.invalid] = options.operands;
+  if (extra !== undefined || !/^\d+$/.test(port)) {
+    process.printError(
+      'usage: server.py [-h] [--cgi] [-b ADDRESS] [-d DIRECTORY] [-p VERSION] [port]\nserver.py: error: ' +
+        `${extra === undefined ? `argument port: invalid int value: '${port}'` : `unrecognized arguments: ${extra}`}\n`,
+    );
+    return 2;
+  }
+  reportNotSimulated(process, pythonServerFlags, options.given);
+  const folder = normalizePath(options.value('directory') ?? '.', process.cwd);
+  const ip = listenAddress(process, options.value('bind') ?? '');
+  if (ip === undefined) {
+    process.printError('socket.gaierror: [Errno -2] Name or service not known\n');
+    return 1;
+  }
+  const isOpen = serveHttp(process, `${ip}:${port}`, (request, connection) => {
     const response = serveFile(process, version, folder, request);
     const stamp = commonLogTime(process.site.clock).replace(' +0000', '').replace(/:/, ' ');
     process.printError(
@@ -71,12 +106,10 @@ function serve(process: Process, version: string, words: readonly string[]): voi
     );
     return response;
   });
-  if (!isOpen) {
-    process.printError('OSError: [Errno 98] Address already in use\n');
-    process.end(1);
-    return;
-  }
-  process.print(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
+  if (!isOpen) return 1;
+  process.print(`Serving HTTP on ${ip} port ${port} (http://${ip}:${port}/) ...\n`);
+  yield* take(new Inbox());
+  return 0;
 }
 
 function serveFile(

@@ -1,16 +1,13 @@
 /** Small servers that the documentation's examples use. */
-import {
-  type ConnectionHandler,
-  type Process,
-  type Program,
-  endOnSignal,
-  defaultPath,
-} from '../host/index.ts';
+import { type ConnectionHandler, type Process, type Program, endOnSignal } from '../host/index.ts';
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
-import { pathOf, serveHttp } from './http-server.ts';
+import { listenOrExit, pathOf, serveHttp } from './http-server.ts';
+import { readGoFlags } from './options.ts';
+import { httpEchoFlags, whoamiFlags } from './settings.ts';
+import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { slashTime } from './log-times.ts';
 import { answerHealthCheck } from '../host/net/grpc.ts';
 
@@ -140,28 +137,26 @@ export const updatedBootcamp = bootcampImage('docker.io/jocatalin/kubernetes-boo
 const httpEchoProgram: Program = {
   name: 'http-echo',
   start: (process) => {
-    const option = (name: string) => {
-      const words = process.args.slice(1);
-      const at = words.findIndex((word) => word.replace(/^--?/, '').split('=')[0] === name);
-      if (at < 0) return undefined;
-      return words[at]?.includes('=') ? words[at].slice(words[at].indexOf('=') + 1) : words[at + 1];
-    };
-    const text = option('text') ?? process.env['ECHO_TEXT'];
+    const options = readGoFlags(process, httpEchoFlags);
+    if (options === undefined) return {};
+    const text = options.value('text') ?? process.env['ECHO_TEXT'];
     if (text === undefined || text === '') {
       process.printError('Missing -text option!\n');
       process.end(127);
       return {};
     }
-    const port = Number((option('listen') ?? ':5678').split(':').pop());
+    const address = options.value('listen') ?? ':5678';
+    const status = Number(options.value('status-code') ?? 200);
     const log = (line: string) => process.printError(`${slashTime(process.site.clock)} ${line}\n`);
-    log(`[INFO] server is listening on :${port}`);
-    serveHttp(process, port, (request, connection) => {
+    log(`[INFO] server is listening on ${address}`);
+    serveHttp(process, address, (request, connection) => {
+      if (pathOf(request) === '/health') return httpResponse(200, '{"status":"ok"}\n', plain);
       log(
         `${request.headers['host'] ?? ''} ${connection.remote.ip}:${connection.remote.port} ` +
-          `"${request.method} ${request.path} HTTP/1.1" 200 ${text.length + 1} ` +
+          `"${request.method} ${request.path} HTTP/1.1" ${status} ${text.length + 1} ` +
           `"${request.headers['user-agent'] ?? ''}" 20µs`,
       );
-      return httpResponse(200, `${text}\n`, { 'X-App-Name': 'http-echo', ...plain });
+      return httpResponse(status, `${text}\n`, { 'X-App-Name': 'http-echo', ...plain });
     });
     return {
       signal: (signal) => {
@@ -254,11 +249,16 @@ export const echoServerImage = defineImage({
 const whoami: Program = {
   name: 'whoami',
   start: (process) => {
-    process.printError(`${slashTime(process.site.clock)} Starting up on port 80\n`);
-    serveHttp(process, 80, (request, { remote }) =>
+    const options = readGoFlags(process, whoamiFlags);
+    if (options === undefined) return {};
+    const port = options.value('port') ?? process.env['WHOAMI_PORT_NUMBER'] ?? '80';
+    const name = options.value('name') ?? process.env['WHOAMI_NAME'];
+    process.printError(`${slashTime(process.site.clock)} Starting up on port ${port}\n`);
+    serveHttp(process, `:${port}`, (request, { remote }) =>
       httpResponse(
         200,
         [
+          ...(name === undefined ? [] : [`Name: ${name}`]),
           `Hostname: ${hostname(process)}`,
           'IP: 127.0.0.1',
           `IP: ${process.net.ip ?? ''}`,
@@ -288,29 +288,17 @@ export const whoamiImage = defineImage({
 
 const hpaExample: Program = {
   name: 'apache2',
-  start: (process) => {
-    process.printError(
-      "AH00558: apache2: Could not reliably determine the server's fully " +
-        `qualified domain name, using ${process.net.ip ?? '127.0.0.1'}. Set the 'ServerName' ` +
-        'directive globally to suppress this message\n',
-    );
-    serveHttp(process, 80, () => {
+  start: (process) =>
+    startDebianApache(process, '2.4.10 (Debian) PHP/5.6.14', () => {
       // The page computes a million square roots for every request.
       runtimeOf(process.machine)?.useCpu(process, 12);
       return httpResponse(200, 'OK!', { 'Content-Type': 'text/html' });
-    });
-    return {
-      signal: (signal) => {
-        if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
-        process.end(0);
-        return true;
-      },
-    };
-  },
+    }),
 };
 
 export const hpaExampleImage = defineImage({
   repository: 'registry.k8s.io/hpa-example',
+  ...debianApacheImage(0o755),
   command: ['apache2-foreground'],
   sizeBytes: 187 * MB,
   layers: 16,
@@ -329,7 +317,7 @@ const listener = (
 ): Program => ({
   name,
   start: (process) => {
-    process.net.listen(process, port, () => ({ received }));
+    listenOrExit(process, port, () => ({ received }));
     return {};
   },
 });
@@ -352,63 +340,6 @@ export const etcdExample = defineImage({
   memoryBytes: 20 * MB,
   programs: { '/usr/local/bin/etcd': listener('etcd', 2379, answerHealthCheck) },
   tags: { '3.5.1-0': {} },
-});
-
-/** Only accepts connections. */
-export const mongo = defineImage({
-  repository: 'mongo',
-  command: ['mongod'],
-  sizeBytes: 146 * MB,
-  layers: 13,
-  ports: [27017],
-  userLand: 'debian',
-  memoryBytes: 60 * MB,
-  startMs: 400,
-  programs: { '/usr/bin/mongod': listener('mongod', 27017) },
-  tags: {
-    '3.6': {},
-    '4': {},
-    '4.2': {},
-    '4.2.24': {},
-    '4.4': {},
-    '5': {},
-    '5.0': {},
-    '6': {},
-    '6.0': {},
-    '7': {},
-    '7.0': {},
-    '8': {},
-    '8.0': {},
-    latest: {},
-  },
-});
-
-/** Only accepts connections, and never responds. */
-export const memcached = defineImage({
-  repository: 'memcached',
-  command: ['memcached'],
-  user: '11211',
-  sizeBytes: 33 * MB,
-  layers: 6,
-  ports: [11211],
-  userLand: 'debian-slim',
-  memoryBytes: 2 * MB,
-  programs: { '/usr/local/bin/memcached': listener('memcached', 11211) },
-  tags: { '1.4.36': {}, '1.5': {}, '1.6': {}, '1.6-alpine': {}, alpine: {}, latest: {} },
-});
-
-export const rabbitmq = defineImage({
-  repository: 'rabbitmq',
-  command: ['rabbitmq-server'],
-  sizeBytes: 105 * MB,
-  layers: 10,
-  ports: [5672],
-  userLand: 'debian-slim',
-  memoryBytes: 130 * MB,
-  startMs: 3000,
-  programs: { '/opt/rabbitmq/sbin/rabbitmq-server': listener('rabbitmq-server', 5672) },
-  env: { PATH: `/opt/rabbitmq/sbin:${defaultPath}` },
-  tags: { '3': {}, '3-management': {}, '3.13': {}, '4': {}, '4-management': {}, latest: {} },
 });
 
 /** A log collector for Elasticsearch. It only prints its start-up messages. */

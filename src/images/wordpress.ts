@@ -7,9 +7,12 @@ import { Inbox, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { errnoMessage } from '../host/errno.ts';
+import { debianApacheImage, startDebianApache } from './apache/debian.ts';
+import { changeOwner, isEntryPoint } from './entry-point.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
-import { pathOf, serveHttp } from './http-server.ts';
-import { apacheTime, commonLogTime } from './log-times.ts';
+import { pathOf, sendResponse } from './http-server.ts';
+import { commonLogTime } from './log-times.ts';
 import { connectSql } from './databases/sql/wire.ts';
 
 const MB = 1_000_000;
@@ -22,20 +25,24 @@ interface QueuedRequest {
 
 const wordpressProgram = (version: string): Program => ({
   name: 'apache2',
+  becomes: ([, ...words]) => (/^apache2/.test(words[0] ?? 'apache2') ? undefined : words),
   start: (process) => {
-    if (process.files.read(`${home}/index.php`) === undefined) {
-      process.printError(`WordPress not found in ${home} - copying now...\n`);
-      process.files.makeDirectory(`${home}/wp-content`);
-      process.files.write(`${home}/index.php`, "<?php\nrequire __DIR__ . '/wp-blog-header.php';\n");
-      process.printError(`Complete! WordPress has been successfully copied to ${home}\n`);
-    }
-    if (process.env['WORDPRESS_DB_HOST'] !== undefined) {
-      process.files.write(`${home}/wp-config.php`, '<?php\n');
-      process.printError(
-        "No 'wp-config.php' found in /var/www/html, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php'\n",
-      );
+    const problem = isEntryPoint(process) ? install(process) : undefined;
+    if (problem !== undefined) {
+      process.printError(`${problem}\n`);
+      process.end(problem.startsWith('tar') ? 2 : 1);
+      return {};
     }
     const visits = new Inbox<QueuedRequest>();
+    const daemon = startDebianApache(
+      process,
+      '2.4.57 (Debian) PHP/8.2.8',
+      (request, connection) => {
+        visits.push({ request, connection });
+        return undefined;
+      },
+    );
+    if (!process.isRunning) return daemon;
     process.machine.spawn({
       program: { name: 'apache2', main: (worker) => serve(worker, process, visits, version) },
       args: ['apache2', '-DFOREGROUND'],
@@ -44,22 +51,37 @@ const wordpressProgram = (version: string): Program => ({
       stdout: process.stdout,
       stderr: process.stderr,
     });
-    serveHttp(process, 80, (request, connection) => {
-      visits.push({ request, connection });
-      return undefined;
-    });
-    process.printError(
-      `[${apacheTime(process.site.clock)}] [mpm_prefork:notice] [pid 1] AH00163: Apache/2.4.57 (Debian) ` +
-        'PHP/8.2.8 configured -- resuming normal operations\n',
-    );
-    return {
-      signal: (signal) => {
-        if (signal === 'SIGTERM' || signal === 'SIGINT') process.end(0);
-        return signal === 'SIGTERM' || signal === 'SIGINT';
-      },
-    };
+    return daemon;
   },
 });
+
+/** Copies WordPress into its volume, as the entry point does. Returns the error if it cannot. */
+function install(process: Process): string | undefined {
+  const { files, env } = process;
+  if (files.read(`${home}/index.php`) === undefined) {
+    process.printError(`WordPress not found in ${home} - copying now...\n`);
+    const error = files.write(
+      `${home}/index.php`,
+      "<?php\nrequire __DIR__ . '/wp-blog-header.php';\n",
+    );
+    const failed = '\ntar: Exiting with failure status due to previous errors';
+    if (error !== undefined)
+      return `tar: ./index.php: Cannot open: ${errnoMessage(error)}${failed}`;
+    files.makeDirectory(`${home}/wp-content`);
+    const copied = [`${home}/index.php`, `${home}/wp-content`];
+    if (process.identity.uid === 0 && changeOwner(process, 'www-data', copied).length > 0)
+      return `tar: ./index.php: Cannot change ownership to uid 33, gid 33: Operation not permitted${failed}`;
+    process.printError(`Complete! WordPress has been successfully copied to ${home}\n`);
+  }
+  const configuration = `${home}/wp-config.php`;
+  if (env['WORDPRESS_DB_HOST'] === undefined || files.read(configuration) !== undefined)
+    return undefined;
+  process.printError(
+    "No 'wp-config.php' found in /var/www/html, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php'\n",
+  );
+  const error = files.write(configuration, '<?php\n');
+  return error && `/usr/local/bin/docker-entrypoint.sh: wp-config.php: ${errnoMessage(error)}`;
+}
 
 function* serve(
   worker: Process,
@@ -73,7 +95,7 @@ function* serve(
     const { request, connection } = visit;
     const hasDatabase = yield* canReachDatabase(worker);
     const response = hasDatabase ? page(request, version) : noDatabase;
-    connection.send(response, `${response.status} ${response.reason}`);
+    sendResponse(connection, request, response);
     master.print(
       `${connection.remote.ip} - - [${commonLogTime(worker.site.clock)}] "${request.method} ${request.path} HTTP/1.1" ` +
         `${response.status} ${response.body.length} "-" "${request.headers['user-agent'] ?? '-'}"\n`,
@@ -82,8 +104,13 @@ function* serve(
 }
 
 function* canReachDatabase(process: Process): Coroutine<boolean> {
-  const { env } = process;
-  const [host = 'mysql', port = '3306'] = (env['WORDPRESS_DB_HOST'] ?? 'mysql').split(':');
+  const setting = (name: string): string | undefined => {
+    const path = process.env[`WORDPRESS_DB_${name}_FILE`];
+    return path === undefined
+      ? process.env[`WORDPRESS_DB_${name}`]
+      : process.files.read(path)?.trimEnd();
+  };
+  const [host = 'mysql', port = '3306'] = (setting('HOST') ?? 'mysql').split(':');
   const ip = yield* resolve(process, host);
   if (ip === undefined) return false;
   const line = yield* connectSql(
@@ -91,9 +118,9 @@ function* canReachDatabase(process: Process): Coroutine<boolean> {
     { ip, port: Number(port) },
     {
       type: 'sql-login',
-      user: env['WORDPRESS_DB_USER'] ?? 'example username',
-      password: env['WORDPRESS_DB_PASSWORD'] ?? 'example password',
-      database: env['WORDPRESS_DB_NAME'] ?? 'wordpress',
+      user: setting('USER') ?? 'example username',
+      password: setting('PASSWORD') ?? 'example password',
+      database: setting('NAME') ?? 'wordpress',
     },
   );
   if (typeof line === 'string') return false;
@@ -137,6 +164,8 @@ export const wordpress = defineImage({
   entrypoint: ['docker-entrypoint.sh'],
   command: ['apache2-foreground'],
   workingDir: home,
+  ...debianApacheImage(),
+  volumes: [home],
   sizeBytes: 246 * MB,
   layers: 21,
   ports: [80],

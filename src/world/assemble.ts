@@ -15,7 +15,7 @@ import {
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
-import { redisCli } from '../images/databases/redis.ts';
+import { redisCli } from '../images/databases/redis-cli.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
 import { EtcdDisk, etcdProgram, etcdTools } from '../k8s/etcd/index.ts';
@@ -69,7 +69,7 @@ const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
 const inPath = userPrograms.map(({ name }) => name);
 /** All programs by name, including those that only containers can install. */
-const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redisCli]));
+const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redisCli('7.0.15')]));
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 const byNameOnNodes = new Map([
   ...byName,

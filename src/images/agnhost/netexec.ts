@@ -9,7 +9,10 @@ import { type Connection, type Daemon, type Process, take } from '../../host/ind
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { pathOf, queryOf, serveHttp } from '../http-server.ts';
+import { pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
+import { parseOptions } from '../options.ts';
+import { agnhostFlags } from '../settings.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { goTime } from '../../host/go-time.ts';
 import { dialHttp, dialUdp } from './dial.ts';
 import { hostname, log, flagValue } from './options.ts';
@@ -56,16 +59,24 @@ const handlers: Readonly<Record<string, Handler>> = {
 const root: Handler = ({ process }) => text(`NOW: ${goTime(process)}`);
 
 export function netexec(process: Process): Daemon {
+  const { given, invalid } = parseOptions(process.args.slice(1), { flags: agnhostFlags });
+  if (invalid !== undefined) {
+    process.printError(`Error: unknown flag: ${invalid.split('=')[0]}\n`);
+    process.end(1);
+    return {};
+  }
+  reportNotSimulated(process, agnhostFlags, given);
   const port = Number(flagValue(process, 'http-port', '8080'));
   const delayMs = 1000 * Number(flagValue(process, 'delay-shutdown', '0'));
   const override = flagValue(process, 'http-override', '');
   let isShuttingDown = false;
-  serveHttp(process, port, (asked, connection) => {
+  const isListening = serveHttp(process, port, (asked, connection) => {
     const request = override === '' ? asked : { ...asked, method: 'GET', path: override };
     const page = handlers[pathOf(request)];
     log(process, `GET ${page === undefined ? '/' : request.path}`);
     return (page ?? root)({ process, request, connection, isEnding: isShuttingDown });
   });
+  if (!isListening) return {};
   log(process, `Started HTTP server on port ${port}`);
   serveUdp(process, Number(flagValue(process, 'udp-port', '8081')));
   return {
@@ -129,7 +140,7 @@ function endSoon(process: Process, ms: number, code: number): undefined {
  * Runs a coroutine alongside the server, like a goroutine, and sends its result as the response.
  */
 function respondLater(
-  { process, connection }: RequestContext,
+  { process, connection, request }: RequestContext,
   coroutine: (self: Process) => Coroutine<HttpResponse>,
 ): undefined {
   process.machine.spawn({
@@ -137,7 +148,7 @@ function respondLater(
       name: 'agnhost',
       *main(self) {
         const response = yield* coroutine(self);
-        connection.send(response, `${response.status} ${response.reason}`);
+        sendResponse(connection, request, response);
         return 0;
       },
     },

@@ -1,7 +1,7 @@
 /** agnhost's small servers, one per subcommand. */
 import { type Daemon, type Process, endOnSignal, normalizePath } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
-import { pathOf, serveHttp } from '../http-server.ts';
+import { listenOrExit, pathOf, serveHttp } from '../http-server.ts';
 import { hostname, isFlagSet, log, flagValue } from './options.ts';
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
@@ -19,11 +19,12 @@ export function serveHostname(process: Process, end = ''): Daemon {
     });
   }
   if (isFlagSet(process, 'tcp')) {
-    process.net.listen(process, port, (connection) => {
+    listenOrExit(process, port, (connection) => {
       process.after(0, { answer: connection });
       return { received: () => undefined };
     });
   }
+  if (!process.isRunning) return {};
   if (isFlagSet(process, 'udp')) {
     const socket = process.net.openUdp(process, port, ({ from }) =>
       socket?.send(from, hostname(process)),

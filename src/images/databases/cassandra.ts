@@ -15,6 +15,17 @@ import {
 import { resolve } from '../../host/net/resolver.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { errnoMessage } from '../../host/errno.ts';
+import {
+  catchStartError,
+  creationError,
+  isEntryPoint,
+  requireOwner,
+  StartError,
+  switchUser,
+} from '../entry-point.ts';
+import { listenOrExit } from '../http-server.ts';
+import { withAccount } from '../user-lands.ts';
 import { defineImage } from '../define-image.ts';
 
 const MB = 1_000_000;
@@ -22,6 +33,7 @@ const gossipPort = 7000;
 const jmxPort = 7199;
 const cqlPort = 9042;
 /** The JVM's start-up time, and how long a new node observes the ring before it joins. */
+const configurationFile = '/etc/cassandra/cassandra.yaml';
 const bootMs = 15_000;
 const joinMs = 30_000;
 /** A member is down after this long without a heartbeat. */
@@ -191,6 +203,19 @@ class CassandraNode {
 }
 
 function* run(process: Process, directory: string): Coroutine<number> {
+  if (isEntryPoint(process) && process.identity.uid === 0) {
+    requireOwner(process, 'cassandra', [directory]);
+    switchUser(process, 'cassandra');
+  }
+  // Both images write their settings into cassandra.yaml at every start.
+  const error = process.files.write(
+    configurationFile,
+    `cluster_name: '${process.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}'\n`,
+  );
+  if (error !== undefined)
+    throw new StartError(`${process.args[0]}: ${configurationFile}: ${errnoMessage(error)}`);
+  if ((process.files.makeDirectory(directory) ?? creationError(process, directory)) !== undefined)
+    throw new StartError(`ERROR Doesn't have write permissions for ${directory} directory`, 3);
   const ring = new CassandraNode(process, directory);
   process.daemon = {
     signal: (signal) => {
@@ -232,8 +257,9 @@ function* run(process: Process, directory: string): Coroutine<number> {
   }
   ring.self = { ...ring.self, state: 'normal' };
   ring.log('', `Node /${ring.self.ip} state jump to NORMAL`);
-  process.net.listen(process, cqlPort, () => ({ received: () => undefined }));
-  ring.log('', `Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`);
+  const host = process.env['CASSANDRA_RPC_ADDRESS'] ?? '0.0.0.0';
+  if (!listenOrExit(process, `${host}:${cqlPort}`, () => ({ received: () => undefined }))) return 1;
+  ring.log('', `Starting listening for CQL clients on /${host}:${cqlPort} (unencrypted)...`);
   for (;;) {
     ring.heartbeat();
     yield* sleep(1_000);
@@ -336,7 +362,7 @@ exit 1
 
 const cassandraAt = (directory: string): Program => ({
   name: 'java',
-  main: (process) => run(process, directory),
+  main: (process) => catchStartError(process, run(process, directory)),
 });
 
 /** The image of the tutorial "Deploying Cassandra with a StatefulSet". */
@@ -348,7 +374,8 @@ export const cassandraSample = defineImage({
   ports: [gossipPort, 7001, jmxPort, cqlPort],
   userLand: 'debian-slim',
   env: { CASSANDRA_VERSION: '3.11.2' },
-  files: { '/ready-probe.sh': readyProbe },
+  files: { '/ready-probe.sh': readyProbe, [configurationFile]: '', '/cassandra_data/': '' },
+  volumes: ['/cassandra_data'],
   programs: { '/run.sh': cassandraAt('/cassandra_data'), '/usr/local/bin/nodetool': nodetool },
   startMs: 100,
   memoryBytes: 640 * MB,
@@ -371,6 +398,10 @@ export const cassandra = defineImage({
   layers: 10,
   ports: [gossipPort, 7001, jmxPort, cqlPort],
   userLand: 'debian-slim',
+  files: { ...withAccount('cassandra', 999), [configurationFile]: '', '/var/lib/cassandra/': '' },
+  owners: { '/var/lib/cassandra': 999, [configurationFile]: 999 },
+  modes: { '/var/lib/cassandra': 0o1777, [configurationFile]: 0o777 },
+  volumes: ['/var/lib/cassandra'],
   programs: {
     '/usr/local/bin/docker-entrypoint.sh': cassandraAt('/var/lib/cassandra'),
     '/opt/cassandra/bin/nodetool': nodetool,

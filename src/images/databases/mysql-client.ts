@@ -2,135 +2,130 @@
 import { type Process, type Program, take } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { catchStartError, StartError } from '../entry-point.ts';
+import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
+import { readAllInput } from '../standard-input.ts';
+import { defaultOptionFiles, defaultSocket, readOptionFiles } from './mysql-options.ts';
+import { mysqlClientFlags } from './mysql-settings.ts';
 import type { SqlValue } from './sql/expression.ts';
 import { splitStatements } from './sql/tokens.ts';
-import { connectSql, type SqlAnswer, type SqlConnection } from './sql/wire.ts';
+import { connectSocket, connectSql, type SqlAnswer, type SqlConnection } from './sql/wire.ts';
 import type { QueryResult } from './sql/query-result.ts';
 
-interface Options {
-  host: string;
-  port: number;
-  user: string;
-  /** Undefined if the client must prompt for it. */
-  password: string | undefined;
-  database: string;
-  statement: string | undefined;
-  isTable: boolean;
-  isBare: boolean;
-  readonly words: string[];
+const letters = `h=host P=port u=user p?password D=database e=execute S=socket t=table B=batch s=silent
+  N=skip-column-names f=force V=version A=no-auto-rehash ?=help I=help c=comments C=compress E=vertical
+  H=html X=xml G=named-commands i=ignore-spaces b=no-beep L=skip-line-numbers n=unbuffered
+  o=one-database q=quick r=raw U=safe-updates v=verbose w=wait`;
+
+/** Creates a client that has read its options. They come from the files, then the command line. */
+const client = (
+  name: string,
+  version: string,
+  main: (process: Process, options: ParsedOptions) => Coroutine<number>,
+): Program => ({
+  name,
+  main: (process) => {
+    function* run(): Coroutine<number> {
+      const options = readOptions(process);
+      if (!options.has('version')) return yield* main(process, options);
+      process.print(`${name}  Ver ${version} for Linux on x86_64\n`);
+      return 0;
+    }
+    return catchStartError(process, run());
+  },
+});
+
+function readOptions(process: Process): ParsedOptions {
+  const { name } = process.program;
+  const words = process.args
+    .slice(1)
+    .map((word) => word.replace(/^--[\w-]+/, (one) => one.replaceAll('_', '-')));
+  const own = parseOptions(words, { flags: mysqlClientFlags, letters });
+  const { invalid, notSimulated } = own;
+  if (invalid?.includes('=') === true)
+    throw new StartError(`${name}: [ERROR] unknown variable '${invalid.slice(2)}'.`, 7);
+  if (invalid !== undefined)
+    throw new StartError(`${name}: [ERROR] unknown option '${invalid}'.`, 2);
+  if (notSimulated !== undefined) throw new StartError('', refuseOption(process, notSimulated));
+  if (words.some((word) => /^(-p.|--password=)/.test(word)))
+    process.printError(
+      `${name}: [Warning] Using a password on the command line interface can be insecure.\n`,
+    );
+  const only = own.value('defaults-file');
+  const usual = [...defaultOptionFiles(process), own.value('defaults-extra-file') ?? '/'];
+  const paths = own.has('no-defaults') ? [] : only === undefined ? usual : [only];
+  const stored = new Map(readOptionFiles(process, ['client', name], paths));
+  return { ...own, value: (option) => own.value(option) ?? stored.get(option) };
 }
 
-const long: Readonly<Record<string, string>> = {
-  host: 'h',
-  port: 'P',
-  user: 'u',
-  password: 'p',
-  database: 'D',
-  execute: 'e',
-  table: 't',
-  'skip-column-names': 'N',
-  silent: 's',
-};
-
-function optionsOf({ args, env }: Process): Options {
-  const options: Options = {
-    host: '',
-    port: 3306,
-    user: 'root',
-    password: env['MYSQL_PWD'] ?? '',
-    database: '',
-    statement: undefined,
-    isTable: false,
-    isBare: false,
-    words: [],
-  };
-  const rest = args.slice(1);
-  while (rest.length > 0) {
-    const word = rest.shift() as string;
-    const [, name, given] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const letter =
-      name === undefined ? (word.startsWith('-') ? word[1] : undefined) : (long[name] ?? '');
-    if (letter === undefined) options.words.push(word);
-    else if (letter === 'p')
-      options.password = name === undefined ? word.slice(2) || undefined : given;
-    else
-      set(
-        options,
-        letter,
-        () =>
-          given ?? (name === undefined && word.length > 2 ? word.slice(2) : (rest.shift() ?? '')),
-      );
-  }
-  return options;
+/** Returns where the client connects. `localhost` means the Unix socket, unless TCP is asked for. */
+function targetOf({ env }: Process, options: ParsedOptions) {
+  const host = options.value('host') || env['MYSQL_HOST'] || 'localhost';
+  const isSocket = host === 'localhost' && options.value('protocol')?.toLowerCase() !== 'tcp';
+  const port = Number(options.value('port') ?? env['MYSQL_TCP_PORT'] ?? 3306);
+  return { host, port, socket: isSocket ? (options.value('socket') ?? defaultSocket) : undefined };
 }
-
-function set(options: Options, letter: string, value: () => string): void {
-  if (letter === 'h') options.host = value();
-  else if (letter === 'P') options.port = Number(value());
-  else if (letter === 'u') options.user = value();
-  else if (letter === 'D') options.database = value();
-  else if (letter === 'e') options.statement = value();
-  else if (letter === 't') options.isTable = true;
-  else if (letter === 'N') options.isBare = true;
-}
-
-const warning = '[Warning] Using a password on the command line interface can be insecure.\n';
 
 /** Connects and logs in. Returns the connection, or an error message. */
-function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
-  const { host, port, user, database } = options;
-  let { password } = options;
-  if (password === undefined) {
+function* login(
+  process: Process,
+  options: ParsedOptions,
+  database = '',
+): Coroutine<SqlConnection | string> {
+  const { host, port, socket } = targetOf(process, options);
+  let password = options.value('password') ?? process.env['MYSQL_PWD'] ?? '';
+  if (process.args.some((word) => word === '-p' || word === '--password')) {
     process.print('Enter password: ');
     password = ((yield* take(process.stdin)) ?? '').trimEnd();
   }
-  const ip = host === '' || host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
+  const request = {
+    type: 'sql-login',
+    user: options.value('user') ?? 'root',
+    password,
+    database,
+  } as const;
+  const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (ip === undefined) return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
-  const connection = yield* connectSql(
-    process,
-    { ip, port },
-    { type: 'sql-login', user, password, database },
-  );
+  const timeoutMs = 1000 * Number(options.value('connect-timeout')) || undefined;
+  const connection = yield* socket === undefined
+    ? connectSql(process, { ip, port }, request, timeoutMs)
+    : connectSocket(process, socket, request);
   if (typeof connection === 'string') {
     const why = { refused: 111, timeout: 110, unreachable: 113 }[connection as string] ?? 111;
-    return host === '' || host === 'localhost'
-      ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
-      : `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${why})`;
+    return socket === undefined
+      ? `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${why})`
+      : `ERROR 2002 (HY000): Can't connect to local MySQL server through socket '${socket}' (2)`;
   }
-  if (connection.ready.type === 'sql-refused') return connection.ready.text;
-  return connection;
+  return connection.ready.type === 'sql-refused' ? connection.ready.text : connection;
 }
 
-export const mysql: Program = {
-  name: 'mysql',
-  *main(process) {
-    const options = optionsOf(process);
-    options.database ||= options.words[0] ?? '';
-    if (process.args.some((word) => /^(-p.|--password=)/.test(word)))
-      process.printError(`mysql: ${warning}`);
-    const connection = yield* login(process, options);
-    if (typeof connection === 'string') {
-      process.printError(`${connection}\n`);
-      return 1;
-    }
-    const { statement } = options;
-    if (statement === undefined && process.tty !== undefined)
-      return yield* runInteractive(process, connection);
+export const mysqlClient = (version: string): Program =>
+  client('mysql', version, function* (process, options) {
+    const connection = yield* login(
+      process,
+      options,
+      options.operands[0] ?? options.value('database'),
+    );
+    if (typeof connection === 'string') throw new StartError(connection);
+    const statement = options.value('execute');
+    const isTerminal = process.tty !== undefined && !options.has('batch');
+    if (statement === undefined && isTerminal) return yield* runInteractive(process, connection);
     const text = statement ?? (yield* readAllInput(process));
     const { whole, rest } = splitStatements(text);
+    const isTable = options.has('table') || (isTerminal && !options.has('silent'));
     for (const one of rest.trim() === '' ? whole : [...whole, rest]) {
       const answer = yield* connection.send({ type: 'sql', text: one.trim() });
       if (answer?.type === 'sql-refused') {
         process.printError(`${answer.text.replace('):', `) at line ${lineOf(text, one)}:`)}\n`);
+        if (options.has('force')) continue;
         return 1;
       }
       if (answer?.type !== 'sql-outcome') return connectionLost(process);
-      const isTable = options.isTable || (process.tty !== undefined && statement !== undefined);
-      process.print(isTable ? table(answer.outcome) : plain(answer.outcome, options.isBare));
+      const { outcome } = answer;
+      process.print(isTable ? table(outcome) : plain(outcome, options.has('skip-column-names')));
     }
     return 0;
-  },
-};
+  });
 
 const lineOf = (text: string, statement: string): number =>
   text.slice(0, Math.max(0, text.indexOf(statement.trim()))).split('\n').length;
@@ -138,16 +133,6 @@ const lineOf = (text: string, statement: string): number =>
 function connectionLost(process: Process): number {
   process.printError('ERROR 2013 (HY000): Lost connection to MySQL server during query\n');
   return 1;
-}
-
-/** Reads standard input to its end. */
-export function* readAllInput(process: Process): Coroutine<string> {
-  let text = '';
-  for (;;) {
-    const more = yield* take(process.stdin);
-    if (more === undefined) return text;
-    text += more;
-  }
 }
 
 function* runInteractive(process: Process, connection: SqlConnection): Coroutine<number> {
@@ -215,26 +200,26 @@ function table({ columns = [], rows }: QueryResult): string {
   return `${[rule, head, rule, ...body, rule].join('\n')}\n`;
 }
 
-export const mysqladmin: Program = {
-  name: 'mysqladmin',
-  *main(process) {
-    const options = optionsOf(process);
-    if (process.args.some((word) => /^(-p.|--password=)/.test(word)))
-      process.printError(`mysqladmin: ${warning}`);
+const adminCommands =
+  /^(create|debug|drop|extended-status|flush-.*|kill|password|processlist|refresh|reload|shutdown|st(art|op)-.*|status|variables|version)$/;
+
+export const mysqlAdmin = (version: string): Program =>
+  client('mysqladmin', version, function* (process, options) {
+    const [command = ''] = options.operands;
     const connection = yield* login(process, options);
-    const isAlive = typeof connection !== 'string' || connection.includes('Access denied');
-    if (options.words[0] === 'ping' && isAlive) {
-      process.print('mysqld is alive\n');
-      return 0;
-    }
     if (typeof connection === 'string') {
-      const text = connection.replace(/^ERROR \d+ \(\w+\): /, '');
-      process.printError(
-        `mysqladmin: connect to server at '${options.host || 'localhost'}' failed\nerror: '${text}'\n`,
-      );
-      return 1;
+      const isRunning = !/^ERROR 200\d/.test(connection);
+      if (isRunning || !options.has('silent')) {
+        process.printError(
+          `mysqladmin: connect to server at '${targetOf(process, options).host}' failed\n` +
+            `error: '${connection.replace(/^ERROR \d+ \(\w+\): /, '')}'\n`,
+        );
+      }
+      // A server that refuses the login is alive, so a probe with a wrong password succeeds.
+      return isRunning && command === 'ping' ? 0 : 1;
     }
-    process.printError(`mysqladmin: Unknown command: '${options.words[0] ?? ''}'\n`);
-    return 1;
-  },
-};
+    if (adminCommands.test(command)) return refuseOption(process, command);
+    if (command !== 'ping') throw new StartError(`mysqladmin: Unknown command: '${command}'`);
+    if (!options.has('silent')) process.print('mysqld is alive\n');
+    return 0;
+  });

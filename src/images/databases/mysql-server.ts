@@ -1,304 +1,295 @@
-/**
- * The MySQL server as its official image starts it: the entry point initializes the databases once.
- */
-import { type Daemon, type Process, type Program, parentOf } from '../../host/index.ts';
-import { sha256 } from '../../lib/sha256.ts';
-import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';
-import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
-import { runStatement, serveSql, type SqlServer } from './sql/server.ts';
-import { type SqlDialect, SqlSession } from './sql/session.ts';
-import { Databases, type Table } from './sql/tables.ts';
-import { splitStatements } from './sql/tokens.ts';
+/** mysqld: its options, its data directory and its sockets. */
+import { listenAddress } from '../../host/bind.ts';
+import { errnoMessage, errnoNumber } from '../../host/errno.ts';
+import { Inbox, parentOf, type Process, sleep, take } from '../../host/index.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { formatMicroTime } from '../../kernel/calendar.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { type GivenSetting, settingType } from '../../lib/settings.ts';
+import { creationError, StartError, switchUser } from '../entry-point.ts';
+import { lockFile } from '../file-locks.ts';
+import { addSystemDatabases, createMysqlServer } from './mysql-dialect.ts';
+import {
+  defaultOptionFiles,
+  defaultSocket,
+  readOptionFiles,
+  splitOption,
+} from './mysql-options.ts';
+import { mariadbdOptions, mysqldOptions } from './mysql-settings.ts';
+import {
+  hasDataDictionary,
+  incompatibility,
+  lacksOption,
+  type MysqlFlavor,
+} from './mysql-versions.ts';
+import { listenOnSocket, listenOnTcp, type SqlServer } from './sql/server.ts';
+import { Databases } from './sql/tables.ts';
 
-const dataFolder = '/var/lib/mysql';
-const dataFile = `${dataFolder}/ibdata1`;
-const scripts = '/docker-entrypoint-initdb.d';
+/** An error in the log: its code in MySQL 8, and its text. */
+type LogEntry = readonly [code: string, text: string];
 
-export interface MysqlFlavor {
-  readonly name: 'MySQL' | 'MariaDB';
-  /** `8.0.42`. */
-  readonly version: string;
-  /** The product name that the server reports to clients. */
-  readonly banner: string;
-}
-
-interface Settings {
-  readonly password: string | undefined;
-  readonly database: string | undefined;
-  readonly user: string | undefined;
-  readonly userPassword: string | undefined;
-}
-
-/**
- * Reads the settings from environment variables, or from the files that `…_FILE` variables name.
- */
-function settingsOf(process: Process, flavour: MysqlFlavor): Settings {
-  const { env, files } = process;
-  const setting = (name: string): string | undefined => {
-    const names =
-      flavour.name === 'MariaDB' ? [`MARIADB_${name}`, `MYSQL_${name}`] : [`MYSQL_${name}`];
-    for (const one of names) {
-      const path = env[`${one}_FILE`];
-      const value = env[one] ?? (path === undefined ? undefined : files.read(path)?.trimEnd());
-      if (value !== undefined && value !== '') return value;
-    }
-    return undefined;
-  };
-  const mayBeEmpty = setting('ALLOW_EMPTY_PASSWORD') ?? setting('RANDOM_ROOT_PASSWORD');
-  return {
-    password: setting('ROOT_PASSWORD') ?? (mayBeEmpty === undefined ? undefined : ''),
-    database: setting('DATABASE'),
-    user: setting('USER'),
-    userPassword: setting('PASSWORD'),
-  };
-}
-
-export const mysqlServer = (flavour: MysqlFlavor): Program => ({
-  name: 'mysqld',
-  becomes: (args) => {
-    const [, first = 'mysqld'] = args;
-    return first.startsWith('-') || /^(mysqld|mariadbd)$/.test(first) ? undefined : args.slice(1);
-  },
-  start: (process) => new MysqlServer(process, flavour).start(),
-});
-
-type Step = { readonly step: 'initialize' | 'serve' };
-
-class MysqlServer {
+export class MysqlServer {
+  readonly flavor: MysqlFlavor;
+  readonly folder: string;
+  readonly socket: string;
   private readonly process: Process;
-  private readonly flavour: MysqlFlavor;
-  private readonly settings: Settings;
+  private readonly given: readonly GivenSetting[];
+  private readonly options: ReadonlyMap<string, string>;
 
-  constructor(process: Process, flavour: MysqlFlavor) {
+  /** Reads the options. Throws a `StartError` if an option file is invalid. */
+  constructor(process: Process, flavor: MysqlFlavor) {
     this.process = process;
-    this.flavour = flavour;
-    this.settings = settingsOf(process, flavour);
-  }
-
-  start(): Daemon {
-    const { process } = this;
-    this.note(`Entrypoint script for ${this.flavour.name} Server ${this.flavour.version} started.`);
-    const isNew = process.files.read(dataFile) === undefined;
-    if (isNew && this.settings.password === undefined) return this.failWithoutPassword();
-    if (isNew) this.note('Initializing database files');
-    // Initializing a new data directory takes longer.
-    process.after(isNew ? 6000 : 1200, { step: isNew ? 'initialize' : 'serve' } satisfies Step);
-    return {
-      receive: ({ step }: Step) => {
-        if (step === 'initialize' && !this.initialize()) process.end(1);
-        else this.serve();
-      },
-      signal: (signal) => {
-        if (signal !== 'SIGTERM') return false;
-        this.log(
-          'MY-013172',
-          `Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: ${this.flavour.version}).`,
-        );
-        this.log(
-          'MY-010910',
-          `/usr/sbin/mysqld: Shutdown complete (mysqld ${this.flavour.version})  ${this.flavour.banner}.`,
-        );
-        process.end(0);
-        return true;
-      },
-    };
-  }
-
-  private failWithoutPassword(): Daemon {
-    this.process.printError(
-      `${this.stamp()} [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n` +
-        '    You need to specify one of the following as an environment variable:\n' +
-        '    - MYSQL_ROOT_PASSWORD\n    - MYSQL_ALLOW_EMPTY_PASSWORD\n    - MYSQL_RANDOM_ROOT_PASSWORD\n',
-    );
-    this.process.end(1);
-    return {};
-  }
-
-  private stamp(): string {
-    return formatTime(this.process.site.clock).replace('T', ' ').replace('Z', '+00:00');
-  }
-
-  private note(text: string): void {
-    this.process.print(`${this.stamp()} [Note] [Entrypoint]: ${text}\n`);
-  }
-
-  private log(code: string, text: string): void {
-    const at = formatMicroTime(this.process.site.clock);
-    this.process.printError(`${at} 0 [System] [${code}] [Server] ${text}\n`);
-  }
-
-  /** Initializes an empty data directory, as the entry point does. Returns false on failure. */
-  private initialize(): boolean {
-    const { process, settings } = this;
-    process.files.makeDirectory(dataFolder);
-    const databases = new Databases(process.files, dataFile);
-    for (const name of ['information_schema', 'mysql', 'performance_schema', 'sys']) {
-      databases.all.set(name, new Map());
-    }
-    const users = [
-      ['%', 'root', digest(settings.password ?? '')],
-      ['localhost', 'root', digest(settings.password ?? '')],
+    this.flavor = flavor;
+    const words = process.args
+      .slice(1)
+      .join('\0')
+      .split(/(?:^|\0)--/)
+      .slice(1);
+    const own = words.map((word) => splitOption(word.replace('\0', '=')));
+    const file = own.find(([name]) => name === 'defaults-file')?.[1];
+    const groups = [
+      'mysqld',
+      'server',
+      ...(flavor.name === 'MariaDB' ? ['mariadb', 'mariadbd'] : []),
     ];
-    this.note('Database files initialized');
-    this.note('Starting temporary server');
-    this.note('Temporary server started.');
-    if (settings.database !== undefined) {
-      this.note(`Creating database ${settings.database}`);
-      databases.all.set(settings.database, new Map());
+    const paths = file === undefined ? defaultOptionFiles(process) : [file];
+    this.given = [...readOptionFiles(process, groups, paths), ...own];
+    this.options = new Map([
+      ['port', '3306'],
+      ['server-id', '1'],
+      ['bind-address', '*'],
+      ['datadir', '/var/lib/mysql/'],
+      ['socket', defaultSocket],
+      ['tmpdir', process.env['TMPDIR'] ?? '/tmp'],
+      ...this.given,
+    ]);
+    this.folder = this.option('datadir').replace(/(.)\/$/, '$1');
+    this.socket = this.option('socket');
+  }
+
+  get isInitialized(): boolean {
+    return this.process.files.list(`${this.folder}/mysql`) !== undefined;
+  }
+
+  private option(name: string): string {
+    return this.options.get(name) ?? '';
+  }
+
+  private get dataFile(): string {
+    return `${this.folder}/ibdata1`;
+  }
+
+  /** The file that names the release that last used the data. */
+  private get versionFile(): string {
+    return `${this.folder}/mysql_upgrade_info`;
+  }
+
+  /** Rejects unknown options, and reports those that are not simulated. */
+  checkOptions(): void {
+    const declaration = this.flavor.name === 'MariaDB' ? mariadbdOptions : mysqldOptions;
+    for (const [name, value] of this.given) {
+      const type = lacksOption(this.flavor, name) ? undefined : settingType(declaration, name);
+      if (type === 'int' && !/^\d+$/.test(value))
+        throw this.abort(['MY-000077', `Error while setting value '${value}' to '${name}'.`]);
+      if (type !== undefined || name.startsWith('loose-')) continue;
+      throw this.abort(
+        value === ''
+          ? ['MY-000068', `unknown option '--${name}'.`]
+          : ['MY-000067', `unknown variable '${name}=${value}'.`],
+      );
     }
-    if (settings.user !== undefined) {
-      this.note(`Creating user ${settings.user}`);
-      users.push(['%', settings.user, digest(settings.userPassword ?? '')]);
-    }
-    databases.all.get('mysql')?.set('user', userTable(users));
+    reportNotSimulated(this.process, declaration, this.given);
+  }
+
+  /** Makes the checks of `mysqld --initialize`. */
+  checkNewDirectory(): void {
+    const { process, folder, flavor } = this;
+    const unusable: LogEntry = [
+      'MY-013236',
+      `The designated data directory ${folder}/ is unusable. You can remove all files that the server added to it.`,
+    ];
+    const ignored = hasDataDictionary(flavor)
+      ? ['lost+found']
+      : this.given.filter(([name]) => name === 'ignore-db-dir').map(([, value]) => value);
+    const hasFiles = process.files
+      .list(folder)
+      ?.some((name) => !name.startsWith('.') && !ignored.includes(name));
+    // MariaDB and MySQL 5.6 are initialized by a script that accepts other files.
+    if (hasFiles === true && flavor.name === 'MySQL' && !flavor.version.startsWith('5.6'))
+      throw this.abort(
+        ['MY-010457', '--initialize specified but the data directory has files in it. Aborting.'],
+        unusable,
+      );
+    const error = creationError(process, folder);
+    if (error !== undefined && flavor.name === 'MariaDB')
+      throw this.abort([
+        '',
+        `mariadbd: Can't create/write to file '${folder}/aria_log_control' (Errcode: ${errnoNumber(error)} "${errnoMessage(error)}")`,
+      ]);
+    if (error !== undefined)
+      throw this.abort(
+        [
+          'MY-010460',
+          '--initialize specified but the data directory exists and is not writable. Aborting.',
+        ],
+        unusable,
+      );
+    this.checkTemporaryDirectory();
+  }
+
+  /** Writes a new data directory. */
+  initialize(): void {
+    const { files } = this.process;
+    files.makeDirectory(`${this.folder}/mysql`);
+    files.write(this.versionFile, this.flavor.version);
+    const databases = new Databases(files, this.dataFile);
+    addSystemDatabases(databases);
     databases.save();
-    if (!this.runScripts(databases)) return false;
-    this.note('Stopping temporary server');
-    this.note('Temporary server stopped');
-    this.note(`${this.flavour.name} init process done. Ready for start up.`);
-    return true;
   }
 
-  /** Runs the SQL files in /docker-entrypoint-initdb.d. */
-  private runScripts(databases: Databases): boolean {
-    const { process, settings } = this;
-    for (const name of process.files.list(scripts) ?? []) {
-      const path = `${scripts}/${name}`;
-      const text = process.files.read(path);
-      if (text === undefined || !name.endsWith('.sql')) continue;
-      this.note(`/usr/local/bin/docker-entrypoint.sh: running ${path}`);
-      const server = this.server(databases);
-      const session = new SqlSession(databases, server.dialect, {
-        user: 'root',
-        client: 'localhost',
-        database: settings.database ?? '',
-      });
-      const { whole, rest } = splitStatements(text);
-      for (const statement of rest.trim() === '' ? whole : [...whole, rest]) {
-        const result = runStatement(server, session, statement);
-        if (result.type !== 'sql-refused') continue;
-        process.printError(`${result.text.replace('):', ') at line 1:')}\n`);
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private serve(): void {
-    const { process, flavour } = this;
-    const { version, banner } = flavour;
-    this.log('MY-010116', `/usr/sbin/mysqld (mysqld ${version}) starting as process 1`);
-    if (!serveSql(process, this.server(new Databases(process.files, dataFile)))) {
-      this.log('MY-010262', "Can't start server: Bind on TCP/IP port: Address already in use");
-      process.end(1);
-      return;
-    }
-    const socket = '/var/run/mysqld/mysqld.sock';
-    process.files.makeDirectory(parentOf(socket));
-    this.log(
-      'MY-010931',
-      `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '${socket}'  port: 3306  ${banner}.`,
+  /** Locks and loads the data, and opens the Unix socket. */
+  *open(): Coroutine<SqlServer> {
+    const { process, flavor, folder } = this;
+    const { files } = process;
+    if (files.read(this.dataFile) === undefined || !this.isInitialized)
+      throw this.abort(['MY-011011', 'Failed to find valid data directory.']);
+    if (!files.mayWrite(this.dataFile) || creationError(process, folder) !== undefined)
+      throw this.abort(['MY-012271', "The innodb_system data file 'ibdata1' must be writable"]);
+    this.checkTemporaryDirectory();
+    yield* this.lock();
+    const problem = incompatibility(flavor, files.read(this.versionFile) ?? flavor.version);
+    if (problem !== undefined) throw this.abort(problem);
+    files.write(this.versionFile, flavor.version);
+    const server = createMysqlServer(
+      process,
+      flavor,
+      new Databases(files, this.dataFile),
+      this.options,
     );
+    const error = listenOnSocket(process, server, this.socket);
+    if (error === undefined) return server;
+    throw flavor.name === 'MariaDB'
+      ? this.abort(['', `Can't start server : Bind on unix socket: ${errnoMessage(error)}`])
+      : this.abort(
+          ['MY-010273', `Could not create unix socket lock file ${this.socket}.lock.`],
+          ['MY-010268', 'Unable to setup unix socket lock file.'],
+        );
   }
 
-  private server(databases: Databases): SqlServer {
-    const { process, flavour } = this;
-    const now = () => formatTime(process.site.clock).replace('T', ' ').replace('Z', '');
-    const dialect: SqlDialect = {
-      name: 'mysql',
-      facts: {
-        now,
-        current_timestamp: now,
-        curdate: () => now().slice(0, 10),
-        version: () => flavour.version,
-        '@@version': () => flavour.version,
-        '@@hostname': () => process.env['HOSTNAME'] ?? '',
-        '@@server_id': () => 1,
-        '@@port': () => 3306,
-        '@@datadir': () => `${dataFolder}/`,
-        '@@read_only': () => 0,
-        connection_id: () => 8,
-        database: ({ database }) => database ?? null,
-        user: ({ user, client }) => `${user}@${client === '127.0.0.1' ? 'localhost' : client}`,
-        current_user: ({ user }) => `${user}@%`,
-      },
-      addUser: (name, host, password) => {
-        const users = databases.all.get('mysql')?.get('user');
-        if (users !== undefined) users.rows = [...users.rows, [host, name, digest(password)]];
-      },
+  /** Serves until a signal ends the process. */
+  *run(): Coroutine<number> {
+    const { process } = this;
+    const { version, banner } = this.flavor;
+    const path = `/usr/sbin/${process.program.name}`;
+    process.trap = (signal) => {
+      if (signal !== 'SIGTERM') return false;
+      this.log('System', [
+        'MY-013172',
+        `Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: ${version}).`,
+      ]);
+      this.log('System', [
+        'MY-010910',
+        `${path}: Shutdown complete (mysqld ${version})  ${banner}.`,
+      ]);
+      process.end(0);
+      return true;
     };
-    return {
-      port: 3306,
-      version: `${flavour.version} ${flavour.banner}`,
-      databases,
-      dialect,
-      loginError: ({ user, password, database }, client) => {
-        const rows = databases.all.get('mysql')?.get('user')?.rows ?? [];
-        if (!rows.some(([, name, secret]) => name === user && secret === digest(password))) {
-          const from = client === '127.0.0.1' ? 'localhost' : client;
-          return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === '' ? 'NO' : 'YES'})`;
-        }
-        if (database !== '' && !databases.all.has(database))
-          return `ERROR 1049 (42000): Unknown database '${database}'`;
-        return undefined;
-      },
-      formatError: formatMysqlError,
-    };
+    this.log('System', ['MY-010116', `${path} (mysqld ${version}) starting as process 1`]);
+    if (process.identity.uid === 0) {
+      const user = this.option('user');
+      if (user === '')
+        throw this.abort([
+          'MY-010123',
+          'Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!',
+        ]);
+      if (user !== 'root') switchUser(process, user);
+    }
+    const port = this.listen(yield* this.open());
+    this.log('System', [
+      'MY-010931',
+      `${path}: ready for connections. Version: '${version}'  socket: '${this.socket}'  port: ${port}  ${banner}.`,
+    ]);
+    return (yield* take(new Inbox<number>())) ?? 0;
+  }
+
+  /** The directories that the entry point creates. */
+  get directories(): string[] {
+    return [this.folder, parentOf(this.socket)];
+  }
+
+  /** Opens the TCP sockets. Returns their port, or 0 if there are none. */
+  private listen(server: SqlServer): number {
+    if (!/^(0|off|false)$/i.test(this.options.get('skip-networking') ?? '0')) return 0;
+    const port = Number(this.option('port'));
+    for (const host of this.option('bind-address').split(',')) {
+      const ip = listenAddress(this.process, host);
+      if (ip === undefined)
+        throw this.abort(['MY-010255', "Can't start server: cannot resolve hostname!"]);
+      const error = listenOnTcp(this.process, server, { ip, port });
+      if (error === undefined) continue;
+      throw this.abort(
+        ['MY-010262', `Can't start server: Bind on TCP/IP port: ${errnoMessage(error)}`],
+        ['MY-010257', `Do you already have another mysqld server running on port: ${port} ?`],
+      );
+    }
+    return port;
+  }
+
+  /** Waits for the lock on the data files, which another server holds until it exits. */
+  private *lock(): Coroutine {
+    const isMariadb = this.flavor.name === 'MariaDB';
+    const control = `${this.folder}/aria_log_control`;
+    for (let tries = 0; lockFile(this.process, this.dataFile) !== undefined; tries += 1) {
+      if (isMariadb && tries === 30)
+        throw this.abort([
+          '',
+          `mariadbd: Got error 'Could not get an exclusive lock; file is probably in use by another process' when trying to use aria control file '${control}'`,
+        ]);
+      if (tries === 100) {
+        throw this.abort(
+          ['MY-012596', "Error number 11 means 'Resource temporarily unavailable'"],
+          ['MY-012215', "Cannot open datafile './ibdata1'"],
+        );
+      }
+      if (!isMariadb) this.log('ERROR', ['MY-012574', 'Unable to lock ./ibdata1 error: 11']);
+      else if (tries === 0)
+        this.log('ERROR', [
+          '',
+          `mariadbd: Can't lock aria control file '${control}' for exclusive use, error: 11. Will retry for 30 seconds`,
+        ]);
+      yield* sleep(1000);
+    }
+  }
+
+  private checkTemporaryDirectory(): void {
+    const folder = this.option('tmpdir');
+    const error = creationError(this.process, folder);
+    if (error === undefined) return;
+    const number = errnoNumber(error);
+    this.process.printError(
+      `${this.process.program.name}: Can't create/write to file '${folder}/ibXXXXXX' (OS errno ${number} - ${errnoMessage(error)})\n`,
+    );
+    throw this.abort([
+      'MY-012576',
+      `Unable to create temporary file inside "${folder}"; errno: ${number}`,
+    ]);
+  }
+
+  private format(level: string, [code, text]: LogEntry): string {
+    const at = formatMicroTime(this.process.site.clock);
+    // InnoDB's codes are between these two.
+    const subsystem = code > 'MY-011800' && code < 'MY-013000' ? 'InnoDB' : 'Server';
+    if (hasDataDictionary(this.flavor))
+      return `${at} 0 [${level}] [${code}] [${subsystem}] ${text}`;
+    return `${at} 0 [${level === 'System' ? 'Note' : level}] ${subsystem === 'InnoDB' ? 'InnoDB: ' : ''}${text}`;
+  }
+
+  private log(level: string, entry: LogEntry): void {
+    this.process.printError(`${this.format(level, entry)}\n`);
+  }
+
+  private abort(...entries: readonly LogEntry[]): StartError {
+    const all: LogEntry[] = [...entries, ['MY-010119', 'Aborting']];
+    return new StartError(all.map((entry) => this.format('ERROR', entry)).join('\n'));
   }
 }
-
-/** Hashes a password for storage. */
-const digest = (password: string): string =>
-  password === ''
-    ? ''
-    : `*${[...sha256(password)]
-        .map((part) => part.toString(16).padStart(8, '0'))
-        .join('')
-        .slice(0, 40)
-        .toUpperCase()}`;
-
-function userTable(rows: Table['rows']): Table {
-  const column = (name: string, isKey: boolean) => ({
-    name,
-    type: 'char(255)',
-    isKey,
-    isUnique: false,
-    isRequired: true,
-    isCounted: false,
-    otherwise: { type: 'value', value: '' } as const,
-  });
-  return {
-    columns: [column('Host', false), column('User', false), column('authentication_string', false)],
-    rows,
-    next: 1,
-  };
-}
-
-const syntaxHelp =
-  'You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for ' +
-  'the right syntax to use near';
-
-const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
-  syntax: ([rest = '']) => `1064 (42000): ${syntaxHelp} '${rest.slice(0, 80)}' at line 1`,
-  'no-database-selected': () => '1046 (3D000): No database selected',
-  'no-database': ([name, , isDrop]) =>
-    isDrop === undefined
-      ? `1049 (42000): Unknown database '${name}'`
-      : `1008 (HY000): Can't drop database '${name}'; database doesn't exist`,
-  'database-exists': ([name]) => `1007 (HY000): Can't create database '${name}'; database exists`,
-  'no-table': ([name, database, isDrop]) =>
-    isDrop === undefined
-      ? `1146 (42S02): Table '${database}.${name}' doesn't exist`
-      : `1051 (42S02): Unknown table '${database}.${name}'`,
-  'table-exists': ([name]) => `1050 (42S01): Table '${name}' already exists`,
-  'no-column': ([name, place]) => `1054 (42S22): Unknown column '${name}' in '${place}'`,
-  'column-count': () => "1136 (21S01): Column count doesn't match value count at row 1",
-  duplicate: ([value, column, kind]) =>
-    `1062 (23000): Duplicate entry '${value}' for key '${kind === 'key' ? 'PRIMARY' : column}'`,
-  'no-value': ([name]) => `1364 (HY000): Field '${name}' doesn't have a default value`,
-  unsupported: ([what]) => `1235 (42000): This version of MySQL doesn't yet support '${what}'`,
-  'no-function': ([name]) => `1305 (42000): FUNCTION ${name} does not exist`,
-};
-
-const formatMysqlError = ({ kind, names }: SqlError): string =>
-  `ERROR ${errorMessages[kind](names)}`;

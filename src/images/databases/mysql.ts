@@ -2,17 +2,21 @@
  * MySQL and MariaDB, with a small SQL (sql/session.ts).
  *
  * Simplified (Container images): MySQL and MariaDB understand a small subset of SQL, and have no
- * replication.
+ * replication. `SHOW VARIABLES` shows a setting as it was written, even if it has no effect.
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
-import { mysql, mysqladmin } from './mysql-client.ts';
-import { type MysqlFlavor, mysqlServer } from './mysql-server.ts';
+import { mysqlAdmin, mysqlClient } from './mysql-client.ts';
+import { mysqlProgram } from './mysql-entry-point.ts';
+import type { MysqlFlavor } from './mysql-versions.ts';
+import { unsimulatedPrograms } from '../entry-point.ts';
+import { withAccount } from '../user-lands.ts';
 import { releaseTags } from '../releases.ts';
 
 const MB = 1_000_000;
 
 const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagDefinition => {
-  const server = mysqlServer(flavour);
+  const server = mysqlProgram(flavour);
+  const [mysql, mysqladmin] = [mysqlClient(flavour.version), mysqlAdmin(flavour.version)];
   const own =
     flavour.name === 'MySQL'
       ? { '/usr/sbin/mysqld': server, '/usr/bin/mysql': mysql, '/usr/bin/mysqladmin': mysqladmin }
@@ -49,10 +53,31 @@ const mariadbRelease = (version: string): TagDefinition =>
     90 * MB,
   );
 
+/** Returns the files of both images. `configuration` is the path of the main option file. */
+const layout = (
+  configuration: string,
+  folders: readonly string[],
+  tools: string,
+): TagDefinition => ({
+  files: {
+    ...withAccount('mysql', 999),
+    ...unsimulatedPrograms('/usr/bin', tools),
+    ...Object.fromEntries(folders.map((name) => [`/etc/mysql/${name}/`, ''])),
+    [configuration]: `[mysqld]\nskip-name-resolve\nuser=mysql\n\n${folders.map((name) => `!includedir /etc/mysql/${name}/\n`).join('')}`,
+    '/docker-entrypoint-initdb.d/': '',
+    '/var/lib/mysql/': '',
+    '/run/mysqld/': '',
+  },
+  owners: { '/var/lib/mysql': 999, '/run/mysqld': 999 },
+  modes: { '/var/lib/mysql': 0o1777, '/run/mysqld': 0o1777 },
+  volumes: ['/var/lib/mysql'],
+});
+
 export const mysqlImage = defineImage({
   repository: 'mysql',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mysqld'],
+  ...layout('/etc/my.cnf', ['conf.d'], 'mysqldump mysqlsh'),
   layers: 10,
   ports: [3306],
   userLand: 'debian-slim',
@@ -68,6 +93,11 @@ export const mariadb = defineImage({
   repository: 'mariadb',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mariadbd'],
+  ...layout(
+    '/etc/mysql/my.cnf',
+    ['mariadb.conf.d', 'conf.d'],
+    'mariadb-dump mariadb-upgrade healthcheck.sh',
+  ),
   layers: 8,
   ports: [3306],
   userLand: 'debian-slim',

@@ -1,154 +1,189 @@
 /** `psql` and `pg_isready`. */
-import { type Process, type Program, take } from '../../host/index.ts';
+import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { readAllInput } from './mysql-client.ts';
+import { findAccount } from '../entry-point.ts';
+import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
+import { readAllInput } from '../standard-input.ts';
+import { socketFolder } from './postgres-configuration.ts';
+import { psqlFlags } from './postgres-settings.ts';
 import { formatAligned, formatUnaligned } from './sql/aligned.ts';
 import { splitStatements } from './sql/tokens.ts';
-import { connectSql, type SqlConnection } from './sql/wire.ts';
+import { connectSocket, connectSql, type SqlConnection, type SqlRequest } from './sql/wire.ts';
 import type { QueryResult } from './sql/query-result.ts';
 
 interface Options {
-  host: string;
-  port: number;
-  user: string;
+  /** A name, an address, or the directory of a Unix socket. */
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
   database: string | undefined;
-  readonly statements: string[];
-  file: string | undefined;
-  isPlain: boolean;
-  isBare: boolean;
+  readonly flags: ParsedOptions;
 }
 
-const long: Readonly<Record<string, string>> = {
-  host: 'h',
-  port: 'p',
-  username: 'U',
-  dbname: 'd',
-  command: 'c',
-  file: 'f',
-  'tuples-only': 't',
-  'no-align': 'A',
-};
-
-function optionsOf({ args, env, user }: Process): Options {
-  const options: Options = {
-    host: env['PGHOST'] ?? '',
-    port: Number(env['PGPORT'] ?? 5432),
-    user: env['PGUSER'] ?? user,
-    database: env['PGDATABASE'],
-    statements: [],
-    file: undefined,
-    isPlain: false,
-    isBare: false,
-  };
-  const words: string[] = [];
-  const rest = args.slice(1);
-  while (rest.length > 0) {
-    const word = rest.shift() as string;
-    const [, name, given] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name !== undefined) set(options, long[name] ?? '', () => given ?? rest.shift() ?? '');
-    else if (!word.startsWith('-')) words.push(word);
-    else {
-      // Flags without a value can be bundled: -tAc 'select 1'.
-      const [, letters = '', last = '', value = ''] = /^-([tAqXw]*)(\w?)(.*)$/s.exec(word) ?? [];
-      for (const letter of letters) set(options, letter, () => '');
-      if (last !== '') set(options, last, () => value || (rest.shift() ?? ''));
-    }
-  }
-  options.database ??= words[0];
-  if (words[1] !== undefined) options.user = words[1];
-  return options;
-}
-
-function set(options: Options, letter: string, value: () => string): void {
-  if (letter === 'h') options.host = value();
-  else if (letter === 'p') options.port = Number(value());
-  else if (letter === 'U') options.user = value();
-  else if (letter === 'd') options.database = value();
-  else if (letter === 'c') options.statements.push(value());
-  else if (letter === 'f') options.file = value();
-  else if (letter === 't') options.isBare = true;
-  else if (letter === 'A') options.isPlain = true;
-}
+const commonLetters = 'h=host p=port U=username d=dbname q=quiet V=version ?=help';
+const psqlLetters = `${commonLetters} c=command f=file t=tuples-only A=no-align l=list v=set X=no-psqlrc
+  w=no-password W=password n=no-readline a=echo-all b=echo-errors e=echo-queries E=echo-hidden L=log-file
+  o=output s=single-step S=single-line 1=single-transaction F=field-separator H=html P=pset
+  R=record-separator T=table-attr x=expanded z=field-separator-zero 0=record-separator-zero`;
 
 const connectionUrl =
   /^postgres(?:ql)?:\/\/(?:([^:@/]+)(?::([^@/]*))?@)?([^:/]+)(?::(\d+))?(?:\/(\w+))?/;
 
+/** Returns the options, or undefined after an error message. */
+function readOptions(process: Process, letters: string): Options | undefined {
+  const { env, program } = process;
+  const flags = parseOptions(process.args.slice(1), { flags: psqlFlags, letters });
+  const { invalid, notSimulated, operands } = flags;
+  if (invalid !== undefined) {
+    const text = invalid.startsWith('--')
+      ? `unrecognized option '${invalid}'`
+      : `invalid option -- '${invalid[1]}'`;
+    process.printError(
+      `${program.name}: ${text}\n${program.name}: hint: Try "${program.name} --help" for more information.\n`,
+    );
+    return undefined;
+  }
+  if (notSimulated !== undefined) return void refuseOption(process, notSimulated);
+  const name = flags.value('dbname') ?? operands[0] ?? env['PGDATABASE'];
+  // The database may be given as a URL, or as `host=db user=app`.
+  const [url, user, password, host, port, path] = connectionUrl.exec(name ?? '') ?? [];
+  const pairs = new Map(
+    [...(name ?? '').matchAll(/(?:^| )(\w+)=(\S*)/g)].map(([, key, value]) => [key, value]),
+  );
+  return {
+    host: host ?? pairs.get('host') ?? flags.value('host') ?? (env['PGHOST'] || socketFolder),
+    port: Number(port ?? pairs.get('port') ?? flags.value('port') ?? env['PGPORT'] ?? 5432),
+    user:
+      user ??
+      pairs.get('user') ??
+      flags.value('username') ??
+      operands[1] ??
+      env['PGUSER'] ??
+      loginName(process),
+    password: password ?? pairs.get('password') ?? env['PGPASSWORD'] ?? '',
+    database: url === undefined && pairs.size === 0 ? name : (path ?? pairs.get('dbname')),
+    flags,
+  };
+}
+
+const loginName = (process: Process): string =>
+  findAccount(process, String(process.identity.uid))?.name ?? process.user;
+
+/** Connects and sends a login. Returns libpq's error message if no server answers. */
+function* connect(
+  process: Process,
+  { host, port }: Options,
+  request: SqlRequest,
+  timeoutMs?: number,
+): Coroutine<{ line: SqlConnection; place: string } | string> {
+  if (host.startsWith('/')) {
+    const path = `${host}/.s.PGSQL.${port}`;
+    const place = `connection to server on socket "${path}" failed:`;
+    const line = yield* connectSocket(process, path, request);
+    if (typeof line !== 'string') return { line, place };
+    return `${place} No such file or directory\n\tIs the server running locally and accepting connections on that socket?`;
+  }
+  const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
+  if (ip === undefined)
+    return `could not translate host name "${host}" to address: Name or service not known`;
+  const place = `connection to server at "${host}"${ip === host ? '' : ` (${ip})`}, port ${port} failed:`;
+  const line = yield* connectSql(process, { ip, port }, request, timeoutMs);
+  if (typeof line !== 'string') return { line, place };
+  const why = { refused: 'Connection refused', timeout: 'Connection timed out' }[line as string];
+  return `${place} ${why ?? 'No route to host'}\n\tIs the server running on that host and accepting TCP/IP connections?`;
+}
+
 function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
-  const [, user, secret, host, port, database] = connectionUrl.exec(options.database ?? '') ?? [];
-  if (host !== undefined) {
-    Object.assign(options, {
-      user: user ?? options.user,
-      host,
-      port: Number(port ?? 5432),
+  const { user, flags } = options;
+  const database = options.database ?? (flags.has('list') ? 'postgres' : user);
+  let { password } = options;
+  for (let isAsking = flags.has('password'); ; isAsking = true) {
+    if (isAsking) {
+      process.print(flags.has('password') ? 'Password: ' : `Password for user ${user}: `);
+      password = ((yield* take(process.stdin)) ?? '').trimEnd() || ' ';
+    }
+    const result = yield* connect(process, options, {
+      type: 'sql-login',
+      user,
+      password,
       database,
     });
-  }
-  const isLocal = options.host === '';
-  const at = isLocal
-    ? `on socket "/var/run/postgresql/.s.PGSQL.${options.port}"`
-    : `at "${options.host}" (%), port ${options.port}`;
-  const ip =
-    isLocal || options.host === 'localhost' ? '127.0.0.1' : yield* resolve(process, options.host);
-  if (ip === undefined) {
-    return `could not translate host name "${options.host}" to address: Name or service not known`;
-  }
-  const place = `connection to server ${at.replace('%', ip)} failed:`;
-  const name = options.database ?? options.user;
-  let password = secret ?? process.env['PGPASSWORD'] ?? '';
-  for (;;) {
-    const request = { type: 'sql-login', user: options.user, password, database: name } as const;
-    const line = yield* connectSql(process, { ip, port: options.port }, request);
-    if (typeof line === 'string') {
-      const why =
-        { refused: 'Connection refused', timeout: 'Connection timed out' }[line as string] ??
-        'No route to host';
-      return isLocal
-        ? `${place} No such file or directory\n\tIs the server running locally and accepting connections on that socket?`
-        : `${place} ${why}\n\tIs the server running on that host and accepting TCP/IP connections?`;
-    }
-    if (line.ready.type !== 'sql-refused') return line;
-    if (!line.ready.text.startsWith('fe_sendauth') || process.tty === undefined)
-      return `${place} ${line.ready.text}`;
-    process.print(`Password for user ${options.user}: `);
-    password = ((yield* take(process.stdin)) ?? '').trimEnd() || ' ';
+    if (typeof result === 'string') return result;
+    const { ready } = result.line;
+    if (ready.type !== 'sql-refused') return result.line;
+    if (
+      !ready.text.startsWith('fe_sendauth') ||
+      process.tty === undefined ||
+      flags.has('no-password')
+    )
+      return `${result.place} ${ready.text}`;
   }
 }
 
-export const psql: Program = {
+export const psql = (version: string): Program => ({
   name: 'psql',
   *main(process) {
-    const options = optionsOf(process);
+    const options = readOptions(process, psqlLetters);
+    if (options === undefined) return 1;
+    const { flags } = options;
+    if (flags.has('version')) {
+      process.print(`psql (PostgreSQL) ${version}\n`);
+      return 0;
+    }
     const line = yield* login(process, options);
     if (typeof line === 'string') {
       process.printError(`psql: error: ${line}\n`);
       return 2;
     }
-    const session: PsqlSession = { line, options };
-    if (
-      options.statements.length === 0 &&
-      options.file === undefined &&
-      process.tty !== undefined
-    ) {
+    const session: PsqlSession = { line, options, errorPrefix: '' };
+    const actions = flags.given.filter(([name]) => /^(command|file|list)$/.test(name));
+    if (actions.length === 0 && process.tty !== undefined)
       return yield* runInteractive(process, session);
+    let code = 0;
+    for (const [name, value] of actions.length === 0 ? [['file', '-'] as const] : actions) {
+      if (name === 'file') code = yield* runFile(process, session, value);
+      else code = (yield* run(process, session, name === 'list' ? '\\l' : value)) ? 0 : 1;
+      if (code !== 0 && stopsOnError(options)) break;
     }
-    const given = options.file === undefined ? undefined : process.files.read(options.file);
-    const text = given ?? (options.statements.length > 0 ? '' : yield* readAllInput(process));
-    const { whole, rest } = splitStatements(text);
-    const pieces = [
-      ...options.statements,
-      ...whole.map((one) => `${one};`),
-      ...(rest.trim() === '' ? [] : [rest.trim()]),
-    ];
-    let isOk = true;
-    for (const piece of pieces) isOk = yield* run(process, session, piece);
-    return isOk || options.statements.length === 0 ? 0 : 1;
+    return code;
   },
-};
+});
+
+/** `ON_ERROR_STOP` is the only variable that is accepted. */
+const stopsOnError = ({ flags }: Options): boolean => flags.has('set') || flags.has('variable');
+
+/** Runs a file, or standard input for `-`. Returns the exit code. */
+function* runFile(process: Process, session: PsqlSession, path: string): Coroutine<number> {
+  const text =
+    path === '-'
+      ? yield* readAllInput(process)
+      : process.files.read(normalizePath(path, process.cwd));
+  if (text === undefined) {
+    process.printError(`psql: error: ${path}: No such file or directory\n`);
+    return 1;
+  }
+  // A backslash command ends with its line.
+  const { whole, rest } = splitStatements(text.replaceAll(/^[ \t]*\\.*[^;\n]$/gm, '$&;'));
+  let end = 0;
+  for (const piece of [
+    ...whole.map((one) => `${one};`),
+    ...(rest.trim() === '' ? [] : [rest.trim()]),
+  ]) {
+    end = Math.max(end, text.indexOf(piece, end) + piece.length);
+    session.errorPrefix =
+      path === '-' ? '' : `psql:${path}:${text.slice(0, end).split('\n').length}: `;
+    if (!(yield* run(process, session, piece)) && stopsOnError(session.options)) return 3;
+  }
+  return 0;
+}
 
 interface PsqlSession {
   line: SqlConnection;
   readonly options: Options;
+  /** The file and line that precede an error message. */
+  errorPrefix: string;
 }
 
 /** Runs one statement or backslash command. Returns false if it failed. */
@@ -159,7 +194,7 @@ function* run(process: Process, session: PsqlSession, text: string): Coroutine<b
   for (const one of several.whole.length > 1 ? several.whole.map((each) => `${each};`) : [text]) {
     const answer = yield* session.line.send({ type: 'sql', text: one });
     if (answer?.type === 'sql-refused') {
-      process.printError(`${answer.text}\n`);
+      process.printError(`${session.errorPrefix}${answer.text}\n`);
       return false;
     }
     if (answer?.type !== 'sql-outcome') {
@@ -171,12 +206,13 @@ function* run(process: Process, session: PsqlSession, text: string): Coroutine<b
   return true;
 }
 
-const formatResult = (outcome: QueryResult, { isPlain, isBare }: Options): string =>
-  outcome.rows === undefined
-    ? `${outcome.tag}\n`
-    : isPlain
-      ? formatUnaligned(outcome, isBare)
-      : formatAligned(outcome, { isBare });
+function formatResult(outcome: QueryResult, { flags }: Options): string {
+  if (outcome.rows === undefined) return flags.has('quiet') ? '' : `${outcome.tag}\n`;
+  const isBare = flags.has('tuples-only');
+  return flags.has('no-align')
+    ? formatUnaligned(outcome, isBare)
+    : formatAligned(outcome, { isBare });
+}
 
 const unknown = (text: string): string =>
   `invalid command ${text.split(' ')[0]}\nTry \\? for help.\n`;
@@ -247,13 +283,14 @@ function* runInteractive(process: Process, session: PsqlSession): Coroutine<numb
 export const pgIsReady: Program = {
   name: 'pg_isready',
   *main(process) {
-    const { host, port } = optionsOf(process);
-    const at = `${host === '' ? '/var/run/postgresql' : host}:${port}`;
-    const ip = host === '' || host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-    const login = { type: 'sql-login', user: '', password: '', database: '' } as const;
-    const line = ip === undefined ? 'refused' : yield* connectSql(process, { ip, port }, login);
-    const isReady = typeof line !== 'string';
-    process.print(`${at} - ${isReady ? 'accepting connections' : 'no response'}\n`);
+    const options = readOptions(process, `${commonLetters} t=timeout`);
+    if (options === undefined) return 3;
+    const { host, port, flags } = options;
+    const request = { type: 'sql-login', user: '', password: '', database: '' } as const;
+    const timeoutMs = 1000 * Number(flags.value('timeout') ?? 3) || undefined;
+    const isReady = typeof (yield* connect(process, options, request, timeoutMs)) !== 'string';
+    if (!flags.has('quiet'))
+      process.print(`${host}:${port} - ${isReady ? 'accepting connections' : 'no response'}\n`);
     return isReady ? 0 : 2;
   },
 };

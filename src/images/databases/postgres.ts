@@ -1,11 +1,14 @@
 /**
  * PostgreSQL, with a small SQL (sql/session.ts).
  *
- * Simplified (Container images): PostgreSQL understands a small subset of SQL.
+ * Simplified (Container images): PostgreSQL understands a small subset of SQL. Two servers on one
+ * data directory overwrite each other's changes, but do not corrupt the files.
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
-import { postgresServer } from './postgres-server.ts';
+import { postgresProgram } from './postgres-entry-point.ts';
+import { unsimulatedPrograms } from '../entry-point.ts';
+import { withAccount } from '../user-lands.ts';
 
 const MB = 1_000_000;
 
@@ -21,16 +24,35 @@ const counts: Readonly<Record<string, number>> = {
   17: 5,
 };
 
+const dataFolder = '/var/lib/postgresql/data';
+
+const layout = (uid: number): TagDefinition => ({
+  files: {
+    ...withAccount('postgres', uid),
+    ...unsimulatedPrograms(
+      '/usr/local/bin',
+      'createdb createuser dropdb initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pg_upgrade pgbench',
+    ),
+    '/docker-entrypoint-initdb.d/': '',
+    '/var/lib/postgresql/data/': '',
+    '/run/postgresql/': '',
+  },
+  owners: { '/var/lib/postgresql': uid, [dataFolder]: uid, '/run/postgresql': uid },
+  modes: { '/var/lib/postgresql': 0o1777, [dataFolder]: 0o1777, '/run/postgresql': 0o3777 },
+});
+const [debianLayout, alpineLayout] = [layout(999), layout(70)];
+
 function release(version: string, isAlpine: boolean): TagDefinition {
-  const server = postgresServer(isAlpine ? version : `${version} (Debian ${version}-1.pgdg120+1)`);
+  const server = postgresProgram(isAlpine ? version : `${version} (Debian ${version}-1.pgdg120+1)`);
   return {
+    ...(isAlpine ? alpineLayout : debianLayout),
     sizeBytes: (isAlpine ? 108 : 155) * MB,
     userLand: isAlpine ? 'alpine' : 'debian-slim',
-    env: { PG_MAJOR: version.split('.')[0] ?? '', PGDATA: '/var/lib/postgresql/data' },
+    env: { PG_MAJOR: version.split('.')[0] ?? '', PGDATA: dataFolder },
     programs: {
       '/usr/local/bin/docker-entrypoint.sh': server,
       '/usr/local/bin/postgres': server,
-      '/usr/local/bin/psql': psql,
+      '/usr/local/bin/psql': psql(version),
       '/usr/local/bin/pg_isready': pgIsReady,
     },
   };
@@ -60,6 +82,7 @@ export const postgres = defineImage({
   stopSignal: 'SIGINT',
   layers: 14,
   ports: [5432],
+  volumes: [dataFolder],
   memoryBytes: 28 * MB,
   tags: tags(),
 });

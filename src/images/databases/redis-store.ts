@@ -64,6 +64,7 @@ export class RedisStore {
         this.values.clear();
         return 'OK';
       case 'set':
+        if (words.length > 3) return notSimulatedReply('SET with options');
         this.values.set(key, value);
         return 'OK';
       case 'get':
@@ -149,6 +150,22 @@ export class RedisStore {
   }
 }
 
-const unknown = ([name = '', ...rest]: readonly string[]): string =>
-  `(error) ERR unknown command '${name}', with args beginning with: ` +
-  rest.map((word) => `'${word}' `).join('');
+export const notSimulatedReply = (what: string): string =>
+  `(error) ERR ${what} is not simulated in Kubarium`;
+
+/** The real commands that people may type, besides the simulated ones. */
+const otherCommands = (): string[] =>
+  `acl bgrewriteaof blpop brpop client cluster command copy debug decrby discard dump eval exec expire
+  expireat flushdb getdel getex getrange getset hdel hello hexists hget hgetall hincrby hkeys hlen hmget
+  hmset hset hvals incrbyfloat lastsave latency lindex linsert lmove lrem lset ltrim memory module monitor
+  move multi object persist pexpire pfadd pfcount psubscribe pttl publish randomkey rename replicaof role
+  sadd scan scard script select setex shutdown sismember slaveof slowlog smembers sort spop srem subscribe
+  time ttl unlink wait watch xadd xlen xrange xread zadd zcard zincrby zrange zrank zrem zscore`.split(
+    /\s+/,
+  );
+
+function unknown([name = '', ...rest]: readonly string[]): string {
+  if (otherCommands().includes(name.toLowerCase())) return notSimulatedReply(name.toUpperCase());
+  const args = rest.map((word) => `'${word}' `).join('');
+  return `(error) ERR unknown command '${name}', with args beginning with: ${args}`;
+}

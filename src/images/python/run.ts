@@ -3,6 +3,7 @@
  */
 import { type Process, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import type { BufferedOutput } from './output.ts';
 import {
   type Block,
   type Expression,
@@ -32,14 +33,18 @@ type Jump = 'break' | 'continue' | undefined;
 
 class Script {
   private readonly process: Process;
+  private readonly output: BufferedOutput;
   private readonly variables: Map<string, PythonValue>;
   private readonly imports = new Map<string, string>();
   private rounds = 0;
 
-  constructor(process: Process, argv: readonly string[]) {
-    this.process = process;
+  constructor(output: BufferedOutput, argv: readonly string[]) {
+    this.output = output;
+    this.process = output.process;
     this.variables = new Map<string, PythonValue>([
       ['sys.argv', argv],
+      ['sys.stdout', '<stdout>'],
+      ['sys.stderr', '<stderr>'],
       ['__name__', '__main__'],
     ]);
   }
@@ -101,10 +106,25 @@ class Script {
         throw /^\d|\./.test(name) ? new UnsupportedPythonError(name) : nameError(name);
       return value;
     }
+    if (name === 'print') return yield* this.print(one.args);
     const args: PythonValue[] = [];
     for (const arg of one.args) args.push(yield* this.value(arg));
     if (name !== 'time.sleep') return this.call(name, args);
     yield* sleep(Math.min(1e12, Number(args[0]) * 1000));
+    return null;
+  }
+
+  private *print(args: readonly Expression[]): Coroutine<PythonValue> {
+    const words: string[] = [];
+    const keywords = new Map<string, PythonValue>();
+    for (const arg of args) {
+      if (arg.type === 'operation' && /^[a-z]+=$/.test(arg.name))
+        keywords.set(arg.name, yield* this.value(arg.args[0]));
+      else words.push(str(yield* this.value(arg)));
+    }
+    const text = `${words.join(' ')}\n`;
+    if (keywords.get('file=') === '<stderr>') this.process.printError(text);
+    else this.output.write(text, isTrue(keywords.get('flush=') ?? false));
     return null;
   }
 
@@ -138,9 +158,6 @@ class Script {
     switch (name) {
       case '[]':
         return args;
-      case 'print':
-        this.process.print(`${args.map(str).join(' ')}\n`);
-        return null;
       case 'int':
         return int(first);
       case 'str':
@@ -153,6 +170,7 @@ class Script {
       case 'sys.exit':
         throw new SystemExitError(first);
       case 'sys.stdout.flush':
+        this.output.flush();
         return null;
       case 'os.getenv':
       case 'os.environ.get':
@@ -190,14 +208,17 @@ function range(args: readonly PythonValue[]): PythonValue[] {
 
 /** Runs a script and returns its exit code. */
 export function* runPython(
-  process: Process,
+  output: BufferedOutput,
   text: string,
   argv: readonly string[],
 ): Coroutine<number> {
+  const { process } = output;
   try {
-    yield* new Script(process, argv).block(parsePython(text));
+    yield* new Script(output, argv).block(parsePython(text));
+    output.flush();
     return 0;
   } catch (problem) {
+    output.flush();
     if (problem instanceof SystemExitError) {
       if (typeof problem.value !== 'string') return Number(problem.value) & 0xff;
       process.printError(`${problem.value}\n`);

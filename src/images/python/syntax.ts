@@ -200,9 +200,10 @@ class Parser {
   private list(end: string): Expression[] {
     const items: Expression[] = [];
     while (!this.take(end)) {
-      // Ignore `flush=`: output is never buffered.
-      if (this.take('flush') && this.expect('=')) this.expression();
-      else items.push(this.expression());
+      if (/^(flush|file)$/.test(this.tokens[0] ?? '') && this.tokens[1] === '=') {
+        const [name = ''] = this.tokens.splice(0, 2);
+        items.push({ type: 'operation', name: `${name}=`, args: [this.expression()] });
+      } else items.push(this.expression());
       if (this.tokens[0] !== end) this.expect(',');
     }
     return items;

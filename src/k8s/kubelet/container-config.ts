@@ -191,8 +191,12 @@ function mountOf(
   }
   const below = subPathOf(mount, env);
   const from = below === undefined || below === '' ? volume.path : `${volume.path}/${below}`;
-  if (below !== undefined && volume.files.stat(from) === undefined)
+  if (below !== undefined && volume.files.stat(from) === undefined) {
+    // A new subPath directory belongs to root, and has the mode of the volume's directory.
+    const root = volume.files.stat(volume.path);
     volume.files.makeDirectory(from);
+    if (root?.type === 'directory') volume.files.setAttributes(from, { mode: root.mode });
+  }
   // A subPath file of a volume that the kubelet updates is a copy: it gets no later updates.
   const file = volume.isReadOnly && below ? volume.files.stat(from) : undefined;
   if (file?.type === 'file') {

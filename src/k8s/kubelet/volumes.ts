@@ -82,7 +82,7 @@ export class PodDisk {
     if (persistentVolumeClaim !== undefined || ephemeral !== undefined) {
       const claim = persistentVolumeClaim?.claimName ?? `${pod.metadata.name}-${name}`;
       const source = yield* getClaimedVolume(this.client, pod, claim);
-      const mounted = this.mountPersistent(source);
+      const mounted = this.mountPersistent(pod, source);
       return { ...mounted, isReadOnly: persistentVolumeClaim?.readOnly === true };
     }
     const kind = kindOf(volume);
@@ -102,9 +102,17 @@ export class PodDisk {
     return { files: this.files, path, isReadOnly: true, ...(isInMemory ? { memoryBytes } : {}) };
   }
 
-  private mountPersistent({ metadata, spec }: PersistentVolume): MountedVolume {
+  private mountPersistent(pod: Pod, { metadata, spec }: PersistentVolume): MountedVolume {
     const { name } = metadata;
-    if (spec.hostPath !== undefined) return this.mountHostPath({ name, hostPath: spec.hostPath });
+    const { files } = this.machine;
+    if (spec.hostPath !== undefined) {
+      const isNew = files.stat(spec.hostPath.path) === undefined;
+      const mounted = this.mountHostPath({ name, hostPath: spec.hostPath });
+      // This stands in for the provisioner's helper Pod, which runs `mkdir -m 0777`.
+      if (isNew && metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined)
+        files.setAttributes(mounted.path, { mode: 0o777 });
+      return mounted;
+    }
     if (spec.local !== undefined) {
       const { path } = spec.local;
       if (this.machine.files.stat(path) === undefined) {
@@ -113,7 +121,14 @@ export class PodDisk {
             `path "${path}" does not exist`,
         );
       }
-      return { files: this.machine.files, path: normalizePath(path), isReadOnly: false };
+      const group = pod.spec?.securityContext?.fsGroup;
+      // The directory marks the volume as set up, so that later syncs leave its files alone.
+      const own = `/${pod.metadata.uid}/volumes/kubernetes.io~local-volume/${name}`;
+      if (group !== undefined && this.files.stat(own) === undefined) {
+        this.files.makeDirectory(own);
+        giveToGroup(files, normalizePath(path), group);
+      }
+      return { files, path: normalizePath(path), isReadOnly: false };
     }
     throw new MountError(
       `MountVolume.SetUp failed for volume "${name}" : ` +
@@ -390,4 +405,13 @@ function downwardPayload(
     }
   }
   return payload;
+}
+
+/** Applies fsGroup to a volume's files (pkg/volume/volume_linux.go). A hostPath never gets this. */
+function giveToGroup(files: Files, path: string, group: number): void {
+  const entry = files.entry(path);
+  if (entry === undefined || entry.type === 'link') return;
+  const mode = entry.mode | (entry.type === 'directory' ? 0o2770 : 0o660);
+  files.setAttributes(path, { owner: entry.owner ?? 0, group, mode });
+  for (const name of files.list(path) ?? []) giveToGroup(files, `${path}/${name}`, group);
 }

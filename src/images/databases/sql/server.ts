@@ -1,50 +1,77 @@
 /** The network side of a database server: handles logins and statements. */
-import type { Process } from '../../../host/index.ts';
+import { type BindError, bindTcp } from '../../../host/bind.ts';
+import type { Endpoint, FileError, Process } from '../../../host/index.ts';
 import { SqlError } from './sql-error.ts';
 import { type SqlDialect, SqlSession } from './session.ts';
 import type { Databases } from './tables.ts';
-import type { SqlAnswer, SqlRequest } from './wire.ts';
+import { type SqlAnswer, type SqlRequest, type SqlResponder, unixSockets } from './wire.ts';
 
 export interface SqlServer {
-  readonly port: number;
   readonly version: string;
   readonly databases: Databases;
   readonly dialect: SqlDialect;
+  /** The id of the last connection. */
+  lastId: number;
   /** Returns an error message if the login is rejected. */
   loginError(login: SqlRequest & { type: 'sql-login' }, client: string): string | undefined;
   /** Formats an error as this server does. */
   formatError(problem: SqlError, text: string): string;
 }
 
-/** Listens on the server's port. Returns false if the port is in use. */
-export function serveSql(process: Process, server: SqlServer): boolean {
-  let connections = 7;
-  const listener = process.net.listen(process, server.port, () => {
-    let session: SqlSession | undefined;
-    connections += 1;
-    const id = connections;
+/** The name of a client that connects through a Unix socket. */
+export const socketClient = 'localhost';
+
+export function listenOnTcp(
+  process: Process,
+  server: SqlServer,
+  local: Endpoint,
+): BindError | undefined {
+  const listener = bindTcp(process, local, ({ remote }) => {
+    const respond = createResponder(server, remote.ip);
     return {
       received(payload, connection) {
-        const request = payload as SqlRequest;
-        const client = connection.remote.ip;
-        const send = (answer: SqlAnswer) => connection.send(answer, answer.type);
-        if (request.type === 'sql-login') {
-          const text = server.loginError(request, client);
-          if (text !== undefined) return send({ type: 'sql-refused', text });
-          session = new SqlSession(server.databases, server.dialect, { ...request, client });
-          return send({ type: 'sql-ready', version: server.version, id });
-        }
-        if (request.type === 'sql' && session !== undefined)
-          send(runStatement(server, session, request.text));
-        return undefined;
+        const answer = respond(payload as SqlRequest);
+        if (answer !== undefined) connection.send(answer, answer.type);
       },
     };
   });
-  return listener !== undefined;
+  return typeof listener === 'string' ? listener : undefined;
 }
 
-/** Runs one statement. */
-export function runStatement(server: SqlServer, session: SqlSession, text: string): SqlAnswer {
+/** Creates a Unix socket and its lock file. */
+export function listenOnSocket(
+  process: Process,
+  server: SqlServer,
+  path: string,
+): FileError | undefined {
+  const { files } = process;
+  const error = files.write(`${path}.lock`, '1\n') ?? files.write(path, '', 0o777);
+  if (error !== undefined) return error;
+  unixSockets.set(process, path, () => {
+    const respond = createResponder(server, socketClient);
+    return (request) => (process.isRunning ? respond(request) : undefined);
+  });
+  return undefined;
+}
+
+function createResponder(server: SqlServer, client: string): SqlResponder {
+  let session: SqlSession | undefined;
+  server.lastId += 1;
+  const id = server.lastId;
+  return (request) => {
+    if (request.type === 'sql-login') {
+      const text = server.loginError(request, client);
+      if (text !== undefined) return { type: 'sql-refused', text };
+      session = new SqlSession(server.databases, server.dialect, { ...request, client });
+      return { type: 'sql-ready', version: server.version, id };
+    }
+    return request.type === 'sql' && session !== undefined
+      ? runStatement(server, session, request.text)
+      : undefined;
+  };
+}
+
+function runStatement(server: SqlServer, session: SqlSession, text: string): SqlAnswer {
   try {
     return { type: 'sql-outcome', outcome: session.run(text), database: session.database };
   } catch (problem) {

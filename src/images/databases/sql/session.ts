@@ -1,7 +1,8 @@
 /**
  * A small SQL engine with databases, tables, rows, conditions and groups. It rejects joins,
- * subqueries and transaction isolation with the server's own "not supported" error.
+ * subqueries and transaction isolation as not simulated.
  */
+import { type Accounts, changeAccount } from './accounts.ts';
 import { runMetaCommand } from './catalogue.ts';
 import { createTable } from './create-table.ts';
 import { type Expression, isTrue, SqlParser, type SqlValue } from './expression.ts';
@@ -15,8 +16,9 @@ export interface SqlDialect {
   readonly name: 'mysql' | 'postgresql';
   /** Server-specific variables and functions, such as `@@hostname` and `version()`. */
   readonly facts: Readonly<Record<string, (session: SqlSession) => SqlValue>>;
-  /** Creates a user who can log in. If absent, `CREATE USER` is not supported. */
-  readonly addUser?: (name: string, host: string, password: string) => void;
+  /** The server's settings that are known, for `SHOW`. */
+  readonly variables?: ReadonlyMap<string, string>;
+  readonly accounts?: Accounts;
 }
 
 export class SqlSession {
@@ -61,19 +63,21 @@ export class SqlSession {
     if (reader.accept('drop')) return this.drop(reader);
     if (reader.accept('truncate')) return this.truncate(reader);
     if (this.isMysql && reader.accept('use')) return this.use(reader.name());
-    if (this.isMysql && reader.accept('show')) return this.show(reader);
+    if (reader.accept('show')) return this.isMysql ? this.show(reader) : this.showParameter(reader);
+    if (reader.accept('alter', 'user') || reader.accept('alter', 'role'))
+      return this.account(reader, 'ALTER');
     if (this.isMysql && (reader.accept('describe') || reader.accept('desc')))
       return describe(this.table(reader));
     for (const word of ['begin', 'commit', 'rollback'] as const) {
       if (reader.accept(word)) return commandResult(word.toUpperCase());
     }
     if (reader.accept('flush', 'privileges')) return commandResult('FLUSH');
-    if (this.dialect.addUser !== undefined && reader.accept('grant')) {
+    if (reader.accept('grant')) {
       // Privileges are not simulated: every user may do everything.
       while (reader.next.kind !== 'end') reader.take();
       return commandResult('GRANT');
     }
-    for (const word of ['grant', 'alter', 'set', 'explain', 'with', 'revoke', 'lock', 'analyze']) {
+    for (const word of ['alter', 'set', 'explain', 'with', 'revoke', 'lock', 'analyze']) {
       if (reader.accept(word)) throw new SqlError('unsupported', [word.toUpperCase()]);
     }
     throw reader.syntaxError();
@@ -115,10 +119,12 @@ export class SqlSession {
 
   private create(reader: SqlParser): QueryResult {
     if (reader.accept('table')) return createTable(this, reader);
-    if (reader.accept('user') || reader.accept('role')) return this.createUser(reader);
+    if (reader.accept('user') || reader.accept('role')) return this.account(reader, 'CREATE');
     if (!reader.accept('database') && !reader.accept('schema')) throw reader.syntaxError();
     const isOptional = reader.accept('if', 'not', 'exists');
     const name = reader.name();
+    if (reader.next.kind === 'word')
+      throw new SqlError('unsupported', [`CREATE DATABASE with ${reader.next.text.toUpperCase()}`]);
     if (this.databases.all.has(name)) {
       if (isOptional) return commandResult('CREATE DATABASE', 1);
       throw new SqlError('database-exists', [name]);
@@ -127,15 +133,10 @@ export class SqlSession {
     return commandResult('CREATE DATABASE', 1);
   }
 
-  /** `'app'@'%' IDENTIFIED BY 'secret'`. */
-  private createUser(reader: SqlParser): QueryResult {
-    const { addUser } = this.dialect;
-    if (addUser === undefined) throw new SqlError('unsupported', ['CREATE USER']);
-    reader.accept('if', 'not', 'exists');
-    const name = reader.take().text;
-    const host = reader.accept('@') ? reader.take().text : '%';
-    addUser(name, host, reader.accept('identified', 'by') ? reader.take().text : '');
-    return commandResult('CREATE USER');
+  private account(reader: SqlParser, verb: 'CREATE' | 'ALTER'): QueryResult {
+    const { accounts } = this.dialect;
+    if (accounts === undefined) throw new SqlError('unsupported', [`${verb} USER`]);
+    return changeAccount(accounts, reader, verb);
   }
 
   private drop(reader: SqlParser): QueryResult {
@@ -173,7 +174,26 @@ export class SqlSession {
         [...this.tablesOf(this.database).keys()].sort(),
       );
     }
+    reader.accept('global');
+    if (reader.accept('variables', 'like')) return this.showVariables(reader.take().text);
     throw new SqlError('unsupported', [`SHOW ${reader.name().toUpperCase()}`]);
+  }
+
+  private showVariables(pattern: string): QueryResult {
+    const part = pattern.replaceAll('%', '');
+    const rows = [...(this.dialect.variables ?? [])].filter(([name]) =>
+      part === pattern ? name === part : name.includes(part),
+    );
+    if (rows.length === 0) throw new SqlError('unsupported', [`The variable ${pattern}`]);
+    const columns = ['Variable_name', 'Value'].map((name) => ({ name, isNumeric: false }));
+    return { tag: 'SHOW', count: rows.length, columns, rows };
+  }
+
+  private showParameter(reader: SqlParser): QueryResult {
+    const name = reader.take().text.toLowerCase();
+    const value = this.dialect.variables?.get(name);
+    if (value === undefined) throw new SqlError('unsupported', [`SHOW ${name}`]);
+    return singleColumnResult(name, [value]);
   }
 
   private insert(reader: SqlParser): QueryResult {

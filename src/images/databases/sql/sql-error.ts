@@ -10,6 +10,7 @@ export type SqlErrorKind =
   | 'column-count'
   | 'duplicate'
   | 'no-value'
+  | 'account'
   | 'unsupported'
   | 'no-function';
 

@@ -1,7 +1,8 @@
 /** The protocol between SQL clients and servers, and its client side. */
-import { type Connection, Inbox, type Process, take } from '../../../host/index.ts';
+import { type Connection, Inbox, type Process, sleep, take } from '../../../host/index.ts';
 import type { CloseReason } from '../../../host/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { FileRegistry } from '../../file-locks.ts';
 import type { QueryResult } from './query-result.ts';
 
 export type SqlRequest =
@@ -65,4 +66,25 @@ export function* connectSql(
     },
     close: () => connection.close(),
   };
+}
+
+/** The server's side of one connection. Returns undefined if there is no answer. */
+export type SqlResponder = (request: SqlRequest) => SqlAnswer | undefined;
+
+/** The servers behind Unix sockets. Containers share one if they share its directory. */
+export const unixSockets = new FileRegistry<() => SqlResponder>();
+
+/** Connects to a Unix socket and logs in. */
+export function* connectSocket(
+  process: Process,
+  path: string,
+  login: SqlRequest,
+): Coroutine<SqlConnection | CloseReason> {
+  const respond = unixSockets.get(process, path)?.();
+  function* send(request: SqlRequest): Coroutine<SqlAnswer | undefined> {
+    yield* sleep(0.1);
+    return respond?.(request);
+  }
+  const ready = yield* send(login);
+  return ready === undefined ? 'refused' : { ready, send, close: () => undefined };
 }

@@ -1,0 +1,70 @@
+/** The settings of the small servers and of Python. */
+import type { SettingsDeclaration } from '../lib/settings.ts';
+
+export const httpEchoFlags: SettingsDeclaration = {
+  program: 'http-echo',
+  kind: 'flag',
+  simulated: 'text listen text\nint status-code',
+  notSimulated: () => 'bool version',
+};
+
+export const whoamiFlags: SettingsDeclaration = {
+  program: 'whoami',
+  kind: 'flag',
+  simulated: 'text port name',
+  notSimulated: () => 'bool verbose\ntext cert key cacert',
+};
+
+export const kuardFlags: SettingsDeclaration = {
+  program: 'kuard',
+  kind: 'flag',
+  simulated: 'text address',
+  notSimulated: () => `bool debug keygen-enable keygen-exit-on-complete
+text debug-sitedata-dir tls-* keygen-* liveness-* readiness-*`,
+};
+
+export const podinfoFlags: SettingsDeclaration = {
+  program: 'podinfo',
+  kind: 'flag',
+  simulated:
+    'text host port ui-message ui-color level=info\nbool random-delay=false random-error=false',
+  notSimulated: () => 'bool h2c unhealthy unready version\ntext *',
+};
+
+export const agnhostFlags: SettingsDeclaration = {
+  program: 'agnhost netexec',
+  kind: 'flag',
+  simulated: 'int http-port udp-port delay-shutdown\ntext http-override',
+  notSimulated: () => 'text sctp-port tls-cert-file tls-private-key-file udp-listen-addresses v',
+};
+
+export const mongodFlags: SettingsDeclaration = {
+  program: 'mongod',
+  kind: 'flag',
+  simulated: 'text bind_ip port dbpath\nbool bind_ip_all',
+  notSimulated: () => `bool auth noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
+text *`,
+};
+
+export const memcachedFlags: SettingsDeclaration = {
+  program: 'memcached',
+  kind: 'flag',
+  simulated: 'text listen port',
+  notSimulated: () => 'bool verbose daemon enable-sasl disable-evictions\ntext *',
+};
+
+export const pythonFlags: SettingsDeclaration = {
+  program: 'python',
+  kind: 'flag',
+  prefix: '-',
+  // No bytecode is written, and there are no site directories.
+  simulated: 'bool u B s S q version\ntext c m',
+  notSimulated: () => 'bool b d E help i I O P v x\ntext W X check-hash-based-pycs',
+};
+
+export const pythonServerFlags: SettingsDeclaration = {
+  program: 'python -m http.server',
+  kind: 'flag',
+  simulated: 'text bind directory',
+  notSimulated: () => 'bool cgi help\ntext protocol',
+};
