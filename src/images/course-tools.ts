@@ -107,6 +107,18 @@ const simpleapp = defineImage({
   tags: tagged('latest'),
 });
 
+/** Applies the variable HTTP_PORT to the configuration first, as the image's entry point does. */
+const withHttpPort = (nginx: Program): Program => ({
+  ...nginx,
+  start: (process) => {
+    const [path, port] = ['/etc/nginx/nginx.conf', process.env['HTTP_PORT']];
+    const text = process.files.read(path) ?? '';
+    if (port !== undefined)
+      process.files.write(path, text.replace('listen 80;', `listen ${port};`));
+    return nginx.start?.(process) ?? {};
+  },
+});
+
 /** nginx with network debugging tools, under its old and new names. */
 const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((repository) =>
   defineImage({
@@ -123,7 +135,7 @@ const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((
       '/usr/share/nginx/html/index.html': `${repository.split('/')[0] === 'praqma' ? 'Praqma' : 'WBITT'} Network MultiTool (with NGINX)\n`,
     },
     links: logLinks,
-    programs: { '/usr/sbin/nginx': nginxProgram('1.24.0', false) },
+    programs: { '/usr/sbin/nginx': withHttpPort(nginxProgram('1.24.0', false)) },
     tags: tagged('latest minimal extra alpine-extra alpine-minimal'),
   }),
 );

@@ -12,6 +12,7 @@ import type { HttpHandler } from './http-server.ts';
 import { commonLogTime, httpTime } from './log-times.ts';
 import { parseOptions, type ParsedOptions, refuseOption } from './options.ts';
 import { releaseTags } from './releases.ts';
+import { withAccount } from './user-lands.ts';
 
 const MB = 1_000_000;
 const prefix = '/usr/local/apache2';
@@ -136,6 +137,14 @@ CustomLog /proc/self/fd/1 common
 TypesConfig conf/mime.types
 `;
 
+const files = {
+  '/usr/local/apache2/logs/': '',
+  '/usr/local/apache2/conf/httpd.conf': defaultConfiguration,
+  '/usr/local/apache2/conf/mime.types': 'text/html html htm\ntext/plain txt\n',
+  '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
+};
+const alpineFiles = { ...files, ...withAccount('www-data', 82) };
+
 const tag = (version: string, sizeBytes: number): TagDefinition => ({
   sizeBytes,
   env: { HTTPD_VERSION: version, HTTPD_PREFIX: prefix, PATH: `${prefix}/bin:${defaultPath}` },
@@ -147,7 +156,7 @@ const tag = (version: string, sizeBytes: number): TagDefinition => ({
 
 const release = (version: string, ending: string): TagDefinition =>
   ending === '-alpine'
-    ? { ...tag(version, 22.0 * MB), userLand: 'alpine' }
+    ? { ...tag(version, 22.0 * MB), userLand: 'alpine', files: alpineFiles }
     : tag(version, 58.9 * MB);
 
 export const httpd = defineImage({
@@ -159,12 +168,7 @@ export const httpd = defineImage({
   userLand: 'debian-slim',
   startMs: 60,
   memoryBytes: 8 * MB,
-  files: {
-    '/usr/local/apache2/logs/': '',
-    '/usr/local/apache2/conf/httpd.conf': defaultConfiguration,
-    '/usr/local/apache2/conf/mime.types': 'text/html html htm\ntext/plain txt\n',
-    '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
-  },
+  files,
   tags: {
     ...releaseTags({ '2.4': 63 }, release, ['', '-alpine']),
     alpine: release('2.4.63', '-alpine'),

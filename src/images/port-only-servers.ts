@@ -2,7 +2,7 @@
  * Servers that open their port, which is enough for probes and Services.
  *
  * Simplified (Container images): MongoDB, memcached and RabbitMQ only accept connections and never
- * respond. They read no configuration file, and their environment variables have no effect.
+ * respond. They read no configuration file.
  */
 import { anyAddress, bindTcp, listenAddress } from '../host/bind.ts';
 import { errnoMessage } from '../host/errno.ts';
@@ -20,7 +20,7 @@ import {
 } from './entry-point.ts';
 import { lockFile } from './file-locks.ts';
 import { parseOptions } from './options.ts';
-import { memcachedFlags, mongodFlags } from './settings.ts';
+import { memcachedFlags, mongodFlags, mongoVariables, rabbitmqVariables } from './settings.ts';
 import { withAccount } from './user-lands.ts';
 
 const MB = 1_000_000;
@@ -61,6 +61,7 @@ const tagged = (names: string): Record<string, TagDefinition> =>
 function startMongod(process: Process, words: readonly string[]): void {
   const options = parseOptions(words, { flags: mongodFlags, letters: 'f=config' });
   reportNotSimulated(process, mongodFlags, options.given);
+  reportNotSimulated(process, mongoVariables, Object.entries(process.env));
   if (isEntryPoint(process) && process.identity.uid === 0) {
     requireOwner(process, 'mongodb', ['/data/configdb', '/data/db']);
     switchUser(process, 'mongodb');
@@ -140,6 +141,7 @@ export const memcached = defineImage({
 const rabbitmqHome = '/var/lib/rabbitmq';
 
 function startRabbitmq(process: Process): void {
+  reportNotSimulated(process, rabbitmqVariables, Object.entries(process.env));
   if (isEntryPoint(process) && process.identity.uid === 0) {
     requireOwner(process, 'rabbitmq', [rabbitmqHome]);
     switchUser(process, 'rabbitmq');

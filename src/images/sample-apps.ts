@@ -1,6 +1,7 @@
 /** Small servers that the documentation's examples use. */
 import { type ConnectionHandler, type Process, type Program, endOnSignal } from '../host/index.ts';
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
+import { errnoMessage, errnoNumber } from '../host/errno.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
@@ -186,6 +187,15 @@ const echoServer: Program = {
       'Generating self-signed cert\nGenerating a 2048 bit RSA private key\n' +
         "writing new private key to '/certs/privateKey.key'\n-----\nStarting nginx\n",
     );
+    const folder = '/var/lib/nginx/proxy';
+    const error = process.files.makeDirectory(folder);
+    if (error !== undefined) {
+      process.printError(
+        `nginx: [emerg] mkdir() "${folder}" failed (${errnoNumber(error)}: ${errnoMessage(error)})\n`,
+      );
+      process.end(1);
+      return {};
+    }
     serveHttp(process, 8080, (request, { remote }) =>
       httpResponse(200, echoPage(process, request, remote.ip), { ...plain, Server: 'echoserver' }),
     );
@@ -312,12 +322,12 @@ export const hpaExampleImage = defineImage({
 /** Creates a program that accepts connections and by default never responds: enough for a probe. */
 const listener = (
   name: string,
-  port: number,
+  addressOf: (process: Process) => number | string,
   received: ConnectionHandler['received'] = () => undefined,
 ): Program => ({
   name,
   start: (process) => {
-    listenOrExit(process, port, () => ({ received }));
+    listenOrExit(process, addressOf(process), () => ({ received }));
     return {};
   },
 });
@@ -327,9 +337,12 @@ export const goProxy = defineImage({
   entrypoint: ['/goproxy'],
   sizeBytes: 1.7 * MB,
   ports: [8080],
-  programs: { '/goproxy': listener('goproxy', 8080) },
+  programs: { '/goproxy': listener('goproxy', () => 8080) },
   tags: { '0.1': {} },
 });
+
+const etcdAddress = ({ args }: Process): string =>
+  /--listen-client-urls[= ]https?:\/\/([^ ,]+)/.exec(args.join(' '))?.[1] ?? 'localhost:2379';
 
 /** The documentation's Pod for gRPC probes. The cluster's own etcd is another image. */
 export const etcdExample = defineImage({
@@ -338,7 +351,7 @@ export const etcdExample = defineImage({
   sizeBytes: 98.9 * MB,
   ports: [2379],
   memoryBytes: 20 * MB,
-  programs: { '/usr/local/bin/etcd': listener('etcd', 2379, answerHealthCheck) },
+  programs: { '/usr/local/bin/etcd': listener('etcd', etcdAddress, answerHealthCheck) },
   tags: { '3.5.1-0': {} },
 });
 

@@ -68,3 +68,37 @@ export const pythonServerFlags: SettingsDeclaration = {
   simulated: 'text bind directory',
   notSimulated: () => 'bool cgi help\ntext protocol',
 };
+
+export const mongoVariables: SettingsDeclaration = {
+  program: 'the image mongo',
+  kind: 'environment variable',
+  simulated: '',
+  notSimulated: () => 'text MONGO_INITDB_*',
+};
+
+export const rabbitmqVariables: SettingsDeclaration = {
+  program: 'the image rabbitmq',
+  kind: 'environment variable',
+  simulated: 'text RABBITMQ_NODE_PORT RABBITMQ_NODE_IP_ADDRESS',
+  notSimulated:
+    () => `text RABBITMQ_DEFAULT_* RABBITMQ_ERLANG_COOKIE RABBITMQ_NODENAME RABBITMQ_CONFIG_*
+text RABBITMQ_USE_LONGNAME RABBITMQ_SERVER_* RABBITMQ_MNESIA_* RABBITMQ_ENABLED_* RABBITMQ_LOG*`,
+};
+
+export const wordpressVariables: SettingsDeclaration = {
+  program: 'the image wordpress',
+  kind: 'environment variable',
+  simulated: 'text WORDPRESS_DB_HOST WORDPRESS_DB_USER WORDPRESS_DB_PASSWORD WORDPRESS_DB_NAME',
+  notSimulated:
+    () => `text WORDPRESS_DB_CHARSET WORDPRESS_DB_COLLATE WORDPRESS_TABLE_PREFIX WORDPRESS_DEBUG
+text WORDPRESS_CONFIG_EXTRA WORDPRESS_AUTH_* WORDPRESS_SECURE_* WORDPRESS_LOGGED_* WORDPRESS_NONCE_*`,
+};
+
+export const cassandraVariables: SettingsDeclaration = {
+  program: 'the image cassandra',
+  kind: 'environment variable',
+  simulated: `text CASSANDRA_SEEDS CASSANDRA_CLUSTER_NAME CASSANDRA_DC CASSANDRA_RACK CASSANDRA_NUM_TOKENS
+text CASSANDRA_RPC_ADDRESS`,
+  notSimulated: () => `text CASSANDRA_LISTEN_ADDRESS CASSANDRA_BROADCAST_* CASSANDRA_ENDPOINT_SNITCH
+text CASSANDRA_START_RPC`,
+};

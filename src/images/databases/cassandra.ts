@@ -24,6 +24,8 @@ import {
   StartError,
   switchUser,
 } from '../entry-point.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { cassandraVariables } from '../settings.ts';
 import { listenOrExit } from '../http-server.ts';
 import { withAccount } from '../user-lands.ts';
 import { defineImage } from '../define-image.ts';
@@ -48,6 +50,7 @@ interface Member {
   readonly beats: number;
   readonly loadKiB: number;
   readonly tokens: readonly number[];
+  readonly cluster: string;
   readonly datacenter: string;
   readonly rack: string;
 }
@@ -63,6 +66,8 @@ interface Jmx {
   readonly type: 'jmx';
   readonly text: string;
 }
+
+const clusterName = ({ env }: Process): string => env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster';
 
 const isNewer = (a: Member, b: Member): boolean =>
   a.generation > b.generation || (a.generation === b.generation && a.beats > b.beats);
@@ -99,6 +104,7 @@ class CassandraNode {
       state: saved === undefined ? 'joining' : 'normal',
       generation: Math.floor(site.clock / 1000),
       beats: 0,
+      cluster: clusterName(process),
       datacenter: env['CASSANDRA_DC'] ?? 'datacenter1',
       rack: env['CASSANDRA_RACK'] ?? 'rack1',
     };
@@ -176,6 +182,7 @@ class CassandraNode {
   private mergeGossip(members: readonly Member[]): void {
     const { now } = this.process.site;
     for (const member of members) {
+      if (member.cluster !== this.self.cluster) continue;
       if (member.id === this.self.id) continue;
       const old = this.known.get(member.id);
       if (old !== undefined && !isNewer(member, old)) continue;
@@ -207,11 +214,9 @@ function* run(process: Process, directory: string): Coroutine<number> {
     requireOwner(process, 'cassandra', [directory]);
     switchUser(process, 'cassandra');
   }
+  reportNotSimulated(process, cassandraVariables, Object.entries(process.env));
   // Both images write their settings into cassandra.yaml at every start.
-  const error = process.files.write(
-    configurationFile,
-    `cluster_name: '${process.env['CASSANDRA_CLUSTER_NAME'] ?? 'Test Cluster'}'\n`,
-  );
+  const error = process.files.write(configurationFile, `cluster_name: '${clusterName(process)}'\n`);
   if (error !== undefined)
     throw new StartError(`${process.args[0]}: ${configurationFile}: ${errnoMessage(error)}`);
   if ((process.files.makeDirectory(directory) ?? creationError(process, directory)) !== undefined)

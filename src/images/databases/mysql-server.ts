@@ -28,6 +28,25 @@ import { Databases } from './sql/tables.ts';
 /** An error in the log: its code in MySQL 8, and its text. */
 type LogEntry = readonly [code: string, text: string];
 
+const longNames: Readonly<Record<string, string>> = { u: 'user', P: 'port', h: 'datadir' };
+
+/** Returns the options on the command line. A value follows `=`, or is the next word. */
+function readCommandLine({ args, program }: Process): GivenSetting[] {
+  const options: string[] = [];
+  for (const word of args.slice(1)) {
+    const last = options.at(-1);
+    const name = longNames[word[1] ?? ''];
+    if (word.startsWith('--')) options.push(word.slice(2));
+    else if (word.startsWith('-') && name !== undefined)
+      options.push(word.length > 2 ? `${name}=${word.slice(2)}` : name);
+    else if (word.startsWith('-'))
+      throw new StartError(`${program.name}: ${word} is not simulated in Kubarium`);
+    else if (last?.includes('=') === false) options.splice(-1, 1, `${last}=${word}`);
+    else throw new StartError(`${program.name}: Too many arguments (first extra is '${word}').`);
+  }
+  return options.map(splitOption);
+}
+
 export class MysqlServer {
   readonly flavor: MysqlFlavor;
   readonly folder: string;
@@ -40,12 +59,7 @@ export class MysqlServer {
   constructor(process: Process, flavor: MysqlFlavor) {
     this.process = process;
     this.flavor = flavor;
-    const words = process.args
-      .slice(1)
-      .join('\0')
-      .split(/(?:^|\0)--/)
-      .slice(1);
-    const own = words.map((word) => splitOption(word.replace('\0', '=')));
+    const own = readCommandLine(process);
     const file = own.find(([name]) => name === 'defaults-file')?.[1];
     const groups = [
       'mysqld',

@@ -18,13 +18,16 @@ text div-* early-* enable-* end-* enforce-* eq-* event-scheduler expire-logs-day
 text external-locking federated flush* ft-* gdb general-* generated-* global-* group-* gtid-* help
 text histogram-* host-cache-size information-* init* innodb* interactive-timeout internal-* join-*
 text keep-* key* large-pages lc-* local-infile lock-* log-* long-query-time low-* lower-case-*
-text mandatory-roles master-* max-* memlock min-* myisam-* mysql-native-* mysqlx* ndb* net-* ngram*
+text mandatory-roles master-* memlock min-* myisam-* mysql-native-* mysqlx* ndb* net-* ngram*
 text offline-mode old* open-files-limit optimizer-* parser-* partial-* password-* performance-schema*
 text persist* pid-file plugin-* port-open-timeout preload-* print-* profiling* protocol-* query-*
 text range-* read-* regexp-* relay-* replica* report-* require-* restrict-* rpl-* safe-* schema-*
 text secondary-* secure-* select-* server-id-bits session-* set-* sha256-* show-* skip-* slave-*
 text slow-* sort-* source-* sql-* ssl* stored-* super-* symbolic-links sync-* sysdate-* table*
 text tc-* temptable-* terminology-* thread-* tls-* tmp-table-size transaction-* updatable-* upgrade
+text max-allowed-packet max-binlog-* max-connect-errors max-connections max-delayed-* max-digest-*
+text max-error-count max-execution-time max-heap-* max-join-size max-length-* max-points-* max-prepared-*
+text max-relay-* max-seeks-* max-sort-length max-sp-* max-user-connections max-write-*
 text validate-* verbose wait-timeout windowing-* xa-*`,
 };
 

@@ -16,11 +16,13 @@ text compute_query_id constraint_exclusion cpu_* createrole_* cursor_* data_* da
 text debug_* default_* dynamic_* effective_* enable_* escape_* event_* exit_on_error external_pid_file
 text extra_float_digits force_* from_* geqo* gin_* gss_* hash_* hot_* huge_* icu_* ident_file idle_*
 text ignore_* include* intervalstyle io_* jit_* join_* krb_* lc_* lo_* local_* lock_timeout log_*
-text logical_* maintenance_* max_* min_* multixact_* notify_* old_* parallel_* password_encryption
+text logical_* maintenance_* min_* multixact_* notify_* old_* parallel_* password_encryption
 text plan_* post_* pre_* primary_* promote_* quote_* random_* recovery_* recursive_* remove_* reserved_*
 text restart_* restore_* restrict_* row_security scram_* search_path send_* seq_* serializable_*
-text session_* shared_* ssl_* standard_* statement_timeout stats_* subtransaction_* summarize_wal
+text session_* shared_memory_* shared_preload_libraries ssl_* standard_* statement_timeout stats_* subtransaction_* summarize_wal
 text superuser_* sync* syslog_* tcp_* temp_* timezone_* trace_* track_* transaction_* transform_*
+text max_files_* max_locks_* max_logical_* max_notify_* max_parallel_* max_pred_* max_prepared_*
+text max_replication_slots max_slot_* max_stack_depth max_standby_* max_sync_* max_wal_* max_worker_*
 text unix_socket_* update_* vacuum_* wal_* work_mem xml* zero_*`,
 };
 

@@ -22,7 +22,9 @@ export function changeAccount(
 ): QueryResult {
   const isOptional = reader.accept('if', 'not', 'exists');
   const name = reader.take().text;
-  const host = reader.accept('@') ? reader.take().text : '%';
+  // Without quotes, `@localhost` is one token.
+  const hasHost = reader.accept('@') || reader.next.kind === 'variable';
+  const host = hasHost ? reader.take().text.replace(/^@/, '') : '%';
   let password: string | undefined;
   while (reader.next.kind !== 'end') {
     if (reader.accept('by') || reader.accept('password')) password = reader.take().text;

@@ -77,6 +77,8 @@ function scopeOf(
       const made = functions[name]?.(args.map((one) => evaluateExpression(one, scope)));
       if (made !== undefined) return made;
       const fact = session.dialect.facts[name];
+      if (fact === undefined && name.startsWith('@'))
+        throw new SqlError('unsupported', [`The variable ${name}`]);
       if (fact === undefined) throw new SqlError('no-function', [name], at);
       return fact(session);
     },

@@ -267,11 +267,12 @@ function rewriteResponse(
   const given = Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]),
   );
-  delete given['content-length'];
+  const isPage = (given['content-type'] ?? '').startsWith('text/html');
+  // The length of a page is computed again after its links are rewritten, even for HEAD.
+  if (isPage || context.request.method !== 'HEAD') delete given['content-length'];
   if (given['location'] !== undefined) {
     return { status, headers: { ...given, location: rewrite(given['location']) }, body };
   }
-  const isPage = (given['content-type'] ?? '').startsWith('text/html');
   const text: Json =
     context.request.method === 'HEAD' ? '' : isPage ? rewriteLinks(body, rewrite) : body;
   return { status, headers: given, body: text };
