@@ -5,6 +5,7 @@
  *
  * Left out: conversion between API versions.
  */
+import { parseJsonWithinDepth } from '../lib/depth.ts';
 import {
   difference,
   intersection,
@@ -315,7 +316,7 @@ function withLastApplied(object: JsonObject, config: JsonObject, write: ApplyWri
 
 function parsed(text: string): JsonObject | undefined {
   try {
-    const value = JSON.parse(text) as Json;
+    const value = parseJsonWithinDepth(text);
     return isObject(value) ? (value as JsonObject) : undefined;
   } catch {
     return undefined;

@@ -1,3 +1,4 @@
+import { LimitError } from '../kernel/limits.ts';
 import type { Coroutine } from '../kernel/coroutine.ts';
 import {
   type CoroutineRequestHandler,
@@ -6,7 +7,7 @@ import {
   type TimerHandle,
   blocked,
 } from '../kernel/index.ts';
-import { isPanic } from '../kernel/panic.ts';
+import { isPanic, describePanic, isOverflow } from '../kernel/panic.ts';
 import type { Files } from './files.ts';
 import { type Identity, identityOf, isCapable } from './identity.ts';
 import { Inbox, type Source } from './inbox.ts';
@@ -247,8 +248,9 @@ export class Process {
     try {
       this.handleEvent(event);
     } catch (problem) {
-      // A string or stack that exceeds the engine's limit is treated as running out of memory.
-      if (!(problem instanceof RangeError) || this.runner === undefined) throw problem;
+      // Exceeding a limit of Kubarium or of the engine is treated as running out of memory.
+      if (problem instanceof LimitError) printPanic(this, problem);
+      else if (!isOverflow(problem) || this.runner === undefined) throw problem;
       this.end(137, 'SIGKILL');
     }
   }
@@ -354,10 +356,7 @@ function closedInbox(): Inbox<string> {
   return inbox;
 }
 
-/**
- * Ends only this process if its program panics. Records just the error's name, because messages
- * differ between JavaScript engines.
- */
+/** Ends only this process if its program panics or exceeds a limit. */
 function* catchPanic<Result>(
   process: Process,
   main: Coroutine<Result>,
@@ -366,10 +365,14 @@ function* catchPanic<Result>(
     return yield* main;
   } catch (problem) {
     if (!isPanic(problem)) throw problem;
-    process.site.trace({ type: 'panic', program: process.program.name, name: problem.name });
-    process.printError(
-      `${process.program.name}: Kubarium cannot simulate this (${problem.name})\n`,
-    );
-    return 134;
+    printPanic(process, problem);
+    return problem instanceof LimitError ? 137 : 134;
   }
+}
+
+function printPanic(process: Process, problem: Error): void {
+  const program = process.program.name;
+  const name = isOverflow(problem) ? 'RangeError' : problem.name;
+  if (!(problem instanceof LimitError)) process.site.trace({ type: 'panic', program, name });
+  process.printError(`${program}: ${describePanic(problem)}\n`);
 }

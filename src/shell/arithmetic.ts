@@ -2,6 +2,7 @@
  * Arithmetic for `$((…))`, `((…))` and `let`: 64-bit integers, variables, and C's operators and
  * precedence. Follows POSIX.1-2017, 2.6.4, with bash's extensions.
  */
+import { Nesting, StepBudget } from '../kernel/limits.ts';
 
 /** The variables that an expression reads and assigns. `index` is an array subscript. */
 export interface ArithmeticVariables {
@@ -11,7 +12,8 @@ export interface ArithmeticVariables {
 
 /** Evaluates an expression. Throws an Error with bash's message, without the shell's name. */
 export function evaluateArithmetic(text: string, variables: ArithmeticVariables): bigint {
-  return evaluate(text, variables, 0);
+  const [nesting, budget] = [new Nesting(), new StepBudget(maxTokens)];
+  return evaluate(text, { variables, nesting, budget }, 0);
 }
 
 /**
@@ -20,11 +22,22 @@ export function evaluateArithmetic(text: string, variables: ArithmeticVariables)
  */
 const maxDepth = 64;
 
-function evaluate(text: string, variables: ArithmeticVariables, depth: number): bigint {
+/** Variables that each name the next one twice would take exponential time. */
+const maxTokens = 1_000_000;
+
+/** The state that an expression shares with the expressions in its variables. */
+interface Evaluation {
+  readonly variables: ArithmeticVariables;
+  readonly nesting: Nesting;
+  readonly budget: StepBudget;
+}
+
+function evaluate(text: string, evaluation: Evaluation, depth: number): bigint {
   if (depth > maxDepth) throw new Error(`${text}: expression recursion level exceeded`);
   const tokens = tokenize(text);
   if (tokens.length === 0) return 0n;
-  const reader = new Evaluator(text, tokens, variables, depth);
+  evaluation.budget.spend(tokens.length);
+  const reader = new Evaluator(text, tokens, evaluation, depth);
   const value = reader.comma();
   if (!reader.isAtEnd) reader.fail('syntax error in expression');
   return value;
@@ -90,18 +103,15 @@ class Evaluator {
   private isSkipping = false;
   private readonly text: string;
   private readonly tokens: readonly string[];
-  private readonly variables: ArithmeticVariables;
+  private readonly evaluation: Evaluation;
+  private readonly nesting: Nesting;
   private readonly depth: number;
 
-  constructor(
-    text: string,
-    tokens: readonly string[],
-    variables: ArithmeticVariables,
-    depth: number,
-  ) {
+  constructor(text: string, tokens: readonly string[], evaluation: Evaluation, depth: number) {
     this.text = text;
     this.tokens = tokens;
-    this.variables = variables;
+    this.evaluation = evaluation;
+    this.nesting = evaluation.nesting;
     this.depth = depth;
   }
 
@@ -129,7 +139,7 @@ class Evaluator {
       return this.ternary();
     }
     this.at += 1;
-    const value = this.assignment();
+    const value = this.nesting.within(() => this.assignment());
     return target.set(
       operator === '' ? value : this.apply(binaryOperators, operator, target.get(), value),
     );
@@ -191,7 +201,7 @@ class Evaluator {
   private power(): bigint {
     const base = this.unary();
     if (!this.accept('**')) return base;
-    const exponent = this.power();
+    const exponent = this.nesting.within(() => this.power());
     if (exponent < 0n) this.fail('exponent less than 0');
     let value = 1n;
     for (let bit = exponent, square = base; bit > 0n; bit >>= 1n) {
@@ -202,6 +212,10 @@ class Evaluator {
   }
 
   private unary(): bigint {
+    return this.nesting.within(() => this.operand());
+  }
+
+  private operand(): bigint {
     const step = this.accept('++') ? 1n : this.accept('--') ? -1n : 0n;
     if (step !== 0n) {
       const target = this.lvalue();
@@ -239,9 +253,9 @@ class Evaluator {
       index = this.comma();
       if (!this.accept(']')) this.fail('bad array subscript');
     }
-    const { variables } = this;
+    const { variables } = this.evaluation;
     return {
-      get: () => evaluate(variables.get(name, index) ?? '', variables, this.depth + 1),
+      get: () => evaluate(variables.get(name, index) ?? '', this.evaluation, this.depth + 1),
       set: (value) => {
         if (!this.isSkipping) variables.set(name, String(BigInt.asIntN(64, value)), index);
         return value;
@@ -279,7 +293,7 @@ class Evaluator {
   private skipIf(isSkipped: boolean, read: () => bigint): bigint {
     const before = this.isSkipping;
     this.isSkipping ||= isSkipped;
-    const value = read();
+    const value = this.nesting.within(read);
     this.isSkipping = before;
     return value;
   }

@@ -1,4 +1,5 @@
 /** Performs assignments to variables, array elements and whole arrays. */
+import { checkLimit, checkTextLength } from '../kernel/limits.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import {
   expandArithmetic,
@@ -9,6 +10,8 @@ import {
 } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
 import type { Assignment } from './syntax.ts';
+
+const maxElements = 250_000;
 
 /** @param declaration the words of the `declare` or `local` command that has the assignment. */
 export function* assign(
@@ -42,6 +45,7 @@ export function* assign(
       }
       for (const word of yield* expandWords([element.value], expansion))
         entries.push([String(next++), word]);
+      checkLimit(entries.length, maxElements, 'elements in one assignment');
     }
     if (!isAdded) state.setArray(name, []);
     for (const [key, word] of entries) state.set(name, word, key);
@@ -51,6 +55,7 @@ export function* assign(
   const key = index === undefined ? undefined : yield* expandSubscript(name, index, expansion);
   const place = key === undefined ? undefined : state.keyOf(name, key);
   const before = isAdded ? (state.element(name, place ?? '0') ?? '') : '';
+  checkTextLength(before.length + text.length);
   const sum = () => String(expandArithmetic(`${before || 0} + (${text || 0})`, expansion));
   state.set(name, state.integers.has(name) ? sum() : before + text, place);
 }

@@ -1,8 +1,11 @@
 /** Brace expansion as in bash: `a{1..3}b`, `{x,"$y"}`. Only unquoted braces expand. */
+import { checkNesting, StepBudget } from '../kernel/limits.ts';
 import type { Part, Word } from './syntax.ts';
 
 /** The maximum number of words in a command line. */
 export const maxWords = 200_000;
+
+const maxSteps = 10_000_000;
 
 const plain = (text: string): Part => ({ type: 'text', text, isQuoted: false });
 const textOf = (part: Part | undefined): string =>
@@ -21,17 +24,25 @@ export function expandBraces(word: Word): Word[] | undefined {
           .map(plain),
   );
   const words: Word[] = [];
-  expand(parts, words);
+  expand(parts, words, new StepBudget(maxSteps));
   return words.length > maxWords ? undefined : words;
 }
 
-function expand(word: Word, words: Word[]): void {
+function expand(word: Word, words: Word[], budget: StepBudget, depth = 0): void {
+  checkNesting(depth);
+  budget.spend(word.length);
   for (const [from, part] of word.entries()) {
     const group = textOf(part) === '{' ? groupAt(word, from) : undefined;
+    if (textOf(part) === '{') budget.spend((group?.to ?? word.length) - from);
     if (group === undefined) continue;
     for (const middle of group.alternatives) {
       if (words.length <= maxWords)
-        expand([...word.slice(0, from), ...middle, ...word.slice(group.to + 1)], words);
+        expand(
+          [...word.slice(0, from), ...middle, ...word.slice(group.to + 1)],
+          words,
+          budget,
+          depth + 1,
+        );
     }
     return;
   }

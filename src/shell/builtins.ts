@@ -1,4 +1,5 @@
 /** Builtins, the commands that run in the shell's own process: cd, export, read, test… */
+import { checkNesting } from '../kernel/limits.ts';
 import { type Signal, normalizePath, parseSignal, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { compgen } from './compgen.ts';
@@ -171,6 +172,7 @@ function* command(args: readonly string[], shell: Interpreter): Coroutine<number
   if (name === undefined) return 0;
   if (name === '-v' || name === '-V') return yield* type(args, shell);
   const words = args.slice(1);
+  checkNesting(words.findIndex((word) => word !== 'command' && word !== 'builtin'));
   return yield* (
     findBuiltin(name)?.(words, shell) ?? runExternal(shell, { words, streams: shell.streams })
   );

@@ -1,4 +1,5 @@
 /** Helpers for writing commands: option parsing, error reporting and line-by-line input. */
+import { LimitError } from '../kernel/limits.ts';
 import {
   isAllowed,
   type Process,
@@ -12,7 +13,7 @@ import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
 import { endlessDevice } from './devices.ts';
-import { StepLimitError, countSteps, throttle } from './step-limits.ts';
+import { countSteps, throttle, countMatches } from './step-limits.ts';
 import {
   UsageError,
   invalidNumberError,
@@ -159,10 +160,10 @@ function checkNumbers(
   }
 }
 
-/** Prints a usage error or a step limit error and returns the exit code. Rethrows other errors. */
+/** Prints a usage error or a limit error and returns the exit code. Rethrows other errors. */
 export function reportError(process: Process, problem: unknown): number {
   if (problem instanceof UsageError) return failWith(process, problem.message, problem.status);
-  if (problem instanceof StepLimitError) return failWith(process, problem.message, 137);
+  if (problem instanceof LimitError) return failWith(process, problem.message, 137);
   throw problem;
 }
 
@@ -241,7 +242,7 @@ export function* forEachInputLine(
     pending = lines.pop() ?? '';
     for (const line of lines) {
       if (countSteps(process, stepsPerLine)) yield* throttle(process);
-      if (visit(line) === false) return;
+      if (countMatches(process, () => visit(line)) === false) return;
     }
   }
   if (pending !== '') visit(pending);
@@ -266,7 +267,7 @@ export function* forEachLine(
     }
     for (const line of splitLines(text)) {
       if (countSteps(process, stepsPerLine)) yield* throttle(process);
-      if (visit(line, path) === false) break;
+      if (countMatches(process, () => visit(line, path)) === false) break;
     }
   }
   return status;

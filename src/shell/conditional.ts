@@ -2,6 +2,7 @@
  * Evaluates `[[ … ]]`: no field splitting, with pattern and regular expression matching. Follows
  * the bash manual, 3.2.5.2.
  */
+import { checkNesting } from '../kernel/limits.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { expandArithmetic, type Expansion, expandPattern, expandText } from './expand.ts';
@@ -34,28 +35,29 @@ export class ConditionalExpression {
   }
 
   /** @param isEvaluated false to parse a short-circuited operand without evaluating it. */
-  private *or(isEvaluated: boolean): Coroutine<boolean> {
-    let result = yield* this.and(isEvaluated);
+  private *or(isEvaluated: boolean, depth = 0): Coroutine<boolean> {
+    let result = yield* this.and(isEvaluated, depth);
     while (this.take('||')) {
-      const other = yield* this.and(isEvaluated && !result);
+      const other = yield* this.and(isEvaluated && !result, depth);
       result ||= other;
     }
     return result;
   }
 
-  private *and(isEvaluated: boolean): Coroutine<boolean> {
-    let result = yield* this.primary(isEvaluated);
+  private *and(isEvaluated: boolean, depth: number): Coroutine<boolean> {
+    let result = yield* this.primary(isEvaluated, depth);
     while (this.take('&&')) {
-      const other = yield* this.primary(isEvaluated && result);
+      const other = yield* this.primary(isEvaluated && result, depth);
       result &&= other;
     }
     return result;
   }
 
-  private *primary(isEvaluated: boolean): Coroutine<boolean> {
-    if (this.take('!')) return !(yield* this.primary(isEvaluated));
+  private *primary(isEvaluated: boolean, depth: number): Coroutine<boolean> {
+    checkNesting(depth);
+    if (this.take('!')) return !(yield* this.primary(isEvaluated, depth + 1));
     if (this.take('(')) {
-      const inner = yield* this.or(isEvaluated);
+      const inner = yield* this.or(isEvaluated, depth + 1);
       if (!this.take(')')) throw new ExpansionError("expected `)'");
       return inner;
     }

@@ -2,6 +2,8 @@
  * Word expansion: tilde, parameters, command substitution, arithmetic, field splitting, pathnames
  * and quote removal. Follows POSIX.1-2017, 2.6, with bash's brace expansion.
  */
+import { countSize } from './step-limits.ts';
+import { checkLimit, checkTextLength } from '../kernel/limits.ts';
 import type { Process } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
@@ -36,6 +38,7 @@ interface Field {
 
 /** The maximum length of a variable's value. */
 const maxValueLength = 2 ** 24;
+const maxFields = 1_000_000;
 
 /** Expands words into a command's arguments. */
 export function* expandWords(words: readonly Word[], expansion: Expansion): Coroutine<string[]> {
@@ -53,9 +56,11 @@ export function* expandWords(words: readonly Word[], expansion: Expansion): Coro
         const paths = expandPathname(text, expansion.process, expansion.state.options);
         if (paths === undefined) throw new ExpansionError(`no match: ${text}`);
         pushAll(result, paths);
+        checkLimit(result.length, maxFields, 'words in one command');
       }
     }
   }
+  countSize(expansion.process, 0, result.length);
   return result;
 }
 
@@ -73,8 +78,8 @@ export function* expandPattern(word: Word, expansion: Expansion): Coroutine<stri
     const value = yield* expandPart(part, expansion);
     const plain = value.join(' ');
     const length = text.length + plain.length;
-    if (length > maxValueLength)
-      throw new ExpansionError(`xrealloc: cannot allocate ${length} bytes`);
+    countSize(expansion.process, plain.length);
+    checkLimit(length, maxValueLength, 'characters in one variable');
     if (part.type === 'text') {
       text += part.isQuoted
         ? quotePattern(plain)
@@ -98,6 +103,9 @@ function* splitFields(word: Word, expansion: Expansion): Coroutine<Field[]> {
   const parts = word.some(hasQuotedChoice) ? yield* withChoices(word, expansion) : word;
   for (const [index, part] of parts.entries()) {
     const values = yield* expandPart(part, expansion);
+    const length = values.reduce((sum, value) => sum + value.length, 0);
+    checkTextLength(field.text.length + length);
+    countSize(expansion.process, length);
     if (part.isQuoted) {
       // "$@" expands to one field each. The first and the last join the adjacent text.
       values.forEach((value, i) => {

@@ -1,4 +1,5 @@
 /** Field splitting by IFS. Follows POSIX.1-2017, 2.6.5, and `read`. */
+import { checkListLength } from '../kernel/limits.ts';
 
 const defaultIfs = ' \t\n';
 
@@ -34,7 +35,7 @@ export function splitByIfs(text: string, ifs = defaultIfs): readonly Piece[] {
   let from = 0;
   for (const found of text.matchAll(separator.between)) {
     const isKept = [...found[0]].some((letter) => !defaultIfs.includes(letter));
-    pieces.push({ text: text.slice(from, found.index), isKept });
+    checkListLength(pieces.push({ text: text.slice(from, found.index), isKept }));
     from = found.index + found[0].length;
   }
   return [...pieces, { text: text.slice(from), isKept: false }];

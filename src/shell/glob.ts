@@ -1,6 +1,9 @@
 /** Pathname expansion (globbing). Follows POSIX.1-2017, 2.13.3, with bash's glob options. */
+import { StepBudget } from '../kernel/limits.ts';
 import { normalizePath, type Process } from '../host/index.ts';
 import { isPattern, patternToRegExp, unquotePattern } from './pattern.ts';
+
+const maxPaths = 20_000;
 
 /**
  * Returns the matching paths, sorted. With no match, returns the word, or undefined for `failglob`.
@@ -12,7 +15,9 @@ export function expandPathname(
 ): string[] | undefined {
   if (!isPattern(text) || text === '[' || options.has('noglob')) return [unquotePattern(text)];
   const at = (path: string) => normalizePath(path || '/', cwd);
+  const budget = new StepBudget(maxPaths, 'paths searched for one pattern');
   const below = (path: string, step: string): string[] => {
+    budget.spend();
     // A trailing slash matches only directories.
     if (step === '') return files.stat(at(path))?.type === 'directory' ? [`${path}/`] : [];
     if (!isPattern(step))

@@ -1,4 +1,7 @@
 /** The shell interpreter. Follows POSIX.1-2017, 2.9, with the messages of bash and ash. */
+import { callOnTrampoline, trampoline } from '../kernel/trampoline.ts';
+import { describePanic, isOverflow } from '../kernel/panic.ts';
+import { LimitError, Nesting } from '../kernel/limits.ts';
 import type { Process } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { type Builtin, findBuiltin } from './builtins.ts';
@@ -38,6 +41,15 @@ import { runCompound } from './compound.ts';
 
 /** The maximum nesting depth of function calls and of sourced files. */
 const maxDepth = 200;
+/** The maximum depth of running commands. A call of a function takes about three. */
+const maxCommandDepth = 2_000;
+/** The number of nested commands that share the JavaScript stack. */
+const commandsPerStack = 16;
+
+function withBoundedStack(running: Coroutine<number>, depth: number): Coroutine<number> {
+  if (depth % commandsPerStack !== 0) return running;
+  return depth === commandsPerStack ? trampoline(running) : callOnTrampoline(running);
+}
 
 export class Interpreter {
   readonly process: Process;
@@ -48,6 +60,7 @@ export class Interpreter {
   private readonly expanding = new Set<string>();
   /** The nesting depth of `source` calls. */
   private sources = 0;
+  private readonly nesting = new Nesting(maxCommandDepth, 'levels of nested commands');
   /** True for interactive shells, which put their jobs in the terminal's foreground. */
   readonly hasJobControl: boolean;
 
@@ -195,9 +208,11 @@ export class Interpreter {
     const { count } = pipeFiles;
     let readers: readonly Process[];
     let status: number;
+    this.nesting.enter();
     try {
-      status = yield* this.perform(command);
+      status = yield* withBoundedStack(this.perform(command), this.nesting.depth);
     } finally {
+      this.nesting.leave();
       if (this.streams !== streams) pipeFiles.keepFrom(count);
       readers = pipeFiles.closeFrom(count);
     }
@@ -214,6 +229,12 @@ export class Interpreter {
       }
       return (yield* this.redirected(command.redirections, () => runCompound(this, command))) ?? 1;
     } catch (problem) {
+      if (problem instanceof LimitError || isOverflow(problem)) {
+        // Ends the whole command line, since a loop around this command would only fail again.
+        this.printError(describePanic(problem as Error));
+        this.state.status = 1;
+        throw new Jump('interrupt', 1);
+      }
       if (!(problem instanceof ExpansionError)) throw problem;
       this.printError(problem.message);
       if (problem instanceof UnsetParameterError && !this.hasJobControl) throw new Jump('exit', 1);

@@ -1,4 +1,5 @@
 /** The shell parser: POSIX sh and the common bash extensions. Follows POSIX.1-2017, chapter 2. */
+import { LimitError } from '../kernel/limits.ts';
 import { parseAssignment, isDeclarationCommand, parseArrayElement } from './assignment-words.ts';
 import { scanConditionItems } from './condition-items.ts';
 import { Scanner } from './scanner.ts';
@@ -22,8 +23,9 @@ export function parse(text: string, firstLine = 1): Script {
     const script = parser.script();
     return scanner.isAtEnd ? script : parser.unexpected();
   } catch (problem) {
-    if (problem instanceof ShellSyntaxError) problem.line = scanner.line;
-    throw problem;
+    const error = problem instanceof LimitError ? new ShellSyntaxError(problem.message) : problem;
+    if (error instanceof ShellSyntaxError) error.line = scanner.line;
+    throw error;
   }
 }
 
@@ -108,7 +110,7 @@ class Parser {
 
   private pipeline(): Pipeline {
     if (this.peekWord() === 'time') {
-      this.takeWord();
+      while (this.peekWord() === 'time') this.takeWord();
       if (this.peekWord() === '-p') this.takeWord();
       this.scanner.skipBlanks();
       const isAlone = /^[;\n]?$/.test(this.scanner.peek());
@@ -135,6 +137,10 @@ class Parser {
   }
 
   private command(): Command {
+    return this.scanner.nesting.within(() => this.commandOfAnyType());
+  }
+
+  private commandOfAnyType(): Command {
     const { scanner } = this;
     scanner.skipBlanks();
     const arithmetic = this.arithmetic();

@@ -1,3 +1,4 @@
+import { checkNesting } from '../kernel/limits.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from './posix-regexp.ts';
 import { ExpansionError } from './expansion-error.ts';
@@ -12,7 +13,7 @@ interface PatternOptions {
 
 /** Compiles a shell pattern (`*`, `?`, `[…]`). Quoted characters are escaped with a backslash. */
 export function patternToRegExp(pattern: string, patternOptions: PatternOptions = {}): RegExp {
-  // `!(…)` runs on the backtracking engine, which can take exponential time with many wildcards.
+  // Each `!(…)` repeats the rest of the pattern in a lookahead, which is slow with many wildcards.
   const open =
     patternOptions.hasLists === true && pattern.includes('!(')
       ? pattern.match(/\\.|[!+*]\(|\*/g)
@@ -34,15 +35,16 @@ export const compilePattern = (
   hasLists = options.has('extglob'),
 ): RegExp => patternToRegExp(pattern, { hasLists, isCaseless: options.has('nocasematch') });
 
-function sourceOf(pattern: string, patternOptions: PatternOptions): string {
+function sourceOf(pattern: string, patternOptions: PatternOptions, depth = 0): string {
+  checkNesting(depth);
   const any = patternOptions.isPath === true ? '[^/]' : '[\\s\\S]';
   let source = '';
   for (let i = 0; i < pattern.length; i++) {
     const c = pattern[i] as string;
     const list = patternOptions.hasLists === true ? listAt(pattern, i) : undefined;
     if (list !== undefined) {
-      const group = `(?:${list.choices.map((one) => sourceOf(one, patternOptions)).join('|')})`;
-      const rest = sourceOf(pattern.slice(list.end), patternOptions);
+      const group = `(?:${list.choices.map((one) => sourceOf(one, patternOptions, depth + 1)).join('|')})`;
+      const rest = sourceOf(pattern.slice(list.end), patternOptions, depth + 1);
       return (
         source + (c === '!' ? `(?!${group}${rest}$)${any}*` : group + c.replace('@', '')) + rest
       );

@@ -1,3 +1,4 @@
+import { Nesting } from '../kernel/limits.ts';
 import { type Part, type Script, ShellSyntaxError, type Word } from './syntax.ts';
 import { expandEscapes } from './printf.ts';
 
@@ -11,6 +12,8 @@ const endsWord = new Set([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']);
 /** Reads characters, blanks and words of a script. */
 export class Scanner {
   at = 0;
+  /** The depth of commands and expansions at this position. */
+  readonly nesting = new Nesting();
   readonly text: string;
   private readonly parseSubstitution: ParseSubstitution;
 
@@ -130,7 +133,10 @@ export class Scanner {
   /** Scans an expansion that starts with `$` or a backquote. Returns false if there is none. */
   private dollar(parts: Part[], isQuoted: boolean): boolean {
     if (this.peek() === '`') return this.backquoted(parts, isQuoted);
-    if (this.peek() !== '$') return false;
+    return this.peek() === '$' && this.nesting.within(() => this.expansion(parts, isQuoted));
+  }
+
+  private expansion(parts: Part[], isQuoted: boolean): boolean {
     if (this.startsWith('$((')) return this.arithmetic(parts, isQuoted);
     if (this.startsWith('$(')) {
       this.at += 2;

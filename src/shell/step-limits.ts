@@ -2,6 +2,7 @@
  * Limits on computation. Programs normally compute in zero simulated time. A long computation must
  * take some, or one endless loop would stop the simulated clock.
  */
+import { countRegExpSteps } from '../kernel/regexp/linear.ts';
 import { type Machine, type Process, sleep } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
@@ -37,28 +38,16 @@ export function* throttle({ machine }: Process): Coroutine {
   yield* sleep(Math.max(minPauseMs, Math.ceil(owed / stepsPerMs)));
 }
 
-/** Thrown when a computation that cannot pause exceeds its step budget. */
-export class StepLimitError extends Error {
-  override message = 'stopped: it would compute for longer than a program may here';
+/** Counts the work on a value as steps, if it is large enough to matter. The next pause pays for it. */
+export function countSize(process: Process, characters: number, items = 0): void {
+  const steps = characters / 1000 + items / 4;
+  if (steps > 10) countSteps(process, steps);
 }
 
-/** A step budget for a computation that cannot pause. */
-export class StepBudget {
-  private readonly limit: number;
-  private left: number;
-
-  constructor(most: number) {
-    this.limit = most;
-    this.left = most;
-  }
-
-  /** Whether more than half is spent. Callers with a budget per item then start a new one. */
-  get isHalfSpent(): boolean {
-    return this.left < this.limit / 2;
-  }
-
-  spend(steps = 1): void {
-    this.left -= steps;
-    if (this.left < 0) throw new StepLimitError();
-  }
+/** Runs `work` and counts the steps of the slow regular expression matches in it. */
+export function countMatches<Result>(process: Process, work: () => Result): Result {
+  const before = countRegExpSteps();
+  const result = work();
+  countSize(process, 5 * (countRegExpSteps() - before));
+  return result;
 }

@@ -1,3 +1,4 @@
+import { checkLimit } from '../kernel/limits.ts';
 import { errnoMessage } from '../host/errno.ts';
 import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 
@@ -69,6 +70,8 @@ export function namedPipes({ machine }: Process): Map<string, OutputSink> {
   return pipes;
 }
 
+const maxFileBytes = 256 * 1024 * 1024;
+
 type Outputs = Pick<Process, 'stdout' | 'stderr'>;
 
 /** Resolves a path that names a stream. Hooks write to a container's log through `/proc/1/fd/1`. */
@@ -100,8 +103,12 @@ export function fileSink(
   const mode = old === undefined ? 0o666 & ~process.umask : undefined;
   const error = process.files.write(at, append ? (old ?? '') : '', mode);
   if (error !== undefined) return errnoMessage(error);
+  let size = append ? (old?.length ?? 0) : 0;
   return {
-    write: (text) => process.files.append(at, text) === undefined,
+    write(text) {
+      size = checkLimit(size + text.length, maxFileBytes, 'bytes in one file');
+      return process.files.append(at, text) === undefined;
+    },
     end: () => undefined,
   };
 }

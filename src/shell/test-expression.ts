@@ -1,4 +1,5 @@
 /** `test`, `[`, and the operators that `[[` shares with them. Follows POSIX.1-2017, test. */
+import { checkLimit } from '../kernel/limits.ts';
 import { type Process, normalizePath } from '../host/index.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { patternToRegExp } from './pattern.ts';
@@ -9,6 +10,8 @@ export function evaluateTest(
   process: Process,
   isExtended: boolean,
 ): boolean | string {
+  // Each operator is one level of recursion.
+  checkLimit(words.length, 1_000, 'arguments of test');
   const or = findTopLevel(words, isExtended ? '||' : '-o');
   if (or > 0) return evaluateBoth(words, or, process, isExtended, (a, b) => a || b);
   const and = findTopLevel(words, isExtended ? '&&' : '-a');

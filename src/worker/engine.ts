@@ -227,7 +227,7 @@ export class InlineEngine implements Engine {
         recorder.lesson?.advanceTo(shard.now);
         return true;
       }
-      if (steps % 16 === 0 && isOver()) return false;
+      if (steps % 4 === 0 && isOver()) return false;
     }
     return false;
   }

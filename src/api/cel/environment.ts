@@ -3,9 +3,10 @@
  * declared variables, with cel-go's error messages, and then evaluated. Follows apiserver
  * pkg/cel/environment/base.go.
  *
- * Simplified (Custom resources): CEL has no cost limits. Two-variable macros, `optMap`, `optFlatMap`,
+ * Simplified (Custom resources): CEL limits only iterations, not the whole cost. Two-variable macros, `optMap`, `optFlatMap`,
  * and the authorizer and semver libraries are refused as not simulated.
  */
+import { checkOperatorDepth, limitIterations } from './limits.ts';
 import { type ASTNode, Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { compileErrorText, evaluationErrorText } from './errors.ts';
 import { registerFormats } from './library-format.ts';
@@ -87,6 +88,7 @@ export class CelScope {
   /** Type-checks and compiles an expression. */
   compile(expression: string): CelCompileResult {
     try {
+      checkOperatorDepth(expression, () => this.dynamic.parse(expression).ast);
       // Rewrite a copy, so that explanations quote the expression as it was written.
       const parsed = this.dynamic.parse(expression);
       const rewritten = renamePresenceTests(expression, parsed.ast);
@@ -95,20 +97,27 @@ export class CelScope {
       const isChanged = rewritten !== expression || expression.includes('matches');
       const running = isChanged ? this.dynamic.parse(rewritten) : parsed;
       if (isChanged) matchAsGo(running.ast);
-      return { program: programOf(parsed, running, check.type ?? 'dyn') };
+      return { program: programOf(parsed, limited(running), check.type ?? 'dyn') };
     } catch (problem) {
       return { problem: compileErrorText(expression, problem) };
     }
   }
 }
 
-const programOf = (parsed: ParseResult, running: ParseResult, type: string): CelProgram => ({
+type Evaluate = (variables: Record<string, unknown>) => unknown;
+
+function limited(running: ParseResult): Evaluate {
+  const withinLimit = limitIterations(running.ast);
+  return (variables) => withinLimit(() => running(variables) as unknown);
+}
+
+const programOf = (parsed: ParseResult, running: Evaluate, type: string): CelProgram => ({
   type,
   uses: (variable) => mentions(parsed.ast, variable),
   operation: () => operationOf(parsed.ast),
   run: (variables) => {
     try {
-      return { value: running({ ...variables }) as unknown };
+      return { value: running({ ...variables }) };
     } catch (problem) {
       return { problem: evaluationErrorText(problem) };
     }

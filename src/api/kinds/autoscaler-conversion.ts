@@ -3,6 +3,7 @@
  * fields are carried in annotations. Follows pkg/apis/autoscaling/v1/conversion.go and
  * pkg/apis/autoscaling/annotations.go.
  */
+import { parseJsonWithinDepth } from '../../lib/depth.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type {
   AutoscalingHorizontalPodAutoscaler as Old,
@@ -107,7 +108,7 @@ function withAnnotations<M extends { readonly annotations?: object }>(
 function parsed(text: string | undefined): Json | undefined {
   if (text === undefined) return undefined;
   try {
-    return JSON.parse(text) as Json;
+    return parseJsonWithinDepth(text);
   } catch {
     return undefined;
   }

@@ -1,6 +1,7 @@
 /**
  * Runs a small Python script. An unsupported feature ends it with a message that names the feature.
  */
+import { checkListLength } from '../../kernel/limits.ts';
 import { type Process, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { BufferedOutput } from './output.ts';
@@ -37,6 +38,8 @@ class Script {
   private readonly variables: Map<string, PythonValue>;
   private readonly imports = new Map<string, string>();
   private rounds = 0;
+  /** The size of the lists that were built since the last pause. */
+  private builtItems = 0;
 
   constructor(output: BufferedOutput, argv: readonly string[]) {
     this.output = output;
@@ -84,7 +87,10 @@ class Script {
 
   private *runIteration(body: Block): Coroutine<Jump> {
     this.rounds += 1;
-    if (this.rounds % iterationsPerPause === 0) yield* sleep(pauseMs);
+    if (this.rounds % iterationsPerPause === 0 || this.builtItems > longestRange) {
+      this.builtItems = 0;
+      yield* sleep(pauseMs);
+    }
     return yield* this.block(body);
   }
 
@@ -109,7 +115,11 @@ class Script {
     if (name === 'print') return yield* this.print(one.args);
     const args: PythonValue[] = [];
     for (const arg of one.args) args.push(yield* this.value(arg));
-    if (name !== 'time.sleep') return this.call(name, args);
+    if (name !== 'time.sleep') {
+      const result = this.call(name, args);
+      if (isList(result)) this.builtItems += result.length;
+      return result;
+    }
     yield* sleep(Math.min(1e12, Number(args[0]) * 1000));
     return null;
   }
@@ -194,7 +204,7 @@ class Script {
 const nameError = (name: string) => new PythonError(`NameError: name '${name}' is not defined`);
 
 function itemsOf(value: PythonValue): readonly PythonValue[] {
-  if (typeof value === 'string') return [...value];
+  if (typeof value === 'string') return checkListLength(value.length) === 0 ? [] : [...value];
   if (isList(value)) return value;
   throw new PythonError(`TypeError: ${repr(value)} is not iterable`);
 }

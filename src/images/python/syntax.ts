@@ -1,4 +1,6 @@
 /** A parser for the subset of Python that the scripts in Job manifests use. */
+import { checkDepth } from '../../lib/depth.ts';
+import { Nesting } from '../../kernel/limits.ts';
 
 /** Thrown for a Python feature that is not supported. The message names it. */
 export class UnsupportedPythonError extends Error {}
@@ -55,6 +57,7 @@ const operation = (name: string, ...args: Expression[]): Expression => ({
 });
 
 class Parser {
+  private readonly nesting = new Nesting();
   private readonly tokens: string[];
 
   constructor(tokens: string[]) {
@@ -99,6 +102,10 @@ class Parser {
   }
 
   private line(indentation: string): Block {
+    return this.nesting.within(() => this.statements(indentation));
+  }
+
+  private statements(indentation: string): Block {
     if (this.take('if', 'elif')) {
       const [test, body] = [this.expression(), this.body(indentation)];
       const goesOn = /^(elif|else)$/.test(this.tokens[1] ?? '') && this.take(indentation);
@@ -158,14 +165,23 @@ class Parser {
     if (!this.take('if')) return value;
     const test = this.level(0);
     this.expect('else');
-    return operation('if', test, value, this.expression());
+    return operation(
+      'if',
+      test,
+      value,
+      this.nesting.within(() => this.expression()),
+    );
   }
 
   private level(at: number): Expression {
     const operators = levels[at];
-    if (operators === undefined) return this.factor();
+    if (operators === undefined) return this.nesting.within(() => this.factor());
     const isComparison = operators.includes('==');
-    if (isComparison && this.take('not')) return operation('not', this.level(at));
+    if (isComparison && this.take('not'))
+      return operation(
+        'not',
+        this.nesting.within(() => this.level(at)),
+      );
     let left = this.level(at + 1);
     for (let name = this.take(...operators); name !== undefined; name = this.take(...operators)) {
       left = operation(name, left, this.level(at + 1));
@@ -175,7 +191,12 @@ class Parser {
   }
 
   private factor(): Expression {
-    if (this.take('-')) return operation('-', { type: 'value', value: 0n }, this.factor());
+    if (this.take('-'))
+      return operation(
+        '-',
+        { type: 'value', value: 0n },
+        this.nesting.within(() => this.factor()),
+      );
     let value = this.atom();
     while (this.take('[')) value = operation('[]', value, ...this.list(']'));
     return value;
@@ -230,4 +251,4 @@ function literal(token: string): Expression {
 
 /** Parses a script. Throws an UnsupportedPythonError. */
 export const parsePython = (text: string): Block =>
-  new Parser(tokensOf(text)).parseAll((parser) => parser.block('\n'));
+  checkDepth(new Parser(tokensOf(text)).parseAll((parser) => parser.block('\n')));

@@ -1,4 +1,5 @@
 /** Python's operators, conversions and formatting of values. */
+import { checkTextLength, checkNesting, StepBudget } from '../../kernel/limits.ts';
 import { UnsupportedPythonError, type PythonValue } from './syntax.ts';
 
 /** A Python exception. The message is the last line of its traceback. */
@@ -12,10 +13,19 @@ export const isTrue = (value: PythonValue): boolean =>
 
 /** `str(value)`. */
 export function str(value: PythonValue): string {
-  if (isList(value)) return `[${value.map(repr).join(', ')}]`;
+  if (isList(value)) return formatList(value, new StepBudget(maxPrintedItems), 0);
   if (value === null) return 'None';
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   return Number.isInteger(value) ? `${value}.0` : String(value);
+}
+
+const maxPrintedItems = 2_000_000;
+
+function formatList(list: readonly PythonValue[], budget: StepBudget, depth: number): string {
+  budget.spend(list.length);
+  checkNesting(depth);
+  const items = list.map((one) => (isList(one) ? formatList(one, budget, depth + 1) : repr(one)));
+  return `[${items.join(', ')}]`;
 }
 
 /** `repr(value)`. */
@@ -49,13 +59,14 @@ export function applyPythonOperator(operator: string, a: PythonValue, b: PythonV
   else if (typeof a === 'string' && typeof b === 'string')
     result = compare(operator, a, b) ?? { '+': a + b, in: b.includes(a) }[operator];
   else if (typeof a === 'string' && typeof b === 'bigint' && operator === '*')
-    result = a.repeat(Math.max(0, Number(b)));
+    result = checkTextLength(a.length * Number(b)) > 0 ? a.repeat(Number(b)) : '';
   else if ((typeof a === 'string' || isList(a)) && typeof b === 'bigint' && operator === '[]') {
     result = a.at(Number(b));
     if (result === undefined)
       throw new PythonError(`IndexError: ${isList(a) ? 'list' : 'string'} index out of range`);
   }
   if (result === undefined) throw new UnsupportedPythonError(`${repr(a)} ${operator} ${repr(b)}`);
+  if (typeof result === 'string') checkTextLength(result.length);
   return result;
 }
 

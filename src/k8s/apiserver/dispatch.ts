@@ -2,6 +2,7 @@
  * The path of every authenticated request: impersonation, authorization, then its handler. Follows
  * the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
  */
+import { LimitError } from '../../kernel/limits.ts';
 import {
   internalError,
   methodNotAllowed,
@@ -11,7 +12,7 @@ import {
   StatusError,
 } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { isPanic } from '../../kernel/panic.ts';
+import { isPanic, describePanic } from '../../kernel/panic.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { aggregatedHandler } from './aggregation.ts';
 import { authorize } from './authorization.ts';
@@ -48,11 +49,9 @@ export function* handleRequest(context: RequestContext): Coroutine<ApiResponse |
       if (work !== undefined) yield* work;
     }
     if (problem instanceof StatusError) return statusResponse(context, problem.status);
-    context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
-    return statusResponse(
-      context,
-      internalError(`Kubarium cannot simulate this (${problem.name})`),
-    );
+    if (!(problem instanceof LimitError))
+      context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
+    return statusResponse(context, internalError(describePanic(problem)));
   }
 }
 

@@ -2,6 +2,7 @@
  * Decodes a request's body into an object of the kind that its path names. Follows apiserver
  * pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
  */
+import { parseJsonWithinDepth } from '../../lib/depth.ts';
 import { cannotHandle, decode, strictDecodingError } from '../../api/decode.ts';
 import { duplicateFields } from '../../lib/go/json-duplicates.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
@@ -48,7 +49,7 @@ export function parseBody(context: RequestContext, repeated?: string[]): Json {
 
 function parseJson(text: string, kind: string): Json {
   try {
-    return JSON.parse(text) as Json;
+    return parseJsonWithinDepth(text);
   } catch {
     throw unreadable(kind, goJsonError(text), text);
   }

@@ -5,7 +5,7 @@
  * Simplified (API server): Integers of more than 53 bits are rounded. kubectl prints them exactly
  * when they come from a local file.
  */
-import { isTooDeep } from '../../lib/depth.ts';
+import { isTooDeep, maxDepth } from '../../lib/depth.ts';
 import type { Json } from '../../lib/json.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 import { readYaml, YamlError } from '../../lib/yaml/index.ts';
@@ -28,7 +28,7 @@ export function parseYaml(
     if (!(problem instanceof YamlError)) throw problem;
     throw new StatusError(badRequest(refusal(problem.message)));
   }
-  throw new StatusError(badRequest(refusal('yaml: exceeded max depth of 10000')));
+  throw new StatusError(badRequest(refusal(`yaml: exceeded max depth of ${maxDepth}`)));
 }
 
 /**

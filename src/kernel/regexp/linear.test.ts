@@ -11,8 +11,24 @@ it.each([
   '^([a-z0-9]+[-.]?)+$',
   '.*a.*a.*a.*a.*a.*b',
   '^(a?){40}a{40}$',
+  'a*a*b',
+  `^${'a?'.repeat(40)}b`,
+  `^${'(a|a)'.repeat(40)}b`,
+  '^(?=(a+)+b)',
+  '!(?<=^(a|a)+b!)',
 ])('rejects a long input quickly with %s', (source) =>
   expect(linearRegExp(source).test(`${many}!`)).toBe(false),
+);
+
+it('matches backreferences in polynomial time', () =>
+  expect(linearRegExp('^(a*)*\\1b$').test('a'.repeat(100))).toBe(false));
+
+it.each([
+  ['^(a*)*\\1b$', '20,000,000 steps'],
+  ['(a{1,1000}){1,1000}b', '200,000 parts'],
+  [`${'('.repeat(10_000)}a${')'.repeat(10_000)}`, '100 levels'],
+])('names the limit that pattern %# exceeds', (source, limit) =>
+  expect(() => linearRegExp(source).test(many)).toThrow(`limit of ${limit}`),
 );
 
 it.each([
@@ -23,6 +39,10 @@ it.each([
   ['(😀+|\\p{Lu})+', 'gu', 'a😀😀Äb'],
   ['(a|b)+\\1', 'g', 'abb ab'],
   ['(x|{)+', 'g', 'x{y'],
+  ['(?<word>a|bc)+-\\k<word>', 'gi', 'abc-BC a-bc'],
+  ['(?:(?<=(x|yy))a|b(?!c+d))+', 'g', 'xa yya a bccd bcc'],
+  ['(?:(?=(a+))a|(?<!a)b|)+c', 'g', 'aac abc bc'],
+  ['(?:\\b\\w|^ |é$)+', 'gm', 'a b\n é'],
 ])('/%s/%s behaves like a native RegExp in replace, split and matchAll', (source, flags, text) => {
   const uses = (pattern: RegExp) => [
     text.replace(pattern, '<$&|$1|$<word>>'),

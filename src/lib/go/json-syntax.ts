@@ -61,7 +61,7 @@ class Scanner {
   }
 
   private nested(open: string): void {
-    if (this.depth === maxDepth) return this.fail('exceeded max depth');
+    if (this.depth === maxDepth) return this.fail(`exceeded max depth of ${maxDepth}`);
     this.depth += 1;
     if (open === '{') this.object();
     else this.array();

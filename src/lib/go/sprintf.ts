@@ -1,4 +1,5 @@
 /** Go's Sprintf, for the verbs that templates use. */
+import { checkTextLength } from '../../kernel/limits.ts';
 import { goPlain } from './text.ts';
 import type { Json } from '../json.ts';
 
@@ -11,7 +12,7 @@ export function sprintf(format: string, args: readonly (Json | undefined)[]): st
       if (next >= args.length) return `%!${verb}(MISSING)`;
       const value = args[next];
       next += 1;
-      return padded(verbText(verb, value, precision), flags, Number(width || 0));
+      return padded(verbText(verb, value, precision), flags, checkTextLength(Number(width || 0)));
     },
   );
   return text;

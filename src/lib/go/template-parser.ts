@@ -1,4 +1,5 @@
 /** Parses Go's text/template syntax into a tree of actions, pipelines, variables and blocks. */
+import { Nesting } from '../../kernel/limits.ts';
 
 /** A template error, with its position. */
 export class TemplateError extends Error {
@@ -136,7 +137,7 @@ interface Token {
 }
 
 const tokenPattern =
-  /("(?:[^"\\]|\\.)*"|`[^`]*`|'(?:[^'\\]|\\.)*'|:=|\$?\.?[\p{L}_][\p{L}\p{N}_]*|\$|[-+]?\d[\w.]*|[().|,=])/uy;
+  /("(?:[^"\\]|\\.)*"|`[^`]*`|'(?:[^'\\]|\\.)*'|:=|[$.]?[\p{L}_][\p{L}\p{N}_]*|\$|[-+]?\d[\w.]*|[().|,=])/uy;
 
 function tokenize(text: string, base: number): readonly Token[] {
   const found: Token[] = [];
@@ -165,6 +166,7 @@ const runeText = (char: string): string =>
   `U+${(char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')} '${char}'`;
 
 class TemplateParser {
+  private readonly nesting = new Nesting();
   private readonly pieces: readonly Piece[];
   private readonly defined = new Map<string, readonly TemplateNode[]>();
   private at = 0;
@@ -195,7 +197,7 @@ class TemplateParser {
       if (first.text === 'end' || first.text === 'else') {
         return { nodes, end: words.map(({ text }) => text).join(' ') };
       }
-      const node = this.node(first.text, words);
+      const node = this.nesting.within(() => this.node(first.text, words));
       if (node !== undefined) nodes.push(node);
     }
     return { nodes, end: undefined };
@@ -243,7 +245,9 @@ class TemplateParser {
         type,
         pipeline,
         body,
-        otherwise: [this.block((kind?.text ?? 'if') as 'if', again.slice(1))],
+        otherwise: [
+          this.nesting.within(() => this.block((kind?.text ?? 'if') as 'if', again.slice(1))),
+        ],
       };
     }
     const rest = this.list();
@@ -274,6 +278,7 @@ function parsePipeline(words: readonly Token[], context: string): Pipeline {
 }
 
 class PipelineParser {
+  private readonly nesting = new Nesting();
   private readonly words: readonly Token[];
   private at = 0;
 
@@ -318,7 +323,7 @@ class PipelineParser {
 
   private operand({ text, at }: Token, fields: string[]): Operand {
     if (text === '(') {
-      const commands = this.commands(true);
+      const commands = this.nesting.within(() => this.commands(true));
       this.at += 1;
       return { type: 'pipeline', pipeline: { variables: [], isAssignment: false, commands } };
     }

@@ -1,4 +1,5 @@
 /** Runs Go templates. Follows Go's text/template exec.go and funcs.go. */
+import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../kernel/limits.ts';
 import { type Json, isList } from '../json.ts';
 import { decodeBase64 } from '../base64.ts';
 import { keysOf } from './json.ts';
@@ -23,9 +24,13 @@ class LoopControlError extends Error {
   }
 }
 
+const maxSteps = 1_000_000;
+
 export class TemplateRunner {
   private readonly template: ParsedTemplate;
   private readonly allowMissingKeys: boolean;
+  private readonly nesting = new Nesting();
+  private readonly budget = new StepBudget(maxSteps);
   private out = '';
 
   constructor(template: ParsedTemplate, allowMissingKeys: boolean) {
@@ -39,7 +44,11 @@ export class TemplateRunner {
   }
 
   private nodes(nodes: readonly TemplateNode[], dot: Value, scope: Scope): void {
-    for (const node of nodes) this.node(node, dot, scope);
+    this.budget.spend(1 + nodes.length);
+    checkTextLength(this.out.length);
+    this.nesting.within(() => {
+      for (const node of nodes) this.node(node, dot, scope);
+    });
   }
 
   private node(node: TemplateNode, dot: Value, scope: Scope): void {
@@ -96,6 +105,7 @@ export class TemplateRunner {
         this.nodes(node.body, value, [...scope, inner]);
       } catch (error) {
         if (!(error instanceof LoopControlError)) throw error;
+        this.budget.spend(10);
         if (error.kind === 'break') return;
       }
     }
@@ -119,6 +129,7 @@ export class TemplateRunner {
       const place = isAssignment ? scope.findLast((one) => one.has(name)) : scope.at(-1);
       if (place === undefined)
         throw new TemplateError(`undefined variable ${JSON.stringify(name)}`);
+      if (typeof value === 'string') checkTextLength(value.length);
       place.set(name, value);
     }
     return value;
@@ -205,7 +216,8 @@ function isTrue(value: Value): boolean {
 
 function entriesOf(value: Value): readonly (readonly [Value, Value])[] {
   if (value === undefined || value === null) return [];
-  if (typeof value === 'number') return Array.from({ length: value }, (_, i) => [i, i] as const);
+  if (typeof value === 'number')
+    return Array.from({ length: checkListLength(value) }, (_, i) => [i, i] as const);
   if (typeof value !== 'object') {
     throw new TemplateError(`range can't iterate over ${goPlain(value)}`);
   }

@@ -144,7 +144,7 @@ class Parser {
 
   private nested(read: () => Node): Node {
     this.depth += 1;
-    if (this.depth > maxDepth) throw new YamlError('yaml: exceeded max depth of 10000');
+    if (this.depth > maxDepth) throw new YamlError(`yaml: exceeded max depth of ${maxDepth}`);
     const node = read();
     this.depth -= 1;
     return node;

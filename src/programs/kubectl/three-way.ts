@@ -2,6 +2,7 @@
  * Client-side apply: the last-applied annotation and the three-way patch. Follows kubectl
  * pkg/util/apply.go and pkg/cmd/apply/patcher.go.
  */
+import { checkDepth } from '../../lib/depth.ts';
 import { lastAppliedKey, withLastApplied } from '../../api/last-applied.ts';
 import { type Json, type JsonObject, isList } from '../../lib/json.ts';
 import {
@@ -24,7 +25,7 @@ export { lastAppliedKey, withLastApplied };
 /** Returns the last applied configuration, or an empty object if there is none. */
 export function lastApplied(object: JsonObject): JsonObject {
   const text = metadataOf(object).annotations?.[lastAppliedKey];
-  return text === undefined ? {} : (JSON.parse(text) as JsonObject);
+  return text === undefined ? {} : (checkDepth(JSON.parse(text)) as JsonObject);
 }
 
 /** Returns the schema name of a built-in kind, or undefined for other kinds. */

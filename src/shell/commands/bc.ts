@@ -3,6 +3,7 @@
  *
  * Simplified (Other commands): `bc` has no functions or loops, and works only in base ten.
  */
+import { checkLimit, Nesting } from '../../kernel/limits.ts';
 import { type Program, normalizePath } from '../../host/index.ts';
 import { command, forEachInputLine, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
@@ -36,6 +37,7 @@ function formatDecimal({ digits, scale }: Decimal): string {
 
 class Calculator {
   private readonly variables = new Map<string, Decimal>();
+  private readonly nesting = new Nesting();
   private tokens: readonly string[] = [];
   private position = 0;
 
@@ -86,7 +88,7 @@ class Calculator {
     const operator = this.tokens[this.position + 1] ?? '';
     if (!/^[a-z]\w*$/.test(name) || !/^[-+*/%^]?=$/.test(operator)) return this.compared();
     this.position += 2;
-    const given = this.assignment();
+    const given = this.nesting.within(() => this.assignment());
     const before = this.variables.get(name) ?? fromBoolean(false);
     const value = operator === '=' ? given : this.apply(operator.slice(0, 1), before, given);
     if (name === 'scale' && (value.digits < 0n || value.digits > 1000n))
@@ -123,13 +125,19 @@ class Calculator {
 
   private signed(): Decimal {
     if (this.take('-') === undefined) return this.raised();
-    const { digits, scale } = this.signed();
+    const { digits, scale } = this.nesting.within(() => this.signed());
     return { digits: -digits, scale };
   }
 
   private raised(): Decimal {
     const base = this.primary();
-    return this.take('^') === undefined ? base : this.apply('^', base, this.signed());
+    return this.take('^') === undefined
+      ? base
+      : this.apply(
+          '^',
+          base,
+          this.nesting.within(() => this.signed()),
+        );
   }
 
   private primary(): Decimal {
@@ -138,7 +146,7 @@ class Calculator {
     if (/^[\d.]/.test(token) && token !== '.') return parseDecimal(token);
     if (token === '(' || token === 'sqrt' || token === 'length') {
       if (token !== '(' && this.take('(') === undefined) throw new UsageError('syntax error');
-      const inner = this.compared();
+      const inner = this.nesting.within(() => this.compared());
       if (this.take(')') === undefined) throw new UsageError('syntax error');
       if (token === '(') return inner;
       if (token === 'length')
@@ -159,6 +167,8 @@ class Calculator {
       case '-':
         return { digits: rescale(a, most) - rescale(b, most), scale: most };
       case '*': {
+        const hexDigits = a.digits.toString(16).length + b.digits.toString(16).length;
+        checkLimit(Math.floor(hexDigits * 1.2), 2 * maxDigits, 'digits in one number');
         const scale = Math.min(a.scale + b.scale, Math.max(this.scale, most));
         return {
           digits: rescale({ digits: a.digits * b.digits, scale: a.scale + b.scale }, scale),

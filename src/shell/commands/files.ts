@@ -1,4 +1,5 @@
 /** Commands that create and remove files and directories, and basename, dirname and base64. */
+import { checkLimit } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
@@ -16,6 +17,8 @@ const at = (process: Process, path: string) => normalizePath(path, process.cwd);
 const dirName = (path: string): string =>
   path.replace(/\/*[^/]*\/*$/, '') || (path.startsWith('/') ? '/' : '.');
 
+const maxLevels = 128;
+
 const mkdir = command(
   'mkdir',
   { simulated: 'm,mode= p,parents v,verbose' },
@@ -23,6 +26,7 @@ const mkdir = command(
     const { files } = process;
     const make = (path: string, mode?: string): string | undefined => {
       const to = at(process, path);
+      checkLimit(to.split('/').length - 1, maxLevels, 'levels of directories');
       const old = files.stat(to);
       if (old !== undefined) return has('p') && old.type === 'directory' ? undefined : 'EEXIST';
       const hasParent = files.stat(parentOf(to)) !== undefined;

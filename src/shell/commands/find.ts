@@ -4,6 +4,8 @@
  * Simplified (Other commands): `find` has no `-ls`, has no time formats in `-printf`, and does not
  * descend into symbolic links to directories.
  */
+import { maxDepth } from '../../lib/depth.ts';
+import { Nesting } from '../../kernel/limits.ts';
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -45,6 +47,7 @@ const asAction =
   };
 
 class Search {
+  private readonly nesting = new Nesting(maxDepth);
   private readonly process: Process;
   private readonly words: string[];
   private readonly expression: Expression;
@@ -120,22 +123,25 @@ class Search {
 
   private parseOr(): Expression {
     const left = this.parseAnd();
-    return this.take('-o', '-or') ? { operator: 'or', left, right: this.parseOr() } : left;
+    return this.take('-o', '-or')
+      ? { operator: 'or', left, right: this.nesting.within(() => this.parseOr()) }
+      : left;
   }
 
   private parseAnd(): Expression {
     const left = this.parsePrimary();
     if (['-o', '-or', ')'].includes(this.words[0] ?? ')')) return left;
     this.take('-a', '-and');
-    return { operator: 'and', left, right: this.parseAnd() };
+    return { operator: 'and', left, right: this.nesting.within(() => this.parseAnd()) };
   }
 
   private parsePrimary(): Expression {
-    if (this.take('!', '-not')) return { operator: 'not', of: this.parsePrimary() };
+    if (this.take('!', '-not'))
+      return { operator: 'not', of: this.nesting.within(() => this.parsePrimary()) };
     const name = this.words.shift();
     if (name === undefined) throw new UsageError('invalid expression');
     if (name !== '(') return this.action(name) ?? this.test(name);
-    const inner = this.parseOr();
+    const inner = this.nesting.within(() => this.parseOr());
     if (!this.take(')'))
       throw new UsageError(
         "invalid expression; I was expecting to find a ')' somewhere but did not see one.",

@@ -1,6 +1,7 @@
 /**
  * Small utilities: expr, readlink, realpath, mktemp, tac, nl, column, envsubst, nohup and install.
  */
+import { Nesting } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
@@ -26,6 +27,7 @@ import { UsageError } from '../numbers.ts';
 /** Evaluates the arguments of POSIX expr. */
 class Expression {
   private at = 0;
+  private readonly nesting = new Nesting();
   private readonly words: readonly string[];
 
   constructor(words: readonly string[]) {
@@ -62,9 +64,9 @@ class Expression {
       );
     }
     this.at += 1;
-    if (word === 'length') return String(this.primary().length);
+    if (word === 'length') return String(this.nesting.within(() => this.primary()).length);
     if (word !== '(') return word;
-    const inside = this.level(0);
+    const inside = this.nesting.within(() => this.level(0));
     if (this.words[this.at] !== ')') throw new SyntaxError('syntax error: expecting ‘)’');
     this.at += 1;
     return inside;

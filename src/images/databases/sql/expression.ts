@@ -1,4 +1,6 @@
 /** Parses SQL expressions and evaluates them for a row. */
+import { checkDepth } from '../../../lib/depth.ts';
+import { Nesting } from '../../../kernel/limits.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { SqlError } from './sql-error.ts';
 import type { Token } from './tokens.ts';
@@ -18,6 +20,7 @@ export type Expression =
 
 /** A cursor over a statement's tokens. */
 export class SqlParser {
+  private readonly nesting = new Nesting();
   private readonly tokens: readonly Token[];
   private readonly sql: string;
   private at = 0;
@@ -85,9 +88,13 @@ export class SqlParser {
 
   expression(level = 0): Expression {
     const signs = levels[level];
-    if (signs === undefined) return this.primary();
+    if (signs === undefined) return this.nesting.within(() => this.primary());
     if (level === notLevel && this.accept('not')) {
-      return { type: 'sign', sign: 'not', args: [this.expression(level)] };
+      return {
+        type: 'sign',
+        sign: 'not',
+        args: [this.nesting.within(() => this.expression(level))],
+      };
     }
     let left = this.expression(level + 1);
     for (;;) {
@@ -99,7 +106,7 @@ export class SqlParser {
         }
       }
       const sign = signs.find((one) => this.accept(one));
-      if (sign === undefined) return left;
+      if (sign === undefined) return level === 0 ? checkDepth(left) : left;
       left = { type: 'sign', sign, args: [left, this.expression(level + 1)] };
     }
   }
@@ -114,7 +121,7 @@ export class SqlParser {
     const isNot = this.accept('not');
     if (this.accept('in')) {
       this.expect('(');
-      const among = this.list(() => this.expression());
+      const among = this.nesting.within(() => this.list(() => this.expression()));
       this.expect(')');
       return negated({ type: 'sign', sign: 'in', args: [left, ...among] }, isNot);
     }
@@ -147,7 +154,11 @@ export class SqlParser {
       return this.cast(inner);
     }
     if (token.kind === 'sign' && token.text === '-') {
-      return { type: 'sign', sign: '-', args: [{ type: 'value', value: 0 }, this.primary()] };
+      return {
+        type: 'sign',
+        sign: '-',
+        args: [{ type: 'value', value: 0 }, this.nesting.within(() => this.primary())],
+      };
     }
     if (token.kind !== 'word' && token.kind !== 'name') {
       this.at -= token.kind === 'end' ? 0 : 1;

@@ -1,6 +1,7 @@
 /** The network side of a database server: handles logins and statements. */
 import { type BindError, bindTcp } from '../../../host/bind.ts';
 import type { Endpoint, FileError, Process } from '../../../host/index.ts';
+import { LimitError } from '../../../kernel/limits.ts';
 import { SqlError } from './sql-error.ts';
 import { type SqlDialect, SqlSession } from './session.ts';
 import type { Databases } from './tables.ts';
@@ -75,6 +76,10 @@ function runStatement(server: SqlServer, session: SqlSession, text: string): Sql
   try {
     return { type: 'sql-outcome', outcome: session.run(text), database: session.database };
   } catch (problem) {
+    if (problem instanceof LimitError) {
+      const error = new SqlError('unsupported', [`a statement that ${problem.message}`]);
+      return { type: 'sql-refused', text: server.formatError(error, text) };
+    }
     if (!(problem instanceof SqlError)) throw problem;
     return { type: 'sql-refused', text: server.formatError(problem, text) };
   }

@@ -1,4 +1,5 @@
 /** The four kinds of patch. Follows apiserver pkg/endpoints/handlers/patch.go. */
+import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { appliedConfigErrors } from '../../../api/apply-validation.ts';
 import { decode } from '../../../api/decode.ts';
 import { toSchema } from '../../../api/schema.ts';
@@ -78,7 +79,7 @@ function parsePatch(text: string, type: string): Json {
     return parseYaml(text, (problem) => `error decoding YAML: ${problem}`);
   }
   try {
-    return JSON.parse(text) as Json;
+    return parseJsonWithinDepth(text);
   } catch {
     const problem = goJsonError(text);
     const message = type === strategicType ? problem : `error decoding patch: ${problem}`;

@@ -2,6 +2,7 @@
  * `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`.
  * Follows kubectl pkg/cmd/apply/apply_view_last_applied.go and apply_set_last_applied.go.
  */
+import { checkDepth } from '../../../lib/depth.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
 import { resourcePath } from '../discovery.ts';
@@ -43,7 +44,7 @@ export const applyViewLastApplied: Command = command(
           `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
         );
       }
-      const value = JSON.parse(text) as JsonObject;
+      const value = checkDepth(JSON.parse(text)) as JsonObject;
       context.print(output === 'json' ? `${prettyJson(value)}\n` : yamlText(value));
     }
   },
@@ -108,7 +109,9 @@ export const applyEditLastApplied: Command = command(
     throwIfErrors(errors);
     const applied = infos.flatMap((info): Info[] => {
       const text = metadataOf(info.object).annotations?.[lastAppliedKey];
-      return text === undefined ? [] : [{ ...info, object: JSON.parse(text) as JsonObject }];
+      return text === undefined
+        ? []
+        : [{ ...info, object: checkDepth(JSON.parse(text)) as JsonObject }];
     });
     if (applied.length === 0) {
       throw cmdError(

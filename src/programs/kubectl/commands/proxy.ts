@@ -5,6 +5,7 @@
  * Simplified (kubectl port-forward and proxy): `kubectl proxy` waits for the whole response, so a
  * watch arrives only when it ends. It cannot listen on a Unix socket.
  */
+import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { bindTcp, listenAddress } from '../../../host/bind.ts';
 import { errnoMessage } from '../../../host/errno.ts';
 import type { Json } from '../../../lib/json.ts';
@@ -215,7 +216,7 @@ function unescaped(text: string): string {
 function bodyOf(text: string, type: string): Json {
   if (type.includes('yaml')) return text;
   try {
-    return JSON.parse(text) as Json;
+    return parseJsonWithinDepth(text);
   } catch {
     return text;
   }

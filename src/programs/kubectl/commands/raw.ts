@@ -1,4 +1,5 @@
 /** `--raw`: a request to a literal URL path. Follows kubectl pkg/rawhttp/raw.go. */
+import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import type { Json } from '../../../lib/json.ts';
 import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { normalizePath } from '../../../host/index.ts';
@@ -59,7 +60,7 @@ function* bodyOf({ process }: Context, filename: string): Coroutine<string> {
 /** Parses a body. Invalid JSON is sent as text, for the server to reject. */
 function parsed(text: string): Json {
   try {
-    return JSON.parse(text) as Json;
+    return parseJsonWithinDepth(text);
   } catch {
     return text;
   }

@@ -2,6 +2,7 @@
  * The built-in transformers: namespace, prefix and suffix, labels, annotations, replicas, images
  * and hashes. Follows kustomize api/internal/builtins and api/filters.
  */
+import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { cmdError } from '../errors.ts';
 import { nameHash } from '../name-hash.ts';
@@ -187,7 +188,7 @@ function imageOf(
   image: string,
   { name = '', newName, newTag, tagSuffix, digest }: ImageChange,
 ): string {
-  if (!new RegExp(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`).test(image))
+  if (!linearRegExp(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`).test(image))
     return image;
   const [, base = '', oldTag = '', oldDigest = ''] =
     /^((?:[^/@]+\/)?[^:@]*)(?::([^@]*))?(?:@(.*))?$/.exec(image) ?? [];

@@ -1,4 +1,5 @@
 /** Runs kubectl's JSONPath templates on data. Follows client-go util/jsonpath/jsonpath.go. */
+import { checkNesting, StepBudget } from '../../../kernel/limits.ts';
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { pushAll } from '../../../kernel/lists.ts';
 import { cmdError } from '../errors.ts';
@@ -70,7 +71,10 @@ const printed = (value: Json): string =>
 const isIdentifier = (node: PathNode | undefined, name: string): boolean =>
   node?.type === 'list' && node.nodes.some((n) => n.type === 'identifier' && n.name === name);
 
+const maxSteps = 5_000_000;
+
 class PathWalker {
+  private readonly budget = new StepBudget(maxSteps);
   private readonly allowMissingKeys: boolean;
 
   constructor(allowMissingKeys: boolean) {
@@ -78,6 +82,7 @@ class PathWalker {
   }
 
   template(nodes: readonly PathNode[], data: Json, depth = 0): readonly (readonly Json[])[] {
+    checkNesting(depth);
     const found: (readonly Json[])[] = [];
     for (let i = 0; i < nodes.length; i += 1) {
       const node = nodes[i] as PathNode;
@@ -97,6 +102,7 @@ class PathWalker {
   }
 
   private walk(input: readonly Json[], node: PathNode): readonly Json[] {
+    this.budget.spend(1 + input.length);
     switch (node.type) {
       case 'text':
         return [node.text];
@@ -111,7 +117,7 @@ class PathWalker {
       case 'wildcard':
         return input.flatMap(childrenOf);
       case 'recursive':
-        return recurse(input);
+        return recurse(input, this.budget);
       case 'array':
         return input.flatMap((value) => sliced(value, node.bounds));
       case 'filter':
@@ -178,10 +184,11 @@ function childrenOf(value: Json): readonly Json[] {
   return isList(value) ? value : keysOf(value).map((key) => (value as JsonObject)[key] ?? null);
 }
 
-function recurse(input: readonly Json[]): readonly Json[] {
+function recurse(input: readonly Json[], budget: StepBudget): readonly Json[] {
+  budget.spend(input.length);
   return input.flatMap((value) => {
     const children = typeof value === 'string' ? [] : childrenOf(value);
-    return children.length === 0 ? [] : [value, ...recurse(children)];
+    return children.length === 0 ? [] : [value, ...recurse(children, budget)];
   });
 }
 

@@ -1,8 +1,8 @@
 /** The awk interpreter: variables, fields and rules. */
+import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../../kernel/limits.ts';
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
-import { StepBudget } from '../../step-limits.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
 import { AwkStreams, splitRecords } from './streams.ts';
 import {
@@ -29,8 +29,11 @@ class Jump {
 
 /** The statement limit. A program that exceeds it is treated as an endless loop. */
 const maxStatements = 5_000_000;
+/** The depth of statements and expressions, through all function calls. */
+const maxDepth = 800;
 /** The cost of a print statement, counted in statements. */
 const printCost = 8;
+const elementCost = 2;
 
 type Table = Map<string, Value>;
 type Frame = Map<string, Value | Table>;
@@ -54,6 +57,7 @@ export class AwkInterpreter {
     ['RSTART', 0],
     ['RLENGTH', -1],
   ]);
+  private readonly nesting = new Nesting(maxDepth, 'levels of nesting');
   private frame: Frame | undefined;
   private line = '';
   private fields: string[] = [];
@@ -169,6 +173,10 @@ export class AwkInterpreter {
     return table;
   }
 
+  private store(table: Table, key: string, value: Value): void {
+    if (table.size < checkListLength(table.set(key, value).size)) this.effort.spend(elementCost);
+  }
+
   private keyOf(keys: readonly Expression[]): string {
     return keys.map((key) => textOf(this.evaluate(key))).join(textOf(this.get('SUBSEP')));
   }
@@ -179,12 +187,15 @@ export class AwkInterpreter {
   }
 
   private assign(to: Expression, value: Value): void {
-    if (to.type === 'item') this.table(to.name).set(this.keyOf(to.keys), value);
+    if (to.type === 'item') this.store(this.table(to.name), this.keyOf(to.keys), value);
     else if (to.type === 'field') this.setField(numberOf(this.evaluate(to.of)), textOf(value));
     else if (to.type === 'name') {
       (this.frame?.has(to.name) ? this.frame : this.globals).set(to.name, value);
       if (to.name === 'NF') {
-        this.fields = Array.from({ length: numberOf(value) }, (_, at) => this.fields[at] ?? '');
+        this.fields = Array.from(
+          { length: checkListLength(numberOf(value)) },
+          (_, at) => this.fields[at] ?? '',
+        );
         this.line = this.fields.join(textOf(this.get('OFS')));
       }
     }
@@ -192,13 +203,23 @@ export class AwkInterpreter {
 
   private setField(at: number, text: string): void {
     if (at === 0) return this.read(text);
+    this.effort.spend(Math.max(checkListLength(at), this.fields.length) >> 4);
     while (this.fields.length < at) this.fields.push('');
     this.fields[at - 1] = text;
     this.globals.set('NF', this.fields.length);
     this.line = this.fields.join(textOf(this.get('OFS')));
   }
 
+  /** An error ends the program, so it need not restore the depth. */
   private evaluate(node: Expression): Value {
+    this.nesting.enter();
+    const value = this.valueOf(node);
+    this.nesting.leave();
+    if (typeof value === 'string') checkTextLength(value.length);
+    return value;
+  }
+
+  private valueOf(node: Expression): Value {
     switch (node.type) {
       case 'number':
       case 'text':
@@ -212,7 +233,7 @@ export class AwkInterpreter {
       case 'item': {
         const table = this.table(node.name);
         const key = this.keyOf(node.keys);
-        if (!table.has(key)) table.set(key, undefined);
+        if (!table.has(key)) this.store(table, key, undefined);
         return table.get(key);
       }
       case 'in':
@@ -313,6 +334,7 @@ export class AwkInterpreter {
         const pieces = this.split(text(first), separator);
         const table = this.table((second as { name: string }).name);
         table.clear();
+        this.effort.spend(checkListLength(pieces.length));
         pieces.forEach((given, at) => table.set(String(at + 1), { given }));
         return pieces.length;
       }
@@ -350,7 +372,7 @@ export class AwkInterpreter {
     const next = textOf(this.evaluate(to)).replace(
       this.pattern(pattern as Expression, isGlobal ? 'g' : ''),
       (found) => {
-        count += 1;
+        count = checkListLength(count + 1);
         return template.replaceAll(/\\\\|\\&|&/g, (token) =>
           token === '&' ? found : token.slice(1),
         );
@@ -382,6 +404,13 @@ export class AwkInterpreter {
 
   private execute(statement: Statement): Jump | undefined {
     this.effort.spend();
+    this.nesting.enter();
+    const jump = this.perform(statement);
+    this.nesting.leave();
+    return jump;
+  }
+
+  private perform(statement: Statement): Jump | undefined {
     switch (statement.type) {
       case 'system':
         this.streams.start(textOf(this.evaluate(statement.command)));

@@ -1,4 +1,5 @@
 /** The awk parser. Follows the POSIX grammar. */
+import { Nesting } from '../../../kernel/limits.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
@@ -16,6 +17,7 @@ const levels: readonly (readonly string[])[] = [
 
 class Parser {
   private at = 0;
+  private readonly nesting = new Nesting();
   private readonly tokens: readonly Token[];
   /** In `print a > "f"`, `>` is a redirection and not a comparison. */
   private isPrinting = false;
@@ -109,6 +111,10 @@ class Parser {
   }
 
   private statement(): Statement {
+    return this.nesting.within(() => this.statementOfAnyType());
+  }
+
+  private statementOfAnyType(): Statement {
     if (this.is('{')) return this.block();
     if (this.take('if')) return this.condition();
     if (this.take('while')) {
@@ -242,15 +248,20 @@ class Parser {
     if (!this.is('=', '+=', '-=', '*=', '/=', '%=', '^=', '**=')) return left;
     const operator = this.token.text.replace('**', '^').slice(0, -1);
     this.at += 1;
-    return { type: 'assign', operator, to: left, value: this.expression() };
+    return {
+      type: 'assign',
+      operator,
+      to: left,
+      value: this.nesting.within(() => this.expression()),
+    };
   }
 
   private choice(): Expression {
     const is = this.operation(0);
     if (!this.take('?')) return is;
-    const yes = this.expression();
+    const yes = this.nesting.within(() => this.expression());
     this.expect(':');
-    return { type: 'choice', is, yes, no: this.expression() };
+    return { type: 'choice', is, yes, no: this.nesting.within(() => this.expression()) };
   }
 
   private operation(level: number): Expression {
@@ -287,19 +298,29 @@ class Parser {
     const { text } = this.token;
     if (this.is('!', '-', '+')) {
       this.at += 1;
-      return { type: 'unary', operator: text, of: this.unary() };
+      return { type: 'unary', operator: text, of: this.nesting.within(() => this.unary()) };
     }
     const base = this.postfix();
     if (!this.is('^', '**')) return base;
     this.at += 1;
-    return { type: 'binary', operator: '^', left: base, right: this.unary() };
+    return {
+      type: 'binary',
+      operator: '^',
+      left: base,
+      right: this.nesting.within(() => this.unary()),
+    };
   }
 
   private postfix(): Expression {
     const { text } = this.token;
     if (this.is('++', '--')) {
       this.at += 1;
-      return { type: 'step', by: text === '++' ? 1 : -1, isAfter: false, of: this.postfix() };
+      return {
+        type: 'step',
+        by: text === '++' ? 1 : -1,
+        isAfter: false,
+        of: this.nesting.within(() => this.postfix()),
+      };
     }
     const of = this.term();
     if (!this.is('++', '--') || !['name', 'field', 'item'].includes(of.type)) return of;
@@ -309,6 +330,10 @@ class Parser {
   }
 
   private term(): Expression {
+    return this.nesting.within(() => this.termOfAnyType());
+  }
+
+  private termOfAnyType(): Expression {
     const { type, text } = this.token;
     this.at += 1;
     if (type === 'number') return { type, value: Number(text) };

@@ -1,4 +1,5 @@
 /** jq's format strings: `@base64`, `@csv` and others. */
+import { checkWhole } from './limits.ts';
 import { type Json, isList } from '../../../lib/json.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { JqError, describeValue } from './values.ts';
@@ -63,6 +64,7 @@ const formats: Readonly<Record<string, (value: Json) => string>> = {
 };
 
 export function applyFormat(name: string, value: Json): string {
+  checkWhole(value);
   const format = formats[name];
   if (format === undefined) throw new JqError(`${name.slice(1)} is not a valid format`);
   return format(value);

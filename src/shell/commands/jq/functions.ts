@@ -1,4 +1,7 @@
 /** jq's native functions, keyed by `name/arity`. The first parameter is the input. */
+import { checkWhole } from './limits.ts';
+import { checkDepth } from '../../../lib/depth.ts';
+import { checkListLength } from '../../../kernel/limits.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
@@ -164,20 +167,21 @@ export const functions: Readonly<Record<string, Function>> = {
       `Cannot check whether ${typeOf(value)} has a ${typeof key === 'string' ? 'string' : typeOf(key)} key`,
     );
   },
-  'contains/1': contains,
+  'contains/1': (value, part) => contains(value, checkWhole(part)),
   'type/0': typeOf,
-  'tostring/0': (value) => (typeof value === 'string' ? value : JSON.stringify(value)),
-  'tojson/0': (value) => JSON.stringify(value),
+  'tostring/0': (value) => (typeof value === 'string' ? value : JSON.stringify(checkWhole(value))),
+  'tojson/0': (value) => JSON.stringify(checkWhole(value)),
   'fromjson/0': (value) => {
     try {
-      return JSON.parse(String(value)) as Json;
-    } catch {
+      return checkDepth(JSON.parse(String(value)) as Json);
+    } catch (problem) {
+      if (!(problem instanceof SyntaxError)) throw problem;
       throw new JqError(`${String(value)} (while parsing '${String(value)}')`);
     }
   },
   'tonumber/0': toNumber,
-  'flatten/0': (value) => flatten(value, Infinity),
-  'flatten/1': flatten,
+  'flatten/0': (value) => flatten(checkWhole(value), Infinity),
+  'flatten/1': (value, depth) => flatten(checkWhole(value), depth),
   'reverse/0': (value) =>
     typeof value === 'string'
       ? [...value].toReversed().join('')
@@ -208,7 +212,10 @@ export const functions: Readonly<Record<string, Function>> = {
     textOf(value, () => 'ascii_downcase input must be a string').toLowerCase(),
   'ascii_upcase/0': (value) =>
     textOf(value, () => 'ascii_upcase input must be a string').toUpperCase(),
-  'explode/0': (value) => [...String(value)].map((c) => c.codePointAt(0) ?? 0),
+  'explode/0': (value) => {
+    checkListLength(String(value).length);
+    return [...String(value)].map((c) => c.codePointAt(0) ?? 0);
+  },
   'implode/0': (value) =>
     (value as readonly number[]).map((code) => String.fromCodePoint(code)).join(''),
   'split/1': (value, separator) => {
@@ -238,7 +245,7 @@ export const functions: Readonly<Record<string, Function>> = {
     else
       for (
         let at = String(value).indexOf(String(part));
-        at >= 0;
+        at >= 0 && part !== '';
         at = String(value).indexOf(String(part), at + 1)
       )
         places.push(at);

@@ -3,10 +3,13 @@
  *
  * Simplified (Text tools): `jq` has no modules, streaming or colours.
  */
+import { checkDepth } from '../../../lib/depth.ts';
+import { checkWhole } from './limits.ts';
 import { type Json, isObject, isList } from '../../../lib/json.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand, command, type ParsedArgs } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
 import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
@@ -111,9 +114,14 @@ const withSortedKeys = (value: Json): Json => {
 
 function formatOutput(value: Json, { flags, indent }: Options): string {
   if (typeof value === 'string' && (flags.has('r') || flags.has('j'))) return value;
+  checkWhole(value);
   const shown = flags.has('S') ? withSortedKeys(value) : value;
   return JSON.stringify(shown, undefined, indent < 0 ? '\t' : indent);
 }
+
+/** The steps of a filter that cost as much as one shell command, and that are counted at once. */
+const stepsPerCommand = 50;
+const stepsPerPause = 50_000;
 
 export const jq = command('jq', spec, function* (process, words) {
   const fail = (text: string, status: number) => {
@@ -174,11 +182,21 @@ export const jq = command('jq', spec, function* (process, words) {
   const runner = new JqInterpreter({ env: process.env, nowMs: process.site.clock, next });
   let lines: number | undefined;
   let last: Json | undefined;
-  const one = (input: Json) => {
+  let steps = 0;
+  /** Counts a long computation, so that it pauses between two outputs and can be interrupted. */
+  function* pause(): Coroutine {
+    steps += runner.takeSteps();
+    if (steps < stepsPerPause) return;
+    const isDue = countSteps(process, steps / stepsPerCommand);
+    steps = 0;
+    if (isDue) yield* throttle(process);
+  }
+  function* one(input: Json): Coroutine {
     try {
       for (const value of runner.results(filter, input, scope)) {
         last = value;
         process.print(formatOutput(value, options) + (flags.has('j') ? '' : '\n'));
+        yield* pause();
       }
     } catch (problem) {
       if (!(problem instanceof JqError)) throw problem;
@@ -187,13 +205,14 @@ export const jq = command('jq', spec, function* (process, words) {
         5,
       );
     }
-  };
+    yield* pause();
+  }
   try {
-    if (flags.has('n')) one(null);
+    if (flags.has('n')) yield* one(null);
     else
       for (let input = next(); input !== undefined; input = next()) {
         if (countSteps(process)) yield* throttle(process);
-        one(input);
+        yield* one(checkDepth(input));
       }
   } catch (problem) {
     if (!(problem instanceof UnknownFunctionError)) throw problem;

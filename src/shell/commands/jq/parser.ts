@@ -1,4 +1,6 @@
 /** The jq parser. Follows the jq 1.6 manual, without `label`, `?//` and modules. */
+import { checkDepth } from '../../../lib/depth.ts';
+import { Nesting } from '../../../kernel/limits.ts';
 import type { Definition, Filter, Pattern } from './filter.ts';
 import { type Token, tokenize, FilterError } from './tokens.ts';
 
@@ -17,8 +19,10 @@ const levels: readonly (readonly [readonly string[], 'left' | 'right' | 'none'])
 class Parser {
   private at = 0;
   private readonly tokens: readonly Token[];
+  private readonly nesting: Nesting;
 
-  constructor(text: string) {
+  constructor(text: string, nesting = new Nesting()) {
+    this.nesting = nesting;
     this.tokens = tokenize(text);
   }
 
@@ -58,6 +62,10 @@ class Parser {
   }
 
   pipe(): Filter {
+    return this.nesting.within(() => this.pipeline());
+  }
+
+  private pipeline(): Filter {
     if (this.is('def')) {
       const definition = this.definition();
       return { type: 'def', definition, body: this.pipe() };
@@ -90,9 +98,9 @@ class Parser {
   }
 
   private comma(): Filter {
-    let left = this.operation(0);
-    while (this.take(',')) left = { type: 'binary', operator: ',', left, right: this.operation(0) };
-    return left;
+    const all = [this.operation(0)];
+    while (this.take(',')) all.push(this.operation(0));
+    return inSequence(all);
   }
 
   private operation(level: number): Filter {
@@ -102,7 +110,10 @@ class Parser {
     while (this.is(...operators)) {
       const operator = this.token?.text ?? '';
       this.at += 1;
-      const right = this.operation(side === 'right' ? level : level + 1);
+      const right =
+        side === 'right'
+          ? this.nesting.within(() => this.operation(level))
+          : this.operation(level + 1);
       left = { type: 'binary', operator, left, right };
       if (side !== 'left') break;
     }
@@ -175,13 +186,15 @@ class Parser {
   }
 
   private text(format: string, { parts = [] }: Token): Filter {
-    const inner = parts.map((part) => (typeof part === 'string' ? part : parseFilter(part.filter)));
+    const inner = parts.map((part) =>
+      typeof part === 'string' ? part : parseFilter(part.filter, this.nesting),
+    );
     return { type: 'text', format, parts: inner };
   }
 
   private punctuated(text: string): Filter {
     if (text === '..') return { type: 'call', name: 'recurse', args: [] };
-    if (text === '-') return { type: 'minus', of: this.postfix() };
+    if (text === '-') return { type: 'minus', of: this.nesting.within(() => this.postfix()) };
     if (text === '.') {
       if (this.token?.type === 'string') return { type: 'index', of: identity, key: this.term() };
       return identity;
@@ -197,7 +210,7 @@ class Parser {
       this.expect(']');
       return { type: 'array', of };
     }
-    if (text === '{') return this.object();
+    if (text === '{') return this.nesting.within(() => this.object());
     this.at -= 1;
     throw this.fail();
   }
@@ -229,7 +242,9 @@ class Parser {
   /** Parses an object's value, which may contain pipes but not commas. */
   private value(): Filter {
     const left = this.operation(0);
-    return this.take('|') ? { type: 'binary', operator: '|', left, right: this.value() } : left;
+    return this.take('|')
+      ? { type: 'binary', operator: '|', left, right: this.nesting.within(() => this.value()) }
+      : left;
   }
 
   private named(name: string): Filter {
@@ -237,14 +252,14 @@ class Parser {
       case 'if':
         return this.condition();
       case 'try': {
-        const of = this.postfix();
+        const of = this.nesting.within(() => this.postfix());
         return this.take('catch')
-          ? { type: 'try', of, otherwise: this.postfix() }
+          ? { type: 'try', of, otherwise: this.nesting.within(() => this.postfix()) }
           : { type: 'try', of };
       }
       case 'reduce':
       case 'foreach':
-        return this.loop(name);
+        return this.nesting.within(() => this.loop(name));
       case 'def':
         this.at -= 1;
         return this.pipe();
@@ -268,7 +283,8 @@ class Parser {
     const is = this.pipe();
     this.expect('then');
     const yes = this.pipe();
-    if (this.take('elif')) return { type: 'if', is, yes, no: this.condition() };
+    if (this.take('elif'))
+      return { type: 'if', is, yes, no: this.nesting.within(() => this.condition()) };
     const no = this.take('else') ? this.pipe() : identity;
     this.expect('end');
     return { type: 'if', is, yes, no };
@@ -302,7 +318,7 @@ class Parser {
   private pattern(): Pattern {
     if (this.take('[')) {
       const items: Pattern[] = [];
-      do items.push(this.pattern());
+      do items.push(this.nesting.within(() => this.pattern()));
       while (this.take(','));
       this.expect(']');
       return { items };
@@ -317,7 +333,7 @@ class Parser {
         const key: Filter =
           this.token?.type === 'word' ? { type: 'literal', value: this.word('word') } : this.term();
         this.expect(':');
-        fields.push([key, this.pattern()]);
+        fields.push([key, this.nesting.within(() => this.pattern())]);
       }
     } while (this.take(','));
     this.expect('}');
@@ -325,13 +341,21 @@ class Parser {
   }
 }
 
+/** Joins filters with commas as a balanced tree, so that a long list is not deep. */
+function inSequence(all: readonly Filter[]): Filter {
+  if (all.length === 1) return all[0] as Filter;
+  const half = all.length >> 1;
+  const [left, right] = [inSequence(all.slice(0, half)), inSequence(all.slice(half))];
+  return { type: 'binary', operator: ',', left, right };
+}
+
 /** Parses a filter. Throws a FilterError. */
-export function parseFilter(text: string): Filter {
-  const parser = new Parser(text);
+export function parseFilter(text: string, nesting?: Nesting): Filter {
+  const parser = new Parser(text, nesting);
   if (parser.isAtEnd) return identity;
   const filter = parser.pipe();
   if (!parser.isAtEnd) throw parser.fail();
-  return filter;
+  return checkDepth(filter);
 }
 
 /** Parses a text that contains only definitions. */

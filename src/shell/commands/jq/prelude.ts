@@ -3,9 +3,8 @@ import type { Definition } from './filter.ts';
 import { parseDefinitions } from './parser.ts';
 
 const text = `
-def recurse(f): def r: ., (f | r); r;
 def recurse: recurse(.[]?);
-def recurse(f; c): def r: ., (f | select(c) | r); r;
+def recurse(f; c): recurse(f | select(c));
 def select(f): if f then . else empty end;
 def values: select(. != null);
 def nulls: select(. == null);
@@ -39,9 +38,9 @@ def last: .[-1];
 def last(f): reduce f as $x (null; $x);
 def nth($n): .[$n];
 def nth($n; f): last(limit($n + 1; f));
-def until(c; f): def u: if c then . else (f | u) end; u;
-def while(c; f): def w: if c then ., (f | w) else empty end; w;
-def repeat(f): def r: f | (., r); r;
+def until(c; f): {next: .} | recurse(select(has("next")).next | if c then {last: .} else {next: f} end) | select(has("last")).last;
+def while(c; f): select(c) | recurse(f | select(c));
+def repeat(f): f | recurse(f);
 def range($n): range(0; $n; 1);
 def range($from; $to): range($from; $to; 1);
 def range($from; $to; $by): __range($from; $to; $by);

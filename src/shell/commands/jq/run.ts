@@ -1,6 +1,8 @@
 /** The jq interpreter. A filter maps one input to any number of outputs. */
+import { maxDepth } from '../../../lib/depth.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
-import { StepBudget } from '../../step-limits.ts';
+import { Nesting, StepBudget, checkLimit } from '../../../kernel/limits.ts';
+import { type Items, NestedItems, stepsFor, recurse } from './limits.ts';
 import { applyFormat } from './formats.ts';
 import { functions } from './functions.ts';
 import { prelude } from './prelude.ts';
@@ -21,13 +23,14 @@ import {
   typeOf,
 } from './values.ts';
 
-type Items = Generator<Item, void, undefined>;
-
-/** The step limit for one input. A program that exceeds it is treated as an endless loop. */
-const maxSteps = 20_000_000;
+/** The step limit for one output. A program that exceeds it is treated as an endless loop. */
+const maxSteps = 4_000_000;
+/** The depth of running filters, through all function calls. */
+const maxFilterDepth = 400;
 
 export class JqInterpreter {
   private readonly inputs: Inputs;
+  private readonly nesting = new Nesting(maxFilterDepth);
   private effort = new StepBudget(maxSteps);
 
   constructor(inputs: Inputs) {
@@ -40,14 +43,25 @@ export class JqInterpreter {
     value: Json,
     scope: Scope | undefined,
   ): Generator<Json, void, undefined> {
-    if (this.effort.isHalfSpent) this.effort = new StepBudget(maxSteps);
     for (const item of this.run(filter, { value }, scope)) yield item.value;
   }
 
-  private run(filter: Filter, at: Item, scope: Scope | undefined): Items {
+  /** Returns the steps since the last call, and starts a new budget. */
+  takeSteps(): number {
+    const { spent } = this.effort;
+    this.effort = new StepBudget(maxSteps);
+    return spent;
+  }
+
+  private run(filter: Filter, at: Item, scope: Scope | undefined): NestedItems {
     this.effort.spend();
     const run = this[filter.type] as (filter: Filter, at: Item, scope: Scope | undefined) => Items;
-    return run.call(this, filter, at, scope);
+    return new NestedItems(run.call(this, filter, at, scope), this.nesting);
+  }
+
+  private built(value: Json): Item {
+    this.effort.spend(stepsFor(value));
+    return { value };
   }
 
   private *values(filter: Filter, value: Json, scope: Scope | undefined) {
@@ -63,7 +77,7 @@ export class JqInterpreter {
   }
 
   protected *format({ name }: Filter & { type: 'format' }, { value }: Item): Items {
-    yield { value: applyFormat(name, value) };
+    yield this.built(applyFormat(name, value));
   }
 
   protected *text(
@@ -77,9 +91,10 @@ export class JqInterpreter {
         typeof part === 'string'
           ? [part]
           : [...this.values(part, value, scope)].map((one) => applyFormat(format, one));
+      this.effort.spend(pieces.length * texts.length);
       texts = pieces.flatMap((piece) => texts.map((text) => text + piece));
     }
-    for (const text of texts) yield { value: text };
+    for (const text of texts) yield this.built(text);
   }
 
   protected *index({ of, key }: Filter & { type: 'index' }, at: Item, scope?: Scope): Items {
@@ -133,6 +148,7 @@ export class JqInterpreter {
         if (typeof name !== 'string') throw new JqError(`Object keys must be strings`);
         for (const one of this.values(value, at.value, scope)) pairs.push([name, one]);
       }
+      this.effort.spend(pairs.length * objects.length);
       objects = pairs.flatMap(([name, one]) =>
         objects.map((object) => ({ ...object, [name]: one })),
       );
@@ -181,7 +197,7 @@ export class JqInterpreter {
     } else {
       for (const b of this.values(right, at.value, scope)) {
         for (const a of this.values(left, at.value, scope))
-          yield { value: calculate(operator, a, b) };
+          yield this.built(calculate(operator, a, b));
       }
     }
   }
@@ -405,6 +421,8 @@ export class JqInterpreter {
           };
         }
         return;
+      case 'recurse/1':
+        return yield* recurse(at, (item) => this.run(first, item, scope));
       case 'first/1':
         for (const item of this.run(first, at, scope)) return yield item;
         return;
@@ -457,7 +475,7 @@ export class JqInterpreter {
         combine(rest.slice(0, -1)).map((before) => [...before, one]),
       );
     };
-    for (const values of combine(args)) yield { value: apply(value, ...values) };
+    for (const values of combine(args)) yield this.built(apply(value, ...values));
   }
 }
 
@@ -473,5 +491,6 @@ function indexItem({ value, path }: Item, step: Step): Item {
   if (typeof step !== 'string' && typeof step !== 'number' && !isObject(step as Json)) {
     throw new JqError(`Cannot index ${typeOf(value)} with ${typeOf(step as Json)}`);
   }
+  if (path !== undefined) checkLimit(path.length, maxDepth, 'levels of nesting');
   return { value: child(value, step), ...(path === undefined ? {} : { path: [...path, step] }) };
 }

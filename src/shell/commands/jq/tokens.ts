@@ -1,4 +1,5 @@
 /** The jq tokenizer: fields, variables, formats, and strings with interpolation. */
+import { checkNesting } from '../../../kernel/limits.ts';
 
 /** A syntax error in a filter. */
 export class FilterError extends Error {}
@@ -52,7 +53,11 @@ export function tokenize(text: string): readonly Token[] {
   return tokens;
 }
 
-function scanString(text: string, from: number): { readonly token: Token; readonly end: number } {
+function scanString(
+  text: string,
+  from: number,
+  level = 0,
+): { readonly token: Token; readonly end: number } {
   const parts: (string | { readonly filter: string })[] = [];
   let piece = '';
   for (let at = from; at < text.length; at++) {
@@ -67,7 +72,7 @@ function scanString(text: string, from: number): { readonly token: Token; readon
     }
     const next = text[(at += 1)] ?? '';
     if (next === '(') {
-      const end = closing(text, at);
+      const end = closing(text, at, checkNesting(level + 1));
       parts.push(piece, { filter: text.slice(at + 1, end) });
       piece = '';
       at = end;
@@ -82,11 +87,11 @@ function scanString(text: string, from: number): { readonly token: Token; readon
 }
 
 /** Finds the parenthesis that closes the one at `from`, skipping strings. */
-function closing(text: string, from: number): number {
+function closing(text: string, from: number, level: number): number {
   let depth = 0;
   for (let at = from; at < text.length; at++) {
     if (text[at] === '(') depth += 1;
-    else if (text[at] === '"') at = scanString(text, at + 1).end - 1;
+    else if (text[at] === '"') at = scanString(text, at + 1, level).end - 1;
     else if (text[at] === ')' && (depth -= 1) === 0) return at;
   }
   throw new FilterError('syntax error, unexpected end of file');

@@ -1,4 +1,7 @@
 /** Operations on jq values: ordering, arithmetic, paths and errors. */
+import { maxDepth } from '../../../lib/depth.ts';
+import { checkWhole } from './limits.ts';
+import { checkListLength, checkTextLength, checkLimit } from '../../../kernel/limits.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 
@@ -8,7 +11,9 @@ const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 export class JqError extends Error {
   readonly value: Json;
   constructor(value: Json) {
-    super(typeof value === 'string' ? value : `${JSON.stringify(value)} (not a string)`);
+    super(
+      typeof value === 'string' ? value : `${JSON.stringify(checkWhole(value))} (not a string)`,
+    );
     this.value = value;
   }
 }
@@ -23,7 +28,7 @@ export const typeOf = (value: Json): string =>
 
 /** Describes a value for an error message. */
 export function describeValue(value: Json): string {
-  const text = JSON.stringify(value);
+  const text = JSON.stringify(checkWhole(value));
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
 }
 
@@ -31,12 +36,14 @@ const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object'];
 const rankOf = (value: Json) =>
   ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 
-export function compare(a: Json, b: Json): number {
+export function compare(a: Json, b: Json, depth = 0): number {
+  checkLimit(depth, maxDepth, 'levels of nesting');
+  if (a === b) return 0;
   if (typeof a === 'number' && typeof b === 'number') return a - b;
   if (typeof a === 'string' && typeof b === 'string') return compareText(a, b);
   if (isList(a) && isList(b)) {
     for (let i = 0; i < Math.min(a.length, b.length); i++) {
-      const order = compare(a[i] as Json, b[i] as Json);
+      const order = compare(a[i] as Json, b[i] as Json, depth + 1);
       if (order !== 0) return order;
     }
     return a.length - b.length;
@@ -51,6 +58,7 @@ export function compare(a: Json, b: Json): number {
       compare(
         x.map((key) => a[key] as Json),
         y.map((key) => b[key] as Json),
+        depth + 1,
       )
     );
   }
@@ -62,7 +70,7 @@ export function add(a: Json, b: Json): Json {
   if (b === null) return a;
   if (typeof a === 'number' && typeof b === 'number') return a + b;
   if (typeof a === 'string' && typeof b === 'string') return a + b;
-  if (isList(a) && isList(b)) return [...a, ...b];
+  if (isList(a) && isList(b)) return a.concat(b);
   if (isObject(a) && isObject(b)) return { ...a, ...b };
   throw new JqError(`${describeValue(a)} and ${describeValue(b)} cannot be added`);
 }
@@ -76,19 +84,27 @@ function merge(a: JsonObject, b: JsonObject): JsonObject {
   return result as JsonObject;
 }
 
+const maxComparisons = 25_000_000;
+
+const repeated = (text: string, times: number): string =>
+  checkTextLength(text.length * times) === 0 ? '' : text.repeat(times);
+
 const operations: Readonly<Record<string, (a: Json, b: Json) => Json | undefined>> = {
   '+': add,
   '-': (a, b) => {
     if (typeof a === 'number' && typeof b === 'number') return a - b;
-    return isList(a) && isList(b)
-      ? a.filter((one) => !b.some((other) => isDeepEqual(one, other)))
-      : undefined;
+    if (!isList(a) || !isList(b)) return undefined;
+    const isPlain = (one: Json) => typeof one !== 'object';
+    const plain = new Set<Json>(b.filter(isPlain));
+    const others = b.filter((one) => !isPlain(one));
+    checkLimit(a.length * others.length, maxComparisons, 'comparisons');
+    return a.filter((one) => !plain.has(one) && !others.some((other) => isDeepEqual(one, other)));
   },
   '*': (a, b) => {
     if (typeof a === 'number' && typeof b === 'number') return a * b;
     if (typeof a === 'string' && typeof b === 'number')
-      return b <= 0 ? null : a.repeat(Math.max(1, b));
-    return isObject(a) && isObject(b) ? merge(a, b) : undefined;
+      return b <= 0 ? null : repeated(a, Math.max(1, b));
+    return isObject(a) && isObject(b) ? merge(a, checkWhole(b) as JsonObject) : undefined;
   },
   '/': (a, b) => {
     if (typeof a === 'string' && typeof b === 'string') return a === '' ? [] : a.split(b);
@@ -161,6 +177,7 @@ export function setPath(
   next: Json,
   own: MutableCopies = new WeakSet(),
 ): Json {
+  checkLimit(path.length, maxDepth, 'levels of nesting');
   const [step, ...rest] = path;
   if (step === undefined) return next;
   const inner = setPath(child(value, step), rest, next, own);
@@ -182,6 +199,7 @@ export function setPath(
   }
   const at = step < 0 ? list.length + step : step;
   if (at < 0) throw new JqError('Out of bounds negative array index');
+  checkListLength(at);
   while (list.length < at) list.push(null);
   list[at] = inner;
   return list;

@@ -2,6 +2,7 @@
  * The parts of openssl 3.0 that user and Ingress certificates need: keys, certificate requests,
  * signing, inspection and verification. See lib/x509 for how they are simulated.
  */
+import { checkLimit } from '../../../kernel/limits.ts';
 import type { Process, Program } from '../../../host/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -37,6 +38,7 @@ function* digestCommand(call: Invocation): Coroutine<number> {
 function randomCommand(call: Invocation): number {
   const { random } = call.process.site;
   const count = Number(call.args[0] ?? 16);
+  checkLimit(count, 2_000_000, 'random bytes');
   const bytes = Array.from({ length: count }, () => random.below(256));
   if (call.has('hex'))
     call.write(`${bytes.map((one) => one.toString(16).padStart(2, '0')).join('')}\n`);

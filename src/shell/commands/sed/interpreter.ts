@@ -1,8 +1,9 @@
 /** Runs a sed script over input lines, with a pattern space and a hold space. */
+import { checkTextLength, checkListLength } from '../../../kernel/limits.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
-import { countSteps, throttle } from '../../step-limits.ts';
+import { countSteps, throttle, countMatches } from '../../step-limits.ts';
 import type { LineReader } from './lines.ts';
 import type { Address, Command } from './script.ts';
 
@@ -57,7 +58,8 @@ export class SedInterpreter {
     for (let at = 0; at < this.commands.length; at++) {
       const command = this.commands[at] as Command;
       // The script may loop endlessly.
-      const steps = stepsPerLine + this.patternSpace.length / 10_000;
+      const steps = stepsPerLine + checkTextLength(this.patternSpace.length) / 10_000;
+      checkTextLength(this.holdSpace.length);
       if (countSteps(this.process, steps)) yield* throttle(this.process);
       if ((yield* this.matchesAddress(command)) === command.isNot) {
         if (command.name === '{') at = command.end;
@@ -104,7 +106,7 @@ export class SedInterpreter {
       case 'last':
         return yield* this.lines.isLast();
       case 'match':
-        return address.pattern.test(this.patternSpace);
+        return countMatches(this.process, () => address.pattern.test(this.patternSpace));
       case 'step':
         return (
           this.number >= address.first &&
@@ -122,7 +124,7 @@ export class SedInterpreter {
     const { name, text } = command;
     switch (name) {
       case 's':
-        return this.substitute(command);
+        return countMatches(this.process, () => this.substitute(command));
       case 'd':
         this.endCycle(false);
         return 'next';
@@ -201,7 +203,7 @@ export class SedInterpreter {
     let count = 0;
     let isChanged = false;
     this.patternSpace = this.patternSpace.replace(pattern, (...found) => {
-      count += 1;
+      count = checkListLength(count + 1);
       if (count < first || (count > first && !flags.includes('g'))) return found[0] as string;
       isChanged = true;
       return expandReplacement(text, found as readonly string[]);
