@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { executable } from '../src/host/executable.ts';
 import { Files, type Machine, type Process, type Program } from '../src/host/index.ts';
 import { Cni } from '../src/host/net/cni.ts';
 import { httpResponse } from '../src/host/net/http.ts';
@@ -98,7 +97,6 @@ class Cluster {
       machine.files.write('/etc/kube-flannel/net-conf.json', netConf);
       machine.files.write('/etc/kube-flannel/cni-conf.json', cniConf);
       machine.files.write('/var/run/secrets/kubernetes.io/serviceaccount/token', 'token');
-      machine.files.write('/opt', executable('flannel'));
     });
   }
 

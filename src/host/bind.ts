@@ -1,10 +1,9 @@
 /** Opens a listening socket with the kernel's checks of the address and the port. See bind(2). */
 import { isCapable } from './identity.ts';
-import { parameterPath } from './kernel-facts/sysctl.ts';
 import { isIp } from './net/address.ts';
+import { readParameter } from './net/parameters.ts';
 import { addressInHosts } from './net/resolver.ts';
 import type { Process } from './process.ts';
-import { runtimeOf } from './runtime/index.ts';
 import type { Connection, ConnectionHandler, Endpoint, Listener } from './socket.ts';
 
 export type BindError = 'EADDRINUSE' | 'EADDRNOTAVAIL' | 'EACCES';
@@ -50,12 +49,5 @@ export function bindRefusal(process: Process, { ip, port }: Endpoint): BindError
   return port < firstUnprivilegedPort(process) ? 'EACCES' : undefined;
 }
 
-/** In a Pod's own network namespace, containerd 2 lets every user listen on every port. */
-function firstUnprivilegedPort({ machine, container = '' }: Process): number {
-  const name = 'net.ipv4.ip_unprivileged_port_start';
-  const runtime = runtimeOf(machine);
-  const sandbox = runtime?.containers.get(container)?.sandbox.config;
-  if (runtime === undefined || sandbox === undefined || sandbox.isHostNetwork)
-    return Number(machine.files.read(parameterPath(name)) ?? 1024);
-  return Number(sandbox.sysctls?.[name] ?? (runtime.release.startsWith('1.') ? 1024 : 0));
-}
+const firstUnprivilegedPort = (process: Process): number =>
+  Number(readParameter(process, 'net.ipv4.ip_unprivileged_port_start') ?? 1024);

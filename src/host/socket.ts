@@ -70,6 +70,8 @@ export interface NetNamespace {
   readonly ip: string | undefined;
   /** Whether one of its devices has the address. */
   isLocal(ip: string): boolean;
+  /** The kernel parameters that were set for a Pod. A machine's are in /proc/sys. */
+  readonly parameters: Map<string, string>;
   /** Listens on a TCP port until `owner` exits. Returns undefined if it is in use (EADDRINUSE). */
   listen(
     owner: Process,

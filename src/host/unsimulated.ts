@@ -26,7 +26,8 @@ const essentials = (): string =>
 
 /** The additional programs of a Linux server. */
 const serverTools = (): string =>
-  `bzip2 cloud-init dmidecode ed ethtool fdisk file fuser htop iostat logrotate lsattr lshw lsof lspci lvs
+  `bzip2 cloud-init dmidecode ed ethtool fdisk file fuser htop iostat ip6tables ip6tables-restore ip6tables-save
+  ipset iptables-legacy iptables-nft ipvsadm logrotate lsattr lshw lsof lspci lvs
   mkfs mpstat mtr netplan networkctl nft parted patch pmap pstree resolvectl rsync sar screen sftp
   ssh-add ssh-agent ssh-copy-id ssh-keyscan strace systemd-analyze systemd-cgls systemd-cgtop systemd-run tmux
   tracepath unxz vmstat w xz zstd`;

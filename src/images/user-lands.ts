@@ -148,10 +148,13 @@ const userLands: Readonly<Record<UserLand, UserLandContents>> = {
       ...alpine.commands,
       ...at(
         '/usr/bin',
-        'bridge conntrack curl dig host iptables iptables-save jq openssl ss tc tcpdump',
+        'bridge conntrack curl dig host iptables iptables-restore iptables-save jq openssl ss tc tcpdump',
       ),
       // These commands exist, but only report that they are not simulated.
-      ...at('/usr/bin', 'ab drill ethtool iperf3 ipvsadm mtr nft nmap socat strace tshark'),
+      ...at(
+        '/usr/bin',
+        'ab drill ethtool ip6tables iperf3 ipset ipvsadm mtr nft nmap socat strace tshark',
+      ),
       '/bin/bash': 'sh',
       '/bin/zsh': 'sh',
     },

@@ -25,7 +25,7 @@ export const isPolicyChain = (chain: string): boolean =>
   chain === rootChain || chain.startsWith('KNP-');
 
 const allowedBit = 0x20000;
-const allow: IptablesRule['target'] = { type: 'MARK', op: 'or', bits: allowedBit };
+const allow: IptablesRule['target'] = { type: 'MARK', bits: allowedBit, mask: allowedBit };
 const mark = { value: allowedBit, mask: allowedBit };
 
 type Side = 'Ingress' | 'Egress';
@@ -76,7 +76,7 @@ export function buildPolicyChains(
           target: { type: 'DROP' },
         },
         // Clear the mark for the next chain.
-        { target: { type: 'MARK', op: 'xor', bits: allowedBit } },
+        { target: { type: 'MARK', bits: allowedBit, mask: 0 } },
       ]);
     }
   }

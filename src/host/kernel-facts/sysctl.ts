@@ -59,11 +59,22 @@ kernel.osrelease = 6.8.0-60-generic|kernel.panic = 0|kernel.panic_on_oops = 0|ke
 kernel.printk = 4 4 1 7|kernel.sysrq = 176|kernel.yama.ptrace_scope = 1
 net.core.default_qdisc = fq_codel|net.core.somaxconn = 4096|net.ipv4.conf.all.forwarding = 0
 net.ipv4.conf.all.rp_filter = 2|net.ipv4.conf.default.rp_filter = 2|net.ipv4.ip_forward = 0
-net.ipv4.ip_local_port_range = 32768 60999|net.ipv4.ip_unprivileged_port_start = 1024|net.ipv4.tcp_keepalive_time = 7200
+net.ipv4.icmp_echo_ignore_all = 0|net.ipv4.ip_local_port_range = 32768 60999
+net.ipv4.ip_unprivileged_port_start = 1024|net.ipv4.ping_group_range = 1 0
+net.ipv4.tcp_fin_timeout = 60|net.ipv4.tcp_keepalive_intvl = 75|net.ipv4.tcp_keepalive_probes = 9
+net.ipv4.tcp_keepalive_time = 7200|net.ipv4.tcp_syncookies = 1|kernel.shm_rmid_forced = 0
+net.ipv4.tcp_rmem = 4096 131072 6291456|net.ipv4.tcp_wmem = 4096 16384 4194304
 net.ipv4.tcp_tw_reuse = 2|net.ipv6.conf.all.disable_ipv6 = 0|net.ipv6.conf.all.forwarding = 0
 net.ipv6.conf.all.use_tempaddr = 2|net.ipv6.conf.default.use_tempaddr = 2
 vm.dirty_ratio = 20|vm.max_map_count = 1048576|vm.mmap_min_addr = 65536|vm.overcommit_memory = 0
 vm.panic_on_oom = 0|vm.swappiness = 60`;
+
+/** Returns a parameter's value at boot, which is also its value in a new network namespace. */
+export const defaultParameter = (name: string): string | undefined =>
+  defaultParameters()
+    .split(/[|\n]/)
+    .find((line) => line.startsWith(`${name} = `))
+    ?.slice(name.length + 3);
 
 /** Creates the parameters that do not exist yet. At boot that is all of them. */
 export function startParameters(files: Files): void {

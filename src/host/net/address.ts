@@ -71,5 +71,11 @@ export function isInCidr(ip: string, block: string): boolean {
   return cidr !== undefined && number !== undefined && contains(cidr, number);
 }
 
+/** Converts a netmask such as `255.255.255.0` to a prefix length, if it has one. */
+export const prefixOfMask = (text: string): number | undefined =>
+  Array.from({ length: 33 }, (_, prefix) => prefix).find((prefix) => maskText(prefix) === text);
+
+export const maskText = (prefix: number): string => ipText(mask(prefix));
+
 /** The broadcast address of a block. */
 export const broadcastOf = ({ base, prefix }: Cidr): string => ipText((base | ~mask(prefix)) >>> 0);

@@ -50,10 +50,11 @@ export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: At
   const { ip, podCidr, clusterCidr, mtu } = attachment;
   const prefixLength = parseCidr(podCidr)?.prefix ?? 24;
   const gateway = gatewayOf(podCidr);
-  if (!host.devices.has('cni0')) {
+  const bridge =
+    host.devices.get('cni0') ??
     host.addDevice({ name: 'cni0', kind: 'bridge', mac: macFor(gateway), mtu });
-    host.addAddress('cni0', gateway, prefixLength);
-  }
+  host.setDeviceUp(bridge, true);
+  host.addAddress('cni0', gateway, prefixLength);
   const name = `veth${hex8(machine.site.random.next())}`;
   const index = pod.nextIndex;
   const outside = host.addDevice({
@@ -81,6 +82,14 @@ export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: At
   machine.bindPod(ip, pod);
 }
 
+/** Whether a Pod's eth0, the other end of its veth pair and their bridge exist and are up. */
+export function isAttached(host: RoutedNamespace, pod: RoutedNamespace): boolean {
+  const inside = pod.devices.get('eth0');
+  const outside = host.devices.get(inside?.peer?.device ?? '');
+  if (inside?.isUp !== true || outside?.isUp !== true) return false;
+  return host.devices.get(outside.master ?? '')?.isUp === true;
+}
+
 /** Detaches a Pod: removes its veth pair and its neighbour entry. */
 export function detach(machine: BridgeHost, pod: RoutedNamespace): void {
   const device = pod.devices.get('eth0');
@@ -94,7 +103,7 @@ export function detach(machine: BridgeHost, pod: RoutedNamespace): void {
 }
 
 /** Derives a locally administered MAC from an IP address, as the bridge plugin used to. */
-function macFor(ip: string): string {
+export function macFor(ip: string): string {
   const number = ipNumber(ip) ?? 0;
   const bytes = [0x0a, 0x58, number >>> 24, (number >>> 16) & 255, (number >>> 8) & 255];
   return [...bytes, number & 255].map((byte) => byte.toString(16).padStart(2, '0')).join(':');

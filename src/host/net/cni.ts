@@ -3,19 +3,32 @@
  * up a Pod's network. Supported plugins: `flannel` (reads /run/flannel/subnet.env, then delegates
  * to bridge), `bridge` and `portmap`, with `host-local` addresses. Upstream: containerd/go-cni,
  * flannel-io/cni-plugin, containernetworking/plugins.
+ *
+ * Simplified (Pod network): A sandbox needs its CNI plugins in /opt/cni/bin to start, but not to stop.
  */
-import type { Files } from '../files.ts';
+import { executable, programIn } from '../executable.ts';
+import type { Files, FileTable } from '../files.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
+import { reportNotSimulated } from '../not-simulated.ts';
 import type { PodNetworks, SandboxConfig } from '../runtime/config.ts';
 import { failure, type RuntimeResult, success } from '../runtime/runtime-error.ts';
 import type { NetNamespace } from '../socket.ts';
+import { systemdOf } from '../systemd.ts';
 import { bridgeProblem } from './bridge.ts';
+import { cniPluginNames, cniPlugins } from './cni-settings.ts';
 import { HostLocal } from './host-local.ts';
 import { mapPorts, unmapPorts } from './port-map.ts';
 import type { NetStack } from './stack.ts';
 
 const confDirectory = '/etc/cni/net.d';
+const binDirectory = '/opt/cni/bin';
 const subnetFile = '/run/flannel/subnet.env';
+
+/** Returns the files of the package kubernetes-cni. */
+export const cniPackage = (): FileTable =>
+  Object.fromEntries(
+    cniPluginNames.split(' ').map((name) => [`${binDirectory}/${name}`, executable(name)]),
+  );
 
 /** The effective configuration of the bridge plugin. */
 interface BridgeConf {
@@ -30,7 +43,9 @@ interface PluginFile {
   readonly type?: string;
   readonly mtu?: number;
   readonly subnetFile?: string;
+  readonly delegate?: { readonly type?: string };
   readonly ipam?: {
+    readonly type?: string;
     readonly subnet?: string;
     readonly ranges?: readonly (readonly { readonly subnet?: string }[])[];
   };
@@ -65,15 +80,24 @@ export class Cni implements PodNetworks {
   ): RuntimeResult<NetNamespace> {
     const conf = this.load();
     if (conf === undefined) return failure('Unknown', 'cni plugin not initialized');
-    const plugin = conf.plugins?.[0] ?? conf;
+    const { files, site } = this.stack.machine;
+    const [plugin = conf, ...chained] = conf.plugins ?? [];
     const type = plugin.type ?? '';
-    const bridge = bridgeConf(conf, plugin, this.stack.machine.files);
+    for (const name of ['loopback', type]) {
+      const missing = pluginProblem(files, name);
+      if (missing !== undefined) return this.failed(name, missing);
+    }
+    const bridge = bridgeConf(conf, plugin, files);
     if (typeof bridge === 'string') return this.failed(type, bridge);
     const { network, subnet } = bridge;
     const delegated = type === 'flannel' ? 'failed to delegate add: ' : '';
-    const taken = bridgeProblem(this.stack, subnet);
-    if (taken !== undefined) return this.failed(type, delegated + taken);
-    const { files, site } = this.stack.machine;
+    const problem = delegateProblem(files, plugin) ?? bridgeProblem(this.stack, subnet);
+    if (problem !== undefined) return this.failed(type, delegated + problem);
+    for (const { type: name = '' } of chained) {
+      const missing = pluginProblem(files, name);
+      if (missing !== undefined) return this.failed(name, missing);
+    }
+    this.reportPlugins(chained);
     const what = `address Pod ${config?.namespace}/${config?.name}`;
     const ip = new HostLocal(files, network, subnet).allocate(sandboxId, (next, isFree) =>
       site.choices.choose(what, next, isFree),
@@ -99,6 +123,13 @@ export class Cni implements PodNetworks {
     if (network !== undefined && ip !== undefined) {
       new HostLocal(this.stack.machine.files, network, '').release(ip);
     }
+  }
+
+  /** Logs the plugins that run after the first one without an effect, in containerd's log. */
+  private reportPlugins(chained: readonly PluginFile[]): void {
+    const process = systemdOf(this.stack.machine)?.services.get('containerd')?.process;
+    const given = chained.map(({ type = '' }) => [type, ''] as const);
+    if (process !== undefined) reportNotSimulated(process, cniPlugins, given);
   }
 
   private failed(type: string, why: string): RuntimeResult<NetNamespace> {
@@ -130,6 +161,28 @@ function parsed(text: string | undefined): ConfList | undefined {
   }
 }
 
+/** Returns libcni's error if a plugin's program cannot be run. */
+function pluginProblem(files: Files, name: string): string | undefined {
+  const path = `${binDirectory}/${name}`;
+  const entry = files.stat(path);
+  if (entry?.type !== 'file') return `failed to find plugin "${name}" in path [${binDirectory}]`;
+  if ((entry.mode & 0o111) !== 0 && programIn(entry.text) !== undefined) return undefined;
+  const reason = (entry.mode & 0o111) === 0 ? 'permission denied' : 'exec format error';
+  return `netplugin failed with no error message: fork/exec ${path}: ${reason}`;
+}
+
+/** Checks the plugins that the first one calls: bridge for flannel, and host-local for the address. */
+function delegateProblem(files: Files, { delegate, ipam }: PluginFile): string | undefined {
+  const called = { bridge: delegate?.type, 'host-local': ipam?.type };
+  for (const [simulated, name = simulated] of Object.entries(called)) {
+    const problem = pluginProblem(files, name) ?? (name === simulated ? undefined : refusal(name));
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+const refusal = (name: string): string => `the CNI plugin ${name} is not simulated in Kubarium`;
+
 function bridgeConf(conf: ConfList, plugin: PluginFile, files: Files): BridgeConf | string {
   const network = conf.name ?? 'cbr0';
   if (plugin.type === 'bridge') {
@@ -137,9 +190,7 @@ function bridgeConf(conf: ConfList, plugin: PluginFile, files: Files): BridgeCon
     if (subnet === undefined) return 'no IP ranges specified';
     return { network, subnet, clusterCidr: undefined, mtu: plugin.mtu ?? 1_500 };
   }
-  if (plugin.type !== 'flannel') {
-    return `failed to find plugin "${plugin.type ?? ''}" in path [/opt/cni/bin]`;
-  }
+  if (plugin.type !== 'flannel') return refusal(plugin.type ?? '');
   const at = plugin.subnetFile ?? subnetFile;
   const text = files.read(at);
   if (text === undefined) {

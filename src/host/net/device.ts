@@ -2,7 +2,7 @@
  * A namespace's devices, routes and neighbours, as plain data for `ip`, `bridge` and the cluster
  * view.
  */
-export type DeviceKind = 'loopback' | 'ether' | 'bridge' | 'veth' | 'vxlan';
+export type DeviceKind = 'loopback' | 'ether' | 'bridge' | 'veth' | 'vxlan' | 'dummy';
 
 export interface Address {
   readonly ip: string;

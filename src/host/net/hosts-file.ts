@@ -6,9 +6,16 @@ interface HostsLine {
   readonly names: readonly string[];
 }
 
+/** The file that was parsed last. All machines of a large world have the same long one. */
+let last: { readonly text: string; readonly lines: readonly HostsLine[] } = { text: '', lines: [] };
+
 export function readHosts(files: Files, path = '/etc/hosts'): readonly HostsLine[] {
-  return (files.read(path) ?? '').split('\n').flatMap((line) => {
-    const [ip = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-    return names.length === 0 ? [] : [{ ip, names }];
-  });
+  const text = files.read(path) ?? '';
+  if (text !== last.text) last = { text, lines: text.split('\n').flatMap(parseLine) };
+  return last.lines;
+}
+
+function parseLine(line: string): HostsLine[] {
+  const [ip = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
+  return names.length === 0 ? [] : [{ ip, names }];
 }

@@ -1,4 +1,4 @@
-import { type IptablesRule, type TableName, type Iptables, type RuleTarget } from './rule.ts';
+import type { IptablesRule, TableName, Iptables, RuleTarget } from './rule.ts';
 
 /** Formats a table as `iptables-save` does, without the timestamp comments. */
 export function saveTable(tables: Iptables, name: TableName): string {
@@ -12,7 +12,8 @@ export function saveTable(tables: Iptables, name: TableName): string {
 
 /** A rule's options, in the order in which iptables 1.8 prints them. */
 export function ruleText(rule: IptablesRule): string {
-  return [...addressParts(rule), ...matchParts(rule), ...targetParts(rule.target)].join(' ');
+  const matches = rule.compiled?.text ?? [...addressParts(rule), ...matchParts(rule)].join(' ');
+  return [matches, ...targetParts(rule.target)].join(' ').trim();
 }
 
 function addressParts(rule: IptablesRule): string[] {
@@ -64,12 +65,14 @@ function targetParts(target: RuleTarget): string[] {
       return [`-j ${target.chain}`];
     case 'DNAT':
       return [`-j DNAT --to-destination ${target.to}`];
+    case 'SNAT':
+      return [`-j SNAT --to-source ${target.to}`];
+    case 'REDIRECT':
+      return [`-j REDIRECT${target.port === undefined ? '' : ` --to-ports ${target.port}`}`];
+    case 'none':
+      return [];
     case 'MARK':
-      return [
-        target.op === 'or'
-          ? `-j MARK --set-xmark ${hex(target.bits)}/${hex(target.bits)}`
-          : `-j MARK --set-xmark ${hex(target.bits)}/0x0`,
-      ];
+      return [`-j MARK --set-xmark ${hex(target.bits)}/${hex(target.mask)}`];
     case 'REJECT':
       return [`-j REJECT --reject-with ${target.with ?? 'icmp-port-unreachable'}`];
     case 'MASQUERADE':
@@ -79,11 +82,12 @@ function targetParts(target: RuleTarget): string[] {
   }
 }
 
-const hex = (bits: number): string => `0x${bits.toString(16)}`;
+export const hex = (bits: number): string => `0x${bits.toString(16)}`;
 const withPrefix = (block: string): string => (block.includes('/') ? block : `${block}/32`);
-const quoted = (text: string): string => (/[^\w\-/:.]/.test(text) ? `"${text}"` : text);
+export const quoted = (text: string): string =>
+  /^[\w-]+$/.test(text) ? text : `"${text.replaceAll(/["'\\]/g, '\\$&')}"`;
 
 /** The kernel stores 31 bits of a probability, and iptables prints the rounded value. */
-function probabilityText(probability: number): string {
+export function probabilityText(probability: number): string {
   return (Math.round(probability * 0x8000_0000) / 0x8000_0000).toFixed(11);
 }

@@ -68,6 +68,14 @@ export class Links {
     this.changed();
   }
 
+  /** Sets a device up or down. Of its routes, only those to its own subnets come back. */
+  setDeviceUp(device: Device, isUp: boolean): void {
+    if (device.isUp === isUp) return;
+    device.isUp = isUp;
+    this.table.remove((route) => route.device === device.name && route.protocol !== 'kernel');
+    this.changed();
+  }
+
   /** Adds an address and the route to its subnet. */
   addAddress(name: string, ip: string, prefixLength: number): void {
     const device = this.devices.get(name);
@@ -77,6 +85,11 @@ export class Links {
     this.changed();
     const subnet = parseCidr(`${ip}/${prefixLength}`);
     if (subnet === undefined || prefixLength === 32 || device.kind === 'loopback') return;
+    // A secondary address uses the route of the first one.
+    if (
+      this.routes.some((route) => route.device === name && route.destination === cidrText(subnet))
+    )
+      return;
     this.addRoute({ destination: cidrText(subnet), device: name, source: ip, protocol: 'kernel' });
   }
 
@@ -95,8 +108,11 @@ export class Links {
     this.changed();
   }
 
-  removeRoute(destination: string): void {
-    this.table.remove((route) => route.destination === destination);
+  /** Removes the routes to a destination, or only the one through `device`. */
+  removeRoute(destination: string, device?: string): void {
+    this.table.remove(
+      (route) => route.destination === destination && route.device === (device ?? route.device),
+    );
     this.changed();
   }
 
@@ -143,11 +159,19 @@ export class Links {
     return this.table.find(ip, (route) => this.devices.get(route.device)?.isUp ?? false);
   }
 
+  deviceFor(ip: string): string | undefined {
+    return this.isLocal(ip) ? 'lo' : this.route(ip)?.device;
+  }
+
+  addressOf(device: string): string | undefined {
+    return this.devices.get(device)?.addresses[0]?.ip;
+  }
+
   /** The address that a packet to `ip` gets as its source. */
   sourceFor(ip: string): string | undefined {
     if (this.isLocal(ip)) return ip;
     const route = this.route(ip);
     if (route === undefined) return undefined;
-    return route.source ?? this.devices.get(route.device)?.addresses[0]?.ip;
+    return route.source ?? this.addressOf(route.device);
   }
 }

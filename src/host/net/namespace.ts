@@ -1,3 +1,4 @@
+import { parameterPath } from '../kernel-facts/sysctl.ts';
 import type { Process } from '../process.ts';
 import type {
   Connection,
@@ -13,6 +14,8 @@ import type {
 import { ipText, parseCidr } from './address.ts';
 import type { Fabric, FabricMachine } from './fabric.ts';
 import { Links } from './links.ts';
+import type { Netem } from './netem.ts';
+import { Netfilter } from './netfilter.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import { blankPacket, type IcmpErrorInfo, type Packet } from './packet.ts';
 import { type ConnectionStack, TcpConnection } from './tcp.ts';
@@ -48,6 +51,7 @@ const lastEphemeral = 60_999;
 
 /** The parts of the network stack that a namespace's sockets use. */
 export interface SocketStack extends ConnectionStack {
+  readonly machine: Process['machine'];
   readonly path: {
     output(namespace: RoutedNamespace, packet: Packet): void;
     error(namespace: RoutedNamespace, packet: Packet, reason: IcmpErrorInfo['reason']): void;
@@ -58,10 +62,13 @@ export interface SocketStack extends ConnectionStack {
   changed(): void;
 }
 
-/** A network namespace: devices, routes, neighbours, sockets. */
+/** A network namespace: devices, routes, neighbours, rules, parameters and sockets. */
 export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   readonly stack: SocketStack;
   readonly name: string;
+  filter: Netfilter | undefined;
+  netem: Netem | undefined;
+  readonly parameters = new Map<string, string>();
   private readonly listeners = new Map<number, TcpListener[]>();
   private readonly udp = new Map<number, OpenUdp>();
   private readonly probes = new Map<number, OpenProbe>();
@@ -79,6 +86,18 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
 
   get isHost(): boolean {
     return this.name === 'host';
+  }
+
+  /** Returns the namespace's rules and flows, which start empty. */
+  ensureFilter(): Netfilter {
+    return (this.filter ??= new Netfilter(this.stack.site, this, () => this.stack.changed()));
+  }
+
+  /** Returns the process whose socket sent a packet. The kernel's own packets have none. */
+  senderOf({ protocol, kind, from, sport }: Packet): Process | undefined {
+    if (protocol === 'tcp') return this.stack.connection(from)?.owner;
+    const socket = protocol === 'udp' ? this.udp.get(sport) : undefined;
+    return (socket ?? (kind === 'ECHO-REPLY' ? undefined : this.probes.get(from)))?.owner;
   }
 
   /**
@@ -287,6 +306,10 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   }
 
   private answerEcho(packet: Packet): void {
+    const name = 'net.ipv4.icmp_echo_ignore_all';
+    const { files } = this.stack.machine;
+    if (Number(this.isHost ? files.read(parameterPath(name)) : this.parameters.get(name)) > 0)
+      return;
     this.stack.path.output(this, {
       ...this.blank(),
       ...reversed(packet),

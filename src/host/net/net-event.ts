@@ -32,6 +32,7 @@ export type NetEvent =
     }
   /** A packet that stays on this machine. */
   | { readonly type: 'local'; readonly namespace: string; readonly packet: Packet }
+  | { readonly type: 'dequeue'; readonly namespace: string }
   | { readonly type: 'timer'; readonly connection: number; readonly id: string }
   | { readonly type: 'neighbourFailed'; readonly packet: Packet }
   /** An ARP request or reply from the site `from`. */

@@ -2,9 +2,15 @@ import type { Site } from '../../kernel/index.ts';
 import { isInCidr } from './address.ts';
 import { Conntrack, type Flow, type Tuple, tupleOf } from './conntrack.ts';
 import type { Packet } from './packet.ts';
-import { type ConnectionState, type IptablesRule, type TableName, Iptables } from './rule.ts';
+import {
+  type ConnectionState,
+  type Devices,
+  type IptablesRule,
+  type TableName,
+  Iptables,
+} from './rule.ts';
 
-/** The state of a packet as it passes one machine's netfilter hooks. */
+/** The state of a packet as it passes one namespace's netfilter hooks. */
 export interface HookState {
   readonly state: ConnectionState;
   readonly flow: Flow | undefined;
@@ -26,16 +32,15 @@ export type Firewall = (
   way: { inDevice: string | undefined; outDevice: string | undefined; isTranslated: boolean },
 ) => Verdict;
 
-/** The host's address lookups that rules need. */
+/** The namespace's address lookups that rules need. */
 export interface HostAddresses {
   isLocal(ip: string): boolean;
   /** The address that MASQUERADE gives to a packet for `ip`. */
   sourceFor(ip: string): string | undefined;
-}
-
-interface Devices {
-  readonly in: string | undefined;
-  readonly out: string | undefined;
+  /** The device that leads to `ip`. */
+  deviceFor(ip: string): string | undefined;
+  /** The address that REDIRECT gives to a packet that arrives on a device. */
+  addressOf(device: string): string | undefined;
 }
 
 interface Decision {
@@ -43,7 +48,7 @@ interface Decision {
   readonly chains: string[];
 }
 
-/** iptables and conntrack of one machine. */
+/** iptables and conntrack of one network namespace. */
 export class Netfilter {
   readonly tables: Iptables;
   readonly conntrack: Conntrack;
@@ -93,7 +98,12 @@ export class Netfilter {
       return untracked('INVALID');
     }
     const decision = this.walk('nat', hook, packet, { in: inDevice, out: undefined }, 'NEW');
-    if (decision.rule?.target.type === 'DNAT') applyDnat(packet, decision.rule.target.to);
+    const target = decision.rule?.target;
+    if (target?.type === 'DNAT') applyDnat(packet, target.to);
+    else if (target?.type === 'REDIRECT') {
+      packet.dst = this.addresses.addressOf(inDevice ?? 'lo') ?? packet.dst;
+      packet.dport = target.port ?? packet.dport;
+    }
     return untracked('NEW', decision.chains);
   }
 
@@ -107,10 +117,13 @@ export class Netfilter {
     const devices = { in: hookState.inDevice, out: outDevice };
     const { rule } = this.walk('filter', hook, packet, devices, hookState.state);
     const verdict = rule?.target.type ?? this.tables.chain('filter', hook)?.policy ?? 'ACCEPT';
+    if (rule?.target.type === 'REJECT' && /host|admin/.test(rule.target.with ?? ''))
+      return 'PROHIBIT';
     if (verdict === 'DROP' || verdict === 'REJECT') return verdict;
     if (this.firewall === undefined || hook === 'OUTPUT' || hookState.state !== 'NEW')
       return 'ACCEPT';
     const { inDevice, original } = hookState;
+    if (inDevice === 'lo') return 'ACCEPT';
     const isTranslated = original.dst !== packet.dst || original.dport !== packet.dport;
     return this.firewall(hook, packet, { inDevice, outDevice, isTranslated });
   }
@@ -133,11 +146,10 @@ export class Netfilter {
       isReply: false,
       original: tupleOf(packet),
       chains: [],
-      inDevice: hook === 'OUTPUT' ? undefined : 'eth0',
+      inDevice: hook === 'OUTPUT' ? undefined : this.addresses.deviceFor(packet.src),
     };
-    return (
-      this.filter(hook, packet, hookState, hook === 'OUTPUT' ? 'eth0' : undefined) === 'ACCEPT'
-    );
+    const outDevice = hook === 'INPUT' ? undefined : this.addresses.deviceFor(packet.dst);
+    return this.filter(hook, packet, hookState, outDevice) === 'ACCEPT';
   }
 
   /** Runs the last hook, which may translate the source, and records a new flow. */
@@ -147,7 +159,7 @@ export class Netfilter {
     const { rule } = this.walk('nat', 'POSTROUTING', packet, devices, 'NEW');
     if (rule?.target.type === 'MASQUERADE') {
       packet.src = this.addresses.sourceFor(packet.dst) ?? packet.src;
-    }
+    } else if (rule?.target.type === 'SNAT') packet.src = rule.target.to;
     this.confirm(packet, hookState);
   }
 
@@ -200,12 +212,12 @@ export class Netfilter {
       const { target } = rule;
       if (target.type === 'RETURN') return false;
       if (target.type === 'MARK') {
-        packet.mark = target.op === 'or' ? packet.mark | target.bits : packet.mark ^ target.bits;
+        packet.mark = (packet.mark & ~target.mask) ^ target.bits;
       } else if (target.type === 'jump') {
         const depth = decision.chains.push(target.chain);
         if (this.runChain(table, target.chain, matches, packet, decision)) return true;
         decision.chains.length = depth - 1;
-      } else {
+      } else if (target.type !== 'none') {
         decision.rule = rule;
         return true;
       }
@@ -219,6 +231,7 @@ export class Netfilter {
     devices: Devices,
     state: ConnectionState,
   ): boolean {
+    if (rule.compiled !== undefined) return rule.compiled.test(packet, devices, state);
     if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false;
     if (rule.destinationPort !== undefined && rule.destinationPort !== packet.dport) return false;
     if (!matchesAddresses(rule, packet)) return false;
@@ -237,7 +250,8 @@ export class Netfilter {
     return rule.recent === undefined || this.matchesRecent(rule.recent, packet.src);
   }
 
-  private matchesRecent(recent: NonNullable<IptablesRule['recent']>, ip: string): boolean {
+  /** Evaluates `-m recent`: records a source address, or checks when it was last recorded. */
+  matchesRecent(recent: NonNullable<IptablesRule['recent']>, ip: string): boolean {
     const { name, op, seconds = 0 } = recent;
     let seen = this.recent.get(name);
     if (seen === undefined) {

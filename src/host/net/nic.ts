@@ -71,7 +71,7 @@ export class Nic {
     if (isCut || this.blocked.has(to.name)) {
       return this.drop(flight.id, isCut ? 'link down' : `blocked ${to.name}`);
     }
-    if (this.loss > 0 && site.random.fraction() < this.loss) return this.drop(flight.id, 'lost');
+    if (this.isLost()) return this.drop(flight.id, 'lost');
     const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
     const due = Math.max(
       site.now + this.fabric.latencyMs + this.extraDelayMs + jitter,
@@ -81,6 +81,11 @@ export class Nic {
     site.send(to.site, due - site.now, nicAddress, event);
     this.traceFlight(flight, to.name, due);
     return true;
+  }
+
+  /** Decides whether the next outgoing packet is lost. */
+  isLost(): boolean {
+    return this.loss > 0 && this.site.random.fraction() < this.loss;
   }
 
   /** Whether a packet from a machine is accepted. Traces the drop if it is not. */

@@ -1,12 +1,12 @@
 import { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabric.ts';
+import { isAttached } from './bridge.ts';
 import type { Device, Route } from './device.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { NetEvent } from './net-event.ts';
-import { type Netfilter, type HookState, translate } from './netfilter.ts';
+import type { Netfilter, HookState } from './netfilter.ts';
 import { type IcmpErrorInfo, type Packet, blankPacket, endsOf } from './packet.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { LinkLayer } from './link-layer.ts';
-import type { BriefPath } from './tcp.ts';
 import type { CapturedPacket, Tap } from './tap.ts';
 
 /** The site index of packets that come from outside the local network. */
@@ -84,42 +84,6 @@ export class PacketPath {
     namespace.deliver(packet);
   }
 
-  /**
-   * Computes the path for a brief connection's later packets from the first one's, without tracing
-   * hops.
-   */
-  briefPath(namespace: RoutedNamespace, packet: Packet): BriefPath {
-    const { host, filter } = this.stack;
-    const isOut = namespace.isHost || namespace.route(packet.dst) !== undefined;
-    const found = namespace.isLocal(packet.dst) ? undefined : filter.conntrack.find(packet);
-    if (found !== undefined) translate(packet, found.flow, found.isReply);
-    const { src, dst } = endsOf(packet);
-    const { version } = this.stack;
-    const way = (to: BriefPath['to'], isEncapsulated = false): BriefPath => ({
-      version,
-      to,
-      isEncapsulated,
-      src,
-      dst,
-    });
-    if (!isOut) return way(undefined);
-    if (
-      namespace.isLocal(packet.dst) ||
-      host.isLocal(packet.dst) ||
-      this.stack.podAt(packet.dst) !== undefined
-    ) {
-      return way(this.stack.self);
-    }
-    if (!namespace.isHost && !this.stack.forwards) return way(undefined);
-    const route = host.route(packet.dst);
-    if (route === undefined) return way(undefined);
-    const nextHop = route.via ?? packet.dst;
-    if (host.devices.get(route.device)?.kind !== 'vxlan') {
-      return way(this.stack.machineAt(nextHop));
-    }
-    return way(this.vtep(route.device, nextHop), true);
-  }
-
   /** Reports "host unreachable" after ARP requests got no reply. */
   neighbourFailed(packet: Packet): void {
     this.error(this.stack.host, packet, 'host');
@@ -150,38 +114,82 @@ export class PacketPath {
 
   private outputHost(packet: Packet): void {
     const { filter, host } = this.stack;
-    const passage = filter.enter('OUTPUT', packet, undefined);
-    this.hopNat('OUTPUT', packet, passage);
-    if (!this.passes('OUTPUT', packet, passage)) return;
-    if (host.isLocal(packet.dst)) {
-      filter.leave(packet, passage, 'lo');
-      this.hop(packet, 'lo', 'lo', '');
-      this.capture(packet, 'host', 'lo', 'In');
-      return this.deliver(host, packet);
-    }
-    this.transmit(packet, passage);
+    const passage = this.enterOutput(host, filter, packet);
+    if (passage === undefined) return;
+    if (!host.isLocal(packet.dst)) return this.transmit(packet, passage);
+    filter.leave(packet, passage, 'lo');
+    this.hop(packet, 'lo', 'lo', '');
+    this.loopBack(host, packet, passage);
   }
 
   private outputPod(pod: RoutedNamespace, packet: Packet): void {
-    if (pod.isLocal(packet.dst)) {
-      this.capture(packet, pod.name, 'lo', 'In');
-      return this.deliver(pod, packet);
+    const { filter } = pod;
+    let passage: HookState | undefined;
+    if (filter !== undefined) {
+      passage = this.enterOutput(pod, filter, packet);
+      if (passage === undefined) return;
+      filter.leave(packet, passage, pod.deviceFor(packet.dst) ?? '');
     }
+    if (pod.isLocal(packet.dst)) this.loopBack(pod, packet, passage);
+    else this.transmitFromPod(pod, packet);
+  }
+
+  /** Runs the OUTPUT chains. Returns undefined if they stop the packet. */
+  private enterOutput(namespace: RoutedNamespace, filter: Netfilter, packet: Packet) {
+    const passage = filter.enter('OUTPUT', packet, undefined);
+    this.hopNat('OUTPUT', packet, passage);
+    return this.passes(namespace, 'OUTPUT', packet, passage) ? passage : undefined;
+  }
+
+  private loopBack(namespace: RoutedNamespace, packet: Packet, passage?: HookState): void {
+    this.capture(packet, namespace.name, 'lo', 'In');
+    const isFiltered = passage !== undefined && namespace.filter?.isStrict === true;
+    if (isFiltered && !this.passes(namespace, 'INPUT', packet, { ...passage, inDevice: 'lo' }))
+      return;
+    this.deliver(namespace, packet);
+  }
+
+  private transmitFromPod(pod: RoutedNamespace, packet: Packet): void {
     const route = pod.route(packet.dst);
     if (route === undefined) return this.reject(pod, packet, 'net');
     const { peer } = pod.devices.get(route.device) as Device;
     this.hop(packet, 'route', route.device, routeText(route));
-    if (peer === undefined) return this.drop(packet, 'the veth has no other end');
-    this.hop(packet, 'veth', peer.device, '');
-    this.capture(packet, pod.name, route.device, 'Out');
-    this.capture(packet, 'host', peer.device, 'In');
-    if (!this.isPort(peer.device)) return this.drop(packet, 'the veth is on no bridge');
-    this.fromPod(packet, route.via ?? packet.dst);
+    if (peer === undefined) return this.drop(packet, `${route.device} leads nowhere`);
+    packet.mark = 0;
+    if (pod.netem === undefined) return this.crossVeth(pod, packet, route, peer.device);
+    if (!pod.netem.enqueue(() => this.crossVeth(pod, packet, route, peer.device)))
+      this.drop(packet, 'lost');
   }
 
-  /** Whether a Pod's veth is a bridge port. It is not once the bridge has been deleted. */
-  private isPort(veth: string): boolean {
-    return this.stack.host.devices.get(veth)?.master !== undefined;
+  private crossVeth(pod: RoutedNamespace, packet: Packet, route: Route, veth: string): void {
+    const { host } = this.stack;
+    this.hop(packet, 'veth', veth, '');
+    this.capture(packet, pod.name, route.device, 'Out');
+    this.capture(packet, 'host', veth, 'In');
+    if (!isAttached(host, pod)) return this.drop(packet, 'the veth is on no bridge');
+    const nextHop = route.via ?? packet.dst;
+    // Only the bridge's own address is a gateway.
+    if (route.protocol !== 'kernel' && !host.isLocal(nextHop))
+      return this.awaitNeighbour(packet, route.device);
+    this.fromPod(packet, nextHop);
+  }
+
+  /** Handles a packet that arrives on the eth0 of a Pod that has its own rules. */
+  private inputPod(pod: RoutedNamespace, filter: Netfilter, packet: Packet): void {
+    const passage = filter.enter('PREROUTING', packet, 'eth0');
+    this.hopNat('PREROUTING', packet, passage);
+    if (pod.isLocal(packet.dst)) {
+      if (!this.passes(pod, 'INPUT', packet, passage)) return;
+      filter.confirm(packet, passage);
+      return this.deliver(pod, packet);
+    }
+    if (pod.parameters.get('net.ipv4.ip_forward') === '0')
+      return this.drop(packet, 'net.ipv4.ip_forward is 0');
+    packet.ttl -= 1;
+    if (packet.ttl <= 0) return this.reject(pod, packet, 'ttl');
+    if (!this.passes(pod, 'FORWARD', packet, passage)) return;
+    filter.leave(packet, passage, 'eth0');
+    this.transmitFromPod(pod, packet);
   }
 
   /** Handles a packet at the bridge. It goes to the gateway address or across to another port. */
@@ -200,7 +208,7 @@ export class PacketPath {
     const passage = filter.enter('PREROUTING', packet, device);
     this.hopNat('PREROUTING', packet, passage);
     if (host.isLocal(packet.dst)) {
-      if (!this.passes('INPUT', packet, passage)) return;
+      if (!this.passes(host, 'INPUT', packet, passage)) return;
       filter.confirm(packet, passage);
       return this.deliver(host, packet);
     }
@@ -209,8 +217,7 @@ export class PacketPath {
       packet.ttl -= 1;
       if (packet.ttl <= 0) return this.reject(host, packet, 'ttl');
     }
-    const route = host.route(packet.dst);
-    if (!this.passes('FORWARD', packet, passage, route?.device)) return;
+    if (!this.passes(host, 'FORWARD', packet, passage)) return;
     this.transmit(packet, passage, isBridged);
   }
 
@@ -232,15 +239,18 @@ export class PacketPath {
         return this.toPod(packet, route.device, isBridged);
       case 'vxlan':
         return this.toTunnel(packet, route.device, nextHop);
-      default:
+      case 'ether':
         return this.toWire(packet, nextHop, false);
+      default:
+        return this.drop(packet, `${route.device} leads nowhere`);
     }
   }
 
   private toPod(packet: Packet, bridge: string, isBridged: boolean): void {
     const pod = this.stack.podAt(packet.dst);
     const device = pod?.devices.get('eth0');
-    if (pod === undefined || device?.peer === undefined || !this.isPort(device.peer.device)) {
+    const isThere = pod !== undefined && bridge === 'cni0' && isAttached(this.stack.host, pod);
+    if (!isThere || device?.peer === undefined) {
       return this.awaitNeighbour(packet, bridge);
     }
     this.stack.host.learn(packet.dst, device.mac, bridge);
@@ -250,7 +260,8 @@ export class PacketPath {
     if (!isBridged) this.capture(packet, 'host', bridge, 'Out');
     this.capture(packet, 'host', device.peer.device, 'Out');
     this.capture(packet, pod.name, 'eth0', 'In');
-    this.deliver(pod, packet);
+    if (pod.filter === undefined) this.deliver(pod, packet);
+    else this.inputPod(pod, pod.filter, packet);
   }
 
   private toTunnel(packet: Packet, device: string, nextHop: string): void {
@@ -287,6 +298,7 @@ export class PacketPath {
     const answer = nextHop === fabric.gateway ? fabric.outside?.(packet, nextHop) : undefined;
     if (answer === undefined) return this.drop(packet, `nobody is ${nextHop}`);
     if (nic.isCut) return this.drop(packet, 'link down');
+    if (nic.isLost()) return this.drop(packet, 'lost');
     this.hop(packet, 'wire', 'eth0', 'the internet');
     this.capture(packet, 'host', 'eth0', 'Out');
     const reply: Packet = {
@@ -302,7 +314,7 @@ export class PacketPath {
       ...answer.reply,
     };
     const event: NetEvent = { type: 'frame', hop: externalSite, packet: reply };
-    site.after(answer.ms, nicAddress, event);
+    site.after(answer.ms + nic.extraDelayMs, nicAddress, event);
   }
 
   /**
@@ -317,12 +329,16 @@ export class PacketPath {
   }
 
   private passes(
+    namespace: RoutedNamespace,
     hook: 'INPUT' | 'FORWARD' | 'OUTPUT',
     packet: Packet,
     passage: HookState,
-    outDevice?: string,
   ): boolean {
-    const verdict = this.stack.filter.filter(hook, packet, passage, outDevice);
+    const filter = namespace.filter as Netfilter;
+    // Only rules that were added by hand need the device in the OUTPUT chain.
+    const isRouted = hook === 'FORWARD' || (hook === 'OUTPUT' && filter.isStrict);
+    const outDevice = isRouted ? namespace.deviceFor(packet.dst) : undefined;
+    const verdict = filter.filter(hook, packet, passage, outDevice);
     if (verdict === 'ACCEPT') return true;
     this.hop(
       packet,
@@ -330,8 +346,8 @@ export class PacketPath {
       passage.inDevice ?? '',
       verdict.replace('PROHIBIT', 'REJECT'),
     );
-    if (verdict === 'REJECT') this.reject(this.stack.host, packet, 'port');
-    else if (verdict === 'PROHIBIT') this.reject(this.stack.host, packet, 'host');
+    if (verdict === 'REJECT') this.reject(namespace, packet, 'port');
+    else if (verdict === 'PROHIBIT') this.reject(namespace, packet, 'host');
     else this.drop(packet, `filter ${hook}`);
     return false;
   }
@@ -351,7 +367,8 @@ export class PacketPath {
     this.stack.site.after(neighbourMs, nicAddress, { type: 'neighbourFailed', packet });
   }
 
-  private vtep(device: string, nextHop: string) {
+  /** Returns the machine at the other end of the VXLAN tunnel to a next hop. */
+  vtep(device: string, nextHop: string): FabricMachine | undefined {
     const { host } = this.stack;
     const mac = host.neighbour(nextHop, device)?.mac;
     const remote = mac === undefined ? undefined : host.fdbEntry(mac, device)?.remote;
@@ -360,7 +377,7 @@ export class PacketPath {
 
   private vxlanDevice(): Device | undefined {
     for (const device of this.stack.host.devices.values())
-      if (device.kind === 'vxlan') return device;
+      if (device.kind === 'vxlan' && device.isUp) return device;
     return undefined;
   }
 

@@ -27,7 +27,7 @@ export function mapPorts(tables: Iptables, mapping: PortMapping): void {
   if (mapping.hostPorts.length === 0) return;
   ensureTop(tables);
   const chain = chainOf(sandboxId);
-  const comment = `dnat name: \\"${network}\\" id: \\"${sandboxId}\\"`;
+  const comment = `dnat name: "${network}" id: "${sandboxId}"`;
   const rules: IptablesRule[] = [];
   for (const { hostPort, containerPort, protocol: name } of mapping.hostPorts) {
     const protocol = name.toLowerCase() === 'udp' ? 'udp' : 'tcp';
@@ -55,7 +55,7 @@ function ensureTop(tables: Iptables): void {
   tables.setChain('nat', 'CNI-HOSTPORT-SETMARK', [
     {
       comment: 'CNI portfwd masquerade mark',
-      target: { type: 'MARK', op: 'or', bits: masqueradeMark },
+      target: { type: 'MARK', bits: masqueradeMark, mask: masqueradeMark },
     },
   ]);
   tables.setChain('nat', 'CNI-HOSTPORT-MASQ', [

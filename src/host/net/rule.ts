@@ -1,6 +1,7 @@
-import type { Protocol } from './packet.ts';
+import { ruleText } from './iptables-save.ts';
+import type { Packet, Protocol } from './packet.ts';
 
-export type TableName = 'filter' | 'nat' | 'mangle';
+export type TableName = 'filter' | 'nat' | 'mangle' | 'raw';
 
 /** An iptables rule as data. A packet must satisfy all the matches that are set. */
 export interface IptablesRule {
@@ -30,17 +31,29 @@ export interface IptablesRule {
     readonly op: 'rcheck' | 'set';
     readonly seconds?: number;
   };
+  /** The matches of a rule that the `iptables` command added. It has no other matches. */
+  readonly compiled?: { readonly text: string; readonly test: RuleTest };
   readonly target: RuleTarget;
 }
+
+/** The devices on which a packet arrives and leaves, as far as the hook knows them. */
+export interface Devices {
+  readonly in: string | undefined;
+  readonly out: string | undefined;
+}
+
+export type RuleTest = (packet: Packet, devices: Devices, state: ConnectionState) => boolean;
 
 export type ConnectionState = 'NEW' | 'ESTABLISHED' | 'RELATED' | 'INVALID';
 
 export type RuleTarget =
-  | { readonly type: 'ACCEPT' | 'DROP' | 'RETURN' }
+  | { readonly type: 'ACCEPT' | 'DROP' | 'RETURN' | 'none' }
   | { readonly type: 'REJECT'; readonly with?: string }
   | { readonly type: 'MASQUERADE'; readonly isRandomFully?: boolean }
-  | { readonly type: 'DNAT'; readonly to: string }
-  | { readonly type: 'MARK'; readonly op: 'or' | 'xor'; readonly bits: number }
+  | { readonly type: 'DNAT' | 'SNAT'; readonly to: string }
+  | { readonly type: 'REDIRECT'; readonly port: number | undefined }
+  /** Clears the bits of `mask`, and then flips `bits`. */
+  | { readonly type: 'MARK'; readonly bits: number; readonly mask: number }
   | { readonly type: 'jump'; readonly chain: string };
 
 export const jump = (chain: string): RuleTarget => ({ type: 'jump', chain });
@@ -52,12 +65,13 @@ export interface Chain {
 }
 
 export const builtInChains: Readonly<Record<TableName, readonly string[]>> = {
+  raw: ['PREROUTING', 'OUTPUT'],
   mangle: ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'],
   filter: ['INPUT', 'FORWARD', 'OUTPUT'],
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
 };
 
-/** A machine's iptables tables. The owner of a chain replaces it as a whole. */
+/** A network namespace's iptables tables. The owner of a chain replaces it as a whole. */
 export class Iptables {
   private readonly tables = new Map<TableName, Map<string, Chain>>();
   private readonly changed: () => void;
@@ -69,7 +83,7 @@ export class Iptables {
 
   /** Resets to the empty built-in chains, with the policy ACCEPT. */
   clear(): void {
-    for (const table of ['mangle', 'filter', 'nat'] as const) {
+    for (const table of ['raw', 'mangle', 'filter', 'nat'] as const) {
       const chains = builtInChains[table].map((name): [string, Chain] => [
         name,
         { policy: 'ACCEPT', rules: [] },
@@ -94,6 +108,12 @@ export class Iptables {
     this.changed();
   }
 
+  /** Replaces all chains of a table at once. */
+  setTable(name: TableName, chains: ReadonlyMap<string, Chain>): void {
+    this.tables.set(name, new Map(chains));
+    this.changed();
+  }
+
   removeChain(table: TableName, name: string): void {
     this.tables.get(table)?.delete(name);
     this.changed();
@@ -108,7 +128,9 @@ export class Iptables {
   ensureRule(table: TableName, name: string, rule: IptablesRule, where: 'first' | 'last'): void {
     const rules = this.chain(table, name)?.rules ?? [];
     const key = keyOf(rule);
-    if (rules.some((other) => keyOf(other) === key)) return;
+    const isSame = (other: IptablesRule) =>
+      other.compiled === undefined ? keyOf(other) === key : ruleText(other) === ruleText(rule);
+    if (rules.some(isSame)) return;
     this.setChain(table, name, where === 'first' ? [rule, ...rules] : [...rules, rule]);
   }
 

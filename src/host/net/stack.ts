@@ -3,11 +3,12 @@ import { forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
 import { Bmc } from './bmc.ts';
-import { type Attachment, attach, detach } from './bridge.ts';
+import { admitsBrief, briefPath } from './brief-path.ts';
+import { type Attachment, attach, detach, isAttached } from './bridge.ts';
 import { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabric.ts';
 import { Namespace } from './namespace.ts';
 import type { BriefSegment, NetEvent } from './net-event.ts';
-import { Netfilter } from './netfilter.ts';
+import type { Netfilter } from './netfilter.ts';
 import { Neighbours } from './neighbours.ts';
 import { type PacketInFlight, Nic } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
@@ -32,6 +33,8 @@ export class NetStack {
   version = 1;
   /** Whether IP forwarding is on. Pods need it to reach other machines. */
   forwards = true;
+  /** Called after a command has changed the machine's devices, routes or rules. */
+  readonly editListeners = new Set<() => void>();
   private readonly connections = new Map<number, TcpConnection>();
   private readonly bySite = new Map<number, FabricMachine>();
   private readonly pods = new Map<string, RoutedNamespace>();
@@ -55,7 +58,7 @@ export class NetStack {
     this.bmc = new Bmc(this);
     this.host = new Namespace(this, 'host');
     this.namespaces.set('host', this.host);
-    this.filter = new Netfilter(this.site, this.host, () => this.changed());
+    this.filter = this.host.ensureFilter();
     this.path = new PacketPath(this);
     this.host.setUpHost(self, fabric);
     machine.onHalt(() => this.halt());
@@ -112,6 +115,11 @@ export class NetStack {
     this.version += 1;
   }
 
+  /** Signals that a command has changed a namespace, so that daemons can restore their part. */
+  edited(namespace: Namespace): void {
+    if (namespace.isHost) for (const listener of this.editListeners) listener();
+  }
+
   /** Returns a packet id that is unique in the whole world. */
   packetId(): number {
     this.lastPacket += 1;
@@ -136,7 +144,10 @@ export class NetStack {
   removeConnection(connection: TcpConnection): void {
     this.connections.delete(connection.id);
     // Brief segments bypass conntrack, so it has not seen the connection close.
-    if (connection.isBrief) this.filter.conntrack.finish(connection.local, connection.remote);
+    if (!connection.isBrief) return;
+    const { namespace, local, remote } = connection;
+    this.filter.conntrack.finish(local, remote);
+    if (!namespace.isHost) namespace.filter?.conntrack.finish(local, remote);
   }
 
   connection(id: number): TcpConnection | undefined {
@@ -166,6 +177,8 @@ export class NetStack {
         return this.receiveFrame(event);
       case 'local':
         return this.path.arrived(this.namespaces.get(event.namespace), event.packet);
+      case 'dequeue':
+        return this.namespaces.get(event.namespace)?.netem?.dequeue();
       case 'timer':
         return this.connections.get(event.connection)?.timeout(event.id);
       case 'neighbourFailed':
@@ -222,16 +235,13 @@ export class NetStack {
     const { namespace } = connection;
     let { path } = connection;
     if (path === undefined || path.version !== this.version) {
-      path = this.path.briefPath(namespace, this.packetOf(connection, segment));
+      path = briefPath(this, namespace, this.packetOf(connection, segment));
       connection.path = path;
     }
     const id = this.packetId();
     const isFiltered =
-      this.filter.isStrict &&
-      (!this.filter.admits('OUTPUT', this.packetOf(connection, segment)) ||
-        (path.isEncapsulated &&
-          path.to !== undefined &&
-          !this.path.admitsTunnel('OUTPUT', path.to)));
+      this.isStrictFor(namespace) &&
+      !admitsBrief(this, namespace, this.packetOf(connection, segment), 'OUTPUT');
     if (path.to === undefined || isFiltered) {
       this.nic.drop(id, isFiltered ? 'filter OUTPUT' : 'no route');
       return;
@@ -261,7 +271,16 @@ export class NetStack {
       program,
       isBrief: true,
     };
-    this.deliverBrief(event, flight, connection.peerSite);
+    const { netem } = namespace;
+    if (netem === undefined || namespace.isLocal(connection.remote.ip))
+      this.deliverBrief(event, flight, connection.peerSite);
+    else if (!netem.enqueue(() => this.deliverBrief(event, flight, connection.peerSite)))
+      this.nic.drop(id, 'lost');
+  }
+
+  /** Whether rules may match the segments of a namespace's established connections. */
+  private isStrictFor(namespace: RoutedNamespace): boolean {
+    return this.filter.isStrict || namespace.filter?.isStrict === true;
   }
 
   private deliverBrief(event: BriefSegment, flight: PacketInFlight, site: number): void {
@@ -279,7 +298,7 @@ export class NetStack {
     if (event.site !== this.site.index && !this.nic.accepts(from, 0)) return;
     this.neighbours.confirm(event.site);
     const connection = this.connections.get(event.to);
-    if (connection !== undefined && this.filter.isStrict && !this.admits(connection, event)) return;
+    if (connection !== undefined && !this.admits(connection, event)) return;
     const isForwarded = event.site !== this.site.index && connection?.namespace.isHost === false;
     if (isForwarded && !this.forwards) return;
     if (connection !== undefined && connection.peerSite === event.site) {
@@ -290,13 +309,12 @@ export class NetStack {
   }
 
   private admits(connection: TcpConnection, segment: BriefSegment): boolean {
+    const { namespace, remote } = connection;
+    if (!namespace.isHost && !isAttached(this.host, namespace) && !namespace.isLocal(remote.ip))
+      return false;
+    if (!this.isStrictFor(namespace)) return true;
     const answer = this.packetOf(connection, { ...segment, note: '' });
-    const { src, sport, dst, dport, ...packet } = answer;
-    // If the reply would use the tunnel, this segment arrived through it.
-    const { isEncapsulated, to } = this.path.briefPath(connection.namespace, { ...answer });
-    if (isEncapsulated && to !== undefined && !this.path.admitsTunnel('INPUT', to)) return false;
-    const incoming = { ...packet, src: dst, sport: dport, dst: src, dport: sport };
-    return this.filter.admits(connection.namespace.isHost ? 'INPUT' : 'FORWARD', incoming);
+    return admitsBrief(this, namespace, answer, 'INPUT');
   }
 
   /** Sends RST for an unknown connection, which predates a reboot or whose process has exited. */

@@ -1,4 +1,6 @@
 /** A test network: a few machines on one shard, with their trace and a log. */
+import { executable } from '../executable.ts';
+import { cniPackage } from './cni.ts';
 import { Shard, type Coroutine, type TraceRecord } from '../../kernel/index.ts';
 import { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
@@ -47,7 +49,7 @@ export function network(count: number, seed = 1): TestNetwork {
       cpus: 2,
       memoryBytes: 4e9,
       diskBytes: 2e10,
-      disk: {},
+      disk: { ...cniPackage(), '/opt/cni/bin/flannel': executable('flannel') },
     });
     stacks.push(installNetwork(machine, fabric));
     machine.switchOn();

@@ -99,7 +99,12 @@ export class Container {
       ...identityIn(this.files, image, config),
       ...(security.isPrivileged === true ? {} : { capabilities: capabilitiesOf(security) }),
     };
-    this.files.mount('/proc', new ProcFiles(port.machine, this), '/', true);
+    this.files.mount(
+      '/proc',
+      new ProcFiles(port.machine, this),
+      '/',
+      security.isPrivileged !== true,
+    );
     const profile = config.security?.appArmorProfile;
     if (profile !== undefined && deniesWriting(port.machine.files, profile))
       this.files.freeze('EACCES');

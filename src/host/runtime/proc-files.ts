@@ -2,9 +2,10 @@
  * A container's /proc, generated on each read: the status, command line, environment and root of
  * each of its processes.
  */
-import { type FileEntry, Files } from '../files.ts';
+import { type FileEntry, type FileError, Files } from '../files.ts';
 import { modeOf } from '../kernel-facts/apparmor.ts';
 import type { Machine } from '../machine.ts';
+import { type ParameterScope, readParameter, writeParameter } from '../net/parameters.ts';
 import type { Process } from '../process.ts';
 import { capabilityLines } from './capabilities.ts';
 import type { Container } from './container.ts';
@@ -15,6 +16,7 @@ const directory: FileEntry = { type: 'directory', mode: 0o555 };
 /** These files describe the machine, regardless of the container's limits. */
 const machineWideFiles = ['cpuinfo', 'loadavg', 'meminfo', 'swaps', 'uptime', 'version'];
 const isParameter = (path: string): boolean => /^\/sys(\/|$)/.test(path);
+const nameOf = (path: string): string => path.slice('/sys/'.length).replaceAll('/', '.');
 /** `root` exists but is not listed. On Linux it is a link, which tree walks do not follow. */
 const names = ['attr', 'cgroup', 'cmdline', 'comm', 'environ', 'mounts', 'status'];
 
@@ -30,7 +32,7 @@ export class ProcFiles extends Files {
 
   override entry(path: string): FileEntry | undefined {
     if (path === '/') return directory;
-    if (isParameter(path)) return this.machineFiles().entry(`/proc${path}`);
+    if (isParameter(path)) return this.parameterEntry(path);
     if (machineWideFiles.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);
     // /proc/mounts is a link to the reading process's own mounts.
     const [, pid = '', name, ...below] = (path === '/mounts' ? '/1/mounts' : path).split('/');
@@ -55,6 +57,27 @@ export class ProcFiles extends Files {
     if (name === 'root') return process?.files.list(`/${below.join('/')}`);
     if (name === 'attr' && below.length === 0) return ['current'];
     return process === undefined || name !== undefined ? undefined : names;
+  }
+
+  /** Writes a kernel parameter. /proc is mounted read-only unless the container is privileged. */
+  override write(path: string, text: string): FileError | undefined {
+    if (!isParameter(path)) return 'EROFS';
+    if (this.entry(path)?.type !== 'file') return 'ENOENT';
+    if (this.container.identity.uid !== 0) return 'EACCES';
+    // A redirection truncates the file, which does not change a parameter, and then appends to it.
+    const value = text.trim().split('\n').at(-1) ?? '';
+    if (value !== '') writeParameter(this.scope, nameOf(path), value);
+    return undefined;
+  }
+
+  private get scope(): ParameterScope {
+    return { machine: this.machine, net: this.container.sandbox.net ?? this.machine.net };
+  }
+
+  private parameterEntry(path: string): FileEntry | undefined {
+    const entry = this.machineFiles().entry(`/proc${path}`);
+    if (entry?.type !== 'file') return entry;
+    return { ...entry, text: `${readParameter(this.scope, nameOf(path)) ?? ''}\n` };
   }
 
   private machineFiles(): Files {

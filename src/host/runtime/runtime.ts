@@ -203,7 +203,12 @@ export class ContainerRuntime {
     config: SandboxConfig,
     done: (outcome: RuntimeResult<Sandbox>) => void,
   ): void {
-    const port = { machine: this.machine, networks: this.networks, changed: this.sandboxChanged };
+    const port = {
+      machine: this.machine,
+      networks: this.networks,
+      release: this.release,
+      changed: this.sandboxChanged,
+    };
     const sandbox: Sandbox = new Sandbox(
       port,
       this.newId(`Sandbox ${config.namespace}/${config.name}`),

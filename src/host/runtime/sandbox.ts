@@ -3,6 +3,7 @@ import { Files } from '../files.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
 import type { NetNamespace } from '../socket.ts';
+import { podParameters } from '../net/parameters.ts';
 import type { PodNetworks, SandboxConfig } from './config.ts';
 import { pause } from './pause.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
@@ -12,6 +13,8 @@ import { type SandboxEffect, type sandboxMachine, sandboxChart } from './sandbox
 export interface SandboxPort {
   readonly machine: Machine;
   readonly networks: PodNetworks;
+  /** containerd's release. */
+  readonly release: string;
   changed(sandbox: Sandbox): void;
 }
 
@@ -129,6 +132,8 @@ export class Sandbox {
       }
       this.net = added.value;
       this.hasNetwork = true;
+      const sysctls = { ...podParameters(this.port.release), ...this.config.sysctls };
+      for (const [name, value] of Object.entries(sysctls)) this.net.parameters.set(name, value);
     }
     this.pause = machine.spawn({
       program: pause,

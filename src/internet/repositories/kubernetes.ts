@@ -1,4 +1,5 @@
 /** Kubernetes' packages at pkgs.k8s.io and its mirrors, and the frozen legacy repositories. */
+import { cniPackage } from '../../host/net/cni.ts';
 import { executable } from '../../host/index.ts';
 import { kubernetesReleases } from '../../k8s/client/index.ts';
 import type { SigningKey } from '../../shell/commands/packages/machine/keys.ts';
@@ -38,9 +39,6 @@ function releasePackages(release: string, ending: string, isRpm: boolean): reado
 
 /** Returns their dependencies, which have their own versions. */
 function dependencyPackages(criTools: string, cni: string, isRpm: boolean): readonly Package[] {
-  const plugins =
-    'bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ' +
-    'ptp sbr static tap tuning vlan vrf';
   return [
     {
       name: 'cri-tools',
@@ -52,9 +50,7 @@ function dependencyPackages(criTools: string, cni: string, isRpm: boolean): read
       name: 'kubernetes-cni',
       version: cni,
       size: isRpm ? [8_190, 56_500] : [37_800, 81_500],
-      files: Object.fromEntries(
-        plugins.split(' ').map((name) => [`/opt/cni/bin/${name}`, executable(name)]),
-      ),
+      files: cniPackage(),
     },
   ];
 }

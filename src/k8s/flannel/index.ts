@@ -42,8 +42,8 @@ export const cniPluginFiles: Readonly<Record<string, string>> = {
 };
 
 function copy(files: Files, from: string, to: string): boolean {
-  const text = files.read(from);
-  return text !== undefined && files.write(to, text) === undefined;
+  const source = files.stat(from);
+  return source?.type === 'file' && files.write(to, source.text, source.mode) === undefined;
 }
 
 function fail(process: Process, path: string): number {

@@ -60,7 +60,7 @@ class RuleWriter implements RuleSet {
     ['KUBE-NODEPORTS', []],
     ['KUBE-SERVICES', []],
     ['KUBE-POSTROUTING', postrouting],
-    ['KUBE-MARK-MASQ', [{ target: { type: 'MARK', op: 'or', bits: masqueradeMark } }]],
+    ['KUBE-MARK-MASQ', [{ target: { type: 'MARK', bits: masqueradeMark, mask: masqueradeMark } }]],
   ]);
   private readonly clusterCidr: string | undefined;
 
@@ -285,7 +285,7 @@ const postrouting: IptablesRule[] = [
     mark: { value: masqueradeMark, mask: masqueradeMark, isNot: true },
     target: { type: 'RETURN' },
   },
-  { target: { type: 'MARK', op: 'xor', bits: masqueradeMark } },
+  { target: { type: 'MARK', bits: masqueradeMark, mask: 0 } },
   {
     comment: 'kubernetes service traffic requiring SNAT',
     target: { type: 'MASQUERADE', isRandomFully: true },

@@ -1,4 +1,5 @@
 /** The initial contents of each machine's disk, as kubeadm leaves them. */
+import { cniPackage } from '../../host/net/cni.ts';
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
 import { writeKubeconfig } from '../../k8s/client/index.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
@@ -54,18 +55,29 @@ export function diskOf(
   return disk;
 }
 
+const hostsFiles = new WeakMap<WorldDefinition, string>();
+
+/** Returns /etc/hosts, which lists every machine. All machines share one string. */
+function hostsFileOf(world: WorldDefinition): string {
+  const known = hostsFiles.get(world);
+  if (known !== undefined) return known;
+  const lines = world.machines.map(({ ip, name }) => `${ip} ${name}\n`);
+  const text = `127.0.0.1 localhost\n${lines.join('')}`;
+  hostsFiles.set(world, text);
+  return text;
+}
+
 function system(
   world: WorldDefinition,
   { name, role, mac }: DefinedMachine,
   programs: readonly string[],
 ): FileTable {
-  const hosts = world.machines.slice(0, 50).map((other) => `${other.ip} ${other.name}\n`);
   const home = homeOf(role);
   return {
     '/etc/hostname': `${name}\n`,
     '/sys/class/dmi/id/product_uuid': `${systemUuidOf({ name, mac })}\n`,
     '/sys/class/net/eth0/address': `${mac}\n`,
-    '/etc/hosts': `127.0.0.1 localhost\n${hosts.join('')}`,
+    '/etc/hosts': hostsFileOf(world),
     '/etc/resolv.conf': 'nameserver 192.168.56.1\n',
     // The kubelet reports this as the Node's osImage.
     '/etc/os-release':
@@ -92,6 +104,7 @@ const packageFiles: FileTable = {
   ...kubeletPackage(),
   ...kubeadmPackage(),
   ...sshPackage,
+  ...cniPackage(),
   '/opt/cni/bin/.keep': '',
   '/etc/cni/net.d/.keep': '',
   '/etc/kubernetes/manifests/.keep': '',

@@ -3,22 +3,12 @@ import {
   parameterFiles,
   parameterPath,
   readParameters,
-  setParameter,
   startParameters,
 } from '../../../host/kernel-facts/index.ts';
-import { type NetNamespace, normalizePath, type Process } from '../../../host/index.ts';
+import { normalizePath, type Process } from '../../../host/index.ts';
+import { readParameter, writeParameter } from '../../../host/net/parameters.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 import { command, type ParsedArgs } from '../../command.ts';
-
-const podParameters = new WeakMap<NetNamespace, Map<string, string>>();
-
-/** Returns the parameters of a Pod's network namespace. They are stored but have no effect. */
-function parametersOfPod({ net, machine }: Process): Map<string, string> | undefined {
-  if (net === machine.net) return undefined;
-  const own = podParameters.get(net) ?? new Map<string, string>();
-  podParameters.set(net, own);
-  return own;
-}
 
 /** Prints a parameter (`name`) or sets it (`name=value`). */
 function apply(process: Process, word: string, words: ParsedArgs): number {
@@ -33,7 +23,6 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
     return 1;
   }
   if (entry.type === 'directory') return printAll(process, name, words);
-  const own = name.startsWith('net.') ? parametersOfPod(process) : undefined;
   if (value !== undefined) {
     // /proc/sys is writable only in a privileged container.
     if (process.identity.capabilities !== undefined) {
@@ -49,11 +38,10 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
       process.printError(`sysctl: setting key "${name}": Invalid argument\n`);
       return 1;
     }
-    if (own === undefined) setParameter(files, name, value);
-    else own.set(name, value);
+    writeParameter(process, name, value);
     if (words.has('q')) return 0;
   }
-  const shown = own?.get(name) ?? files.read(path)?.trimEnd() ?? '';
+  const shown = readParameter(process, name) ?? '';
   process.print(
     words.has('n') ? `${shown}\n` : words.has('N') ? `${name}\n` : `${name} = ${shown}\n`,
   );

@@ -1,18 +1,22 @@
 /** The network commands. */
 import type { Program } from '../../../host/index.ts';
 import { withErrorReporting } from '../../command.ts';
+import { arp, bridge } from './bridge.ts';
+import { conntrack } from './conntrack.ts';
 import { curl } from './curl.ts';
-import { arp, bridge, ip } from './ip.ts';
 import { getent } from './getent.ts';
+import { ifconfig } from './ifconfig.ts';
+import { ip } from './ip/index.ts';
 import { ipmitool } from './ipmitool.ts';
-import { iptables } from './iptables.ts';
+import { iptables, iptablesRestore, iptablesSave } from './iptables/index.ts';
 import { nc } from './nc.ts';
-import { ifconfig, netstat, route, telnet } from './net-tools.ts';
+import { netstat, telnet } from './net-tools.ts';
 import { nslookup } from './nslookup.ts';
 import { ping } from './ping.ts';
+import { route } from './route.ts';
 import { scp } from './scp.ts';
 import { ssh } from './ssh.ts';
-import { conntrack, iptablesSave, ss } from './tables.ts';
+import { ss } from './tables.ts';
 import { tc } from './tc.ts';
 import { tcpdump } from './tcpdump/index.ts';
 import { traceroute } from './traceroute.ts';
@@ -28,6 +32,7 @@ export const networkCommands: readonly Program[] = [
   ip,
   ipmitool,
   iptables,
+  iptablesRestore,
   iptablesSave,
   nc,
   netstat,

@@ -11,6 +11,7 @@ import {
   sleep,
 } from '../../../host/index.ts';
 import { Namespace, type ProbeResponse } from '../../../host/net/namespace.ts';
+import { readParameter } from '../../../host/net/parameters.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
@@ -42,12 +43,25 @@ export const ping: Program = command(
       isBusybox &&
       process.container !== undefined &&
       process.files.stat('/etc/alpine-release') === undefined;
-    if (isRaw && !isCapable(process.identity, 'NET_RAW'))
-      return failWith(process, 'permission denied (are you root?)');
+    // On a machine, ping has the capability NET_RAW from its file.
+    const mayPing =
+      process.container === undefined ||
+      isCapable(process.identity, 'NET_RAW') ||
+      (!isRaw && isInPingGroup(process));
+    if (!mayPing && isBusybox) return failWith(process, 'permission denied (are you root?)');
+    if (!mayPing) return failWith(process, 'socket: Operation not permitted', 2);
     process.daemon = { signal: (signal) => signal === 'SIGINT' && run.stop() };
     return yield* run.run();
   },
 );
+
+/** Whether the process may open an ICMP socket that is not raw. */
+function isInPingGroup(process: Process): boolean {
+  const range = readParameter(process, 'net.ipv4.ping_group_range') ?? '1 0';
+  const [first = 1, last = 0] = range.split(/\s+/).map(Number);
+  const { gid, groups } = process.identity;
+  return [gid, ...groups].some((id) => id >= first && id <= last);
+}
 
 /** The shortest interval. The real ping allows a shorter one only for root. */
 const minIntervalMs = 2;

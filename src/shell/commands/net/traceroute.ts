@@ -1,9 +1,10 @@
 /** busybox traceroute: UDP probes with growing TTLs; layout after networking/traceroute.c. */
-import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
+import { Inbox, isCapable, type Process, type Program, select } from '../../../host/index.ts';
 import { Namespace, type ProbeResponse } from '../../../host/net/namespace.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith } from '../../command.ts';
+import { isGnu } from '../gnu.ts';
 
 const firstPort = 33_434;
 
@@ -20,6 +21,9 @@ export const traceroute: Program = command(
     if (host === undefined) return failWith(process, 'usage: traceroute HOST');
     const ip = yield* resolve(process, host);
     if (ip === undefined) return failWith(process, `bad address '${host}'`);
+    // Only BusyBox's traceroute needs a raw socket.
+    if (!isGnu(process) && !isCapable(process.identity, 'NET_RAW'))
+      return failWith(process, 'socket(AF_INET,3,1): Operation not permitted');
     const hopsMax = Number(words.value('m') ?? 30);
     const probes = Number(words.value('q') ?? 3);
     const waitMs = Number(words.value('w') ?? 5) * 1000;
