@@ -47,8 +47,6 @@ export interface TagDefinition {
   readonly startMs?: number;
   readonly memoryBytes?: number;
   readonly cpuMillis?: number;
-  /** The machine roles on which the image is preloaded. */
-  readonly preloadedOn?: readonly string[];
 }
 
 export const defineImage = (definition: ImageDefinition): ImageDefinition => definition;
@@ -173,10 +171,6 @@ class TaggedImage implements Image {
 
   get cpuMillis(): number {
     return this.field('cpuMillis') ?? 1;
-  }
-
-  get preloadedOn(): readonly string[] {
-    return this.field('preloadedOn') ?? [];
   }
 }
 

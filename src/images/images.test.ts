@@ -1,45 +1,41 @@
 import { expect, test } from 'vitest';
-import { ImageRegistry, rpcText } from '../host/runtime/index.ts';
-import { unreachableRegistry } from '../host/runtime/registry.ts';
+import { type Image, ImageRegistry, parseReference } from '../host/runtime/index.ts';
 import { workloadImages } from './index.ts';
 
 const program = { name: 'sh' };
 const registry = new ImageRegistry(workloadImages({ sh: program, commands: {} }));
 
-const errorOf = (name: string): string => {
-  const outcome = registry.resolve(name);
-  return outcome.ok ? 'found' : rpcText(outcome.error);
-};
+function find(name: string): Image | string {
+  const reference = parseReference(name);
+  return typeof reference === 'string' ? reference : registry.find(reference.repository, reference);
+}
+
+function errorOf(name: string): string {
+  const found = find(name);
+  return typeof found === 'string' ? found : 'found';
+}
 
 test.each([
-  ['nginx:1.14.2', 'found'],
   ['nginx', 'found'],
   ['registry.k8s.io/pause:3.10', 'found'],
-  [
-    'nginx:1.161',
-    'rpc error: code = NotFound desc = failed to pull and unpack image ' +
-      '"docker.io/library/nginx:1.161": failed to resolve reference "docker.io/library/nginx:1.161": ' +
-      'docker.io/library/nginx:1.161: not found',
-  ],
-  [
-    'no-such',
-    'rpc error: code = Unknown desc = failed to pull and unpack image ' +
-      '"docker.io/library/no-such:latest": failed to resolve reference "docker.io/library/no-such:latest": ' +
-      'pull access denied, repository does not exist or may require authorization: server message: ' +
-      'insufficient_scope: authorization failed',
-  ],
-])("pulling %s gives the real registry's result", (name, text) => {
-  expect(errorOf(name)).toBe(text);
-});
-
-test('reports an unknown registry and an unreachable one', () => {
-  expect(errorOf('example.com/app:1')).toContain(
-    'lookup example.com on 127.0.0.53:53: no such host',
-  );
-  const outcome = unreachableRegistry('nginx:1.25', {});
-  expect(outcome.ok ? '' : outcome.error.message).toContain(
-    'Head "https://registry-1.docker.io/v2/library/nginx/manifests/1.25": dial tcp: lookup',
-  );
+  ['docker.m.daocloud.io/library/nginx', 'found'],
+  ['docker.m.daocloud.io/nginx', 'found'],
+  ['m.daocloud.io/registry.k8s.io/pause:3.9', 'found'],
+  ['registry.aliyuncs.com/google_containers/pause:3.9', 'found'],
+  ['ngnix', 'denied'],
+  ['docker.m.daocloud.io/library/ngnix', 'not-found'],
+  ['nginx:1.161', 'not-found'],
+  ['nginx:1.91', 'not-found'],
+  ['nginx:9.9', 'not-found'],
+  ['nginx:latets', 'not-found'],
+  ['nginx:1.27-alpnie', 'not-found'],
+  ['nginx:1.13.12-alpine-perl', 'lacking'],
+  ['tomcat', 'lacking'],
+  ['jane/shop:1.0', 'lacking'],
+  ['us-central1-docker.pkg.dev/jane/apps/shop:1', 'lacking'],
+  [`busybox@sha256:${'f'.repeat(64)}`, 'lacking'],
+])('the registry answers %s with %s', (name, answer) => {
+  expect(errorOf(name)).toBe(answer);
 });
 
 test('the documentation’s mistyped tag does not exist, but the real tags do', () => {
@@ -61,8 +57,8 @@ test('the documentation’s mistyped tag does not exist, but the real tags do', 
 
 test('the welcome pages have the sizes that access logs show', () => {
   const sizeOf = (name: string) => {
-    const found = registry.resolve(name);
-    return found.ok ? found.value.files['/usr/share/nginx/html/index.html']?.length : 0;
+    const found = find(name);
+    return typeof found === 'string' ? 0 : found.files['/usr/share/nginx/html/index.html']?.length;
   };
   expect(sizeOf('nginx:1.14.2')).toBe(612);
   expect(sizeOf('nginx:1.25')).toBe(615);

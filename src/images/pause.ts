@@ -19,7 +19,7 @@ export const pause = defineImage({
     '3.7': { sizeBytes: 0.31 * MB },
     '3.8': { sizeBytes: 0.31 * MB },
     '3.9': { sizeBytes: 0.32 * MB },
-    '3.10': { sizeBytes: 0.32 * MB, preloadedOn: ['control-plane', 'worker'] },
+    '3.10': { sizeBytes: 0.32 * MB },
     latest: { sizeBytes: 0.35 * MB },
   },
 });

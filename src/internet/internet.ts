@@ -39,7 +39,7 @@ const known: Readonly<Record<string, string>> = {
 
 /** Top-level domains under which every name is assumed to exist. */
 const domains =
-  /\.(com|org|net|edu|gov|io|dev|app|ai|info|me|ch|de|at|fr|it|nl|eu|uk|us|ca|cn|hk|tw|jp|kr|in|br|au|ru|es|se|no|fi|dk|pl|cz|goog|google|cloud|sh|xyz|tech|be|co)$/;
+  /\.(com|org|net|edu|gov|io|dev|app|ai|info|me|ch|de|at|fr|it|nl|eu|uk|us|ca|cn|hk|tw|jp|kr|in|br|au|ru|es|se|no|fi|dk|pl|cz|goog|google|cloud|sh|xyz|run|live|top|aws|tech|be|co)$/;
 /** Names that do not exist: subdomains of example.com, and names such as `no-such-host`. */
 const missing =
   /(^|\.)(?!www\.)[^.]+\.example\.(com|org|net)$|no-?such|non-?exist|not-?exist|invalid/;

@@ -1,6 +1,7 @@
 /** The large programs, each in a folder of its own. Small commands are in shell/commands. */
 import type { Program } from '../host/index.ts';
 import { crictl } from './crictl/index.ts';
+import { ctr } from './ctr/index.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/lazy.ts';
@@ -9,7 +10,7 @@ import { kubectl } from './kubectl/lazy.ts';
 export const clientPrograms: readonly Program[] = [crictl, kubectl];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
-export const serverPrograms: readonly Program[] = [kubeadm, haproxy];
+export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr];
 
 /** Programs that exist in every simulated Kubernetes release. */
 export const versionedPrograms: readonly Program[] = [kubeadm, kubectl];

@@ -22,7 +22,7 @@ function advice(): Readonly<Record<string, string>> {
     podman: containers,
     nerdctl: containers,
     buildah: containers,
-    ctr: 'Use crictl on a node instead: ssh worker-1 crictl ps.',
+    ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
     helm: 'Helm and its charts are not simulated. Apply manifests instead: kubectl apply -f FILE or URL, or kubectl apply -k FOLDER.',
     minikube: cluster,
     kind: cluster,

@@ -5,7 +5,9 @@
 import type { Machine } from '../host/index.ts';
 import { forwardingPath } from '../host/kernel-facts/forwarding.ts';
 import { loadedModules, swapsInFstab, swapsOf } from '../host/kernel-facts/index.ts';
-import { containerdConfigPath, readContainerdConfig } from '../host/runtime/containerd-config.ts';
+import { programIn } from '../host/executable.ts';
+import { readContainerdConfig } from '../host/runtime/containerd/read-config.ts';
+import { containerdRelease } from '../host/runtime/containerd/releases.ts';
 import { installedPackages } from '../shell/commands/packages/machine/database.ts';
 import type { InventoryRecord } from './setup-records.ts';
 
@@ -14,7 +16,8 @@ const sources = /^\/(proc|sys|etc|var\/lib\/(dpkg|rpm))\//;
 
 function inventoryOf({ name, files }: Machine): InventoryRecord {
   const enforces = files.read('/sys/fs/selinux/enforce')?.trim();
-  const containerd = readContainerdConfig(files.read(containerdConfigPath));
+  const program = programIn(files.read('/usr/bin/containerd') ?? '');
+  const containerd = readContainerdConfig(files, program?.split(' ')[1] ?? containerdRelease);
   return {
     type: 'inventory',
     machine: name,

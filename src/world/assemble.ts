@@ -4,7 +4,9 @@ import type { Descriptions } from '../api/open-api.ts';
 import { Machine, type Program, programKey } from '../host/index.ts';
 import { Cni } from '../host/net/cni.ts';
 import { type Fabric, installNetwork } from '../host/net/index.ts';
-import { earlierContainerd } from '../host/runtime/containerd-default.ts';
+import { runc } from '../host/runtime/containerd/oci-runtime.ts';
+import { ctr } from '../programs/ctr/index.ts';
+import { earlierContainerd } from '../host/runtime/containerd/releases.ts';
 import {
   containerd,
   ContainerRuntime,
@@ -77,11 +79,13 @@ const byNameOnNodes = new Map([
     ...serverPrograms,
     kubeletProgram(),
     containerd,
+    runc,
     sshd,
     ...dockerPrograms,
     ...unitPrograms,
   ]),
-  ...named([...redHatCommands, ...rpmTools(), { ...containerd, release: earlierContainerd }]),
+  ...named([...redHatCommands, ...rpmTools()]),
+  ...named([containerd, ctr].map((program) => ({ ...program, release: earlierContainerd }))),
   ...kubernetesReleases
     .slice(0, -1)
     .flatMap((release) =>
@@ -190,7 +194,8 @@ function installNode(
   const runtime = new ContainerRuntime(machine, { registry, networks });
   if (definition.setup === 'kubeadm') {
     for (const image of images) {
-      if (isPreloaded(image, definition.release)) runtime.loadImage(image);
+      if (isPreloaded(image, machine.description.role, definition.release))
+        runtime.loadImage(image);
     }
   }
   const finished = finishedClusterOf(definition);

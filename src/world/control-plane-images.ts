@@ -1,5 +1,6 @@
 /** The images of Kubernetes' own components, whose programs are in k8s/. */
 import type { Program } from '../host/index.ts';
+import { containerdRelease, defaultSandboxImage } from '../host/runtime/containerd/releases.ts';
 import type { Image } from '../host/runtime/index.ts';
 import { defineImage, type ImagePrograms, imagesOf } from '../images/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
@@ -101,15 +102,34 @@ export function controlPlaneImages(
   return definitions.flatMap((definition) => imagesOf(definition, shared));
 }
 
-/** Whether an image is a pause version of other clusters, which is pulled only on demand. */
-const isForeignPause = ({ repository, tag }: Image): boolean =>
-  repository.endsWith('/pause') && /^3\.([24678](\.1)?)$/.test(tag);
-
 /**
- * Whether an image is preloaded on each node, so that booting pulls nothing.
+ * Whether a node of a finished cluster already has an image, so that booting pulls nothing.
+ *
+ * Simplified (Container images): Every node starts with the image of CoreDNS, also if no CoreDNS Pod
+ * has run there.
+ *
  * @param release the cluster's release.
  */
-export const isPreloaded = (image: Image, release: string = versions.kubernetes): boolean =>
-  !isForeignPause(image) &&
-  (image.tag === release || !kubernetesReleases.includes(image.tag)) &&
-  /^(registry\.k8s\.io\/(etcd|kube-|coredns|pause)|ghcr\.io\/flannel-io)/.test(image.repository);
+export function isPreloaded(
+  { repository, tag }: Image,
+  role: string,
+  release: string = versions.kubernetes,
+): boolean {
+  if (repository.startsWith('ghcr.io/flannel-io/')) return true;
+  switch (repository) {
+    case 'registry.k8s.io/pause':
+      return `${repository}:${tag}` === defaultSandboxImage(containerdRelease);
+    case 'registry.k8s.io/coredns/coredns':
+      return tag === versions.coredns;
+    case 'registry.k8s.io/kube-proxy':
+      return tag === release;
+    case 'registry.k8s.io/etcd':
+      return role === 'control-plane' && tag === versions.etcd;
+    default:
+      return (
+        role === 'control-plane' &&
+        tag === release &&
+        repository.startsWith('registry.k8s.io/kube-')
+      );
+  }
+}

@@ -19,7 +19,12 @@ export function suggestionForStuck(stuck: StuckObject, words: LessonMessages): S
     case 'ImagePullBackOff':
     case 'InvalidImageName':
     case 'ErrImageNeverPull':
-      return { text: words.stuckImage(subject), command: describe };
+      return {
+        text: message.includes('Kubarium does not have this image')
+          ? words.stuckImageLacking(subject)
+          : words.stuckImage(subject),
+        command: describe,
+      };
     case 'CrashLoopBackOff':
       return {
         text: words.stuckCrash(subject),

@@ -45,6 +45,7 @@ export class Container {
   readonly files: Files;
   /** The error from mounting its root file system, if any. */
   private readonly mountProblem: string | undefined;
+  private taskProblem: string | undefined;
   readonly identity: Identity;
   readonly env: Readonly<Record<string, string>>;
   /** ms since 1970. */
@@ -142,7 +143,9 @@ export class Container {
     return this.actor.value === 'stopping' ? [...this.actor.due.values()][0] : undefined;
   }
 
-  start(started: (outcome: RuntimeResult<Container>) => void): void {
+  /** @param taskProblem why the shim or the OCI runtime cannot run, which fails the start. */
+  start(started: (outcome: RuntimeResult<Container>) => void, taskProblem?: string): void {
+    this.taskProblem = taskProblem;
     this.started = started;
     this.actor.send({ type: 'start' });
   }
@@ -226,6 +229,7 @@ export class Container {
 
   private spawn(): void {
     const { config, image, sandbox, mountProblem: problem } = this;
+    if (this.taskProblem !== undefined) return this.failTask(this.taskProblem);
     if (problem !== undefined) return this.failStart(problem);
     const args =
       config.command.length > 0
@@ -276,10 +280,14 @@ export class Container {
   };
 
   private failStart(why: string): void {
-    const message =
+    this.failTask(
       'failed to create containerd task: failed to create shim task: ' +
-      'OCI runtime create failed: runc create failed: unable to start container process: ' +
-      `error during container init: ${why}: unknown`;
+        'OCI runtime create failed: runc create failed: unable to start container process: ' +
+        `error during container init: ${why}: unknown`,
+    );
+  }
+
+  private failTask(message: string): void {
     this.startedAt = 0;
     this.end = this.endOf(128, 'StartError', message);
     this.actor.send({ type: 'startFailed' });

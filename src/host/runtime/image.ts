@@ -35,8 +35,6 @@ export interface Image {
   /** The memory and CPU usage when idle. */
   readonly memoryBytes: number;
   readonly cpuMillis: number;
-  /** The roles of machines that already have the image (kubeadm pulls its own in advance). */
-  readonly preloadedOn?: readonly string[];
 }
 
 /** Returns the full reference, such as `docker.io/library/nginx:1.25`. */
@@ -44,3 +42,14 @@ export const referenceOf = ({ repository, tag }: Image): string => `${repository
 
 /** Returns the `imageID`, such as `docker.io/library/nginx@sha256:…`. */
 export const imageIdOf = ({ repository, digest }: Image): string => `${repository}@${digest}`;
+
+/** Returns the same image under another name. */
+export function renameImage(image: Image, repository: string, tag: string): Image {
+  if (image.repository === repository && image.tag === tag) return image;
+  const own = {
+    repository: { value: repository },
+    tag: { value: tag },
+    digest: { value: image.digest },
+  };
+  return Object.create(image, own) as Image;
+}

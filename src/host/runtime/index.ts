@@ -7,7 +7,7 @@ export type {
   SandboxConfig,
 } from './config.ts';
 export { Container, type ContainerExit, type ContainerState } from './container.ts';
-export { containerd } from './containerd.ts';
+export { containerd } from './containerd/program.ts';
 export { containerChart, containerMachine } from './container-chart.ts';
 export { busyMillisOf, cpuMsOf } from './cpu.ts';
 export { type Executable, findExecutable, type Programs } from './executables.ts';
@@ -18,11 +18,11 @@ export { ContainerLog, type LogLine, type LogStream, nanoTime } from './logs.ts'
 export { type MountInfo, mountsOf } from './mounts.ts';
 export { type ImageReference, normalizeReference, parseReference } from './reference.ts';
 export { pullChart, pullMachine } from './pull-chart.ts';
+export type { PullResult } from './pull.ts';
 export { ImageRegistry } from './registry.ts';
 export {
   ContainerRuntime,
   type PodRecords,
-  type PullResult,
   type RuntimeOptions,
   runtimeOf,
   unavailable,

@@ -1,9 +1,9 @@
 /**
- * The Docker Hub names that beginners' tutorials use. They distinguish an image that Kubarium lacks
- * from a misspelled one.
+ * Facts about the real registries. They distinguish an image that Kubarium lacks from a
+ * misspelled one.
  */
 
-/** Official images. */
+/** Docker Hub's official images. */
 export const officialImages = (): ReadonlySet<string> =>
   new Set(
     `adminer aerospike almalinux alpine amazoncorretto amazonlinux arangodb archlinux bash bonita buildpack-deps
@@ -19,21 +19,73 @@ export const officialImages = (): ReadonlySet<string> =>
   wordpress xwiki yourls znc zookeeper`.split(/\s+/),
   );
 
-/** Large publishers. Any image of theirs is assumed to exist. */
-export const publishers = (): ReadonlySet<string> =>
-  new Set(
-    `alpine apache argoproj bitnami bitnamilegacy bmuschko calico cilium cloudflare confluentinc containous crossplane
-  datadog dynatrace elastic envoyproxy falcosecurity fluent flannel gitea gitlab google grafana hashicorp istio
-  jaegertracing jenkins jupyter k8s keycloak kiali kindest kodekloud kong kubernetesui linkerd linuxserver localstack
-  longhornio mcp metallb minio mysql neo4j newrelic nginx nginxinc nginxdemos opensearchproject openzipkin
-  portainer portworx prom prometheuscommunity quay rancher redis redislabs rook sonatype strimzi temporalio
-  tensorflow tigera traefik vault velero weaveworks wurstmeister`.split(/\s+/),
+/** Whether a host is one of the registries that the simulated images come from. */
+export const isKnownRegistry = (host: string): boolean =>
+  /^(docker\.io|registry\.k8s\.io|(k8s\.)?gcr\.io|quay\.io|ghcr\.io|us-docker\.pkg\.dev)$/.test(
+    host,
   );
 
-/** Other public registries. */
-export const registries = (): ReadonlySet<string> =>
-  new Set(
-    `registry.k8s.io k8s.gcr.io gcr.io quay.io ghcr.io mcr.microsoft.com public.ecr.aws us-docker.pkg.dev
-  docker.elastic.co registry.gitlab.com nvcr.io registry.access.redhat.com registry.redhat.io cgr.dev
-  docker.n8n.io lscr.io`.split(/\s+/),
-  );
+/**
+ * The mirrors that guides use: the start of a repository's location, and what it stands for.
+ *
+ * Simplified (Container images): The well-known mirrors of Docker Hub and registry.k8s.io all work,
+ * also those that have closed or need an account.
+ */
+const mirrors = (): readonly (readonly [RegExp, string])[] => [
+  [/^(m\.daocloud\.io|swr\.cn-north-4\.myhuaweicloud\.com\/ddn-k8s)\//, ''],
+  [/^registry(\.cn-\w+)?\.aliyuncs\.com\/google_containers\//, 'registry.k8s.io/'],
+  [/^k8s(-gcr)?\.(m\.daocloud\.io|nju\.edu\.cn|dockerproxy\.(com|net))\//, 'registry.k8s.io/'],
+  [/^(gcr|ghcr|quay)\.(m\.daocloud\.io|nju\.edu\.cn|dockerproxy\.(com|net))\//, '$1.io/'],
+  [/^((registry-1|index)\.docker\.io|registry\.(hub\.docker|docker-cn)\.com)\//, 'docker.io/'],
+  [
+    /^(mirror\.(gcr\.io|ccs\.tencentyun\.com|baidubce\.com)|hub-mirror\.c\.163\.com)\//,
+    'docker.io/',
+  ],
+  [
+    /^(\w+\.mirror\.(aliyuncs|swr\.myhuaweicloud)\.com|dockerproxy\.(com|net)|hub\.rat\.dev)\//,
+    'docker.io/',
+  ],
+  [
+    /^docker\.(m\.daocloud\.io|1ms\.run|1panel\.live|xuanyuan\.me|(mirrors\.\w+|nju)\.edu\.cn)\//,
+    'docker.io/',
+  ],
+  [/^public\.ecr\.aws\/docker\//, 'docker.io/'],
+];
+
+/** Returns the repositories that a location may stand for, the most likely first. */
+export function originsOf(location: string): readonly string[] {
+  const mirror = mirrors().find(([start]) => start.test(location));
+  if (mirror === undefined) return [location];
+  const origin = location.replace(...mirror);
+  // Aliyun flattens paths such as coredns/coredns. Hub mirrors accept official images' short names.
+  const flat = /^(registry\.k8s\.io|docker\.io)\/([^/]+)$/.exec(origin);
+  if (flat === null) return [origin];
+  if (flat[1] === 'docker.io') return [`docker.io/library/${flat[2]}`];
+  return [
+    origin,
+    `${origin}/${flat[2]}`,
+    `registry.k8s.io/ingress-nginx/${flat[2]?.replace('nginx-ingress-', '')}`,
+  ];
+}
+
+/**
+ * Whether a repository is likely to have a tag besides the `known` ones: it has only the usual words
+ * for variants, and a version that is not far beyond the known versions.
+ */
+export function isLikelyTag(tag: string, known: readonly string[]): boolean {
+  const variant =
+    /^(alpine[\d.]*|slim|stable|mainline|perl|otel|latest|lts|current|edge|musl|glibc|uclibc|debian|oracle|oraclelinux\d|apache|fpm|cli|management|buster|bullseye|bookworm|trixie|stretch|jessie|xenial|bionic|focal|jammy|noble|rolling|php[\d.]+|\d)$/;
+  const versionOf = (text: string): readonly number[] | undefined =>
+    /^v?(\d+(\.\d+){0,3})(-|$)/.exec(text)?.[1]?.split('.').map(Number);
+  const version = versionOf(tag);
+  const words = tag.split('-').slice(version === undefined ? 0 : 1);
+  if (!words.every((word) => variant.test(word))) return false;
+  if (version === undefined) return true;
+  const [major = 0, minor = 0, patch = 0] = version;
+  const versions = known.map(versionOf).filter((one) => one !== undefined);
+  const alike = versions.filter(([other]) => other === major);
+  // A repository that has stayed at major version 0 or 1 is unlikely to have the next one.
+  const isMajorLikely = versions.some(([other = 0]) => major <= other + (other > 2 ? 2 : 0));
+  const isMinorLikely = minor <= 25 || alike.some(([, other = 0]) => minor <= other + 3);
+  return isMajorLikely && isMinorLikely && patch <= 60;
+}

@@ -1,13 +1,19 @@
-import type { ContainerLog } from './logs.ts';
+import type { ContainerLog, LogLine } from './logs.ts';
 
 /** Reads the last lines of a log, and then any new ones. */
 export class LogTail {
   private readonly log: ContainerLog;
   /** How many lines, dropped ones included, have been read. */
   private position: number;
+  private readonly format: (line: LogLine) => string;
 
   /** @param tail the number of last lines to start with. Undefined means all. */
-  constructor(log: ContainerLog, tail: number | undefined) {
+  constructor(
+    log: ContainerLog,
+    tail: number | undefined,
+    format = ({ text }: LogLine) => `${text}\n`,
+  ) {
+    this.format = format;
     this.log = log;
     const all = log.dropped + log.lines.length;
     this.position = tail === undefined ? 0 : Math.max(0, all - tail);
@@ -18,6 +24,6 @@ export class LogTail {
     const { lines, dropped } = this.log;
     const fresh = lines.slice(Math.max(0, this.position - dropped));
     this.position = dropped + lines.length;
-    return fresh.map(({ text }) => `${text}\n`).join('');
+    return fresh.map(this.format).join('');
   }
 }

@@ -43,10 +43,12 @@ export function parseReference(name: string): ImageReference | string {
  */
 export function normalizeReference(name: string): string | undefined {
   const parsed = parseReference(name);
-  if (typeof parsed === 'string') return undefined;
-  if (parsed.digest !== undefined) return `${parsed.repository}@${parsed.digest}`;
-  return `${parsed.repository}:${parsed.tag ?? 'latest'}`;
+  return typeof parsed === 'string' ? undefined : fullNameOf(parsed);
 }
+
+/** Returns a reference as text. A digest takes the place of the tag. */
+export const fullNameOf = ({ repository, tag = 'latest', digest }: ImageReference): string =>
+  digest === undefined ? `${repository}:${tag}` : `${repository}@${digest}`;
 
 function parse(name: string): ImageReference | string {
   if (/^[0-9a-f]{64}$/.test(name)) {

@@ -4,22 +4,23 @@
  * each has its own shim, but calls fail while it is down. Follows containerd 2.1
  * internal/cri/server and cri-api pkg/apis/runtime/v1.
  */
-import { Actor } from '../../kernel/index.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
 import { type Daemon, endOnSignal } from '../program.ts';
 import type { ContainerConfig, PodNetworks, SandboxConfig } from './config.ts';
-import type { ContainerdConfig } from './containerd-config.ts';
-import { containerdRelease, defaultSandboxImage } from './containerd-default.ts';
+import type { ContainerdConfig, RegistryConfig, RuntimeHandler } from './containerd/config.ts';
+import { binaryProblem, taskProblem } from './containerd/oci-runtime.ts';
+import { containerdRelease, defaultSandboxImage } from './containerd/releases.ts';
 import { addWork, keepBusy } from './cpu.ts';
 import { Container } from './container.ts';
 import { type ExecOptions, startExec } from './exec.ts';
-import { type Image, imageIdOf, referenceOf } from './image.ts';
+import type { Image } from './image.ts';
+import { ImageStore } from './image-store.ts';
 import { LogFiles } from './logs.ts';
 import { normalizeReference } from './reference.ts';
-import { type ImageRegistry, registryOf, unreachableRegistry } from './registry.ts';
+import type { ImageRegistry } from './registry.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
-import { pullChart } from './pull-chart.ts';
+import { type PullResult, startPull } from './pull.ts';
 import { Sandbox } from './sandbox.ts';
 import { profileProblem } from './profiles.ts';
 
@@ -30,11 +31,12 @@ export interface RuntimeOptions {
   readonly bandwidth?: number;
 }
 
-/** The result of a successful pull. */
-export interface PullResult {
-  readonly image: Image;
-  /** The duration of the pull, excluding the wait for other pulls. */
-  readonly tookMs: number;
+/** A pull by another client than the CRI plugin. */
+export interface PullOptions {
+  readonly store: ImageStore;
+  readonly hosts: RegistryConfig;
+  /** The process that talks to the registries, if it is not containerd. */
+  readonly process?: Process | undefined;
 }
 
 /** A Pod's sandboxes and containers, oldest first. */
@@ -44,7 +46,6 @@ export interface PodRecords {
 }
 
 const noRecords: PodRecords = { sandboxes: [], containers: [] };
-const dialTimeoutMs = 30_000;
 const defaultBandwidth = 25_000_000;
 /** The error for every call while `containerd` is not running. */
 export const unavailable = failure(
@@ -52,9 +53,6 @@ export const unavailable = failure(
   'connection error: desc = "transport: Error while dialing: dial unix ' +
     '/run/containerd/containerd.sock: connect: connection refused"',
 );
-
-/** The error for a call that was in progress when `containerd` exited. */
-const connectionLost = failure('Unavailable', 'error reading from server: EOF');
 
 const runtimes = new WeakMap<Machine, ContainerRuntime>();
 
@@ -69,19 +67,19 @@ export class ContainerRuntime {
   readonly sandboxes = new Map<string, Sandbox>();
   readonly containers = new Map<string, Container>();
   private readonly pods = new Map<string, PodRecords>();
-  /** False while an injected fault blocks all registries. */
-  canReachRegistry = true;
   /** The release of the `containerd` that ran last. */
   release = containerdRelease;
   hasSocket = false;
-  private readonly images = new Map<string, Image>();
+  /** The images of the namespace `k8s.io`, which is the only one that the CRI plugin uses. */
+  readonly images = new ImageStore();
+  readonly namespaces = new Map([['k8s.io', this.images]]);
+  /** The configuration that containerd read when it started. */
+  config: ContainerdConfig | undefined;
   private readonly logFiles = new LogFiles();
   private readonly bandwidth: number;
   private readonly listeners = new Set<(uid: string) => void>();
   private readonly upListeners = new Set<(isUp: boolean) => void>();
   private process: Process | undefined;
-  /** The configuration that containerd read when it started. */
-  private config: ContainerdConfig | undefined;
   /** Containers that exited while `containerd` was down. Only their shims know the exit status. */
   private readonly unseen = new Set<Container>();
   /** A function to abort each pull in progress. */
@@ -156,12 +154,12 @@ export class ContainerRuntime {
 
   /** The images on the machine. */
   get localImages(): readonly Image[] {
-    return [...new Set(this.images.values())];
+    return this.images.images;
   }
 
   /** Looks up a local image by name. */
   findImage(name: string): Image | undefined {
-    return this.images.get(normalizeReference(name) ?? name);
+    return this.images.byName.get(normalizeReference(name) ?? name);
   }
 
   /** Looks up a local image by id: `sha256:…`, or the prefix that a table shows. */
@@ -173,30 +171,45 @@ export class ContainerRuntime {
 
   /** Adds an image without pulling it, as if it came with the disk. */
   loadImage(image: Image): void {
-    this.images.set(referenceOf(image), image);
-    this.images.set(imageIdOf(image), image);
+    this.images.add(image);
   }
 
   removeImage(image: Image): void {
-    this.images.delete(referenceOf(image));
-    this.images.delete(imageIdOf(image));
+    this.images.remove(image);
   }
 
   /** Creates a sandbox with its network. */
   runPodSandbox(config: SandboxConfig, done: (outcome: RuntimeResult<Sandbox>) => void): void {
     if (!this.isUp) return done(unavailable);
-    const { runtimeHandler: handler = 'runc' } = config;
-    if (handler !== 'runc') {
-      const problem = `no runtime for "${handler}" is configured`;
-      return done(failure('Unknown', `failed to get sandbox runtime: ${problem}`));
-    }
+    const problem = this.handlerProblem(config);
+    if (problem !== undefined) return done(failure('Unknown', problem));
     const image = this.sandboxImage;
     if (this.findImage(image) !== undefined) return this.makeSandbox(config, done);
     this.pullImage(image, (pulled) => {
       if (pulled.ok) return this.makeSandbox(config, done);
-      const problem = `failed to pull image "${image}": ${pulled.error.message}`;
-      done(failure(pulled.error.code, `failed to get sandbox image "${image}": ${problem}`));
+      const cause = `failed to pull image "${image}": ${pulled.error.message}`;
+      done(failure(pulled.error.code, `failed to get sandbox image "${image}": ${cause}`));
     });
+  }
+
+  /** Returns the runtime handler that a sandbox names, or the default one. */
+  handlerOf({ runtimeHandler }: SandboxConfig): RuntimeHandler | undefined {
+    return this.config?.runtimes.get(runtimeHandler ?? this.config.defaultRuntime);
+  }
+
+  /** Returns why a sandbox's runtime handler cannot create it. */
+  private handlerProblem(config: SandboxConfig): string | undefined {
+    const handler = this.handlerOf(config);
+    if (handler === undefined)
+      return `failed to get sandbox runtime: no runtime for "${config.runtimeHandler}" is configured`;
+    if (handler.optionsProblem !== undefined)
+      return `failed to generate sandbox runtime options: ${handler.optionsProblem}`;
+    return this.taskProblem(config, () => this.newId(`Sandbox ${config.namespace}/${config.name}`));
+  }
+
+  private taskProblem(config: SandboxConfig, id: () => string): string | undefined {
+    const handler = this.handlerOf(config);
+    return this.process && handler && taskProblem(this.process, handler, id);
   }
 
   private makeSandbox(
@@ -247,51 +260,21 @@ export class ContainerRuntime {
     else this.pods.set(uid, { sandboxes: rest, containers });
   }
 
-  pullImage(name: string, done: (outcome: RuntimeResult<PullResult>) => void): void {
-    if (!this.isUp) return done(unavailable);
-    const { site } = this.machine;
-    const startedAt = site.now;
-    const reach = this.machine.reach(registryOf(name));
-    const resolved =
-      this.canReachRegistry && reach.problem === undefined
-        ? this.registry.resolve(name)
-        : unreachableRegistry(name, reach);
-    const size =
-      resolved.ok && this.findImage(name) !== resolved.value ? resolved.value.sizeBytes : 0;
-    const timing = {
-      resolveMs: reach.problem === 'timeout' ? dialTimeoutMs : site.random.between(350, 700),
-      downloadMs: site.random.jitter((size / this.bandwidth) * 1000, 0.3),
-    };
-    const trace = (state: string) =>
-      site.trace({
-        type: 'pull',
-        machine: this.machine.name,
-        image: name,
-        state,
-        startedAt,
-        dueAt: startedAt + timing.resolveMs + (resolved.ok ? timing.downloadMs : 0),
-        sizeBytes: size,
-      });
-    const ended = (state: 'done' | 'failed', outcome: RuntimeResult<PullResult>): void => {
+  /** Pulls an image as the CRI plugin does. With `options`, the caller stores the image itself. */
+  pullImage(
+    name: string,
+    done: (outcome: RuntimeResult<PullResult>) => void,
+    options?: PullOptions,
+  ): void {
+    const { registry, bandwidth, config } = this;
+    if (this.process === undefined || config === undefined || !this.isUp) return done(unavailable);
+    const { store = this.images, hosts = config.registry, process = this.process } = options ?? {};
+    const abort = startPull({ name, process, registry, hosts, store, bandwidth }, (outcome) => {
       this.pulls.delete(abort);
-      trace(state);
-      actor.stop();
+      if (outcome.ok && options === undefined) this.loadImage(outcome.value.image);
       done(outcome);
-    };
-    const actor: Actor<typeof pullChart.machine> = new Actor(
-      site,
-      pullChart,
-      `pull ${name}`,
-      resolved.ok ? timing : { ...timing, downloadMs: 0 },
-      () => {
-        if (!resolved.ok) return ended('failed', resolved);
-        this.loadImage(resolved.value);
-        ended('done', success({ image: resolved.value, tookMs: site.now - startedAt }));
-      },
-    );
-    const abort = (): void => ended('failed', connectionLost);
+    });
     this.pulls.add(abort);
-    trace(actor.value);
   }
 
   createContainer(
@@ -326,7 +309,10 @@ export class ContainerRuntime {
     const container = this.containers.get(id);
     if (!this.isUp) return done(unavailable);
     if (container === undefined) return done(notFound(id));
-    container.start(done);
+    container.start(
+      done,
+      this.taskProblem(container.sandbox.config, () => id),
+    );
   }
 
   /** Sends SIGTERM or the image's stop signal, and SIGKILL after `graceMs`. */
@@ -362,6 +348,10 @@ export class ContainerRuntime {
     if (!this.isUp) return unavailable;
     const container = this.containers.get(id);
     if (container === undefined) return notFound(id);
+    const handler = this.handlerOf(container.sandbox.config);
+    const problem = this.process && handler && binaryProblem(this.process, handler);
+    if (problem !== undefined)
+      return failure('Unknown', `failed to exec in container: OCI runtime exec failed: ${problem}`);
     return startExec(this.machine, container, execution);
   }
 

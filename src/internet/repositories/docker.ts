@@ -3,8 +3,8 @@
  * plugin disabled. Docker itself is only a service that turns on IP forwarding.
  */
 import { executable, type FileTable } from '../../host/index.ts';
-import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';
-import { containerdPackage } from './node-packages.ts';
+import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd/releases.ts';
+import { containerdPackage, runcPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
 const configuration = (): string => `#   Copyright 2018-2022 Docker Inc.
@@ -70,7 +70,11 @@ export function dockerPackages(isRpm: boolean): Repository {
     depends: isRpm ? ['container-selinux'] : [],
     provides: ['containerd', 'runc'],
     conflicts: ['containerd', 'runc'],
-    files: { ...containerdPackage(release), '/etc/containerd/config.toml': configuration() },
+    files: {
+      ...containerdPackage(release),
+      ...runcPackage(),
+      '/etc/containerd/config.toml': configuration(),
+    },
     settings: ['/etc/containerd/config.toml'],
     units: ['containerd'],
   });

@@ -3,9 +3,16 @@ import { executable, type FileTable } from '../../host/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
 import { zoneText } from '../../shell/commands/machine/firewalld.ts';
 
-/** The files of containerd.io, without Docker's config.toml. */
+/** The files of the runc package. Docker's containerd.io includes them. */
+export const runcPackage = (directory = '/usr/bin'): FileTable => ({
+  [`${directory}/runc`]: executable('runc'),
+});
+
+/** The files of containerd, without runc and without Docker's config.toml. */
 export const containerdPackage = (release?: string): FileTable => ({
   '/usr/bin/containerd': executable('containerd', release),
+  '/usr/bin/containerd-shim-runc-v2': executable('containerd-shim-runc-v2'),
+  '/usr/bin/ctr': executable('ctr', release),
   [`${packagedUnits}/containerd.service`]: `[Unit]
 Description=containerd container runtime
 Documentation=https://containerd.io

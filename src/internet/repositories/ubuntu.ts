@@ -5,8 +5,8 @@
  * real one is a release behind. Ubuntu's etcdctl is the one from etcd's image.
  */
 import { executable } from '../../host/index.ts';
-import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';
-import { containerdPackage } from './node-packages.ts';
+import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd/releases.ts';
+import { containerdPackage, runcPackage } from './node-packages.ts';
 import { dockerdFiles } from './docker.ts';
 import type { Package, Repository } from './package.ts';
 
@@ -51,7 +51,12 @@ export const ubuntuPackages = (): Repository => ({
     { name: 'gnupg2', version: '2.4.4-2ubuntu17', size: [4.7, 32] },
     { name: 'gpg', version: '2.4.4-2ubuntu17', size: [565, 1_100] },
     { name: 'lsb-release', version: '12.0-2', size: [8, 20] },
-    { name: 'runc', version: '1.2.5-0ubuntu1~24.04.1', size: [8_599, 30_900] },
+    {
+      name: 'runc',
+      version: '1.2.5-0ubuntu1~24.04.1',
+      size: [8_599, 30_900],
+      files: runcPackage('/usr/sbin'),
+    },
     { name: 'software-properties-common', version: '0.99.49.2', size: [14.4, 208] },
     { name: 'ufw', version: '0.36.2-6', size: [169, 869] },
     {

@@ -120,10 +120,10 @@ export function nodeStatus(inputs: NodeStatusInputs, old: NodeStatus | undefined
         /^PRETTY_NAME="(.*)"/m.exec(machine.files.read('/etc/os-release') ?? '')?.[1] ?? 'Unknown',
       systemUUID: systemUuidOf(machine.description),
     },
-    runtimeHandlers: [
-      { features: { recursiveReadOnlyMounts: true, userNamespaces: true }, name: '' },
-      { features: { recursiveReadOnlyMounts: true, userNamespaces: true }, name: 'runc' },
-    ],
+    runtimeHandlers: ['', ...(runtime.config?.runtimes.keys() ?? [])].map((name) => ({
+      features: { recursiveReadOnlyMounts: true, userNamespaces: true },
+      name,
+    })),
   };
 }
 

@@ -15,6 +15,7 @@ import {
   type Image,
   ImageRegistry,
 } from '../../host/runtime/index.ts';
+import { executable } from '../../host/executable.ts';
 import { workloadImages } from '../../images/index.ts';
 import { FakeApiServer } from '../client/testing.ts';
 import type { ApiRequest, ApiResponse, ClientMessage, ServerMessage } from '../client/wire.ts';
@@ -115,8 +116,11 @@ export class KubeletRig {
     this.machine = machine;
     const registry = new ImageRegistry([...workloadImages({ sh, commands }), ...extra]);
     this.runtime = new ContainerRuntime(machine, { registry, networks: new Cni(stack) });
-    const pause = registry.resolve(this.runtime.sandboxImage);
-    if (pause.ok) this.runtime.loadImage(pause.value);
+    const pause = registry.find('registry.k8s.io/pause', { tag: '3.10' });
+    if (typeof pause !== 'string') this.runtime.loadImage(pause);
+    machine.files.makeDirectory('/usr/bin');
+    for (const name of ['runc', 'containerd-shim-runc-v2'])
+      machine.files.write(`/usr/bin/${name}`, executable(name), 0o755);
     const { site } = machine;
     this.server = new FakeApiServer(() => site.clock, site.random);
     this.server.intercept = (request) => this.patchStatus(request);

@@ -1,4 +1,4 @@
-/** `crictl inspect` and `inspectp`: the full status of a container or sandbox. */
+/** `crictl inspect`, `inspectp` and `inspecti`: the status of a container, sandbox or image. */
 import {
   type Container,
   type ContainerRuntime,
@@ -6,20 +6,19 @@ import {
   referenceOf,
   type Sandbox,
 } from '../../host/runtime/index.ts';
+import { defaultPath } from '../../host/login.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import type { ParsedArgs } from '../../shell/command.ts';
-import { filterContainers } from './lists.ts';
+import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import { criImageOf, findImage, imageStatus, listImages } from './images.ts';
+import { containerLabels, filterContainers, filterPods, sandboxSummary } from './lists.ts';
+import { formatStatuses } from './output.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 const never = '0001-01-01T00:00:00Z';
 const time = (ms: number | undefined): string => (ms === undefined ? never : formatTime(ms));
 
-/** Formats one result as an object and several as a list, as crictl does. */
-const asText = (all: readonly object[]): string =>
-  all.length === 0 ? '' : `${JSON.stringify(all.length === 1 ? all[0] : all, undefined, 2)}\n`;
-
 /** Inspects containers, selected by id or by the filters of `ps`. */
-export function inspectContainers(runtime: ContainerRuntime, words: ParsedArgs): string {
+export function inspectContainers(runtime: ContainerRuntime, words: UrfaveArgs): string {
   const named = words.operands.map((id) => {
     const found = findByIdPrefix(runtime.containers, id);
     if (found === undefined) {
@@ -27,32 +26,22 @@ export function inspectContainers(runtime: ContainerRuntime, words: ParsedArgs):
     }
     return found;
   });
-  return asText((named.length > 0 ? named : filterContainers(runtime, words)).map(containerStatus));
+  const all = named.length > 0 ? named : filterContainers(runtime, words);
+  return formatStatuses(
+    all.map((container) => containerStatus(runtime, container)),
+    words,
+  );
 }
 
-const states = {
-  created: 'CONTAINER_CREATED',
-  running: 'CONTAINER_RUNNING',
-  exited: 'CONTAINER_EXITED',
-} as const;
-
-function containerStatus({
-  id,
-  config,
-  createdAt,
-  end,
-  image,
-  process,
-  sandbox,
-  startedAt,
-  state,
-}: Container): object {
+function containerStatus(runtime: ContainerRuntime, container: Container) {
+  const { id, config, createdAt, end, env, identity, image, process, sandbox, startedAt, state } =
+    container;
   const { namespace, name, uid } = sandbox.config;
   return {
     status: {
       id,
       metadata: { attempt: config.attempt, name: config.name },
-      state: states[state],
+      state: `CONTAINER_${state.toUpperCase()}`,
       createdAt: time(createdAt),
       startedAt: time(startedAt),
       finishedAt: time(end?.finishedAt),
@@ -61,12 +50,7 @@ function containerStatus({
       imageRef: imageIdOf(image),
       reason: end?.reason ?? '',
       message: end?.message ?? '',
-      labels: {
-        'io.kubernetes.container.name': config.name,
-        'io.kubernetes.pod.name': name,
-        'io.kubernetes.pod.namespace': namespace,
-        'io.kubernetes.pod.uid': uid,
-      },
+      labels: containerLabels(container),
       mounts: config.mounts.map(({ containerPath, from, isReadOnly }) => ({
         containerPath,
         hostPath: from,
@@ -74,33 +58,70 @@ function containerStatus({
       })),
       logPath: `/var/log/pods/${namespace}_${name}_${uid}/${config.name}/${config.attempt}.log`,
     },
-    info: { sandboxID: sandbox.id, pid: state === 'running' ? (process?.pid ?? 0) : 0 },
-  };
-}
-
-/** Inspects sandboxes by id. */
-export function inspectPods(runtime: ContainerRuntime, { operands }: ParsedArgs): string {
-  return asText(
-    operands.map((id) => {
-      const found = findByIdPrefix(runtime.sandboxes, id);
-      if (found === undefined)
-        throw new CrictlError(`get pod sandbox status: ${notFoundMessage('sandbox', id)}`);
-      return sandboxStatus(found);
-    }),
-  );
-}
-
-function sandboxStatus({ id, config, createdAt, ip, isReady, pause }: Sandbox): object {
-  const { attempt, labels, name, namespace, uid } = config;
-  return {
-    status: {
-      id,
-      metadata: { attempt, name, namespace, uid },
-      state: isReady ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
-      createdAt: time(createdAt),
-      network: { additionalIps: [], ip: ip ?? '' },
-      labels,
+    info: {
+      sandboxID: sandbox.id,
+      pid: state === 'running' ? (process?.pid ?? 0) : 0,
+      runtimeType: runtime.handlerOf(sandbox.config)?.type ?? '',
+      runtimeSpec: {
+        process: {
+          args: process?.args ?? [],
+          cwd: config.workingDir ?? image.workingDir,
+          env: environmentOf(env),
+          user: { uid: identity.uid, gid: identity.gid },
+        },
+      },
     },
-    info: { pid: isReady ? (pause?.pid ?? 0) : 0 },
   };
+}
+
+const environmentOf = (env: Readonly<Record<string, string>>): readonly string[] =>
+  Object.entries(env).map((pair) => pair.join('='));
+
+/** Inspects sandboxes, selected by id or by the filters of `pods`. */
+export function inspectPods(runtime: ContainerRuntime, words: UrfaveArgs): string {
+  const named = words.operands.map((id) => {
+    const found = findByIdPrefix(runtime.sandboxes, id);
+    if (found === undefined)
+      throw new CrictlError(`get pod sandbox status: ${notFoundMessage('sandbox', id)}`);
+    return found;
+  });
+  const all = named.length > 0 ? named : filterPods(runtime, words);
+  return formatStatuses(all.map(sandboxStatus), words);
+}
+
+const sandboxStatus = (sandbox: Sandbox) => ({
+  status: {
+    ...sandboxSummary(sandbox),
+    createdAt: time(sandbox.createdAt),
+    network: { additionalIps: [], ip: sandbox.ip ?? '' },
+  },
+  info: { pid: sandbox.isReady ? (sandbox.pause?.pid ?? 0) : 0 },
+});
+
+/** Inspects the named images, or all of them. */
+export function inspectImages(runtime: ContainerRuntime, words: UrfaveArgs): string {
+  const named = words.operands.map((name) => {
+    const image = findImage(runtime, name);
+    if (image === undefined) throw new CrictlError(`no such image "${name}" present`);
+    return criImageOf(runtime, image);
+  });
+  const statuses = (named.length > 0 ? named : listImages(runtime)).map((one) => {
+    const { command, entrypoint, env, ports, stopSignal, user, workingDir } = one.image;
+    const config = {
+      ...(command.length > 0 && { Cmd: command }),
+      ...(entrypoint.length > 0 && { Entrypoint: entrypoint }),
+      Env: environmentOf({ PATH: defaultPath, ...env }),
+      ...(ports.length > 0 && {
+        ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
+      }),
+      ...(stopSignal !== 'SIGTERM' && { StopSignal: stopSignal }),
+      ...(user !== '' && { User: user }),
+      WorkingDir: workingDir,
+    };
+    return {
+      status: imageStatus(one),
+      info: { imageSpec: { architecture: 'amd64', config, os: 'linux' } },
+    };
+  });
+  return formatStatuses(statuses, words);
 }

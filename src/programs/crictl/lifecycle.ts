@@ -4,13 +4,13 @@ import {
   type Container,
   type ContainerRuntime,
   type RuntimeResult,
-  referenceOf,
   rpcText,
   type Sandbox,
 } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { ParsedArgs } from '../../shell/command.ts';
+import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
+import { criImageOf, findImage, listImages } from './images.ts';
 
 /** Calls a runtime method that takes a callback, and waits for its outcome. */
 function* callRuntime<T>(
@@ -24,10 +24,10 @@ function* callRuntime<T>(
 /** Returns the named containers or sandboxes, or all of them with `--all`. */
 function selectTargets<T extends Container | Sandbox>(
   all: ReadonlyMap<string, T>,
-  { operands, has }: ParsedArgs,
+  { operands, has }: UrfaveArgs,
   what: 'container' | 'sandbox',
 ): readonly (readonly [name: string, one: T])[] {
-  if (has('a')) return [...all].map(([id, one]) => [id, one] as const);
+  if (has('all')) return [...all].map(([id, one]) => [id, one] as const);
   if (operands.length === 0) throw new CrictlError('ID cannot be empty');
   return operands.map((id) => {
     const one = findByIdPrefix(all, id);
@@ -47,9 +47,9 @@ function* stop(runtime: ContainerRuntime, { id }: Container, graceMs: number): C
 export function* stopContainers(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
-  const graceMs = Number(words.value('t') ?? 0) * 1000;
+  const graceMs = Number(words.value('timeout') ?? 0) * 1000;
   for (const [name, container] of selectTargets(runtime.containers, words, 'container')) {
     yield* stop(runtime, container, graceMs);
     process.print(`${name}\n`);
@@ -60,11 +60,11 @@ export function* stopContainers(
 export function* removeContainers(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
   for (const [name, container] of selectTargets(runtime.containers, words, 'container')) {
     if (container.state === 'running') {
-      if (!words.has('f')) {
+      if (!words.has('force')) {
         throw new CrictlError(`container "${name}" is running, please stop it first`);
       }
       yield* stop(runtime, container, 0);
@@ -91,7 +91,7 @@ function* stopPod(
 export function* stopPods(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
   for (const [name, sandbox] of selectTargets(runtime.sandboxes, words, 'sandbox')) {
     yield* stopPod(process, runtime, name, sandbox);
@@ -102,11 +102,11 @@ export function* stopPods(
 export function* removePods(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
   for (const [name, sandbox] of selectTargets(runtime.sandboxes, words, 'sandbox')) {
     if (sandbox.isReady) {
-      if (!words.has('f')) {
+      if (!words.has('force')) {
         throw new CrictlError(`pod sandbox "${name}" is running, please stop it first`);
       }
       yield* stopPod(process, runtime, name, sandbox);
@@ -120,25 +120,23 @@ export function* removePods(
 export function* removeImages(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
-  const used = new Set([...runtime.containers.values()].map(({ image }) => image));
-  const isPruning = words.has('P') || words.has('q');
+  const used = new Set([...runtime.containers.values()].map(({ image }) => image.digest));
   const named = words.operands.map((name) => {
-    const image = runtime.findImage(name) ?? runtime.findImageByDigest(name);
+    const image = findImage(runtime, name);
     if (image === undefined) throw new CrictlError(`no such image ${name}`);
-    return image;
+    return criImageOf(runtime, image);
   });
-  const wanted = isPruning
-    ? runtime.localImages.filter(
-        (image) => !used.has(image) && !image.repository.endsWith('/pause'),
-      )
-    : words.has('a')
-      ? runtime.localImages
-      : named;
-  for (const image of wanted) {
+  const isForAll = words.has('all') || words.has('prune');
+  if (!isForAll && named.length === 0) throw new CrictlError('ImageID cannot be empty');
+  const all = listImages(runtime).filter(
+    ({ image, isPinned }) => !words.has('prune') || !(isPinned || used.has(image.digest)),
+  );
+  for (const { image, repoTags, repoDigests } of isForAll ? all : named) {
     runtime.removeImage(image);
-    process.print(`Deleted: ${referenceOf(image)}\n`);
+    for (const name of repoTags.length > 0 ? repoTags : repoDigests)
+      process.print(`Deleted: ${name}\n`);
   }
 }
 
@@ -146,9 +144,10 @@ export function* removeImages(
 export function* pull(
   process: Process,
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): Coroutine<void> {
   const [name = ''] = words.operands;
+  if (name === '') throw new CrictlError('image name cannot be empty');
   const outcome = yield* callRuntime<{ readonly image: { readonly digest: string } }>((done) =>
     runtime.pullImage(name, done),
   );

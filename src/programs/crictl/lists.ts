@@ -1,14 +1,11 @@
 /** `crictl ps`, `pods` and `images`. */
-import {
-  type Container,
-  type ContainerRuntime,
-  type Image,
-  referenceOf,
-  type Sandbox,
-} from '../../host/runtime/index.ts';
+import type { Container, ContainerRuntime, Sandbox } from '../../host/runtime/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import type { ParsedArgs } from '../../shell/command.ts';
+import type { Json } from '../../lib/json.ts';
+import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
 import { CrictlError } from './errors.ts';
+import { findImage, imageStatus, listImages } from './images.ts';
+import { formatOutput } from './output.ts';
 
 /** Truncates an id to 13 characters, as crictl does. */
 const short = (id: string): string => id.slice(0, 13);
@@ -54,45 +51,92 @@ function matches(pattern: string | undefined, text: string): boolean {
   }
 }
 
-function hasLabel(words: ParsedArgs, labels: Readonly<Record<string, string>>): boolean {
-  const [key = '', value] = (words.value('L') ?? '').split('=');
-  return key === '' || labels[key] === value;
+const hasLabels = (words: UrfaveArgs, labels: Readonly<Record<string, string>>): boolean =>
+  words.values('label').every((pair) => {
+    const [key = '', value] = pair.split('=');
+    if (value === undefined) throw new CrictlError(`incorrectly specified label: ${pair}`);
+    return labels[key] === value;
+  });
+
+/** Returns the labels that the kubelet puts on everything that it creates for a Pod. */
+const podLabels = ({ config }: Sandbox): Readonly<Record<string, string>> => ({
+  'io.kubernetes.pod.name': config.name,
+  'io.kubernetes.pod.namespace': config.namespace,
+  'io.kubernetes.pod.uid': config.uid,
+});
+
+export const sandboxLabels = (sandbox: Sandbox): Readonly<Record<string, string>> => ({
+  ...sandbox.config.labels,
+  ...podLabels(sandbox),
+});
+
+export const containerLabels = ({
+  config,
+  sandbox,
+}: Container): Readonly<Record<string, string>> => ({
+  'io.kubernetes.container.name': config.name,
+  ...podLabels(sandbox),
+});
+
+/** Formats a list for `--output`. Returns undefined if a table is wanted. */
+function formatList(list: () => Json, words: UrfaveArgs): string | undefined {
+  const format = words.value('output') ?? 'table';
+  if (format === 'json' || format === 'yaml') return formatOutput(list(), words);
+  if (format !== 'table') throw new CrictlError(`unsupported output format "${format}"`);
+  return undefined;
 }
 
+const nanoseconds = (ms: number): string => `${Math.floor(ms)}000000`;
+
 /** Sorts newest first, and applies `--last` or `--latest`. */
-function newest<T>(all: readonly T[], words: ParsedArgs): readonly T[] {
-  const most = words.has('l') ? 1 : Number(words.value('n') ?? 0);
+function newest<T>(all: readonly T[], words: UrfaveArgs): readonly T[] {
+  const most = words.has('latest') ? 1 : Number(words.value('last') ?? 0);
   return all.toReversed().slice(0, most > 0 ? most : undefined);
 }
 
 /** Returns the containers that match the filter options. */
 export function filterContainers(
   runtime: ContainerRuntime,
-  words: ParsedArgs,
+  words: UrfaveArgs,
 ): readonly Container[] {
-  const wanted = words.value('s')?.toLowerCase();
+  const wanted = words.value('state')?.toLowerCase();
   if (wanted !== undefined && !['created', 'running', 'exited', 'unknown'].includes(wanted)) {
     throw new CrictlError('--state should be one of created, running, exited or unknown');
   }
-  const hasAll = words.has('a') || words.has('l') || words.has('n');
-  const image = words.value('I');
-  const found = [...runtime.containers.values()].filter(
-    ({ state, config, sandbox, image: own }) =>
-      (hasAll || state === (wanted ?? 'running')) &&
-      matches(words.value('N'), config.name) &&
-      matches(words.value('S'), sandbox.config.namespace) &&
-      sandbox.id.startsWith(words.value('p') ?? '') &&
-      (image === undefined || runtime.findImage(image) === own) &&
-      hasLabel(words, config.labels),
-  );
+  const hasAll = words.has('all') || words.has('latest') || words.has('last');
+  const image = words.value('image');
+  const found = [...runtime.containers.values()].filter((container) => {
+    const { id, state, config, sandbox, image: own } = container;
+    return (
+      (wanted === undefined ? hasAll || state === 'running' : state === wanted) &&
+      id.startsWith(words.value('id') ?? '') &&
+      matches(words.value('name'), config.name) &&
+      matches(words.value('namespace'), sandbox.config.namespace) &&
+      sandbox.id.startsWith(words.value('pod') ?? '') &&
+      (image === undefined || findImage(runtime, image)?.digest === own.digest) &&
+      hasLabels(words, containerLabels(container))
+    );
+  });
   return newest(found, words);
 }
 
 /** `crictl ps`. */
-export function showContainers(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
+export function showContainers(runtime: ContainerRuntime, words: UrfaveArgs, now: number): string {
   const shown = filterContainers(runtime, words);
-  if (words.has('q')) return shown.map(({ id }) => `${id}\n`).join('');
-  const cut = words.has('T') ? (id: string) => id : short;
+  const summary = (container: Container): Json => ({
+    createdAt: nanoseconds(container.createdAt),
+    id: container.id,
+    image: { image: container.image.digest, userSpecifiedImage: container.config.image },
+    imageRef: container.image.digest,
+    labels: containerLabels(container),
+    metadata: { attempt: container.config.attempt, name: container.config.name },
+    podSandboxId: container.sandbox.id,
+    state: `CONTAINER_${container.state.toUpperCase()}`,
+  });
+  const formatted = formatList(() => ({ containers: shown.map(summary) }), words);
+  if (formatted !== undefined) return formatted;
+  if (words.has('quiet')) return shown.map(({ id }) => `${id}\n`).join('');
+  const cut = words.has('no-trunc') ? (id: string) => id : short;
   const head = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD'];
   const rows = shown.map(({ id, image, createdAt, state, config, sandbox }) => [
     cut(id),
@@ -108,24 +152,45 @@ export function showContainers(runtime: ContainerRuntime, words: ParsedArgs, now
   return table([[...head, 'NAMESPACE'], ...rows]);
 }
 
-/** `crictl pods`. */
-export function showPods(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
-  const wanted = words.value('s')?.toLowerCase();
+/** Returns the sandboxes that match the filter options. */
+export function filterPods(runtime: ContainerRuntime, words: UrfaveArgs): readonly Sandbox[] {
+  const wanted = words.value('state')?.toLowerCase();
   if (wanted !== undefined && wanted !== 'ready' && wanted !== 'notready') {
     throw new CrictlError('--state should be ready or notready');
   }
   const found = [...runtime.sandboxes.values()].filter(
-    ({ isReady, config }: Sandbox) =>
-      (wanted === undefined || isReady === (wanted === 'ready')) &&
-      matches(words.value('N'), config.name) &&
-      matches(words.value('S'), config.namespace) &&
-      hasLabel(words, config.labels),
+    (sandbox) =>
+      (wanted === undefined || sandbox.isReady === (wanted === 'ready')) &&
+      sandbox.id.startsWith(words.value('id') ?? '') &&
+      matches(words.value('name'), sandbox.config.name) &&
+      matches(words.value('namespace'), sandbox.config.namespace) &&
+      hasLabels(words, sandboxLabels(sandbox)),
   );
-  const shown = newest(found, words);
-  if (words.has('q')) return shown.map(({ id }) => `${id}\n`).join('');
+  return newest(found, words);
+}
+
+/** Returns the fields of a sandbox that its list entry and its status share. */
+export function sandboxSummary(sandbox: Sandbox): Readonly<Record<string, Json>> {
+  const { attempt, name, namespace, uid, runtimeHandler = '' } = sandbox.config;
+  return {
+    createdAt: nanoseconds(sandbox.createdAt),
+    id: sandbox.id,
+    labels: sandboxLabels(sandbox),
+    metadata: { attempt, name, namespace, uid },
+    runtimeHandler,
+    state: sandbox.isReady ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
+  };
+}
+
+/** `crictl pods`. */
+export function showPods(runtime: ContainerRuntime, words: UrfaveArgs, now: number): string {
+  const shown = filterPods(runtime, words);
+  const formatted = formatList(() => ({ items: shown.map(sandboxSummary) }), words);
+  if (formatted !== undefined) return formatted;
+  if (words.has('quiet')) return shown.map(({ id }) => `${id}\n`).join('');
   const head = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'];
   const rows = shown.map(({ id, createdAt, isReady, config }) => [
-    words.has('T') ? id : short(id),
+    words.has('no-trunc') ? id : short(id),
     formatAge(now - createdAt),
     isReady ? 'Ready' : 'NotReady',
     config.name,
@@ -146,18 +211,31 @@ function sizeText(bytes: number): string {
 }
 
 /** `crictl images`. */
-export function showImages(runtime: ContainerRuntime, words: ParsedArgs): string {
+export function showImages(runtime: ContainerRuntime, words: UrfaveArgs): string {
   const [wanted] = words.operands;
-  const shown = [...runtime.localImages]
-    .filter((image) => wanted === undefined || runtime.findImage(wanted) === image)
-    .sort((a: Image, b: Image) => (referenceOf(a) < referenceOf(b) ? -1 : 1));
-  if (words.has('q')) return shown.map(({ digest }) => `${digest}\n`).join('');
-  const head = ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'];
-  const rows = shown.map(({ repository, tag, digest, sizeBytes }) => [
-    repository,
-    tag,
-    digest.slice(7, 20),
-    sizeText(sizeBytes),
-  ]);
+  const shown = listImages(runtime)
+    .filter(
+      ({ image, repoTags }) =>
+        wanted === undefined ||
+        findImage(runtime, wanted)?.digest === image.digest ||
+        repoTags.some((name) => name.includes(wanted)),
+    )
+    .toSorted((a, b) => ((a.repoTags[0] ?? '~') < (b.repoTags[0] ?? '~') ? -1 : 1));
+  const formatted = formatList(() => ({ images: shown.map(imageStatus) }), words);
+  if (formatted !== undefined) return formatted;
+  if (words.has('quiet')) return shown.map(({ image }) => `${image.digest}\n`).join('');
+  const cut = (digest: string) => (words.has('no-trunc') ? digest : short(digest.slice(7)));
+  const hasDigests = words.has('digests');
+  const head = ['IMAGE', 'TAG', ...(hasDigests ? ['DIGEST'] : []), 'IMAGE ID', 'SIZE'];
+  const rows = shown.flatMap(({ image, repoTags, repoDigests }) => {
+    const [repository = '<none>', digest] = repoDigests[0]?.split('@') ?? [];
+    return (repoTags.length > 0 ? repoTags : [`${repository}:<none>`]).map((name) => [
+      name.slice(0, name.lastIndexOf(':')),
+      name.slice(name.lastIndexOf(':') + 1),
+      ...(hasDigests ? [digest === undefined ? '<none>' : cut(digest)] : []),
+      cut(image.digest),
+      sizeText(image.sizeBytes),
+    ]);
+  });
   return table([head, ...rows]);
 }

@@ -2,6 +2,7 @@
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
 import { writeKubeconfig } from '../../k8s/client/index.ts';
+import { containerdConfigPath, preparedConfig } from '../../host/runtime/containerd/read-config.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
@@ -14,6 +15,7 @@ import {
   containerdPackage,
   kubeadmPackage,
   kubeletPackage,
+  runcPackage,
   sshPackage,
 } from '../../internet/repositories/node-packages.ts';
 import { rigFiles } from '../rig/files.ts';
@@ -101,6 +103,7 @@ function system(
 /** The files and directories that a node's packages install. */
 const packageFiles: FileTable = {
   ...containerdPackage(),
+  ...runcPackage(),
   ...kubeletPackage(),
   ...kubeadmPackage(),
   ...sshPackage,
@@ -112,7 +115,7 @@ const packageFiles: FileTable = {
   '/etc/apt/sources.list.d/kubernetes.list':
     'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /\n',
   '/etc/apt/keyrings/kubernetes-apt-keyring.gpg': 'public key 234654DA9A296436\n',
-  '/etc/containerd/': '',
+  [containerdConfigPath]: preparedConfig,
   '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n#/swap.img\tnone\tswap\tsw\t0\t0\n',
   '/swap.img': '',
   '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',

@@ -204,6 +204,8 @@ export const en = {
   // An object is stuck
   stuckImage: (name: string) =>
     `${name} cannot start: its image cannot be pulled. Check the image name.`,
+  stuckImageLacking: (name: string) =>
+    `${name} cannot start: Kubarium does not have its image. It simulates only well-known images, such as nginx, busybox and redis.`,
   stuckCrash: (name: string) => `${name} keeps crashing. Read its logs.`,
   stuckConfig: (name: string, why: string) =>
     `${name} needs something that does not exist: ${why}.`,

@@ -1,0 +1,7 @@
+import type { Process } from '../../process.ts';
+import { nanoTime } from '../logs.ts';
+
+/** Writes a record such as `level=info msg="…"` to containerd's log, after the time. */
+export function logRecord(process: Process, record: string): void {
+  process.printError(`time="${nanoTime(process.site.clock)}" ${record}\n`);
+}
