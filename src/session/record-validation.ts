@@ -15,7 +15,8 @@ export function recordProblem({ record, book }: Record<string, unknown>): string
   if (book !== undefined && !areTexts(book)) return '"book" is invalid';
   if (record === undefined) return undefined;
   if (!isObject(record)) return '"record" is invalid';
-  const { mark, failed, end } = record;
+  const { mark, failed, end, revision = 0 } = record;
+  if (!Number.isInteger(revision)) return '"record" is invalid';
   const isMarked =
     isObject(mark) && Number.isFinite(mark['at']) && typeof mark['hash'] === 'string';
   const areMoments = Array.isArray(failed) && failed.every(Number.isFinite);

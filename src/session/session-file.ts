@@ -50,6 +50,8 @@ export interface HistoryMark {
  */
 export interface SessionRecord {
   readonly mark: HistoryMark;
+  /** The `simulationRevision` of the release that last opened it. Absent means 0. */
+  readonly revision?: number;
   readonly book: RecordedChoices;
   /** The times of the commands that failed. All others succeeded. */
   readonly failed: readonly number[];

@@ -10,7 +10,7 @@ import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
 import type { MachineView, Wait } from './machine-views.ts';
-import type { SessionDifference } from '../session/migration/difference.ts';
+import type { SessionDifference } from '../lib/session-difference.ts';
 
 /** Re-exported so that the page's texts use the controller's real value. */
 export { nodeMonitorGracePeriodMs } from '../k8s/controllers/node-lifecycle/grace-period.ts';

@@ -73,6 +73,10 @@
     box-shadow: 0 12px 36px var(--shade);
     pointer-events: auto;
   }
+  span {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
   .notice[data-kind='bad'] {
     border-color: var(--warning);
   }

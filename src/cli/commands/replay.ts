@@ -4,7 +4,7 @@
  */
 import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
-import { migrateSession } from '../../worker/sessions/migrate-session.ts';
+import { openSession } from '../open-session.ts';
 import { type World, worldByName } from '../../world/index.ts';
 import { replay as replaySession } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
@@ -12,7 +12,6 @@ import { mainTerminal } from '../../world/inputs/input-handler.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';
-import { readSessionFile } from '../open-world.ts';
 import { ScriptRunner } from '../script-runner.ts';
 import { startThread } from '../threads.ts';
 
@@ -20,7 +19,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   const [file, ...more] = args.positional;
   if (file === undefined || more.length > 0)
     throw new UsageError(`usage: kubarium ${usages.replay.usage}`);
-  const session = migrateSession(await readSessionFile(file), descriptions);
+  const session = await openSession(file);
   const until = numberFlag(args, 'until', session.until);
   const workers = numberFlag(args, 'workers', 0);
   const machines = worldByName(session.world)?.machines.length ?? 0;

@@ -1,5 +1,5 @@
 /** `kubarium serve`: runs a world in real time, and serves its API and the app. */
-import { migrateSession } from '../../worker/sessions/migrate-session.ts';
+import { openSession } from '../open-session.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import { roundTime, type TraceEntry } from '../../kernel/index.ts';
 import { serveApp } from '../bridge/app-server.ts';
@@ -13,7 +13,7 @@ import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { LivePlayback } from '../live/live-playback.ts';
 import { SharedWorld } from '../live/shared-world.ts';
-import { readSessionFile, saveSession, sessionOf, worldOf } from '../open-world.ts';
+import { saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, ScriptRunner } from '../script-runner.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
@@ -87,7 +87,7 @@ async function readPast(file: string, args: ParsedArguments) {
   const other = ['world', 'rig', 'seed'].find((flag) => args.flags[flag] !== undefined);
   if (other !== undefined)
     throw new UsageError(`--${other} cannot be used with a session file (${file})`);
-  const session = migrateSession(await readSessionFile(file), descriptions);
+  const session = await openSession(file);
   const { world, seed, epoch, inputs, until, book } = session;
   const definition = worldByName(world) as WorldDefinition;
   const end = Math.max(until, inputs.at(-1)?.at ?? 0);

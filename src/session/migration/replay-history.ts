@@ -125,7 +125,8 @@ function* playRound<Engine extends ReplayEngine>(
   return { engine, inputs, more, proven: isPlain ? proven : from, unassigned };
 }
 
-function* goTo<Engine extends ReplayEngine>(
+/** Advances an engine to `until`, and yields the time reached after each slice. */
+export function* goTo<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   engine: Engine,
   until: Ms,

@@ -3,12 +3,15 @@ import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../host/home.ts';
 import type { HistoryMark, SessionRecord } from '../session-file.ts';
-import type { SessionDifference } from './difference.ts';
+import type { SessionDifference } from '../../lib/session-difference.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { describeInput } from '../../world/inputs/input.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import { typedWords } from './typed-words.ts';
 import type { ObservedWorld } from './replay-engine.ts';
+
+/** Increase it in a release that adds entries to `corrections.ts`. */
+export const simulationRevision = 1;
 
 /** The maximum number of recorded choices that were never typed. */
 const maxChoices = 400;
@@ -23,9 +26,10 @@ export function buildSessionRecord(
 ): SessionRecord {
   return {
     mark,
+    revision: simulationRevision,
     book: bookOf(engine, inputs),
     failed: failedIn(engine.outcomes, inputs),
-    end: { objects: usersObjects(engine).map(manifestOf), files: usersFiles(engine) },
+    end: { objects: usersManifests(engine), files: usersFiles(engine) },
   };
 }
 
@@ -60,7 +64,7 @@ function failedIn(
 /** Objects that the cluster creates in each namespace, and kinds derived from other objects. */
 const ownNames = new Set(['ServiceAccount/default', 'ConfigMap/kube-root-ca.crt']);
 const ownKinds =
-  /^(?:Event|Lease|Endpoints|EndpointSlice|ControllerRevision|IPAddress|PodMetrics)$/;
+  /^(?:Event|Lease|Endpoints|EndpointSlice|ControllerRevision|IPAddress|PodMetrics|CSINode)$/;
 
 /** Returns the objects created since the world opened that no controller would recreate. */
 function usersObjects({
@@ -80,6 +84,9 @@ function usersObjects({
     );
   });
 }
+
+export const usersManifests = (engine: ObservedWorld): ApiObject[] =>
+  usersObjects(engine).map(manifestOf);
 
 /** Returns an object as a manifest, without status and server-managed metadata. */
 function manifestOf(object: ApiObject): ApiObject {
@@ -120,26 +127,44 @@ export function differencesFrom(
   const failed = now.failed.filter((at) => !failedBefore.has(at));
   const fails = inputsOf(inputs)
     .filter(({ at }) => failed.includes(at))
-    .map(({ input }) => ({ what: 'fails', command: describeInput(input) }) as const);
+    .map(
+      ({ input }) =>
+        ({
+          what: 'fails',
+          command:
+            input.type === 'script'
+              ? (input.script.trim().split('\n').at(-1)?.slice(0, 200) ?? '')
+              : describeInput(input),
+        }) as const,
+    );
   if (kept.end === undefined || now.end === undefined) return fails;
   const summaries = (objects: readonly ApiObject[]) =>
     new Map(objects.map((object) => [nameOf(object), summaryOf(object)]));
   const [before, after] = [summaries(kept.end.objects), summaries(now.end.objects)];
-  const { files } = now.end;
+  const { objects, files } = now.end;
   const differs = (name: string) => before.get(name) !== after.get(name);
   return [
     ...fails,
     ...[...before.keys()]
       .filter(differs)
       .map((object) => ({ what: after.has(object) ? 'changed' : 'missing', object }) as const),
-    ...[...after.keys()]
-      .filter((object) => !before.has(object))
-      .map((object) => ({ what: 'extra', object }) as const),
+    ...objects
+      // This release may create more objects by itself, for example as part of an add-on.
+      .filter((object) => !before.has(nameOf(object)) && isTyped(object.metadata.name, inputs))
+      .map((object) => ({ what: 'extra', object: nameOf(object) }) as const),
     ...Object.entries(kept.end.files)
       .filter(([path, text]) => files[path] !== text)
       .map(([path]) => ({ what: 'file', object: path }) as const),
   ];
 }
+
+/** Whether a name occurs as a word in a command or a saved file. */
+const isTyped = (name: string, inputs: readonly TimelineEntry[]): boolean =>
+  inputsOf(inputs).some(({ input }) =>
+    JSON.stringify(input)
+      .split(/\\[nt]|[^\w.:-]|:(?![\w])/)
+      .includes(name),
+  );
 
 /** Returns an object's kind and name: `Deployment default/web`. */
 export const nameOf = ({ kind, metadata: { name, namespace } }: ApiObject): string =>

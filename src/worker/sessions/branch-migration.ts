@@ -5,9 +5,8 @@ import type { Seek } from '../playback/seek.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import type { SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
-import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Timeline } from '../playback/timeline.ts';
-import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
+import { mayDiffer } from '../../session/migration/migrate-history.ts';
 import { migrateBranch } from './migrate-branch.ts';
 
 /** The parts of a director that a migration needs. */
@@ -38,8 +37,7 @@ export class BranchMigration {
     // Clear the differences of the previous session.
     this.differences = [];
     const { record, inputs } = current;
-    // No input depends on random values, so there is nothing to migrate.
-    if (record === undefined && !inputsOf(inputs).some(dependsOnHistory)) {
+    if (!mayDiffer(inputs, record)) {
       current.needsMigration = false;
       return until;
     }

@@ -99,7 +99,10 @@ describe('a session saved by the page', () => {
       files: { '/home/learner/notes.txt': 'good morning\n' },
     } as unknown as NonNullable<SessionRecord['end']>;
     const bench = await opened(fromOtherRelease(session, { end }));
-    expect(await bench.director.differences()).toEqual([]);
+    expect(await bench.director.differences()).toEqual([
+      { what: 'restored', object: 'Namespace team' },
+      { what: 'restored', object: 'ConfigMap team/settings' },
+    ]);
     expect(await bench.director.readFile('notes.txt')).toBe('good morning\n');
     const { record } = await bench.director.export();
     expect(record?.end?.objects.map(({ metadata }) => metadata.name)).toEqual(['team', 'settings']);

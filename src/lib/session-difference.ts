@@ -1,0 +1,78 @@
+/** The differences that appear when this release replays a session saved by another release. */
+
+/** An area in which an earlier release gave wrong answers (`session/migration/corrections.ts`). */
+export type CorrectedTopic =
+  | 'iptables'
+  | 'ingress'
+  | 'listen'
+  | 'mirrors'
+  | 'keys'
+  | 'network'
+  | 'containers'
+  | 'kubelet'
+  | 'node-access';
+
+export type SessionDifference =
+  /** A command that used to succeed and now fails. */
+  | { readonly what: 'fails'; readonly command: string }
+  /** A typed name that no object has now. */
+  | { readonly what: 'unassigned'; readonly word: string }
+  /** An object, such as `Deployment default/web`, that is now missing, changed or extra. */
+  | { readonly what: 'missing' | 'changed' | 'extra'; readonly object: string }
+  /** An object that the replay did not create, and that was restored from the session's record. */
+  | { readonly what: 'restored'; readonly object: string }
+  /** The path of a file whose content differs. */
+  | { readonly what: 'file'; readonly object: string }
+  /** The session uses something that is simulated more exactly now. `object` is a Pod that fails. */
+  | { readonly what: 'corrected'; readonly topic: CorrectedTopic; readonly object?: string };
+
+/** The sentences that describe differences, in one language. */
+export interface DifferenceWords extends Readonly<
+  Record<Exclude<SessionDifference['what'], 'corrected'>, (subject: string) => string>
+> {
+  readonly notReady: (pod: string) => string;
+  readonly corrected: Readonly<Record<CorrectedTopic, string>>;
+}
+
+/** The English sentences, which the page and the command line share. */
+export const englishDifferences: DifferenceWords = {
+  fails: (command) => `“${command}” worked then and fails now.`,
+  unassigned: (word) => `Nothing is called ${word} any more.`,
+  missing: (object) => `${object} is missing.`,
+  changed: (object) => `${object} has changed.`,
+  extra: (object) => `${object} should not be there.`,
+  restored: (object) =>
+    `Your commands no longer create ${object}. It was restored from the session.`,
+  file: (path) => `The file ${path} has different content.`,
+  notReady: (pod) => `${pod} is not ready. `,
+  corrected: {
+    iptables: 'iptables in a Pod now needs NET_ADMIN, and changes only the rules of that Pod.',
+    ingress:
+      'ingress-nginx now follows annotations for authentication, redirects, canaries and more.',
+    listen: 'A server that listens on 127.0.0.1 is now reachable only from its own Pod.',
+    mirrors: 'containerd now uses its registry mirrors and proxy settings.',
+    keys: 'A certificate now works only with its own private key.',
+    network:
+      'The settings of kube-proxy and flannel, and the CNI programs, are now checked and used.',
+    containers: 'httpd and the databases now check their permissions and data folders.',
+    kubelet:
+      'The kubelet now checks and uses more of its settings, and needs its client certificate.',
+    'node-access': 'A kubelet’s credentials can now read only its own Node and Pods.',
+  },
+};
+
+/** Returns the sentence that describes a difference. */
+export function describeDifference(difference: SessionDifference, words: DifferenceWords): string {
+  switch (difference.what) {
+    case 'fails':
+      return words.fails(difference.command);
+    case 'unassigned':
+      return words.unassigned(difference.word);
+    case 'corrected': {
+      const { topic, object } = difference;
+      return (object === undefined ? '' : words.notReady(object)) + words.corrected[topic];
+    }
+    default:
+      return words[difference.what](difference.object);
+  }
+}

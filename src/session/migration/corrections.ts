@@ -1,0 +1,89 @@
+/**
+ * Wrong answers of earlier releases that are corrected now. A saved session does not record what its
+ * commands printed or which Pods were ready, so its inputs are searched for signs of each one.
+ */
+import type { ApiObject } from '../../api/object.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
+import type { CorrectedTopic, SessionDifference } from '../../lib/session-difference.ts';
+import { nameOf } from './session-record.ts';
+
+interface Correction {
+  readonly topic: CorrectedTopic;
+  /** The first `simulationRevision` with the right answer. */
+  readonly since: number;
+  /** A session may have met the wrong answer if its commands and files match all of these. */
+  readonly signs: readonly RegExp[];
+  /** If set, the correction counts only for Pods that are not ready now, and whose spec matches. */
+  readonly pod?: RegExp;
+}
+
+const servers = /httpd|mysql|mariadb|postgres|redis|wordpress|cassandra/;
+
+const corrections = (): readonly Correction[] => [
+  { topic: 'iptables', since: 1, signs: [/\b(?:iptables|conntrack)\b/, /netshoot|NET_ADMIN/] },
+  {
+    topic: 'ingress',
+    since: 1,
+    signs: [
+      /nginx\.ingress\.kubernetes\.io/,
+      /auth-|source-range|-redirect|canary|affinity|body-size|app-root|cors|backend-protocol|snippet|limit-r/,
+    ],
+  },
+  {
+    topic: 'listen',
+    since: 1,
+    signs: [/(?:bind|listen|httpd)[^\n|;]{0,30}(?:127\.0\.0\.1|localhost)/],
+  },
+  {
+    topic: 'mirrors',
+    since: 1,
+    signs: [/containerd/, /hosts\.toml|registry\.mirrors|HTTPS?_PROXY/],
+  },
+  { topic: 'keys', since: 1, signs: [/--client-certificate|secret tls|-CAkey/] },
+  { topic: 'network', since: 1, signs: [/host-gw|--iface|mode: "?ipvs|\/opt\/cni\/bin\/\w/] },
+  { topic: 'containers', since: 1, signs: [servers], pod: servers },
+  {
+    topic: 'kubelet',
+    since: 1,
+    signs: [/Reserved|serverTLSBootstrap|--node-ip|--node-labels|eviction-?[hHsS]|kubelet-client/],
+  },
+  {
+    topic: 'node-access',
+    since: 1,
+    signs: [/(?:KUBECONFIG|kubeconfig)[= ]\S*kubelet\.conf|--as[= ]system:node:/],
+  },
+];
+
+/** Returns the corrections since `revision` whose signs are in a history's inputs. */
+export function correctionsFor(
+  inputs: readonly TimelineEntry[],
+  revision = 0,
+): readonly Correction[] {
+  const newer = corrections().filter(({ since }) => since > revision);
+  if (newer.length === 0) return [];
+  const typed = inputsOf(inputs)
+    .map(({ input }) => JSON.stringify(input).replaceAll('\\n', '\n').replaceAll('\\"', '"'))
+    .join('\n');
+  return newer.filter(({ signs }) => signs.every((sign) => sign.test(typed)));
+}
+
+/** Turns corrections into differences, given the cluster's Pods at the end of the history. */
+export const correctedDifferences = (
+  found: readonly Correction[],
+  pods: readonly Pod[],
+): SessionDifference[] =>
+  found.flatMap(({ topic, pod }): SessionDifference[] =>
+    pod === undefined
+      ? [{ what: 'corrected', topic }]
+      : pods
+          .filter((one) => isFailing(one) && pod.test(JSON.stringify(one.spec)))
+          .map((one) => ({ what: 'corrected', topic, object: nameOf(one as ApiObject) })),
+  );
+
+/** Whether one of a Pod's containers has failed, and is not ready. */
+const isFailing = ({ status }: Pod): boolean =>
+  (status?.containerStatuses ?? []).some(
+    ({ ready, restartCount, state }) =>
+      !ready && (restartCount > 0 || (state?.terminated?.exitCode ?? 0) !== 0),
+  );
