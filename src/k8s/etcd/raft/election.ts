@@ -16,11 +16,14 @@ const formatPosition = ({ term, index }: Position): string => `logterm: ${term},
  * @param isTransfer the leader requested it.
  */
 export function campaign(raft: Raft, isTransfer = false): void {
-  // Committed entries that are not yet applied may change the set of voters.
-  if (!raft.configuration.voters.includes(raft.id) || raft.durable.applied < raft.commit) return;
+  if (!raft.configuration.voters.includes(raft.id) || hasUnappliedConfChange(raft)) return;
   logMessage(raft, `is starting a new election at term ${raft.term}`);
   requestVotes(raft, raft.hasPreVote && !isTransfer ? 'MsgPreVote' : 'MsgVote', isTransfer);
 }
+
+/** Whether a committed entry that is not yet applied changes the set of voters. */
+const hasUnappliedConfChange = ({ log, durable, commit }: Raft): boolean =>
+  log.after(durable.applied).some(({ index, isConfChange }) => isConfChange && index <= commit);
 
 function requestVotes(raft: Raft, type: VoteRequest['type'], isTransfer: boolean): void {
   const term = raft.term + 1;

@@ -191,4 +191,34 @@ describe('Raft', () => {
     receive(3, { type: 'MsgAppResp', index: 3, isRejected: false });
     expect(raft.commit).toBe(3);
   });
+
+  it('a candidate ignores MsgTimeoutNow', () => {
+    const raft = newMember('a');
+    const timeoutNow = (term: number) =>
+      step(raft, { from: 'b', to: 'a', term, body: { type: 'MsgTimeoutNow' } });
+    timeoutNow(1);
+    timeoutNow(2);
+    expect([raft.role, raft.term]).toEqual(['candidate', 2]);
+  });
+
+  it.each([
+    [false, 'candidate'],
+    [true, 'follower'],
+  ])('only an unapplied membership change delays an election: %s', (isConfChange, role) => {
+    const raft = newMember('a');
+    const entries = [{ index: 2, term: 1, data: 'x', isConfChange }];
+    const append = { type: 'MsgApp', after: { index: 1, term: 1 }, entries, commit: 2 } as const;
+    step(raft, { from: 'b', to: 'a', term: 1, body: append });
+    step(raft, { from: 'b', to: 'a', term: 1, body: { type: 'MsgTimeoutNow' } });
+    expect(raft.role).toBe(role);
+  });
+
+  it('a leader aborts the transfer to a member that is removed', () => {
+    const leader = new Group(1).run(20).leader!;
+    const target = founders.voters.find((id) => id !== leader.id)!;
+    transferLeadership(leader, target);
+    expect(propose(leader, { data: 'x' })).toBe(false);
+    switchToConfig(leader, nextConfiguration(founders, target));
+    expect(propose(leader, { data: 'x' })).toBe(true);
+  });
 });

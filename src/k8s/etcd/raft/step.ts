@@ -42,6 +42,7 @@ export function step(raft: Raft, message: Message): void {
       raft.notices.push({ type: 'read', read: body.read, index: body.index });
       return;
     case 'MsgTimeoutNow':
+      if (raft.role !== 'follower') return;
       logMessage(
         raft,
         `[term ${term}] received MsgTimeoutNow from ${from} and starts an election to get leadership.`,
@@ -109,4 +110,5 @@ export function switchToConfig(raft: Raft, configuration: Configuration): void {
   if (!voters.includes(raft.id)) return becomeRole(raft, 'follower', raft.term);
   trackMembers(raft);
   maybeCommit(raft);
+  if (!voters.includes(raft.transferee)) raft.transferee = '';
 }
