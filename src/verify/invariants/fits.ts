@@ -5,8 +5,11 @@ import type { InvariantView } from './view.ts';
 
 /** The scheduler may not have seen changes that are newer than this. */
 const propagationMs = 1_000;
-/** The maximum backoff with which watches reconnect after an API server outage. */
-const watchBackoffMs = 60_000;
+/**
+ * How long a cache can be stale after an API server outage. A reflector backs off for up to a minute
+ * before it watches again, and once more before it lists if its resourceVersion is too old.
+ */
+const watchBackoffMs = 2 * 60_000;
 
 /** The scheduler binds a Pod only to a node that has room, whose taints and labels it accepts. */
 export const podsFitNodes: SafetyInvariant = {

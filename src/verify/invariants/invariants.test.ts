@@ -345,10 +345,20 @@ describe('no false alarms', () => {
   it('the scheduler may miss a taint after an API server outage between two health checks', () => {
     const scenario = new Scenario().setApiServer(false).setApiServer(true);
     scenario.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] }));
-    bind(scenario, 'early', {}, 'n').wait(60_000);
+    bind(scenario, 'early', {}, 'n').wait(120_000);
     const messages = messagesOf(bind(scenario, 'late', {}, 'n').wait(0));
     expect(messages).not.toContain('Pod default/early is bound to n');
     expect(messages).toContain('Pod default/late is bound to n');
+  });
+
+  it('the scheduler may miss the deletion of a Node for two back-offs after an outage', () => {
+    const scenario = new Scenario().write(node('n')).setApiServer(false).setApiServer(true);
+    scenario.wait(55_000);
+    scenario.write(node('n'), 'delete', true).wait(7_000);
+    bind(scenario, 'early', {}, 'n').wait(60_000);
+    const messages = messagesOf(bind(scenario, 'late', {}, 'n').wait(0));
+    expect(messages).not.toContain('Pod default/early is bound to n');
+    expect(messages).toContain('Pod default/late is bound to n, which does not exist');
   });
 
   it('a status patch of the kubelet may complete a forced deletion while containers run', () => {
