@@ -84,6 +84,8 @@ export interface PodGroup {
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>> | undefined;
   count: number;
+  /** How many of them are being deleted. */
+  terminating: number;
 }
 
 export class NodeInfo {
@@ -175,9 +177,9 @@ export class NodeInfo {
 /** Increments or decrements the count of a Pod's group. */
 export function updateGroupCount(groups: Map<string, PodGroup>, info: PodInfo, sign: 1 | -1): void {
   const { group: name, pod } = info;
-  const group = groups.get(name);
-  if (group === undefined) {
-    const { namespace = '', labels } = pod.metadata;
-    groups.set(name, { name, namespace, labels, count: 1 });
-  } else if ((group.count += sign) === 0) groups.delete(name);
+  const { namespace = '', labels, deletionTimestamp } = pod.metadata;
+  const group = groups.get(name) ?? { name, namespace, labels, count: 0, terminating: 0 };
+  if (deletionTimestamp !== undefined) group.terminating += sign;
+  if ((group.count += sign) === 0) groups.delete(name);
+  else groups.set(name, group);
 }

@@ -162,6 +162,21 @@ it.each<[string, Node[], [Pod, string][], Pod, string]>([
   ],
   ['spread over zones', zones, [[pod('1'), 'a']], pod('p', spread('DoNotSchedule')), 'b'],
   [
+    'spreading does not count a Pod that is being deleted',
+    [zones[0] as Node, node('b', { unschedulable: true }, { zone: 'z2' })],
+    [
+      [
+        {
+          ...pod('1'),
+          metadata: { ...pod('1').metadata, deletionTimestamp: '2026-01-05T08:00:00Z' },
+        },
+        'a',
+      ],
+    ],
+    pod('p', spread('DoNotSchedule')),
+    'a',
+  ],
+  [
     'the other zone is cordoned',
     [zones[0] as Node, node('b', { unschedulable: true }, { zone: 'z2' })],
     [[pod('1'), 'a']],

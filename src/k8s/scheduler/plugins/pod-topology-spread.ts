@@ -2,6 +2,9 @@
  * Spreads the Pods that match a selector over nodes, zones or other topology domains. Pods of a
  * Service or ReplicaSet that have no constraints get the system's soft defaults. Upstream:
  * plugins/podtopologyspread (filtering.go, scoring.go, common.go).
+ *
+ * Simplified (Scheduling): The default spreading of Pods that have no topology spread constraints
+ * also counts Pods that are being deleted.
  */
 import type { Pod, TopologySpreadConstraint } from '../../../api/types.gen.ts';
 import {
@@ -14,7 +17,7 @@ import {
   type ReconcileView,
 } from '../../client/index.ts';
 import type { SchedulerSnapshot } from '../cache.ts';
-import type { NodeInfo, PodInfo } from '../node-info.ts';
+import type { NodeInfo, PodGroup, PodInfo } from '../node-info.ts';
 import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const hostname = 'kubernetes.io/hostname';
@@ -134,12 +137,15 @@ function counter(
     // Most Pods are in this Pod's own group, for which the result is already known.
     if (group.name === pod.group ? matchesSelf : matches(group.labels)) matching.add(group.name);
   }
+  const isDefault = !pod.pod.spec.topologySpreadConstraints?.length;
+  const sizeOf = (group: PodGroup | undefined) =>
+    group === undefined ? 0 : group.count - (isDefault ? 0 : group.terminating);
   return ({ groups }) => {
     let count = 0;
     if (matching.size < groups.size) {
-      for (const name of matching) count += groups.get(name)?.count ?? 0;
+      for (const name of matching) count += sizeOf(groups.get(name));
     } else {
-      for (const group of groups.values()) if (matching.has(group.name)) count += group.count;
+      for (const group of groups.values()) if (matching.has(group.name)) count += sizeOf(group);
     }
     return count;
   };
