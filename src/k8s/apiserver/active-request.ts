@@ -187,6 +187,9 @@ export class ActiveRequest implements StreamPort {
   private stop(): void {
     if (this.etcdRequestId !== 0) this.server.etcd.cancel(this.etcdRequestId);
     this.runner?.cancel();
+    const { route, reverts } = this.context;
+    if (route.plural === 'services' && reverts.length > 0)
+      this.server.repair.checkLater(this.context);
   }
 
   private cleanUp(): void {

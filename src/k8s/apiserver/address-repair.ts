@@ -9,7 +9,7 @@ import { parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
 import type { CacheEvent } from './cacher.ts';
 import { loopbackContext, ownRunner } from './crd/loopback-context.ts';
-import type { Server } from './request-context.ts';
+import type { RequestContext, Server } from './request-context.ts';
 import {
   addressResource,
   allocatorName,
@@ -28,6 +28,7 @@ export class AddressRepair {
   private readonly server: Server;
   private readonly address: number;
   private readonly due = new Set<string>();
+  private readonly interrupted: RequestContext[] = [];
   private timer: TimerHandle | undefined;
   private runner: CoroutineRunner | undefined;
 
@@ -42,6 +43,12 @@ export class AddressRepair {
     if (this.timer !== undefined) this.server.site.cancel(this.timer);
     this.server.site.unregister(this.address);
     this.runner?.cancel();
+  }
+
+  /** Releases the addresses of an interrupted request, once its write can no longer succeed. */
+  checkLater(context: RequestContext): void {
+    this.interrupted.push(context);
+    if (this.timer === undefined) this.schedule(graceMs);
   }
 
   private onChange({ type, entry, previous }: CacheEvent): void {
@@ -63,6 +70,8 @@ export class AddressRepair {
   /** Called by the kernel only. */
   receive(): void {
     this.timer = undefined;
+    for (const context of this.interrupted.splice(0))
+      for (const ip of this.server.addresses.releaseUnused(context)) this.due.add(ip);
     const ips = [...this.due].sort();
     this.due.clear();
     this.runner = ownRunner(this.server, this.repair(ips), () => undefined);

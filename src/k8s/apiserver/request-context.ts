@@ -49,6 +49,8 @@ export interface ServiceAllocator {
   updated(context: RequestContext, previous: ApiObject, next: ApiObject): Coroutine;
   /** Releases the addresses of a deleted Service. */
   release(context: RequestContext, object: ApiObject): Coroutine;
+  /** Releases what an interrupted request reserved, unless its Service was written. Returns the IPs. */
+  releaseUnused(context: RequestContext): readonly string[];
   /** Returns the Service that holds an address, as `namespace/name`. */
   holderOf(ip: string): string | undefined;
 }
@@ -62,6 +64,8 @@ export interface Server {
   readonly etcd: EtcdClient;
   readonly reader: EntryReader;
   readonly addresses: ServiceAllocator;
+  /** Cleans up after a request that was cancelled or timed out while it allocated addresses. */
+  readonly repair: { checkLater(context: RequestContext): void };
   /** Provides an etcd lease for each Event. */
   readonly eventLeases: { take(): Coroutine<number> };
   /** The descriptions for the OpenAPI documents, if they are loaded. */

@@ -30,6 +30,7 @@ export class ServiceAddresses {
   private readonly ips = new Map<string, string>();
   private readonly ports = new Map<number, string>();
   private readonly given = new WeakMap<RequestContext, string>();
+  private readonly reserved = new WeakMap<RequestContext, Reservation[]>();
   private isLoaded = false;
 
   private readonly portFirst: number;
@@ -92,6 +93,16 @@ export class ServiceAddresses {
     const kept = ipsOf(next as Service);
     for (const ip of ipsOf(previous as Service))
       if (!kept.includes(ip)) yield* deleteIpAddress(context, ip);
+  }
+
+  /** Releases what an interrupted request reserved, unless its Service was written. Returns the IPs. */
+  releaseUnused(context: RequestContext): readonly string[] {
+    const reservations = this.reserved.get(context) ?? [];
+    for (const { release } of reservations) release();
+    const services = context.server.registry.named('services');
+    for (const { object } of services?.cache.range(services.prefix, services.prefixEnd) ?? [])
+      this.track(object as Service);
+    return reservations.flatMap(({ address }) => (typeof address === 'string' ? address : []));
   }
 
   /** Returns the Service that holds an address, as `namespace/name`. */
@@ -243,9 +254,11 @@ export class ServiceAddresses {
   private take<A>({ context, key, isDryRun }: Allocation, taken: Map<A, string>, address: A): void {
     if (taken.get(address) === key || isDryRun) return;
     taken.set(address, key);
-    context.reverts.push(() => {
+    const release = () => {
       if (taken.get(address) === key) taken.delete(address);
-    });
+    };
+    context.reverts.push(release);
+    this.reserved.set(context, [...(this.reserved.get(context) ?? []), { address, release }]);
   }
 
   private checkPort(
@@ -325,6 +338,12 @@ const portsOf = ({ spec }: Service): readonly number[] =>
   [...(spec?.ports ?? []).map(({ nodePort }) => nodePort), spec?.healthCheckNodePort].filter(
     (port): port is number => port !== undefined && port !== 0,
   );
+
+/** An IP or a node port that a request has taken. */
+interface Reservation {
+  readonly address: unknown;
+  readonly release: () => void;
+}
 
 /** The Service and request for which addresses are allocated. */
 interface Allocation {

@@ -41,6 +41,29 @@ describe('addresses of Services', () => {
     });
   });
 
+  it('a create that fails or is cancelled leaves no IPAddress or node port behind', () => {
+    const rig = startRig();
+    const spec = {
+      type: 'NodePort',
+      clusterIP: '10.96.0.77',
+      ports: [{ port: 80, nodePort: 30_077 }],
+    };
+    expect(refusal(rig, services, { metadata: { name: 'Bad' }, spec })).toContain('is invalid');
+    expect(names(rig)).toEqual(['10.96.0.1']);
+    const id = rig.send({
+      method: 'POST',
+      path: services,
+      body: { metadata: { name: 'a' }, spec },
+    });
+    rig.run(0.5);
+    rig.cancel(id);
+    rig.run(1_000);
+    expect([names(rig), rig.list(services).length]).toEqual([['10.96.0.1', '10.96.0.77'], 1]);
+    rig.run(125_000);
+    expect(names(rig)).toEqual(['10.96.0.1']);
+    expect(make(rig, 'b', spec).spec).toMatchObject(spec);
+  });
+
   it('an IPAddress is created and deleted with its Service', () => {
     const rig = startRig();
     const ip = make(rig, 'web').spec.clusterIP as string;

@@ -186,6 +186,10 @@ export class Rig {
     return id;
   }
 
+  cancel(id: number): void {
+    this.sendMessage({ type: 'cancel', id });
+  }
+
   responseTo(id: number): ApiResponse | undefined {
     return this.answers.get(id);
   }
