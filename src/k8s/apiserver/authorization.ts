@@ -14,6 +14,8 @@ export interface AccessAttributes {
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
+  /** The field selector of a list or watch. */
+  readonly fieldSelector?: string;
   /** The path of a non-resource request. */
   readonly path: string | undefined;
 }
@@ -31,6 +33,7 @@ export function accessAttributesOf({ route, request }: RequestContext): AccessAt
     // A Namespace counts as being in itself.
     namespace: route.plural === 'namespaces' && route.group === '' ? route.name : route.namespace,
     name: route.name || (isResource ? selectedName(request) : ''),
+    fieldSelector: firstValue(request.query?.['fieldSelector']),
     path: isResource ? undefined : request.path,
   };
 }
@@ -69,6 +72,7 @@ function decideByMode(
   attempted: AccessAttributes,
 ): AuthorizerDecision {
   if (mode === 'Node') return authorizeNode(registry, user, attempted);
+  if (mode === 'AlwaysDeny') return 'Everything is forbidden.';
   if (mode !== 'RBAC') return '';
   return (
     isAllowedByRbac(registry, user, attempted) || missingRoles(registry, user, attempted.namespace)

@@ -254,7 +254,7 @@ describe('RBAC', () => {
       },
     });
     const get = (path: string) => as({ path, credential: kubelet });
-    expect(get('/api/v1/pods').status).toBe(200);
+    expect(get('/api/v1/pods').status).toBe(403);
     expect(get(`${secrets}/ours`).status).toBe(200);
     expect(
       as({ path: secrets, query: { fieldSelector: 'metadata.name=ours' }, credential: kubelet })

@@ -17,6 +17,14 @@ interface Spec {
     readonly subresource?: string;
     readonly namespace?: string;
     readonly name?: string;
+    readonly fieldSelector?: {
+      readonly rawSelector?: string;
+      readonly requirements?: readonly {
+        key?: string;
+        operator?: string;
+        values?: readonly string[];
+      }[];
+    };
   };
   readonly nonResourceAttributes?: { readonly verb?: string; readonly path?: string };
   readonly user?: string;
@@ -96,7 +104,12 @@ function attemptedOf({ resourceAttributes, nonResourceAttributes }: Spec): Acces
     name = '',
   } = resourceAttributes ?? {};
   if (nonResourceAttributes === undefined) {
-    return { verb, group, resource, subresource, namespace, name, path: undefined };
+    const { rawSelector, requirements = [] } = resourceAttributes?.fieldSelector ?? {};
+    const terms = requirements.map(({ key, operator, values }) =>
+      operator === 'In' && values?.length === 1 ? `${key}=${values[0]}` : '',
+    );
+    const fieldSelector = rawSelector ?? terms.join(',');
+    return { verb, group, resource, subresource, namespace, name, fieldSelector, path: undefined };
   }
   return {
     verb: nonResourceAttributes.verb ?? '',
