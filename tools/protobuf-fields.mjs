@@ -1,6 +1,6 @@
 // Numbers of the protobuf fields of Kubernetes' types, for the bodies that kubectl >= 1.32 sends.
 //
-//   node tools/protobuf-fields.mjs API_GIT_DIR APIMACHINERY_GIT_DIR [TAG] > src/cli/bridge/protobuf-fields.json
+//   node tools/protobuf-fields.mjs API_GIT_DIR APIMACHINERY_GIT_DIR [TAG] > src/api/schema/protobuf-fields.json
 //
 // Reads the tags of the structs in types.go (k8s.io/api and k8s.io/apimachinery, v0.33.1) and
 // writes {message: "NUMBER FLAGS NAME TYPE;…"}. FLAGS: `*` pointer, `[` list, `{` map, `~` its

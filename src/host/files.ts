@@ -3,6 +3,7 @@
  * layer over the image's read-only files, with other file systems mounted into it.
  */
 import { programIn } from './executable.ts';
+import { normalizePath, parentOf } from './file-paths.ts';
 import {
   executeBit,
   type Identity,
@@ -13,8 +14,15 @@ import {
   writeBit,
 } from './identity.ts';
 
+export { normalizePath, parentOf };
+
 export type FileEntry =
-  | ({ readonly type: 'file'; readonly text: string; readonly mode: number } & Ownership)
+  | ({
+      readonly type: 'file';
+      readonly text: string;
+      readonly mode: number;
+      readonly isGenerated?: true;
+    } & Ownership)
   | ({ readonly type: 'directory'; readonly mode: number } & Ownership)
   | { readonly type: 'link'; readonly target: string };
 
@@ -108,11 +116,19 @@ export class Files {
     this.frozen = error;
   }
 
-  /** Creates a file whose contents are computed on each read, as in /proc. */
+  /**
+   * Creates a file whose contents are computed on each read, as in /proc. An existing file keeps its
+   * mode and owner.
+   */
   generate(path: string, text: () => string): void {
-    this.upper.set(path, {
+    const at = this.resolveParents(normalizePath(path));
+    const mount = this.mountOf(at);
+    if (mount !== undefined) return mount.files.generate(inside(mount, at), text);
+    const old = this.entry(at);
+    this.upper.set(at, {
       type: 'file',
-      mode: 0o444,
+      isGenerated: true,
+      ...(old?.type === 'file' ? { mode: old.mode, ...ownerOf(old) } : { mode: 0o444 }),
       get text() {
         return text();
       },
@@ -414,7 +430,12 @@ export class Files {
     const below = path === '/' ? '/' : `${normalizePath(path)}/`;
     let sum = 0;
     for (const [at, entry] of this.upper) {
-      if (entry !== 'removed' && entry.type === 'file' && at.startsWith(below)) {
+      if (
+        entry !== 'removed' &&
+        entry.type === 'file' &&
+        !entry.isGenerated &&
+        at.startsWith(below)
+      ) {
         sum += entry.text.length;
       }
     }
@@ -476,24 +497,3 @@ const ownerOf = (entry: FileEntry): Ownership => {
 const inside = (mount: Mount, path: string) =>
   normalizePath(`${mount.from}/${path.slice(mount.at.length)}`);
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
-
-/** Returns a path's parent directory. */
-export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
-
-/** A fast path: nearly every operation normalizes, and most paths need no change. */
-const isNormal = (path: string): boolean =>
-  path.startsWith('/') &&
-  !path.includes('//') &&
-  !path.includes('/.') &&
-  (path.length === 1 || !path.endsWith('/'));
-
-/** Returns the absolute path without `.`, `..` and repeated slashes. */
-export function normalizePath(path: string, cwd = '/'): string {
-  if (isNormal(path)) return path;
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}

@@ -6,7 +6,7 @@
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import messages from './protobuf-fields.json' with { type: 'json' };
+import messages from '../../api/schema/protobuf-fields.json' with { type: 'json' };
 
 interface Field {
   readonly name: string;

@@ -3,28 +3,33 @@
  * with which key. Upstream: apiserver pkg/server/options/encryptionconfig,
  * pkg/apis/apiserver/validation.
  *
- * Simplified (Auditing and encryption): Data that is encrypted at rest stays readable even if you
- * remove its key from the configuration. There are no KMS plugins.
+ * Simplified (Auditing and encryption): A key is known by its provider and name, so a changed secret
+ * under the same name still decrypts. If a key is missing, `get` and `list` fail, but watches go on.
  */
+import { StatusError, internalError } from '../../api/status.ts';
+import type { Process } from '../../host/index.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { bytesOfBase64 } from '../../lib/base64.ts';
-import type { YamlError } from '../../lib/yaml/index.ts';
-import { readYaml } from '../client/read-yaml.ts';
+import { readConfigFile } from '../client/config-file.ts';
+import type { Resource } from './resource.ts';
+import { encryptionProviders } from './settings.ts';
+import type { StoredEntry } from './stored.ts';
 
 interface Key {
   readonly name?: string;
   readonly secret?: string;
 }
 type Provider = Readonly<Record<string, { readonly keys?: readonly Key[] } | null>>;
-interface Configuration {
-  readonly kind?: string;
-  readonly resources?: readonly {
-    readonly resources?: readonly string[];
-    readonly providers?: readonly Provider[];
-  }[];
+interface ResourceConfiguration {
+  readonly resources?: readonly string[];
+  readonly providers?: readonly Provider[];
 }
 
-/** Returns the prefix of a resource's encrypted values in etcd, or undefined if they are plain. */
-export type Encryption = (resource: string, group: string) => string | undefined;
+/**
+ * Returns the prefixes of the values that a resource's providers can read. The first is used for
+ * writing, and `''` stands for plain values. Undefined if the resource is not configured.
+ */
+export type Encryption = (resource: string, group: string) => readonly string[] | undefined;
 
 const lengths: Readonly<Record<string, readonly number[]>> = {
   aescbc: [16, 24, 32],
@@ -32,48 +37,102 @@ const lengths: Readonly<Record<string, readonly number[]>> = {
   secretbox: [32],
 };
 
-/** Parses an EncryptionConfiguration. Returns an error message if it is invalid. */
-export function readEncryption(text: string): Encryption | string {
-  let file: Configuration;
-  try {
-    file = readYaml(text) as Configuration;
-  } catch (problem) {
-    return `error while parsing file: error decoding encryption provider configuration file: ${(problem as YamlError).message}`;
-  }
-  if (file.kind !== 'EncryptionConfiguration') {
-    return "error while parsing file: error decoding encryption provider configuration file: Object 'Kind' is missing";
-  }
-  const { resources = [] } = file;
-  for (const [i, { providers = [] }] of resources.entries()) {
-    for (const [j, provider] of providers.entries()) {
-      const problem = keyProblem(provider, `resources[${i}].providers[${j}]`);
-      if (problem !== undefined) return `error while parsing file: ${problem}`;
-    }
-  }
+/** Reads an EncryptionConfiguration. Returns an error message if it is invalid. */
+export function readEncryption(process: Process, path: string): Encryption | string {
+  const undecodable = `error while parsing file: error decoding encryption provider configuration file "${path}"`;
+  const file = readConfigFile(process.files.read(path) ?? '', {
+    kind: 'EncryptionConfiguration',
+    apiVersion: /^(apiserver\.config\.k8s\.io\/)?v1$/,
+    scheme: 'pkg/server/options/encryptionconfig/config.go:119',
+  });
+  if (typeof file === 'string') return `${undecodable}: ${file}`;
+  const resources = (file['resources'] ?? []) as readonly ResourceConfiguration[];
+  const types = resources.flatMap(({ providers = [] }, i) =>
+    providers.flatMap((provider, j) =>
+      Object.keys(provider).map((type) => ({
+        type,
+        at: `resources[${i}].providers[${j}].${type}`,
+      })),
+    ),
+  );
+  const unknown = types.find(({ type }) => !/^(aescbc|aesgcm|secretbox|identity|kms)$/.test(type));
+  if (unknown !== undefined)
+    return `${undecodable}: strict decoding error: unknown field "${unknown.at}"`;
+  const problem =
+    resources.length === 0
+      ? 'resources: Required value: at least one resources is required'
+      : resources.map((entry, i) => resourceProblem(entry, `resources[${i}]`)).find(Boolean);
+  if (problem !== undefined) return `error while parsing file: ${problem}`;
+  reportNotSimulated(
+    process,
+    encryptionProviders,
+    types.map(({ type }) => [type, ''] as const),
+  );
   return (resource, group) => {
-    const full = group === '' ? resource : `${resource}.${group}`;
-    const names = [full, `*.${group}`, '*.*'];
-    const found = resources.find((entry) => entry.resources?.some((name) => names.includes(name)));
-    const [type, settings] = Object.entries(found?.providers?.[0] ?? {})[0] ?? [];
-    const [key] = settings?.keys ?? [];
-    return key === undefined ? undefined : `k8s:enc:${type}:v1:${key.name}:`;
+    const names = [group === '' ? resource : `${resource}.${group}`, `*.${group}`, '*.*'];
+    return resources
+      .find((entry) => entry.resources?.some((name) => names.includes(name)))
+      ?.providers?.flatMap((provider) => Object.entries(provider))
+      .flatMap(
+        ([type, settings]) =>
+          settings?.keys?.map(({ name }) => `k8s:enc:${type}:v1:${name}:`) ?? '',
+      );
   };
 }
 
-function keyProblem(provider: Provider, path: string): string | undefined {
-  for (const [type, settings] of Object.entries(provider)) {
-    const expected = lengths[type] ?? [];
-    for (const [i, { secret = '' }] of (settings?.keys ?? []).entries()) {
-      const at = `${path}.${type}.keys[${i}].secret`;
-      const size = bytesOfBase64(secret)?.length;
-      if (secret === '') return `${at}: Required value: secret must be specified`;
-      const hidden = `${at}: Invalid value: "REDACTED": `;
-      if (size === undefined) return `${hidden}secrets must be base64 encoded`;
-      if (!expected.includes(size)) {
-        const wanted = `expected one of [${expected.join(' ')}]`;
-        return `${hidden}secret is not of the expected length, got ${size}, ${wanted}`;
-      }
+function resourceProblem(
+  { resources = [], providers = [] }: ResourceConfiguration,
+  path: string,
+): string | undefined {
+  const required = (name: string) =>
+    `${path}.${name}: Required value: at least one ${path}.${name} is required`;
+  if (resources.length === 0) return required('resources');
+  const at = resources.findIndex((name) => /[A-Z]/.test(name));
+  if (at >= 0)
+    return `${path}.resources[${at}]: Invalid value: "${resources[at]}": resource name should not contain capital letters`;
+  if (providers.length === 0) return required('providers');
+  return providers.map((one, j) => providerProblem(one, `${path}.providers[${j}]`)).find(Boolean);
+}
+
+function providerProblem(provider: Provider, path: string): string | undefined {
+  const [[type, settings] = ['', null], other] = Object.entries(provider);
+  if (other !== undefined)
+    return `${path}: Invalid value: apiserver.ProviderConfiguration{...}: more than one provider specified in a single element, should split into different list elements`;
+  const expected = lengths[type];
+  if (expected === undefined) return undefined;
+  if (!settings?.keys?.length)
+    return `${path}.${type}.keys: Required value: at least one keys is required`;
+  for (const [i, { secret = '' }] of settings.keys.entries()) {
+    const at = `${path}.${type}.keys[${i}].secret`;
+    const size = bytesOfBase64(secret)?.length;
+    if (secret === '') return `${at}: Required value: secret must be specified`;
+    const hidden = `${at}: Invalid value: "REDACTED": `;
+    if (size === undefined) return `${hidden}secrets must be base64 encoded`;
+    if (!expected.includes(size)) {
+      const wanted = `expected one of [${expected.join(' ')}]`;
+      return `${hidden}secret is not of the expected length, got ${size}, ${wanted}`;
     }
   }
   return undefined;
+}
+
+/** Throws if none of the resource's providers can read one of these entries. */
+export function checkReadable(
+  encryption: Encryption | undefined,
+  { kind }: Resource,
+  entries: readonly StoredEntry[],
+  isList: boolean,
+): void {
+  const prefixes = encryption?.(kind.plural, kind.group);
+  const entry = entries.find(({ cipher }) =>
+    prefixes === undefined ? cipher !== undefined : !prefixes.includes(cipher ?? ''),
+  );
+  if (entry === undefined) return;
+  const why =
+    prefixes === undefined
+      ? 'identity transformer tried to read encrypted data'
+      : 'no matching prefix found';
+  throw new StatusError(
+    internalError(isList ? `unable to transform key "${entry.key}": ${why}` : why),
+  );
 }

@@ -69,9 +69,9 @@ export const kubeApiserver = (
 
 type Flags = ReadonlyMap<string, string>;
 
-function encryptionOf({ files }: Process, flags: Flags): Encryption | string | undefined {
+function encryptionOf(process: Process, flags: Flags): Encryption | string | undefined {
   const path = flags.get('encryption-provider-config') ?? '';
-  return path === '' ? undefined : readEncryption(files.read(path) ?? '');
+  return path === '' ? undefined : readEncryption(process, path);
 }
 
 /** Returns the audit log, which needs both a policy and a log path, or an error message. */
@@ -113,7 +113,7 @@ class ApiServer implements Daemon, Server {
   readonly addresses: ServiceAddresses;
   readonly eventLeases: EventLeases;
   readonly bootstrap: Bootstrap;
-  private readonly repair: AddressRepair;
+  readonly repair: AddressRepair;
   private readonly compactor: Compactor;
   private readonly definitions: CrdController;
   private readonly waiting = new Set<ActiveRequest>();
@@ -195,10 +195,10 @@ class ApiServer implements Daemon, Server {
     this.etcd.stop();
     this.compactor.stop();
     this.bootstrap.stop();
-    this.repair.stop();
     this.definitions.stop();
     for (const { cache } of this.stores) cache.stop();
     for (const active of [...this.waiting]) active.cancel();
+    this.repair.stop();
   }
 
   /** Called by the kernel only. */

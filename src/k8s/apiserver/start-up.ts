@@ -84,16 +84,16 @@ function keyProblem(flags: Flags, disk: Files): string | undefined {
       ),
     ) ??
     pairProblem(flags, disk, 'tls-cert-file', 'tls-private-key-file') ??
-    check('client-ca-file', (text) =>
+    check('client-ca-file', (text, path) =>
       prefixed(
-        'unable to load client CA file: error loading CA bundle: ',
+        `error loading CA bundle for "client-ca-bundle::${path}": `,
         certificatesProblem(text),
       ),
     ) ??
     check('service-account-key-file', (text, path) =>
       publicKeysIn(text).length > 0
         ? undefined
-        : `failed to parse key file "${path}": error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`,
+        : `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`,
     )
   );
 }

@@ -238,7 +238,7 @@ describe('Endpoints written by hand', () => {
 });
 
 describe('tokens of service accounts', () => {
-  const controller = serviceAccountTokens({ rootCa: 'CA' } as never);
+  const controller = serviceAccountTokens({ rootCa: 'CA', tokenSigningKey: 'key' } as never);
   const secret = (annotations: object, more: object = {}) => ({
     apiVersion: 'v1',
     kind: 'Secret',

@@ -1,7 +1,7 @@
 /**
  * etcd's data directory, which survives a restart of the process or machine. The real one holds a
- * write-ahead log and a B+tree file (server/storage). Here the directory holds a small file that
- * names its content, and the content lives in an `EtcdDisk` that the world owns. Removing the
+ * write-ahead log and a B+tree file (server/storage). Here the directory holds a file whose first
+ * line names its content, and the content lives in an `EtcdDisk` that the world owns. Removing the
  * directory makes the database unreachable, as it should.
  *
  * Simplified (etcd): A data directory works only on the machine that created it. Use a snapshot to
@@ -15,6 +15,7 @@ import { RaftLog } from './raft/log.ts';
 import type { Position } from './raft/messages.ts';
 import type { DurableState } from './raft/state.ts';
 import { readSnapshot } from './snapshot-file.ts';
+import { formatVersions } from './value-bytes.ts';
 
 /** One data directory's content. */
 export interface MemberData extends DurableState {
@@ -68,6 +69,20 @@ function copyOf({ id, database, applied, log }: MemberData): MemberData {
   return memberData(id, copied, { index: applied, term: log.termAt(applied) as number });
 }
 
+const firstLineOf = (text: string): string => text.slice(0, text.indexOf('\n') + 1);
+
+/** Writes the database file. The keys and values after its name are encoded when it is read. */
+function writeDatabaseFile(
+  { files }: Process,
+  directory: string,
+  name: string,
+  data: MemberData,
+): void {
+  const path = databasePath(directory);
+  if (files.write(path, name, 0o600) === undefined)
+    files.generate(path, () => name + formatVersions(data.database.store.image.versions));
+}
+
 interface StoredDatabase {
   readonly data: MemberData;
   /** The process that last wrote the data. */
@@ -85,6 +100,7 @@ export class EtcdDisk {
     const stored = this.lookUp(process, text);
     if (stored !== undefined && !stored.writer.isRunning) {
       stored.writer = process;
+      writeDatabaseFile(process, directory, firstLineOf(text), stored.data);
       return stored.data;
     }
     // A copied file must not share its data with the original.
@@ -98,7 +114,7 @@ export class EtcdDisk {
     const { files } = process;
     files.makeDirectory(`${directory}/member/snap`);
     files.makeDirectory(`${directory}/member/wal`);
-    files.write(databasePath(directory), this.store(process, { data, writer: process }), 0o600);
+    writeDatabaseFile(process, directory, this.store(process, { data, writer: process }), data);
     files.write(`${directory}/member/wal/0000000000000000-0000000000000000.wal`, '', 0o600);
   }
 
@@ -109,7 +125,7 @@ export class EtcdDisk {
 
   /** Finds data on this machine only: another machine's data may be in another thread. */
   private lookUp({ machine }: Process, text: string): StoredDatabase | undefined {
-    const stored = this.databases.get(text);
+    const stored = this.databases.get(firstLineOf(text));
     return stored?.writer.machine === machine ? stored : undefined;
   }
 

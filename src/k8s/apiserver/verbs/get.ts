@@ -3,6 +3,7 @@ import { StatusError, notFound } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type RequestContext, jsonResponse, param } from '../request-context.ts';
+import { checkReadable } from '../encryption.ts';
 import { present } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import type { StoredEntry } from '../stored.ts';
@@ -21,5 +22,6 @@ export function* findEntry(context: RequestContext, resource: Resource): Corouti
   const isCacheEnough = param(context, 'resourceVersion') === '0' && resource.cache.isReady;
   const entry = isCacheEnough ? resource.cache.get(key) : yield* readEntry(context, key);
   if (entry === undefined) throw new StatusError(notFound(resource.kind, name));
+  checkReadable(context.server.options.encryption, resource, [entry], false);
   return entry;
 }

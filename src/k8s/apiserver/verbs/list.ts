@@ -17,6 +17,7 @@ import {
 import { type ListMetadata, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import { parseFilter, versionsOf } from '../list-options.ts';
+import { checkReadable } from '../encryption.ts';
 import type { StoredEntry } from '../stored.ts';
 import { type WatchFilter, matchesFilter } from '../watchers.ts';
 import { prefixEnd } from '../../etcd/index.ts';
@@ -33,6 +34,7 @@ export function* list(context: RequestContext): Coroutine<ApiResponse> {
     resource,
     parseFilter(context, resource),
   );
+  checkReadable(context.server.options.encryption, resource, entries, true);
   return jsonResponse(context, 200, presentList(context, resource, entries, metadata));
 }
 

@@ -1,11 +1,12 @@
 /** `etcdctl get`, `put` and `del`. Upstream: etcdctl/ctlv3/command. */
-import { sha256 } from '../../../lib/sha256.ts';
-import { textOf } from '../../../kernel/bytes.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
+import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type KeyValue, prefixEnd } from '../protocol.ts';
-import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError } from './call.ts';
+import { prefixEnd, type RangeResult } from '../protocol.ts';
+import { formatValue } from '../value-bytes.ts';
+import { type EtcdctlCall, type EtcdctlCommand, EtcdctlError, EtcdctlUsageError } from './call.ts';
 
-function* range(call: EtcdctlCall): Coroutine<readonly KeyValue[]> {
+function* range(call: EtcdctlCall): Coroutine<RangeResult> {
   const [, key, until] = call.args;
   if (key === undefined)
     throw new EtcdctlUsageError(
@@ -21,31 +22,38 @@ function* range(call: EtcdctlCall): Coroutine<readonly KeyValue[]> {
     ...(isRange ? { end } : {}),
   };
   const isSerializable = call.value('consistency') === 's';
-  return (yield* call.request({ type: 'range', query, isSerializable }, 'range')).result.kvs;
+  return (yield* call.request({ type: 'range', query, isSerializable }, 'range')).result;
 }
 
-/** Returns unreadable bytes of about the same length, to stand in for ciphertext. */
-function scrambled(text: string): string {
-  const bytes: number[] = [];
-  for (let block = 0; bytes.length < text.length; block++) {
-    for (const word of sha256(`${block} ${text}`)) bytes.push(word >>> 24, (word >>> 8) & 255);
-  }
-  return textOf(new Uint8Array(bytes));
+/** Formats the result of `get -w json`, without its header. Keys and values are in base64. */
+function formatJson({ kvs, count, hasMore }: RangeResult, isKeysOnly: boolean): string {
+  const items = kvs.map(({ key, value, createRevision, modRevision, version }) => ({
+    key: encodeBase64(key),
+    create_revision: createRevision,
+    mod_revision: modRevision,
+    version,
+    ...(isKeysOnly ? {} : { value: encodeBase64(formatValue(value)) }),
+  }));
+  const found = count === 0 ? {} : { kvs: items, ...(hasMore && { more: true }), count };
+  return `${JSON.stringify(found)}\n`;
 }
 
-/** Formats a value. A real object is stored as `k8s` and protobuf; here it is `k8s` and JSON. */
-function valueText(value: unknown): string {
-  const { object, cipher } = (value ?? {}) as { object?: unknown; cipher?: string };
-  if (cipher !== undefined) return cipher + scrambled(JSON.stringify(object));
-  return typeof value === 'string' ? value : `k8s\0\n${JSON.stringify(object ?? value)}`;
-}
+const escapeBytes = (text: string): string =>
+  [...bytesOf(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
 
 export const get: EtcdctlCommand = function* (call) {
-  const found = yield* range(call);
-  if (call.isSet('count-only')) return call.process.print(`${found.length}\n`);
-  for (const { key, value } of found) {
-    if (!call.isSet('print-value-only')) call.process.print(`${key}\n`);
-    call.process.print(call.isSet('keys-only') ? '\n' : `${valueText(value)}\n`);
+  const { process, format } = call;
+  if (format !== 'simple' && format !== 'json' && !call.isSet('count-only'))
+    throw new EtcdctlError(`get --write-out=${format} is not simulated in Kubarium`);
+  const result = yield* range(call);
+  const isKeysOnly = call.isSet('keys-only');
+  if (call.isSet('count-only')) return process.print(`${result.kvs.length}\n`);
+  if (format === 'json') return process.print(formatJson(result, isKeysOnly));
+  const print = (text: string) =>
+    process.print(`${call.isSet('hex') ? escapeBytes(text) : text}\n`);
+  for (const { key, value } of result.kvs) {
+    if (!call.isSet('print-value-only')) print(key);
+    print(isKeysOnly ? '' : formatValue(value));
   }
 };
 
