@@ -2,9 +2,6 @@
  * The DaemonSet controller: runs one Pod on every eligible node. Node affinity ties each Pod to its
  * node, so the scheduler binds it like any other Pod. Upstream: pkg/controller/daemon
  * (daemon_controller.go, update.go, util/daemonset_util.go).
- *
- * Simplified (DaemonSets): A failed Pod is replaced at once. The real controller waits longer after
- * each failure on the same node.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
@@ -25,6 +22,7 @@ import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
 import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { createPod, deletePod } from '../pod-control.ts';
 import { daemonPod, nodeShouldRunDaemonPod, targetNode } from './daemon-pod.ts';
+import { delayFailedPod } from './failed-pods.ts';
 import { claimRevisions } from '../history.ts';
 import { hashLabel, constructHistory } from './history.ts';
 import { rollingDeletes } from './rolling.ts';
@@ -68,16 +66,17 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const nodes = view.of('Node').list();
   const past = claimRevisions(view, set, set.spec.selector);
   const { hash, writes: revisions } = constructHistory(set, past.owned);
-  const plan = manage(set, nodes, owned, hash);
+  const plan = manage(view, set, owned, hash);
   const rolled = rollingDeletes({ set, hash, nodes, byNode: plan.byNode, nowMs: view.nowMs });
   const status = calculateStatus(set, nodes, plan, hash, view.nowMs);
   const wait = (set.spec.minReadySeconds ?? 0) * 1000;
   const isWaiting = wait > 0 && status.numberReady !== status.numberAvailable;
+  const requeueAfterMs = Math.min(plan.retryMs, isWaiting ? wait : Infinity);
   return {
     writes: [...past.writes, ...revisions, ...writes, ...plan.writes, ...rolled],
     events: plan.events,
     finish: () => updateStatus(set, status),
-    ...(isWaiting ? { requeueAfterMs: wait } : {}),
+    ...(requeueAfterMs < Infinity ? { requeueAfterMs } : {}),
   };
 }
 
@@ -86,14 +85,13 @@ interface NodePlan {
   readonly events: readonly ObjectEvent[];
   /** The Pods of each node, by its name. */
   readonly byNode: ReadonlyMap<string, readonly Pod[]>;
+  /** The time until a failed Pod may be deleted; Infinity if none waits. */
+  readonly retryMs: number;
 }
 
-function manage(
-  set: DaemonSet,
-  nodes: readonly Node[],
-  pods: readonly Pod[],
-  hash: string,
-): NodePlan {
+function manage(view: ReconcileView, set: DaemonSet, pods: readonly Pod[], hash: string): NodePlan {
+  const nodes = view.of('Node').list();
+  let retryMs = Infinity;
   const byNode = new Map<string, Pod[]>();
   for (const pod of pods) {
     const name = targetNode(pod);
@@ -118,6 +116,11 @@ function manage(
       );
     } else if (mayStay) {
       for (const { pod, isFailed } of surplus(here)) {
+        const delayMs = isFailed ? delayFailedPod(view, set, name) : 0;
+        if (delayMs > 0) {
+          retryMs = Math.min(retryMs, delayMs);
+          continue;
+        }
         deletes.push(
           deletePod(set, pod, isFailed ? ['{} failed', pod.metadata.name] : ['{} has two', name]),
         );
@@ -138,7 +141,7 @@ function manage(
         deletes.push(deletePod(set, pod, ['{} is gone', name]));
     }
   }
-  return { writes: [...creates, ...deletes], events, byNode };
+  return { writes: [...creates, ...deletes], events, byNode, retryMs };
 }
 
 const failedEvent = (about: DaemonSet, { metadata }: Pod, node: string): ObjectEvent => ({
