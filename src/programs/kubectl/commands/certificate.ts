@@ -24,7 +24,7 @@ function* requests(context: Context, args: readonly string[], flags: Certificate
   const { infos, errors } = yield* fetchAll(
     context,
     {
-      args: args.length === 0 ? [] : ['certificatesigningrequests', ...args],
+      args: args.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`)),
       filenames: flags.filename,
       isRecursive: flags.recursive,
     },
