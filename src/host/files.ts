@@ -13,6 +13,7 @@ import {
   rootIdentity,
   writeBit,
 } from './identity.ts';
+import { allocatedBytes } from './large-files.ts';
 
 export { normalizePath, parentOf };
 
@@ -425,19 +426,13 @@ export class Files {
     return undefined;
   }
 
-  /** Returns the size of the files written below a path. Each character counts as one byte. */
+  /** Returns the space that the files written below a path take, without mounted trees. */
   writtenBytes(path = '/'): number {
     const below = path === '/' ? '/' : `${normalizePath(path)}/`;
     let sum = 0;
     for (const [at, entry] of this.upper) {
-      if (
-        entry !== 'removed' &&
-        entry.type === 'file' &&
-        !entry.isGenerated &&
-        at.startsWith(below)
-      ) {
-        sum += entry.text.length;
-      }
+      if (entry === 'removed' || entry.type !== 'file' || entry.isGenerated) continue;
+      if (at.startsWith(below)) sum += allocatedBytes(entry.text);
     }
     return sum;
   }

@@ -29,6 +29,8 @@ export interface OutputSink {
   write(text: string): boolean;
   /** Called when the writer exits. */
   end(): void;
+  /** The absolute path of the regular file that it writes to, if any. */
+  readonly file?: string | undefined;
 }
 
 /** The options for starting a process. */

@@ -109,7 +109,7 @@ function parseSize(word: string): number {
   return Number(digits) * (units[suffix.toUpperCase()] ?? 1);
 }
 
-/** Allocates memory (`--vm-bytes 150M`) and holds it until it is killed. */
+/** Allocates memory (`--vm-bytes 150M`) and holds it until it is killed or `--timeout` has passed. */
 const stressProgram: Program = {
   name: 'stress',
   *main(process) {
@@ -136,7 +136,14 @@ const stressProgram: Program = {
     yield* sleep(500);
     runtimeOf(process.machine)?.useMemory(process, bytes);
     runtimeOf(process.machine)?.keepBusy(process, cpus * 1000);
-    yield* sleep(1e9);
+    const timeout = /^(\d+)([smh]?)$/.exec(
+      args[args.findIndex((word) => /^(-t|--timeout)$/.test(word)) + 1] ?? '',
+    );
+    const [, count = '1e6', unit = ''] = timeout ?? [];
+    const seconds = Number(count) * ({ m: 60, h: 3_600 }[unit] ?? 1);
+    yield* sleep(Math.max(0, seconds * 1000 - 500));
+    runtimeOf(process.machine)?.keepBusy(process, 0);
+    process.print(`stress: info: [1] successful run completed in ${seconds}s\n`);
     return 0;
   },
 };

@@ -58,6 +58,7 @@ export const nullSink: OutputSink = { write: () => true, end: () => undefined };
 /** Wraps a parent's sink so that a child does not close it on exit. */
 export const sharedSink = (sink: OutputSink): OutputSink => ({
   write: (text) => sink.write(text),
+  file: sink.file,
   end: () => undefined,
 });
 
@@ -105,6 +106,7 @@ export function fileSink(
   if (error !== undefined) return errnoMessage(error);
   let size = append ? (old?.length ?? 0) : 0;
   return {
+    file: at,
     write(text) {
       size = checkLimit(size + text.length, maxFileBytes, 'bytes in one file');
       return process.files.append(at, text) === undefined;

@@ -36,4 +36,11 @@ export {
 } from './runtime-error.ts';
 export { Sandbox } from './sandbox.ts';
 export { sandboxChart, sandboxMachine } from './sandbox-chart.ts';
-export { loadOf, memoryOf, runningContainers, installUsageFiles } from './usage.ts';
+export { diskCapacityOf, diskUsageOf } from './disk-usage.ts';
+export {
+  loadOf,
+  memoryCapacityOf,
+  memoryOf,
+  runningContainers,
+  installUsageFiles,
+} from './usage.ts';

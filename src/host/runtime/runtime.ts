@@ -17,6 +17,7 @@ import { type ExecOptions, startExec } from './exec.ts';
 import type { Image } from './image.ts';
 import { ImageStore } from './image-store.ts';
 import { LogFiles } from './logs.ts';
+import { recordMemory } from './memory.ts';
 import { normalizeReference } from './reference.ts';
 import type { ImageRegistry } from './registry.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
@@ -79,6 +80,7 @@ export class ContainerRuntime {
   private readonly bandwidth: number;
   private readonly listeners = new Set<(uid: string) => void>();
   private readonly upListeners = new Set<(isUp: boolean) => void>();
+  private readonly memoryListeners = new Set<() => void>();
   private process: Process | undefined;
   /** Containers that exited while `containerd` was down. Only their shims know the exit status. */
   private readonly unseen = new Set<Container>();
@@ -378,10 +380,17 @@ export class ContainerRuntime {
     const container = this.containers.get(process.container ?? '');
     // User input may have produced NaN or a negative number, which would corrupt the total.
     if (container === undefined || !(bytes >= 0)) return;
-    container.memoryBytes = bytes;
+    recordMemory(container, process, bytes);
     const { memoryLimitBytes = Infinity } = container.config;
-    if (bytes > memoryLimitBytes) return container.killOutOfMemory();
+    if (container.memoryBytes > memoryLimitBytes) return container.killOutOfMemory();
     this.freeMemory();
+    for (const listener of this.memoryListeners) listener();
+  }
+
+  /** Calls back when a process has allocated memory. Returns an unsubscribe function. */
+  onMemoryChange(changed: () => void): () => void {
+    this.memoryListeners.add(changed);
+    return () => this.memoryListeners.delete(changed);
   }
 
   /** The OOM killer: while memory is overcommitted, kills the container with the highest score. */

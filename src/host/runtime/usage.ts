@@ -14,24 +14,53 @@ const systemBytes = 410 * 2 ** 20;
 const cachedBytes = 900 * 2 ** 20;
 const sharedBytes = 1.2 * 2 ** 20;
 
-type Memory = Record<'total' | 'used' | 'free' | 'shared' | 'cache' | 'available' | 'swap', number>;
+type Memory = Record<
+  'total' | 'used' | 'free' | 'shared' | 'cache' | 'available' | 'swap' | 'pods',
+  number
+>;
 
 /** Returns the running containers of a machine. */
 export const runningContainers = (machine: Machine): Container[] =>
   [...(runtimeOf(machine)?.containers.values() ?? [])].filter(({ state }) => state === 'running');
 
-/** Returns a machine's memory usage in bytes, with the column names of `free`. */
+/** Returns the memory that is left after the firmware and the kernel have reserved some. */
+export const memoryCapacityOf = ({ description: { memoryBytes } }: Machine): number =>
+  Math.floor((memoryBytes * 0.957) / 1024) * 1024;
+
+/**
+ * Returns the size of the files that Pods keep in memory: in emptyDir volumes, or also in /dev/shm.
+ *
+ * Simplified (Linux): Files in a tmpfs use the node's memory, but do not count towards a
+ * container's memory limit.
+ */
+export function podTmpfsBytes(machine: Machine, which: 'emptyDir' | 'all'): number {
+  const runtime = runtimeOf(machine);
+  const volumes = new Map<string, number>();
+  for (const { config } of runtime?.containers.values() ?? []) {
+    for (const { files, from, isReadOnly, memoryBytes } of config.mounts)
+      if (memoryBytes !== undefined && !isReadOnly) volumes.set(from, files.writtenBytes(from));
+  }
+  let sum = [...volumes.values()].reduce((all, bytes) => all + bytes, 0);
+  for (const { sharedMemory, isReady } of runtime?.sandboxes.values() ?? [])
+    if (which === 'all' && isReady) sum += sharedMemory.writtenBytes();
+  return sum;
+}
+
+/** Returns a machine's memory usage in bytes, with the column names of `free`, and that of its Pods. */
 export function memoryOf(machine: Machine): Memory {
-  // The firmware and the kernel reserve some memory.
-  const total = machine.description.memoryBytes * 0.957;
-  const used = runningContainers(machine).reduce(
+  const total = memoryCapacityOf(machine);
+  const ofPods = podTmpfsBytes(machine, 'all');
+  const ofHost = machine.files.writtenBytes('/dev/shm');
+  const pods = runningContainers(machine).reduce(
     (sum, { memoryBytes }) => sum + memoryBytes,
-    systemBytes,
+    ofPods,
   );
+  const used = Math.min(total, systemBytes + pods + ofHost);
   const swap = swapsOf(machine.files).reduce((sum, { kibibytes }) => sum + kibibytes * 1024, 0);
-  const available = Math.max(0, total - used);
+  const available = total - used;
   const cache = Math.min(cachedBytes, available);
-  return { total, used, free: available - cache, shared: sharedBytes, cache, available, swap };
+  const shared = sharedBytes + ofPods + ofHost;
+  return { total, used, free: available - cache, shared, cache, available, swap, pods };
 }
 
 /** Returns the number of cores in demand. */

@@ -4,16 +4,17 @@
  * Simplified (Other commands): The random bytes that `dd` reads repeat after a while.
  */
 import { type Process, normalizePath, sleep } from '../../host/index.ts';
+import { fileSize, maxStoredBytes } from '../../host/large-files.ts';
+import { runtimeOf } from '../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
+import { appendLarge, bytesPerMs, freeBytesAt } from '../large-writes.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
 
-/** The largest copy. A larger one fails with "No space left on device". */
+/** The largest copy to a pipe or terminal. */
 const maxBytes = 128 * 1024 * 1024;
-/** The disk's write speed. */
-const bytesPerMs = 500_000;
 const known = new Set([
   'if',
   'of',
@@ -62,17 +63,36 @@ function* copy(process: Process, { operands }: ParsedArgs): Coroutine<number> {
     return failWith(process, `failed to open ${quoteForError(process, target ?? '')}: ${sink}`);
   }
   const length = Math.min(size * count, Math.max(0, source.length - skipped));
-  if (length > maxBytes) {
+  const name = quoteForError(process, target ?? 'standard output');
+  const { file } = sink;
+  let copied = Math.min(length, file === undefined ? Infinity : freeBytesAt(process, file));
+  if (file !== undefined && copied > maxStoredBytes)
+    copied = yield* appendLarge(process, file, length);
+  else if (target === '/dev/null') yield* discard(process, length);
+  else if (copied > maxBytes)
     return failWith(
       process,
-      `error writing ${quoteForError(process, target ?? 'standard output')}: No space left on device`,
+      `error writing ${name}: more than 128 MiB to a pipe is not simulated in Kubarium`,
     );
+  else {
+    yield* sleep(Math.ceil(copied / bytesPerMs));
+    sink.write(source.text(skipped, copied));
   }
-  const ms = Math.ceil(length / bytesPerMs);
-  yield* sleep(ms);
-  if (target !== '/dev/null') sink.write(source.text(skipped, length));
-  if (options.get('status') !== 'none') report(process, length, size, ms);
-  return 0;
+  const status =
+    copied < length ? failWith(process, `error writing ${name}: No space left on device`) : 0;
+  if (options.get('status') !== 'none')
+    report(process, copied, size, Math.ceil(copied / bytesPerMs));
+  return status;
+}
+
+/** An endless copy to /dev/null keeps one core busy. */
+function* discard(process: Process, bytes: number): Coroutine {
+  if (bytes === Infinity) {
+    const runtime = runtimeOf(process.machine);
+    runtime?.keepBusy(process, 1_000);
+    process.onExit(() => runtime?.keepBusy(process, 0));
+  }
+  yield* sleep(Math.min(1e12, Math.ceil(bytes / bytesPerMs)));
 }
 
 /** An input to copy from. Its length is infinite for a device. */
@@ -96,9 +116,11 @@ function* sourceOf(process: Process, path: string | undefined): Coroutine<BlockS
     ({ text } = entry);
   }
   const bytes = bytesOf(text);
+  const size = fileSize(text);
   return {
-    length: bytes.length,
-    text: (from, length) => textOf(bytes.subarray(from, from + length)),
+    length: size,
+    text: (from, length) =>
+      size === bytes.length ? textOf(bytes.subarray(from, from + length)) : '\0'.repeat(length),
   };
 }
 

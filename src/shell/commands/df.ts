@@ -2,9 +2,9 @@
 import { type Process, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
+import { spaceOf } from '../large-writes.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
-import { diskUsageKiB } from './viewers.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 
 /** The usage of one file system, in KiB. */
@@ -16,19 +16,13 @@ interface DiskUsage {
   readonly used: number;
 }
 
-/** Returns the mounts that can store data. Disk usage counts files, but not images. */
+/** Returns the mounts that can store data. */
 function listDiskUsage(process: Process): readonly DiskUsage[] {
-  const { machine } = process;
-  const disk = {
-    total: Math.floor(machine.description.diskBytes / 1024),
-    used: diskUsageKiB(machine.files, '/'),
-  };
-  return mountsOf(process).flatMap(({ device, at, type, memoryBytes, files, from }) => {
-    if (memoryBytes !== undefined) {
-      const used = files === undefined ? 0 : diskUsageKiB(files, from ?? '/') - 4;
-      return [{ device, at, type, total: Math.floor(memoryBytes / 1024), used: Math.max(0, used) }];
-    }
-    return type === 'ext4' || type === 'overlay' ? [{ device, at, type, ...disk }] : [];
+  return mountsOf(process).flatMap((mount) => {
+    const space = spaceOf(process, mount);
+    if (space === undefined) return [];
+    const total = Math.floor(space.total / 1024);
+    return [{ ...mount, total, used: Math.min(total, Math.ceil(space.used / 4096) * 4) }];
   });
 }
 

@@ -7,7 +7,7 @@
 import { maxDepth } from '../../lib/depth.ts';
 import { Nesting } from '../../kernel/limits.ts';
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
-import { byteLength } from '../../kernel/bytes.ts';
+import { fileSize } from '../../host/large-files.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { failWith, notSimulatedError } from '../command.ts';
@@ -247,7 +247,7 @@ class Search {
         return ({ entry }) =>
           matchesCount(
             size,
-            Math.ceil((entry.type === 'file' ? byteLength(entry.text) : 4096) / unit),
+            Math.ceil((entry.type === 'file' ? fileSize(entry.text) : 4096) / unit),
           );
       }
       case '-mmin':
@@ -300,7 +300,7 @@ function expandPrintf({ files }: Process, { path, entry, depth }: Visit, format:
     d: depth,
     y: entry.type.charAt(0),
     l: entry.type === 'link' ? entry.target : '',
-    s: entry.type === 'file' ? byteLength(entry.text) : 4096,
+    s: entry.type === 'file' ? fileSize(entry.text) : 4096,
     m: (mode & 0o7777).toString(8),
     u: accountName(files, '/etc/passwd', owner) ?? owner,
   };

@@ -1,6 +1,6 @@
 /** `ls`, with GNU's or BusyBox's output. */
 import { type FileEntry, type Files, normalizePath, type Process } from '../../host/index.ts';
-import { byteLength } from '../../kernel/bytes.ts';
+import { fileSize } from '../../host/large-files.ts';
 import { largest } from '../../kernel/lists.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
@@ -45,7 +45,7 @@ function rowOf(
   if (entry === undefined) return undefined;
   const bytes =
     entry.type === 'file'
-      ? byteLength(entry.text)
+      ? fileSize(entry.text)
       : entry.type === 'link'
         ? entry.target.length
         : 4096;

@@ -1,9 +1,11 @@
 /** fallocate, truncate, split and stat. */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
+import { fileSize, largeFileText, maxStoredBytes } from '../../host/large-files.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
-import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
+import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, failWith, splitLines, readOperand, notSimulatedError } from '../command.ts';
+import { freeBytesAt } from '../large-writes.ts';
 import { parseCount } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
@@ -11,8 +13,8 @@ import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { formatMode } from './ls.ts';
 import { expandEscapes } from '../printf.ts';
 
-/** The largest file that these commands create. */
-const maxBytes = 128 * 1024 * 1024;
+/** The largest file on ext4. */
+const maxBytes = 2 ** 44;
 
 const fallocate = command('fallocate', { simulated: 'l,length=' }, function* (process, words) {
   const [path] = words.operands;
@@ -20,16 +22,11 @@ const fallocate = command('fallocate', { simulated: 'l,length=' }, function* (pr
   if (length === undefined) return failWith(process, 'no length argument specified');
   if (path === undefined) return failWith(process, 'no filename specified');
   const size = parseCount(process, length, 'invalid length value specified', { least: 1 });
-  const { container, machine, files, cwd } = process;
-  if (size > maxBytes && container === undefined && size < machine.description.diskBytes / 2) {
-    // For a machine's swap file, write a placeholder that records the size.
-    const error = files.write(normalizePath(path, cwd), `room for ${size} bytes\n`);
-    return error === undefined
-      ? 0
-      : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
-  }
-  if (size > maxBytes) return failWith(process, 'fallocate failed: No space left on device');
-  return resize(process, path, (old) => Math.max(old, size));
+  const at = normalizePath(path, process.cwd);
+  const allocated = fileSize(process.files.read(at) ?? '', false);
+  if (size - allocated > freeBytesAt(process, at))
+    return failWith(process, 'fallocate failed: No space left on device');
+  return resize(process, path, (old) => Math.max(old, size), false);
 });
 
 const truncate = command(
@@ -57,21 +54,32 @@ const truncate = command(
           process,
           `failed to truncate ${quoteForError(process, path)} at ${size} bytes: File too large`,
         );
-      status ||= resize(process, path, sizeFor);
+      status ||= resize(process, path, sizeFor, true);
     }
     return status;
   },
 );
 
-/** Truncates a file, or pads it with zeros. */
-function resize(process: Process, path: string, sizeFor: (old: number) => number): number {
+/** Truncates a file, or pads it with zeros. Sparse padding takes no space on the disk. */
+// oxlint-disable-next-line max-params -- a file, its size and its kind
+function resize(
+  process: Process,
+  path: string,
+  sizeFor: (old: number) => number,
+  isSparse: boolean,
+): number {
   const at = normalizePath(path, process.cwd);
-  const old = bytesOf(process.files.read(at) ?? '');
-  const size = sizeFor(old.length);
-  const text =
-    size <= old.length
-      ? textOf(old.subarray(0, size))
-      : textOf(old) + '\0'.repeat(size - old.length);
+  const before = process.files.read(at) ?? '';
+  const old = bytesOf(before);
+  const size = sizeFor(fileSize(before));
+  const allocated = isSparse ? Math.min(size, fileSize(before, false)) : size;
+  const kept = fileSize(before) === old.length ? old.subarray(0, size) : old.subarray(0, 0);
+  let text = textOf(kept);
+  if (size <= maxStoredBytes) text += '\0'.repeat(size - kept.length);
+  else {
+    if (allocated > kept.length) text += largeFileText(allocated - kept.length);
+    if (size > allocated) text += largeFileText(size - allocated, true);
+  }
   const error = process.files.write(at, text);
   if (error === undefined) return 0;
   return failWith(
@@ -152,7 +160,7 @@ function statFields(
   const { owner = 0, group = 0 } = entry.type === 'link' ? {} : entry;
   const size =
     entry.type === 'file'
-      ? byteLength(entry.text)
+      ? fileSize(entry.text)
       : entry.type === 'link'
         ? entry.target.length
         : 4096;
@@ -166,7 +174,7 @@ function statFields(
     n: path,
     N: entry.type === 'link' ? `${path} -> ${entry.target}` : isGnu(process) ? path : `'${path}'`,
     s: String(size),
-    b: String(Math.ceil(size / 4096) * 8),
+    b: String(Math.ceil((entry.type === 'file' ? fileSize(entry.text, false) : size) / 4096) * 8),
     B: '512',
     o: '4096',
     a: (mode & 0o7777).toString(8),

@@ -3,7 +3,7 @@
  * scrolls. There are no manual pages.
  */
 import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
-import { byteLength } from '../../kernel/bytes.ts';
+import { fileSize } from '../../host/large-files.ts';
 import { command, failWith, readInput } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
@@ -63,10 +63,10 @@ const man = command('man', { simulated: '' }, function* (process, { operands }) 
 });
 
 /** Returns the disk usage of a path in KiB, counting each file and directory in 4 KiB blocks. */
-export function diskUsageKiB(files: Files, path: string): number {
+function diskUsageKiB(files: Files, path: string): number {
   const entry = files.entry(path);
   if (entry === undefined) return 0;
-  if (entry.type === 'file') return Math.ceil(byteLength(entry.text) / 4096) * 4;
+  if (entry.type === 'file') return Math.ceil(fileSize(entry.text, false) / 4096) * 4;
   if (entry.type === 'link') return 0;
   let sum = 4;
   for (const name of files.list(path) ?? []) sum += diskUsageKiB(files, normalizePath(name, path));
@@ -90,7 +90,7 @@ const du = command(
         ? short(kibibytes)
         : String(has('b') ? kibibytes * 1024 : Math.ceil(kibibytes / (has('m') ? 1024 : 1)));
     const sizeOf = (at: string) =>
-      has('b') ? byteLength(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
+      has('b') ? fileSize(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
       if (has('x') && depth > 0 && files.isMountPoint(at)) return 0;

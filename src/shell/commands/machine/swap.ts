@@ -1,4 +1,5 @@
 /** `swapon`, `swapoff`, `mkswap`, `losetup` and `free`: util-linux 2.39 and procps 4. */
+import { fileSize, largeFileText } from '../../../host/large-files.ts';
 import {
   addSwap,
   swapsInFstab,
@@ -75,10 +76,10 @@ const mkswap = command(
     const text = process.files.read(at);
     if (text === undefined)
       return failWith(process, `cannot open ${path}: No such file or directory`);
-    const bytes = Number(/^[a-z ]+ (\d+) bytes/.exec(text)?.[1] ?? text.length) - pageBytes;
+    const bytes = Number(/^[a-z ]+ (\d+) bytes/.exec(text)?.[1] ?? fileSize(text)) - pageBytes;
     if (bytes < 9 * pageBytes)
       return failWith(process, 'error: swap area needs to be at least 40 KiB');
-    const problem = process.files.write(at, `swap area of ${bytes} bytes\n`);
+    const problem = process.files.write(at, `swap area of ${bytes} bytes\n${largeFileText(bytes)}`);
     if (problem !== undefined)
       return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
     process.print(

@@ -1,6 +1,7 @@
 /** cut, paste, expand, fold and wc. */
+import { fileSize } from '../../../host/large-files.ts';
 import type { Process } from '../../../host/index.ts';
-import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
+import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';
 import { UsageError, parseCount } from '../../numbers.ts';
 import { isGnu, quoteForError } from '../gnu.ts';
@@ -142,7 +143,7 @@ const counts: readonly (readonly [string, (text: string) => number])[] = [
   ['l', (text) => newlinesIn(text)],
   ['w', (text) => text.match(/\S+/g)?.length ?? 0],
   ['m', (text) => [...text].length],
-  ['c', byteLength],
+  ['c', fileSize],
   ['L', (text) => splitLines(text).reduce((most, line) => Math.max(most, line.length), 0)],
 ];
 

@@ -1,4 +1,5 @@
 /** head and tail, following POSIX, GNU and BusyBox. */
+import { maxStoredBytes } from '../../../host/large-files.ts';
 import { type Process, normalizePath, sleep, take } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
@@ -12,6 +13,7 @@ import {
   type ParsedArgs,
 } from '../../command.ts';
 import { endlessDevice } from '../../devices.ts';
+import { appendLarge } from '../../large-writes.ts';
 import { parseCount } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 
@@ -58,6 +60,16 @@ export const head = command('head', options, function* (process, words) {
         return printed < count;
       });
       status ||= problem;
+      continue;
+    }
+    const { file } = process.stdout;
+    if (
+      file !== undefined &&
+      count > maxStoredBytes &&
+      endlessDevice(process, path) !== undefined
+    ) {
+      if ((yield* appendLarge(process, file, count)) < count)
+        status = failWith(process, "error writing 'standard output': No space left on device");
       continue;
     }
     const text = yield* readPrefix(process, path, sign === '-' ? Infinity : count);
