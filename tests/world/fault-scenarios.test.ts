@@ -6,6 +6,7 @@ import { cleanUpOutages } from '../../src/verify/chaos/outages.ts';
 import { ScriptTracker } from '../../src/verify/chaos/script-tracker.ts';
 import { type Input, World, worldByName } from '../../src/world/index.ts';
 import { invariants, Watchdog } from '../../src/verify/invariants/index.ts';
+import { Observer } from '../../src/worker/observer/observer.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('three-nodes')!;
@@ -30,7 +31,7 @@ test.each<[string, Input]>([
 });
 
 /** Starts a cluster whose invariants are watched. `run` returns what a script on the laptop printed. */
-function startWatchedCluster() {
+function startWatchedCluster(observer?: Observer) {
   const watchdog = new Watchdog({ invariants, from: definition.openAt });
   const scripts = new ScriptTracker();
   const world = new World({
@@ -40,6 +41,7 @@ function startWatchedCluster() {
     sink: (entry) => {
       watchdog.sink(entry);
       scripts.follow(entry);
+      observer?.take(entry);
     },
   });
   const view = watchdog.attach(world);
@@ -94,4 +96,29 @@ test('two re-created Nodes that swap their Pod ranges break no invariant, and ar
   expect(routes).toContain('10.244.2.0/24 dev cni0');
   expect(routes).not.toContain(staleRoute);
   expect(watchdog.violations.map(({ what }) => what)).toEqual([]);
+});
+
+test('an eviction for disk pressure breaks no invariant, and is narrated with its cause', () => {
+  const observer = new Observer(definition, 0);
+  const { watchdog, view, run } = startWatchedCluster(observer);
+  const labels = { app: 'agent' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
+  const spec = { selector: { matchLabels: labels }, template };
+  const agent = { apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: 'agent' }, spec };
+  run(`echo '${JSON.stringify(agent)}' | kubectl apply -f -
+    kubectl rollout status daemonset agent
+    ssh worker-1 fallocate -l 33G big
+    sleep 20`);
+  const { story = [] } = observer.update(view.now, true);
+  const evictions = story.filter(({ did }) => did === 'evicted');
+  expect(evictions.slice(0, 2)).toMatchObject([
+    { by: 'system:node:worker-1', facts: { cause: 'disk', isRejected: 0 } },
+    { by: 'system:node:worker-1', facts: { cause: 'disk', isRejected: 1 } },
+  ]);
+  // The DaemonSet has no Pod on that node for longer than it may take to settle. Its
+  // controller backs off, so there are fewer than ten attempts.
+  expect(
+    run('sleep 200; kubectl get events -o name --field-selector reason=Evicted | wc -l'),
+  ).toMatch(/^\s*\d$/);
+  expect(watchdog.violations).toEqual([]);
 });

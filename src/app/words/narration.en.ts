@@ -338,8 +338,17 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
       why: [evictionOutlook(activity)],
     }),
     evicted: (activity) => ({
-      what: say`${who(activity)} evicted ${what(activity)} from ${list(machinesOf(activity).map(machine))}`,
-      why: [`${it(activity)} cannot tolerate the node’s taint any longer`],
+      what: activity.facts['isRejected']
+        ? say`${who(activity)} rejected ${what(activity)}`
+        : say`${who(activity)} evicted ${what(activity)} from ${list(machinesOf(activity).map(machine))}`,
+      why: [
+        {
+          memory: 'the node is under memory pressure',
+          disk: 'the node is under disk pressure',
+          limit: `${it(activity)} exceeded a storage limit`,
+        }[activity.facts['cause'] ?? ''] ??
+          `${it(activity)} cannot tolerate the node’s taint any longer`,
+      ],
     }),
     untainted: (activity) => ({
       what: say`${who(activity)} removed the taints from ${what(activity)}`,

@@ -299,8 +299,16 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
       why: [evictionOutlook(activity)],
     }),
     evicted: (activity) => ({
-      what: say`${who(activity)}驱逐了 ${places(activity)} 上的 ${what(activity)}`,
-      why: [`${it(activity)}不能继续容忍节点的污点`],
+      what: activity.facts['isRejected']
+        ? say`${who(activity)}拒绝了 ${what(activity)}`
+        : say`${who(activity)}驱逐了 ${places(activity)} 上的 ${what(activity)}`,
+      why: [
+        {
+          memory: '节点存在内存压力',
+          disk: '节点存在磁盘压力',
+          limit: `${it(activity)}使用的临时存储超过了限制`,
+        }[activity.facts['cause'] ?? ''] ?? `${it(activity)}不能继续容忍节点的污点`,
+      ],
     }),
     untainted: (activity) => ({
       what: say`${who(activity)}移除了 ${what(activity)} 的污点`,

@@ -7,6 +7,7 @@ export const credentialPaths = {
   kubeconfig: '/etc/kubernetes/kubelet.conf',
   folder: '/var/lib/kubelet/pki',
   current: '/var/lib/kubelet/pki/kubelet-client-current.pem',
+  serving: '/var/lib/kubelet/pki/kubelet-server-current.pem',
 } as const;
 
 /**
@@ -31,5 +32,5 @@ export const withCertificateFile = (kubeconfig: string): string =>
     .replace(/client-key-data: \S+/, `client-key: ${credentialPaths.current}`);
 
 /** Returns the path of a kubelet certificate issued at this time. */
-export const certificateFileOf = (clock: number): string =>
-  `${credentialPaths.folder}/kubelet-client-${formatTime(clock).slice(0, 19).replaceAll(/[:T]/g, '-')}.pem`;
+export const certificateFileOf = (clock: number, use: 'client' | 'server' = 'client'): string =>
+  `${credentialPaths.folder}/kubelet-${use}-${formatTime(clock).slice(0, 19).replaceAll(/[:T]/g, '-')}.pem`;

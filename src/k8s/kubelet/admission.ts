@@ -27,6 +27,24 @@ const safeSysctls = new Set(
 );
 
 /**
+ * Returns why a Pod's sysctls are forbidden, or undefined.
+ * @param allowed the kubelet's allowedUnsafeSysctls: names, or prefixes with a final `*`.
+ */
+export function sysctlProblem({ spec }: Pod, allowed: readonly string[]): Eviction | undefined {
+  for (const sysctl of spec.securityContext?.sysctls ?? []) {
+    const name = sysctl.name.replaceAll('/', '.');
+    const matches = (pattern: string) =>
+      pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name;
+    if (safeSysctls.has(name) || allowed.some(matches)) continue;
+    return {
+      reason: 'SysctlForbidden',
+      message: `forbidden sysctl: "${sysctl.name}" not allowlisted`,
+    };
+  }
+  return undefined;
+}
+
+/**
  * Returns why the node rejects a Pod, or undefined.
  * @param others the Pods already on the node.
  */
@@ -36,10 +54,6 @@ export function admissionProblem(
   allocatable: Readonly<Record<string, number>>,
   node: Node,
 ): Eviction | undefined {
-  for (const { name } of pod.spec?.securityContext?.sysctls ?? []) {
-    if (safeSysctls.has(name.replaceAll('/', '.'))) continue;
-    return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${name}" not allowlisted` };
-  }
   if ((pod.spec.os?.name ?? 'linux') !== 'linux') {
     const message = "Failed to admit pod as the OS field doesn't match node OS";
     return { reason: 'PodOSNotSupported', message };

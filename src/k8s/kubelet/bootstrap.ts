@@ -3,6 +3,9 @@
  * approved and signed, and then authenticates as `system:node:NAME`. It renews the certificate in
  * the same way before it expires. Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go,
  * client-go/util/certificate.
+ *
+ * Simplified (kubeadm): After `kubeadm init`, the first node's kubelet keeps the client certificate
+ * that kubeadm gave it. A real one replaces it at once, so `kubectl get csr` shows one request.
  */
 import { hexIdFrom } from '../../host/machine-id.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
@@ -27,21 +30,33 @@ import {
   encodePrivateKey,
   validityOf,
 } from '../client/index.ts';
+import type { BootstrapPaths } from './client-config.ts';
+import type { PodContext } from './context.ts';
 import type { DaemonTimers } from './daemon-timers.ts';
+import { hostIpOf } from './node-status.ts';
 import { waitFor } from './task.ts';
 
 /** The interval at which the CertificateSigningRequest is polled. */
 const pollMs = 1_000;
+/** How long a request may stay unsigned before the kubelet makes a new one. */
+const requestTimeoutMs = 900_000;
+const deniedRetryMs = 30_000;
+
+interface Requester {
+  readonly nodeName: string;
+  readonly timers: DaemonTimers;
+  /** The node's names and addresses, for a serving certificate. Undefined for a client one. */
+  readonly names?: readonly string[];
+}
 
 /** Obtains a certificate, retrying as needed, and writes the kubelet's kubeconfig. */
 export function* bootstrapKubeconfig(
   process: Process,
-  nodeName: string,
-  timers: DaemonTimers,
+  paths: BootstrapPaths,
+  requester: Requester,
 ): Coroutine {
   const { files } = process;
-  const text = files.read(credentialPaths.bootstrap) ?? '';
-  const config = parseKubeconfig(text);
+  const config = parseKubeconfig(files.read(paths.bootstrap) ?? '', (file) => files.read(file));
   const found = clientConfig(config);
   if (found === undefined) return;
   const { server, credential, trust, url } = found;
@@ -51,10 +66,10 @@ export function* bootstrapKubeconfig(
     trust,
     userAgent: `kubelet/${releaseOf(process)}`,
   });
-  yield* obtainCertificate(client, nodeName, timers);
+  yield* obtainCertificate(client, requester);
   const [cluster] = config.clusters.values();
   const authority = decodeBase64(cluster?.certificateAuthorityData ?? '') ?? '';
-  files.write(credentialPaths.kubeconfig, kubeletKubeconfig(url, authority), 0o600);
+  files.write(paths.kubeconfig, kubeletKubeconfig(url, authority), 0o600);
   client.close();
 }
 
@@ -63,34 +78,59 @@ const renewalFraction = 0.8;
 /** The minimum time before a renewal, however short the certificate's lifetime is. */
 const minRenewalDelayMs = 10_000;
 
-/** Renews the certificate whenever most of its lifetime has passed. */
-export function* rotateCertificates(
+const currentFileOf = ({ names }: Requester): string =>
+  names === undefined ? credentialPaths.current : credentialPaths.serving;
+
+/** Keeps the client certificate and the serving certificate valid, if the kubelet is to do so. */
+export function startCertificateRotation(
+  kubelet: PodContext & { useCredential(credential: Credential | undefined): void },
   client: ApiClient,
-  { nodeName, timers }: { readonly nodeName: string; readonly timers: DaemonTimers },
-  renewed: (credential: Credential | undefined) => void,
+): void {
+  const { config, timers } = kubelet;
+  const { nodeName } = config;
+  if (config.rotatesCertificates) {
+    const renewed = (next: Credential | undefined) => kubelet.useCredential(next);
+    kubelet.run(rotateCertificates(client, { nodeName, timers }, renewed), () => undefined);
+  }
+  if (config.tlsCertFile === undefined) {
+    const names = [nodeName, hostIpOf(kubelet)];
+    kubelet.run(rotateCertificates(client, { nodeName, timers, names }), () => undefined);
+  }
+}
+
+/** Requests a certificate if there is none, and renews it when most of its lifetime has passed. */
+function* rotateCertificates(
+  client: ApiClient,
+  requester: Requester,
+  renewed?: (credential: Credential | undefined) => void,
 ): Coroutine {
   const { files, site } = client.process;
-  const current = () => files.read(credentialPaths.current) ?? '';
-  for (
-    let own = decodeCertificate(current());
-    own !== undefined;
-    own = decodeCertificate(current())
-  ) {
-    const { notBefore, notAfter } = validityOf(own, site);
-    const dueAt = notBefore + renewalFraction * (notAfter - notBefore);
-    yield* timers.sleep(Math.max(minRenewalDelayMs, dueAt - site.clock), 'rotation');
-    yield* obtainCertificate(client, nodeName, timers);
-    renewed(certificateCredential(current()));
+  const current = () => files.read(currentFileOf(requester)) ?? '';
+  for (;;) {
+    const own = decodeCertificate(current());
+    if (own !== undefined && (requester.names ?? []).every((name) => own.names?.includes(name))) {
+      const { notBefore, notAfter } = validityOf(own, site);
+      const dueAt = notBefore + renewalFraction * (notAfter - notBefore);
+      yield* requester.timers.sleep(Math.max(minRenewalDelayMs, dueAt - site.clock), 'rotation');
+    } else if (requester.names === undefined) {
+      // This leaves `kubeadm init` the time to install the first certificate itself.
+      yield* requester.timers.sleep(minRenewalDelayMs, 'rotation');
+    }
+    yield* obtainCertificate(client, requester);
+    renewed?.(certificateCredential(current()));
+    // A signer may return something that is not a usable certificate.
+    yield* requester.timers.sleep(minRenewalDelayMs, 'rotation');
   }
 }
 
 /** Creates a CertificateSigningRequest and installs the signed certificate. */
-function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonTimers): Coroutine {
+function* obtainCertificate(client: ApiClient, requester: Requester): Coroutine {
+  const { nodeName, timers, names } = requester;
   const { files, site } = client.process;
   const send = (request: ApiRequest): Coroutine<ApiResponse> =>
     waitFor<ApiResponse>((done) => void client.request(request, done));
   const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
-  const privateKey = hexIdFrom(`${nodeName} ${site.clock}`);
+  const privateKey = hexIdFrom(`${nodeName} ${site.clock}${names?.join() ?? ''}`);
   const request = {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
@@ -101,13 +141,15 @@ function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonT
           commonName: `system:node:${nodeName}`,
           organizations: ['system:nodes'],
           key: derivePublicKey(privateKey),
+          ...(names && { names }),
         }),
       ),
-      signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
-      usages: ['digital signature', 'client auth'],
+      signerName: `kubernetes.io/${names ? 'kubelet-serving' : 'kube-apiserver-client-kubelet'}`,
+      usages: ['digital signature', names ? 'server auth' : 'client auth'],
     },
   };
   let name: string | undefined;
+  let deadline = 0;
   for (;;) {
     if (name === undefined) {
       const made = yield* send({
@@ -118,17 +160,23 @@ function* obtainCertificate(client: ApiClient, nodeName: string, timers: DaemonT
         because: ['{} asks for its certificate', nodeName],
       });
       if (made.status === 201) {
+        deadline = site.now + requestTimeoutMs;
         name = (made.body as unknown as CertificateSigningRequest).metadata.name;
       }
     } else {
       const { status, body } = yield* send({ method: 'GET', path: `${path}/${name}` });
-      const { certificate } = (body as unknown as CertificateSigningRequest).status ?? {};
-      if (status === 404) name = undefined;
+      const { certificate, conditions = [] } =
+        (body as unknown as CertificateSigningRequest).status ?? {};
+      if (conditions.some(({ type }) => type === 'Denied' || type === 'Failed')) {
+        name = undefined;
+        yield* timers.sleep(deniedRetryMs, 'certificate');
+      } else if (status === 404 || (certificate === undefined && site.now > deadline))
+        name = undefined;
       else if (certificate !== undefined) {
-        const file = certificateFileOf(site.clock);
+        const file = certificateFileOf(site.clock, names ? 'server' : 'client');
         files.makeDirectory(credentialPaths.folder);
         files.write(file, (decodeBase64(certificate) ?? '') + encodePrivateKey(privateKey), 0o600);
-        files.link(credentialPaths.current, file);
+        files.link(currentFileOf(requester), file);
         return;
       }
     }

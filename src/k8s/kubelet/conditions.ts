@@ -138,3 +138,13 @@ function initializedCondition(
     message: `containers with incomplete status: ${formatGoList(incomplete)}`,
   };
 }
+
+/** Whether a condition that one of the Pod's readiness gates names has changed. */
+export function gatesChanged(pod: Pod, old: Pod): boolean {
+  const gates = pod.spec?.readinessGates ?? [];
+  return gates.some(({ conditionType }) => {
+    const find = ({ status }: Pod) =>
+      status?.conditions?.find(({ type }) => type === conditionType);
+    return find(pod)?.status !== find(old)?.status;
+  });
+}

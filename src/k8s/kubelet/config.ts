@@ -7,6 +7,7 @@ import type { Credential, VerifyOptions } from '../client/wire.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
+  /** The address to report. With `--node-ip`, the machine may not have it. */
   readonly nodeIp: string;
   /** The API server; undefined runs static Pods only. */
   readonly server: Endpoint | undefined;
@@ -22,12 +23,36 @@ export interface KubeletConfig {
   /** Labels and taints that it registers its Node with, besides the standard ones. */
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly registerWithTaints: readonly NodeTaint[];
-  /** Subtracted from the capacity to get the allocatable memory. */
-  readonly evictionHardMemoryBytes: number;
+  readonly providerId?: string | undefined;
+  /** The sum of kubeReserved and systemReserved, with CPU in millicores. */
+  readonly reserved: Readonly<Record<string, number>>;
+  readonly evictionThresholds: readonly EvictionThreshold[];
+  readonly evictionMaxPodGraceSeconds: number;
+  readonly pressureTransitionMs: number;
+  readonly imageGcHighPercent: number;
+  readonly imageGcLowPercent: number;
+  readonly imageMinimumGcAgeMs: number;
+  readonly maxParallelImagePulls: number;
+  readonly allowedUnsafeSysctls: readonly string[];
+  /** Whether a container without a seccomp profile gets RuntimeDefault. */
+  readonly isSeccompDefault: boolean;
+  readonly nodeStatusUpdateMs: number;
+  readonly nodeStatusReportMs: number;
+  readonly address: string;
   readonly port: number;
+  readonly healthzAddress: string;
+  /** Zero disables this port, and the next one. */
   readonly healthzPort: number;
   /** The read-only port, which has neither TLS nor authentication. */
-  readonly readOnlyPort?: number;
+  readonly readOnlyPort: number;
+  /** Whether logs, exec, attach and port-forward are served. */
+  readonly hasDebuggingHandlers: boolean;
+  /** The serving certificate's file. Undefined with serverTLSBootstrap. */
+  readonly tlsCertFile: string | undefined;
+  /** The CA of client certificates; empty if they are not accepted. */
+  readonly clientCaFile: string;
+  /** Whether bearer tokens are checked with a TokenReview. Otherwise they are ignored. */
+  readonly acceptsTokens: boolean;
   readonly isAnonymousAllowed: boolean;
   /** `Webhook` or `AlwaysAllow`. */
   readonly authorizationMode: string;
@@ -36,6 +61,8 @@ export interface KubeletConfig {
   readonly version: string;
   /** The cgroup driver: `systemd` or `cgroupfs`. */
   readonly cgroupDriver: string;
+  /** The fields that the files and flags have set, by path, for /configz. */
+  readonly values?: ReadonlyMap<string, unknown>;
 }
 
 export interface NodeTaint {
@@ -43,6 +70,26 @@ export interface NodeTaint {
   readonly value?: string;
   readonly effect: string;
 }
+
+/** The kubelet reclaims a resource when less than `amount` of it is available. */
+export interface EvictionThreshold {
+  /** Such as `memory.available`. */
+  readonly signal: string;
+  /** A quantity, or a percentage of the capacity. */
+  readonly amount: string;
+  /** How long a soft threshold must be met. A hard threshold has none. */
+  readonly gracePeriodMs?: number;
+  /** How much more than `amount` must be available before the kubelet stops reclaiming. */
+  readonly minReclaim?: string;
+}
+
+export const defaultEvictionHard: Readonly<Record<string, string>> = {
+  'imagefs.available': '15%',
+  'imagefs.inodesFree': '5%',
+  'memory.available': '100Mi',
+  'nodefs.available': '10%',
+  'nodefs.inodesFree': '5%',
+};
 
 /** Completes a configuration with kubeadm's defaults. */
 export function kubeletConfig(
@@ -61,9 +108,30 @@ export function kubeletConfig(
     maxPods: 110,
     nodeLabels: {},
     registerWithTaints: [],
-    evictionHardMemoryBytes: 100 * 1024 * 1024,
+    reserved: {},
+    evictionThresholds: Object.entries(defaultEvictionHard).map(([signal, amount]) => ({
+      signal,
+      amount,
+    })),
+    evictionMaxPodGraceSeconds: 0,
+    pressureTransitionMs: 300_000,
+    imageGcHighPercent: 85,
+    imageGcLowPercent: 80,
+    imageMinimumGcAgeMs: 120_000,
+    maxParallelImagePulls: 1,
+    allowedUnsafeSysctls: [],
+    isSeccompDefault: false,
+    nodeStatusUpdateMs: 10_000,
+    nodeStatusReportMs: 300_000,
+    address: '0.0.0.0',
     port: 10250,
+    healthzAddress: '127.0.0.1',
     healthzPort: 10_248,
+    readOnlyPort: 0,
+    hasDebuggingHandlers: true,
+    tlsCertFile: '/var/lib/kubelet/pki/kubelet.crt',
+    clientCaFile: '/etc/kubernetes/pki/ca.crt',
+    acceptsTokens: true,
     isAnonymousAllowed: false,
     authorizationMode: 'Webhook',
     resolvConf: '/etc/resolv.conf',
@@ -87,11 +155,10 @@ export const timing = {
   /** A container that ran for this long restarts with a fresh backoff. */
   backOffReset: 600_000,
   resyncInterval: 60_000,
-  nodeStatusUpdateFrequency: 10_000,
-  nodeStatusReportFrequency: 300_000,
   nodeStatusUpdateRetry: 5,
   nodeLeaseRenewInterval: 10_000,
   evictionMonitoringPeriod: 10_000,
+  imageGcPeriod: 300_000,
   fileCheckFrequency: 20_000,
   /** The time to mount volumes: the reconciler's period plus the waiter's. */
   mountWait: 300,

@@ -20,8 +20,16 @@ import { limitsOf } from './resize.ts';
 export const terminationMessagePolicy = 'io.kubernetes.container.terminationMessagePolicy';
 
 /** Returns `spec.hostname`, or the Pod's name truncated to a valid host name. */
-export const hostnameOf = ({ metadata, spec }: Pod): string =>
+const hostnameOf = ({ metadata, spec }: Pod): string =>
   spec?.hostname ?? metadata.name.slice(0, 63).replace(/[.-]+$/, '');
+
+/** Returns the name that `hostname` prints in the Pod. */
+export function kernelHostnameOf(pod: Pod, { nodeName, clusterDomain }: KubeletConfig): string {
+  const { hostNetwork, setHostnameAsFQDN, subdomain } = pod.spec;
+  if (hostNetwork) return nodeName;
+  if (!setHostnameAsFQDN || !subdomain) return hostnameOf(pod);
+  return `${hostnameOf(pod)}.${subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;
+}
 
 /** Returns an error message if runAsNonRoot is set and the container might run as root. */
 export function verifyRunAsNonRoot(
@@ -47,6 +55,16 @@ export function verifyRunAsNonRoot(
     `container has runAsNonRoot and image has non-numeric user (${name}), ` +
     `cannot verify user is non-root ${about}`
   );
+}
+
+/** Gives a Pod without a seccomp profile the runtime's, if the kubelet has seccompDefault. */
+export function withSeccompDefault(pod: Pod, { isSeccompDefault }: KubeletConfig): Pod {
+  if (!isSeccompDefault) return pod;
+  const securityContext = {
+    seccompProfile: { type: 'RuntimeDefault' },
+    ...pod.spec.securityContext,
+  };
+  return { ...pod, spec: { ...pod.spec, securityContext } };
 }
 
 /** Builds a container's configuration. Throws a ContainerConfigError. */
@@ -247,9 +265,10 @@ export function writePodFiles(
   disk.write(
     uid,
     'etc-hosts',
-    isHost ? (machineFiles.read('/etc/hosts') ?? '') : hostsFile(pod, ip, config.clusterDomain),
+    (isHost ? (machineFiles.read('/etc/hosts') ?? '') : hostsFile(pod, ip, config.clusterDomain)) +
+      hostAliasLines(pod),
   );
-  disk.write(uid, 'hostname', `${isHost ? config.nodeName : hostnameOf(pod)}\n`);
+  disk.write(uid, 'hostname', `${kernelHostnameOf(pod, config)}\n`);
   disk.write(uid, 'resolv.conf', resolvConf(pod, config, machineFiles));
 }
 
@@ -260,45 +279,61 @@ function hostsFile(pod: Pod, ip: string, domain: string): string {
     spec?.subdomain === undefined
       ? name
       : `${name}.${spec.subdomain}.${metadata.namespace ?? 'default'}.svc.${domain}\t${name}`;
-  const aliases = (spec?.hostAliases ?? []).map(
-    ({ ip: alias, hostnames = [] }) => `${alias}\t${hostnames.join('\t')}\n`,
-  );
   return (
     '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n' +
     '::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\n' +
-    `fe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n${ip}\t${names}\n` +
-    (aliases.length === 0 ? '' : `\n# Entries added by HostAliases.\n${aliases.join('')}`)
+    `fe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n${ip}\t${names}\n`
   );
 }
 
+function hostAliasLines({ spec: { hostAliases = [] } }: Pod): string {
+  const lines = hostAliases.map(({ ip, hostnames = [] }) => `${ip}\t${hostnames.join('\t')}\n`);
+  return lines.length === 0 ? '' : `\n# Entries added by HostAliases.\n${lines.join('')}`;
+}
+
+/** Whether a Pod's DNS policy asks for the cluster's DNS server. */
+export const wantsClusterDns = ({
+  spec: { dnsPolicy = 'ClusterFirst', hostNetwork },
+}: Pod): boolean =>
+  dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
+
+/** Without clusterDNS, the policy ClusterFirst falls back to the node's settings. */
 function resolvConf(pod: Pod, config: KubeletConfig, machineFiles: Files): string {
-  const { dnsPolicy = 'ClusterFirst', dnsConfig, hostNetwork } = pod.spec ?? {};
-  const host = machineFiles.read(config.resolvConf) ?? '';
-  const isCluster =
-    dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
-  if (!isCluster && dnsPolicy !== 'None') return host;
+  const { dnsPolicy, dnsConfig } = pod.spec;
   const { clusterDomain, clusterDns } = config;
+  const host = dnsPolicy === 'None' ? '' : (machineFiles.read(config.resolvConf) ?? '');
+  const isCluster = wantsClusterDns(pod) && clusterDns.length > 0;
+  if (!isCluster && dnsConfig === undefined) return host;
+  const ofHost = (key: string) =>
+    host
+      .split('\n')
+      .map((line) => line.trim().split(/\s+/))
+      .flatMap(([first, ...words]) => (first === key ? words : []));
   const namespace = pod.metadata.namespace ?? 'default';
-  const searches = isCluster
-    ? [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain]
-    : [];
-  const servers = isCluster ? clusterDns : [];
-  const options = isCluster ? ['ndots:5'] : [];
-  const all = {
-    searches: [...searches, ...(dnsConfig?.searches ?? [])],
-    servers: [...servers, ...(dnsConfig?.nameservers ?? [])],
-    options: [
-      ...options.filter(
-        (option) => !dnsConfig?.options?.some(({ name }) => option.startsWith(`${name}:`)),
-      ),
-      ...(dnsConfig?.options ?? []).map(({ name = '', value }) =>
-        value === undefined ? name : `${name}:${value}`,
-      ),
-    ],
-  };
+  const ofCluster =
+    isCluster && clusterDomain !== ''
+      ? [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain]
+      : [];
+  const searches = new Set([...ofCluster, ...ofHost('search'), ...(dnsConfig?.searches ?? [])]);
+  searches.delete('.');
+  const servers = new Set([
+    ...(isCluster ? clusterDns : ofHost('nameserver')),
+    ...(dnsConfig?.nameservers ?? []),
+  ]);
+  const options = [
+    ...(isCluster ? ['ndots:5'] : ofHost('options')).filter(
+      (option) => !dnsConfig?.options?.some(({ name }) => option.split(':')[0] === name),
+    ),
+    ...(dnsConfig?.options ?? []).map(({ name = '', value }) =>
+      value === undefined ? name : `${name}:${value}`,
+    ),
+  ];
   return (
-    (all.searches.length === 0 ? '' : `search ${all.searches.join(' ')}\n`) +
-    all.servers.map((server) => `nameserver ${server}\n`).join('') +
-    (all.options.length === 0 ? '' : `options ${all.options.join(' ')}\n`)
+    (searches.size === 0 ? '' : `search ${[...searches].join(' ')}\n`) +
+    [...servers]
+      .slice(0, 3)
+      .map((server) => `nameserver ${server}\n`)
+      .join('') +
+    (options.length === 0 ? '' : `options ${options.join(' ')}\n`)
   );
 }

@@ -29,6 +29,7 @@ const warning = (reason: string, message: string): EventDraft => ({
 });
 
 export const events = {
+  warning,
   pulling: (image: string) => normal('Pulling', `Pulling image "${image}"`),
   pulled: (image: string, took: string, waited: string, bytes: number) =>
     normal(
@@ -77,9 +78,14 @@ export const events = {
       `Unable to retrieve some image pull secrets (${names}); ` +
         'attempting to pull the image may not succeed.',
     ),
+  missingClusterDns: (pod: Pod) =>
+    warning(
+      'MissingClusterDNS',
+      `pod: "${podText(pod)}". kubelet does not have ClusterDNS IP configured and cannot create ` +
+        'Pod using "ClusterFirst" policy. Falling back to "Default" policy.',
+    ),
   mountFailed: (message: string) => warning('FailedMount', message),
   deadlineExceeded: (message: string) => normal('DeadlineExceeded', message),
-  rejected: (reason: string, message: string) => warning(reason, message),
   starting: () => normal('Starting', 'Starting kubelet.'),
   node: (reason: string, node: string) => normal(reason, `Node ${node} status is now: ${reason}`),
   allocatable: () =>

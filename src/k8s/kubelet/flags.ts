@@ -2,37 +2,42 @@
 import { componentFlags } from '../client/command-line.ts';
 
 export const kubeletFlags = componentFlags('kubelet', {
-  simulated: `text config kubeconfig bootstrap-kubeconfig container-runtime-endpoint hostname-override
-text pod-infra-container-image register-with-taints`,
-  notSimulated:
-    () => `bool anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling
-bool cpu-cfs-quota enable-controller-attach-detach enable-debugging-handlers enable-server
-bool exit-on-lock-contention experimental-allocatable-ignore-eviction fail-cgroupv1 fail-swap-on
-bool kernel-memcg-notification local-storage-capacity-isolation make-iptables-util-chains
-bool protect-kernel-defaults register-node register-schedulable rotate-certificates
-bool rotate-server-certificates runonce seccomp-default serialize-image-pulls windows-service
+  simulated: `text config config-dir kubeconfig bootstrap-kubeconfig container-runtime-endpoint
+text hostname-override node-ip pod-infra-container-image register-with-taints authorization-mode
+text cgroup-driver client-ca-file cluster-domain pod-manifest-path provider-id resolv-conf
+text tls-cert-file tls-private-key-file cert-dir=/var/lib/kubelet/pki root-dir=/var/lib/kubelet
+bool anonymous-auth authentication-token-webhook enable-debugging-handlers fail-swap-on
+bool protect-kernel-defaults rotate-certificates rotate-server-certificates seccomp-default
+bool serialize-image-pulls enable-server=true register-node=true
+duration eviction-pressure-transition-period minimum-image-ttl-duration node-status-update-frequency
+int eviction-max-pod-grace-period healthz-port image-gc-high-threshold image-gc-low-threshold
+int max-pods pods-per-core port read-only-port
+ip address healthz-bind-address
+list allowed-unsafe-sysctls cluster-dns node-labels eviction-hard eviction-minimum-reclaim
+list eviction-soft eviction-soft-grace-period kube-reserved system-reserved
+list enforce-node-allocatable=pods`,
+  notSimulated: () => `bool cgroups-per-qos contention-profiling cpu-cfs-quota
+bool enable-controller-attach-detach enable-load-reader exit-on-lock-contention
+bool experimental-allocatable-ignore-eviction fail-cgroupv1 kernel-memcg-notification
+bool local-storage-capacity-isolation log-cadvisor-usage make-iptables-util-chains
+bool register-schedulable runonce storage-driver-secure
 duration authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
 duration authorization-webhook-cache-unauthorized-ttl cpu-cfs-quota-period file-check-frequency
-duration cpu-manager-reconcile-period eviction-pressure-transition-period http-check-frequency
-duration image-maximum-gc-age minimum-container-ttl-duration minimum-image-ttl-duration
-duration node-status-update-frequency runtime-request-timeout streaming-connection-idle-timeout
-duration sync-frequency volume-stats-agg-period
-int container-log-max-files event-burst event-qps eviction-max-pod-grace-period healthz-port
-int image-gc-high-threshold image-gc-low-threshold iptables-drop-bit iptables-masquerade-bit
-int kube-api-burst kube-api-qps max-open-files max-pods maximum-dead-containers
-int maximum-dead-containers-per-container node-status-max-images oom-score-adj pod-max-pids
-int pods-per-core port read-only-port registry-burst registry-qps
-ip address healthz-bind-address
-list allowed-unsafe-sysctls cluster-dns enforce-node-allocatable tls-cipher-suites node-labels
-text authorization-mode cert-dir cgroup-driver cgroup-root client-ca-file cloud-config
-text cloud-provider cluster-domain config-dir container-log-max-size cpu-manager-policy
-text cpu-manager-policy-options eviction-hard eviction-minimum-reclaim eviction-soft
-text eviction-soft-grace-period experimental-mounter-path hairpin-mode
+duration cpu-manager-reconcile-period global-housekeeping-interval housekeeping-interval
+duration http-check-frequency minimum-container-ttl-duration runtime-request-timeout
+duration storage-driver-buffer-duration streaming-connection-idle-timeout sync-frequency
+duration volume-stats-agg-period
+int application-metrics-count-limit container-log-max-files event-burst event-qps kube-api-burst
+int kube-api-qps max-open-files maximum-dead-containers maximum-dead-containers-per-container
+int node-status-max-images oom-score-adj pod-max-pids registry-burst registry-qps
+list tls-cipher-suites cpu-manager-policy-options qos-reserved topology-manager-policy-options
+text boot-id-file cgroup-root cloud-config cloud-provider container-hints container-log-max-size
+text containerd containerd-namespace cpu-manager-policy event-storage-age-limit
+text event-storage-event-limit experimental-mounter-path hairpin-mode
 text image-credential-provider-bin-dir image-credential-provider-config image-service-endpoint
-text kube-api-content-type kube-reserved kube-reserved-cgroup kubelet-cgroups lock-file
-text manifest-url manifest-url-header memory-manager-policy node-ip pod-cidr pod-manifest-path
-text provider-id qos-reserved reserved-cpus reserved-memory resolv-conf root-dir runtime-cgroups
-text system-cgroups system-reserved system-reserved-cgroup tls-cert-file tls-min-version
-text tls-private-key-file topology-manager-policy topology-manager-policy-options
-text topology-manager-scope volume-plugin-dir windows-priorityclass`,
+text kube-api-content-type kube-reserved-cgroup kubelet-cgroups lock-file machine-id-file
+text manifest-url manifest-url-header memory-manager-policy pod-cidr reserved-cpus reserved-memory
+text runtime-cgroups storage-driver-db storage-driver-host storage-driver-password
+text storage-driver-table storage-driver-user system-cgroups system-reserved-cgroup tls-min-version
+text topology-manager-policy topology-manager-scope volume-plugin-dir`,
 });

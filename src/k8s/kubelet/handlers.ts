@@ -8,6 +8,7 @@ import { httpRequest, isHttpResponse } from '../../host/net/http.ts';
 import type { Container } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { NodeContext } from './context.ts';
+import { lookUpHost } from './host-lookup.ts';
 import { waitFor } from './task.ts';
 import { fromTls, overTls, plainHttpResponseError } from '../client/tls-port.ts';
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
@@ -74,6 +75,8 @@ export function portOf(port: number | string, spec: ContainerSpec): number | und
 export interface HttpResult {
   readonly status: number;
   readonly body: string;
+  /** The Location header of a redirect. */
+  readonly location?: string | undefined;
   /** Go's error message, if there was no response. */
   readonly error: string | undefined;
 }
@@ -110,6 +113,8 @@ export function* httpGet(
   for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
   const request = httpRequest('GET', at, headers);
   const isSecure = scheme === 'HTTPS';
+  const ip = yield* lookUpHost(kubelet, host, timeoutMs);
+  if (typeof ip !== 'string') return failed(ip.error);
   return yield* waitFor<HttpResult>((done) => {
     const finish = withTimeout(
       kubelet,
@@ -124,7 +129,7 @@ export function* httpGet(
     );
     const connection = kubelet.process.net.connect(
       kubelet.process,
-      { ip: host, port },
+      { ip, port },
       {
         opened: (open) => open.send(isSecure ? overTls(request) : request, `GET ${at}`),
         received: (payload, open) => {
@@ -137,15 +142,40 @@ export function* httpGet(
           finish(
             isSecure && response === payload
               ? failed(plainHttpResponseError)
-              : { status, body, error: undefined },
+              : { status, body, location: response.headers['Location'], error: undefined },
           );
         },
         closed: (reason) =>
-          finish(failed(reason === 'closed' ? 'EOF' : dialError(host, port, reason))),
+          finish(failed(reason === 'closed' ? 'EOF' : dialError(ip, port, reason))),
       },
       { timeoutMs, detail },
     );
   });
+}
+
+/** Sends a probe's request, and follows redirects that stay on the same host. */
+export function* httpProbe(
+  kubelet: NodeContext,
+  first: HTTPGetAction,
+  host: string,
+  firstPort: number,
+  timeoutMs: number,
+): Coroutine<HttpResult> {
+  let [action, port] = [first, firstPort];
+  for (let requests = 1; ; requests += 1) {
+    const result = yield* httpGet(kubelet, action, host, port, timeoutMs, 'probe');
+    const { status, location } = result;
+    if (location === undefined || ![301, 302, 303, 307, 308].includes(status)) return result;
+    const [, scheme, other, otherPort, path = ''] =
+      /^(?:(https?):\/\/([^/:]+)(?::(\d+))?)?(.*)$/s.exec(location) ?? [];
+    if (other !== undefined && other !== host) return result;
+    if (requests === 10)
+      return { ...result, error: `Get "${location}": stopped after 10 redirects` };
+    const isRelative = scheme === undefined && !path.startsWith('/');
+    const folder = isRelative ? (action.path ?? '/').replace(/[^/]*$/, '') : '';
+    action = { ...action, path: folder + path, ...(scheme && { scheme: scheme.toUpperCase() }) };
+    if (scheme !== undefined) port = Number(otherPort ?? (scheme === 'https' ? 443 : 80));
+  }
 }
 
 /**
@@ -160,8 +190,10 @@ export function* tcpConnect(
   timeoutMs: number,
   protocol: 'tcp' | 'grpc',
 ): Coroutine<string | undefined> {
+  const ip = yield* lookUpHost(kubelet, host, timeoutMs);
+  if (typeof ip !== 'string') return ip.error;
   return yield* waitFor<string | undefined>((done) => {
-    const late = dialError(host, port, 'timeout');
+    const late = dialError(ip, port, 'timeout');
     const finish = withTimeout<string | undefined>(
       kubelet,
       timeoutMs,
@@ -175,7 +207,7 @@ export function* tcpConnect(
     );
     const connection = kubelet.process.net.connect(
       kubelet.process,
-      { ip: host, port },
+      { ip, port },
       {
         opened: (open) => {
           if (protocol === 'grpc') return open.send(grpcPreface, 'Health/Check');
@@ -187,7 +219,7 @@ export function* tcpConnect(
           open.close();
           finish(undefined);
         },
-        closed: (reason) => finish(dialError(host, port, reason)),
+        closed: (reason) => finish(dialError(ip, port, reason)),
       },
       { timeoutMs, detail },
     );

@@ -40,22 +40,21 @@ export function* runHook(
     const port = portOf(hook.httpGet.port, spec);
     if (port === undefined) return 'no such port';
     const ip = container.sandbox.net?.ip ?? '';
-    const { host = ip } = hook.httpGet;
+    const host = hook.httpGet.host || ip;
     const ask = (action: HTTPGetAction) =>
       httpGet(kubelet, action, host, port, 60_000, 'lifecycle');
     let answer = yield* ask(hook.httpGet);
     // Hooks used to ignore HTTPS, so fall back to HTTP to keep old manifests working.
     if (answer.error?.endsWith(plainHttpResponseError))
       answer = yield* ask({ ...hook.httpGet, scheme: 'HTTP' });
-    return (
-      answer.error ??
-      (answer.status >= 400 ? `HTTP lifecycle hook failed with status ${answer.status}` : undefined)
-    );
+    // Any response counts as success, whatever its status.
+    return answer.error;
   }
   if (hook.sleep !== undefined) {
     yield* kubelet.timers.sleep(hook.sleep.seconds * 1000, `sleep hook ${spec.name}`);
   }
-  return undefined;
+  // The API accepts tcpSocket in a hook, but the kubelet cannot run it.
+  return hook.tcpSocket === undefined ? undefined : 'invalid handler: tcpSocket';
 }
 
 const formatGoList = (words: readonly string[] = []): string => `[${words.join(' ')}]`;

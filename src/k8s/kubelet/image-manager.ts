@@ -26,9 +26,11 @@ export class ImageManager {
   private readonly runtime: ContainerRuntime;
   private readonly lastErrors = new Map<string, string>();
   private readonly queue: { readonly image: string; readonly done: Done }[] = [];
-  private isPulling = false;
+  /** How many more pulls may start now. */
+  private freeSlots: number;
 
-  constructor(runtime: ContainerRuntime) {
+  constructor(runtime: ContainerRuntime, maxParallelPulls: number) {
+    this.freeSlots = maxParallelPulls;
     this.runtime = runtime;
   }
 
@@ -98,11 +100,11 @@ export class ImageManager {
 
   private pullNext(): void {
     const [next] = this.queue;
-    if (this.isPulling || next === undefined) return;
-    this.isPulling = true;
+    if (this.freeSlots === 0 || next === undefined) return;
+    this.freeSlots -= 1;
     this.queue.shift();
     this.runtime.pullImage(next.image, (outcome) => {
-      this.isPulling = false;
+      this.freeSlots += 1;
       next.done(outcome);
       this.pullNext();
     });

@@ -5,13 +5,12 @@ import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
 import { DaemonTimers } from './daemon-timers.ts';
 import { bootstrapKubeconfig } from './bootstrap.ts';
-import type { KubeletConfig } from './config.ts';
 import { runTask } from './task.ts';
 import { Kubelet } from './kubelet.ts';
-import { type KubeletStart, readKubeletConfig } from './start-up.ts';
+import { type KubeletStart, readKubeletConfig, type StartError } from './start-up.ts';
 
 export { type KubeletConfig, kubeletConfig, type NodeTaint } from './config.ts';
-export { runtimeEndpointProblem } from './start-up.ts';
+export { runtimeEndpointProblem } from './host-checks.ts';
 export { Kubelet } from './kubelet.ts';
 export { leaseChart, leaseMachine } from './lease-chart.ts';
 export { podWorkerChart, podWorkerMachine } from './pod-worker-chart.ts';
@@ -28,17 +27,12 @@ export const kubeletProgram = (
   start: (process) => {
     if (process.args.includes('--version')) return printVersion(process);
     const config = read(process);
-    return typeof config !== 'string' && 'anonymous' in config
-      ? startWithBootstrap(process, config.anonymous, read)
-      : startKubelet(process, config);
+    if ('error' in config) return exitWithError(process, config);
+    return 'anonymous' in config
+      ? startWithBootstrap(process, config, read)
+      : run(new Kubelet(process, config));
   },
 });
-
-function startKubelet(process: Process, config: KubeletConfig | string): Daemon {
-  return typeof config === 'string'
-    ? exitWithError(process, config)
-    : run(new Kubelet(process, config));
-}
 
 function run(kubelet: Kubelet): Daemon {
   kubelet.start();
@@ -55,7 +49,7 @@ function run(kubelet: Kubelet): Daemon {
  */
 function startWithBootstrap(
   process: Process,
-  anonymous: KubeletConfig,
+  { anonymous, paths }: Extract<KubeletStart, { readonly anonymous: unknown }>,
   read: (process: Process) => KubeletStart,
 ): Daemon {
   klog(process, 'I', 'bootstrap.go:101', bootstrapping);
@@ -65,11 +59,11 @@ function startWithBootstrap(
   const early = hasPods ? new Kubelet(process, anonymous) : undefined;
   const timers = early?.timers ?? new DaemonTimers(process);
   let working = early && run(early);
-  const task = runTask(bootstrapKubeconfig(process, nodeName, timers), () => {
+  const task = runTask(bootstrapKubeconfig(process, paths, { nodeName, timers }), () => {
     const config = read(process);
-    if (typeof config === 'string') working = exitWithError(process, config);
+    if ('error' in config) working = exitWithError(process, config);
     else if ('anonymous' in config || config.credential === undefined) process.end(1);
-    else if (early === undefined) working = startKubelet(process, config);
+    else if (early === undefined) working = run(new Kubelet(process, config));
     else early.useCredential(config.credential);
   });
   return {
@@ -92,8 +86,14 @@ function printVersion(process: Process): Daemon {
 }
 
 /** Logs why the kubelet cannot start, and exits. systemd keeps restarting it. */
-function exitWithError(process: Process, error: string): Daemon {
-  klog(process, 'E', 'run.go:72', `"command failed" err=${goQuote(error)}`);
+function exitWithError(process: Process, { error, prefix, isPanic }: StartError): Daemon {
+  const [location, message] = prefix ?? ['run.go:72', 'command failed'];
+  // klog writes a value with several lines as an indented block.
+  const value = error.includes('\n')
+    ? `<\n\t${error.replaceAll('\n', '\n\t')}\n >`
+    : goQuote(error);
+  if (isPanic) process.printError(`panic: ${error}\n\ngoroutine 1 [running]:\n`);
+  else klog(process, 'E', location, `"${message}" err=${value}`);
   process.after(0, {});
-  return { receive: () => process.end(1) };
+  return { receive: () => process.end(isPanic ? 2 : 1) };
 }

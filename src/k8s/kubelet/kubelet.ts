@@ -19,11 +19,12 @@ import { type EventDraft, EventRecorder } from '../client/event-recorder.ts';
 import { type Informer, InformerFactory } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { resources } from '../client/resources.ts';
-import { admissionProblem } from './admission.ts';
+import { admissionProblem, sysctlProblem } from './admission.ts';
 import { type DaemonTimerEvent, DaemonTimers } from './daemon-timers.ts';
 import { BackOff } from './back-off.ts';
-import { rotateCertificates } from './bootstrap.ts';
+import { startCertificateRotation } from './bootstrap.ts';
 import { stopPodsWithoutCgroup } from './cgroup-driver.ts';
+import { gatesChanged } from './conditions.ts';
 import { type KubeletConfig, timing } from './config.ts';
 import type { EnvironmentInputs } from './environment.ts';
 import { findContainer, events } from './events.ts';
@@ -32,10 +33,12 @@ import { ImageManager } from './image-manager.ts';
 import { ManifestFolder } from './manifest-folder.ts';
 import { MirrorPods } from './mirror-pods.ts';
 import { NodeStatusReporter } from './node-status-reporter.ts';
-import { allocatableOf, type NodeStatusInputs, nodeLabels } from './node-status.ts';
+import { allocatableOf } from './node-resources.ts';
+import { hostIpOf, type NodeStatusInputs, nodeLabels } from './node-status.ts';
 import { ObjectReader } from './object-reader.ts';
 import { type PendingResize, resizeProblem } from './resize.ts';
 import { type Eviction, PodWorker } from './pod-worker.ts';
+import { reportPodSettings } from './pod-settings.ts';
 import { ProbeManager } from './prober.ts';
 import { KubeletServer } from './server.ts';
 import { RuntimeHealth } from './runtime-health.ts';
@@ -85,7 +88,7 @@ export class Kubelet {
     assert(runtime, `${process.machine.name} has a container runtime`);
     this.runtime = runtime;
     this.timers = new DaemonTimers(process);
-    this.images = new ImageManager(runtime);
+    this.images = new ImageManager(runtime, config.maxParallelImagePulls);
     this.health = new RuntimeHealth(this);
     this.evictions = new EvictionManager(this);
     this.probes = new ProbeManager(this);
@@ -121,7 +124,8 @@ export class Kubelet {
       runtime.onUp(() => this.onRuntimeStateChange()),
       this.health.start(),
     );
-    new KubeletServer(this).start();
+    if (!new KubeletServer(this, this.client).start()) return;
+    this.evictions.start(this.disk.files);
     this.run(stopPodsWithoutCgroup(runtime, config.cgroupDriver, this.timers), () => undefined);
     if (config.staticPodPath !== undefined) {
       this.manifests = new ManifestFolder(this, config.staticPodPath);
@@ -130,21 +134,11 @@ export class Kubelet {
     if (this.client === undefined) return;
     this.reporter?.start();
     this.watchApi(this.client);
-    if (config.credential !== undefined) this.useCredential(config.credential);
   }
 
-  /**
-   * Switches to the kubelet's certificate, which it may not have had at first, and starts renewing
-   * it.
-   */
-  useCredential(credential: Credential): void {
+  /** Switches to the kubelet's client certificate, which it may not have had at first. */
+  useCredential(credential: Credential | undefined): void {
     this.credential = credential;
-    if (this.client === undefined || !this.config.rotatesCertificates) return;
-    const node = { nodeName: this.config.nodeName, timers: this.timers };
-    this.run(
-      rotateCertificates(this.client, node, (next) => (this.credential = next)),
-      () => undefined,
-    );
   }
 
   /**
@@ -230,7 +224,12 @@ export class Kubelet {
 
   get nodeStatusInputs(): NodeStatusInputs {
     const { config, machine, runtime } = this;
-    return { config, machine, runtime, problem: this.health.problem ?? this.networkProblem };
+    const problem = this.health.problem ?? this.networkProblem;
+    return { config, machine, runtime, problem, pressures: this.evictions.conditions };
+  }
+
+  onPressureChanged(): void {
+    this.reporter?.refresh();
   }
 
   /** The API's Node, once it is registered and the Pods that are bound to it are known. */
@@ -241,7 +240,7 @@ export class Kubelet {
   environmentInputs(pod: Pod, podIp: string): EnvironmentInputs {
     return {
       nodeName: this.config.nodeName,
-      hostIp: this.config.nodeIp,
+      hostIp: hostIpOf(this),
       podIp,
       services: this.services?.variablesFor(pod) ?? {},
       allocatable: allocatableOf(this),
@@ -250,8 +249,9 @@ export class Kubelet {
     };
   }
 
-  /** Creates the mirror Pods once the Node is registered. */
+  /** Creates the mirror Pods and starts renewing certificates, once the Node is registered. */
   nodeRegistered(): void {
+    if (this.client !== undefined) startCertificateRotation(this, this.client);
     for (const worker of this.workers.values()) if (worker.isStatic) this.mirrors.ensure(worker);
     this.waitForNetwork();
   }
@@ -262,6 +262,12 @@ export class Kubelet {
     this.statuses.finish(uid);
     this.restartBackOff.drop(uid);
     this.images.backOff.drop(uid);
+    this.disk.removeEmptyDirs(uid);
+    // An evicted Pod keeps only its status: its containers and their logs are deleted.
+    if (worker.eviction?.reason === 'Evicted')
+      for (const { id } of this.runtime.recordsOf(uid).sandboxes) this.runtime.removePodSandbox(id);
+    this.evictions.onPodFinished(worker);
+    reportPodSettings(this, worker.pod, false);
     if (worker.isStatic || !this.isKnown(worker.pod)) this.forget(worker);
     // A new static Pod with the same name may be waiting for this one to finish.
     if (worker.isStatic) this.manifests?.readSoon();
@@ -336,6 +342,7 @@ export class Kubelet {
       !isDeepEqual(old.metadata.labels, pod.metadata.labels) ||
       !isDeepEqual(old.metadata.annotations, pod.metadata.annotations) ||
       gatesChanged(pod, old);
+    if (isChanged && !worker.isTerminating) reportPodSettings(this, pod);
     worker.setPod(pod, isChanged);
     this.statuses.observe(pod.metadata.uid, pod);
   }
@@ -367,7 +374,7 @@ export class Kubelet {
   startPodWorker(pod: Pod, isStatic: boolean, eviction: Eviction | undefined): void {
     assert(!this.workers.has(pod.metadata.uid), 'a Pod has one worker:', pod.metadata.name);
     if (eviction !== undefined) {
-      this.recordEvent(pod, events.rejected(eviction.reason, eviction.message));
+      this.recordEvent(pod, events.warning(eviction.reason, eviction.message));
     }
     const rejected =
       eviction === undefined
@@ -376,6 +383,7 @@ export class Kubelet {
     const worker = new PodWorker(this, pod, isStatic, rejected);
     this.workers.set(pod.metadata.uid, worker);
     this.evictions.watch(pod);
+    if (rejected === undefined) reportPodSettings(this, pod);
     worker.start();
   }
 
@@ -394,7 +402,11 @@ export class Kubelet {
       .filter((worker) => worker.eviction === undefined && !worker.isFinished)
       .map((worker) => worker.pod);
     const node = this.nodes?.store.get(this.config.nodeName) ?? this.reporter?.node;
-    return admissionProblem(pod, others, allocatableOf(this), node ?? this.ownNode());
+    return (
+      this.evictions.admit(pod) ??
+      sysctlProblem(pod, this.config.allowedUnsafeSysctls) ??
+      admissionProblem(pod, others, allocatableOf(this), node ?? this.ownNode())
+    );
   }
 
   /** Returns why a Pod cannot be resized now, or undefined if it can. */
@@ -458,6 +470,7 @@ export class Kubelet {
       const changed = [...this.changedPods];
       this.changedPods.clear();
       for (const pod of changed) this.update(pod);
+      this.evictions.check();
     });
   }
 
@@ -466,14 +479,4 @@ export class Kubelet {
     if (this.networkProblem === undefined) return this.reporter?.refresh();
     this.timers.after(5_000, 'runtime status', () => this.waitForNetwork());
   }
-}
-
-/** Whether a condition that one of the Pod's readiness gates names has changed. */
-function gatesChanged(pod: Pod, old: Pod): boolean {
-  const gates = pod.spec?.readinessGates ?? [];
-  return gates.some(({ conditionType }) => {
-    const find = ({ status }: Pod) =>
-      status?.conditions?.find(({ type }) => type === conditionType);
-    return find(pod)?.status !== find(old)?.status;
-  });
 }

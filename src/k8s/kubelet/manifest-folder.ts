@@ -11,7 +11,7 @@ import type { NodeContext } from './context.ts';
 import type { PodWorker } from './pod-worker.ts';
 import { readStaticPods } from './static-pods.ts';
 import { podRequests } from '../../api/kinds/pod/queries.ts';
-import { allocatableOf } from './node-status.ts';
+import { allocatableOf } from './node-resources.ts';
 
 interface ManifestContext extends NodeContext {
   readonly workers: ReadonlyMap<string, PodWorker>;

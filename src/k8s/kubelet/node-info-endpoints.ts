@@ -1,5 +1,5 @@
 /**
- * The kubelet's /pods and /configz endpoints. /configz shows only the settings that are simulated.
+ * The kubelet's /pods and /configz endpoints. /configz shows the given settings and the main defaults.
  * Upstream: pkg/kubelet/server/server.go (getPods), component-base/configz.
  */
 import type { Json } from '../../lib/json.ts';
@@ -30,22 +30,45 @@ function podList({ workers, statuses }: NodeInfoContext): Json {
 }
 
 function configuration({ config }: NodeInfoContext): Json {
-  return {
+  const hard = config.evictionThresholds.filter(({ gracePeriodMs }) => gracePeriodMs === undefined);
+  const fields: Record<string, unknown> = {
     ...(config.staticPodPath === undefined ? {} : { staticPodPath: config.staticPodPath }),
     syncFrequency: formatGoDuration(timing.resyncInterval),
     fileCheckFrequency: formatGoDuration(timing.fileCheckFrequency),
+    address: config.address,
     port: config.port,
-    ...(config.readOnlyPort === undefined ? {} : { readOnlyPort: config.readOnlyPort }),
-    authentication: { anonymous: { enabled: config.isAnonymousAllowed } },
+    authentication: {
+      webhook: { enabled: config.acceptsTokens },
+      anonymous: { enabled: config.isAnonymousAllowed },
+    },
     authorization: { mode: config.authorizationMode },
     clusterDomain: config.clusterDomain,
     clusterDNS: [...config.clusterDns],
-    nodeStatusUpdateFrequency: formatGoDuration(timing.nodeStatusUpdateFrequency),
-    nodeStatusReportFrequency: formatGoDuration(timing.nodeStatusReportFrequency),
+    nodeStatusUpdateFrequency: formatGoDuration(config.nodeStatusUpdateMs),
+    nodeStatusReportFrequency: formatGoDuration(config.nodeStatusReportMs),
     nodeLeaseDurationSeconds: 40,
+    imageMinimumGCAge: formatGoDuration(config.imageMinimumGcAgeMs),
+    imageGCHighThresholdPercent: config.imageGcHighPercent,
+    imageGCLowThresholdPercent: config.imageGcLowPercent,
     maxPods: config.maxPods,
-    evictionHard: { 'memory.available': `${config.evictionHardMemoryBytes / 2 ** 20}Mi` },
+    resolvConf: config.resolvConf,
+    serializeImagePulls: config.maxParallelImagePulls === 1,
+    evictionHard: Object.fromEntries(hard.map(({ signal, amount }) => [signal, amount])),
+    evictionPressureTransitionPeriod: formatGoDuration(config.pressureTransitionMs),
+    failSwapOn: true,
+  };
+  for (const [path, value] of config.values ?? []) {
+    if (value === 0 || value === '' || value === '0s') continue;
+    // The keys of these maps have dots.
+    const names = /^(eviction\w+)\.(.*)/.exec(path)?.slice(1) ?? path.split('.');
+    const last = names.pop() ?? '';
+    let parent = fields;
+    for (const name of names) parent = (parent[name] ??= {}) as Record<string, unknown>;
+    parent[last] = value;
+  }
+  return {
+    ...fields,
     kind: 'KubeletConfiguration',
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
-  };
+  } as Json;
 }

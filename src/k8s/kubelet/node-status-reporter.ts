@@ -14,7 +14,7 @@ import type { NodeContext } from './context.ts';
 import { events } from './events.ts';
 import { formatRequestError } from './request-error.ts';
 import { NodeLease } from './node-lease.ts';
-import { newNode, type NodeStatusInputs, nodeStatus } from './node-status.ts';
+import { newNode, nodeIpProblem, type NodeStatusInputs, nodeStatus } from './node-status.ts';
 import { responseErrorMessage } from './object-reader.ts';
 
 interface ReporterContext extends NodeContext {
@@ -35,6 +35,7 @@ export class NodeStatusReporter {
   private lastReportAt = -Infinity;
   private retryMs = 100;
   private isUpdating = false;
+  private pressures: readonly string[] = [];
   private wasReady: boolean | undefined;
 
   constructor(kubelet: ReporterContext, client: ApiClient) {
@@ -115,7 +116,9 @@ export class NodeStatusReporter {
   }
 
   private tickLater(): void {
-    this.kubelet.timers.after(timing.nodeStatusUpdateFrequency, 'node status', () => this.tick());
+    this.kubelet.timers.after(this.kubelet.config.nodeStatusUpdateMs, 'node status', () =>
+      this.tick(),
+    );
   }
 
   /** Reads the Node first, as upstream does: the control plane may have marked it unreachable. */
@@ -158,7 +161,18 @@ export class NodeStatusReporter {
     const old = this.node?.status;
     const status = nodeStatus(kubelet.nodeStatusInputs, old);
     this.recordReadinessChange(status);
-    const isDue = now - this.lastReportAt >= timing.nodeStatusReportFrequency;
+    this.recordPressureChanges();
+    const invalid = nodeIpProblem(kubelet);
+    if (invalid !== undefined) {
+      const error = goQuote(`failed to validate nodeIP: ${invalid}`);
+      const fields = `err=${error} node="${kubelet.config.nodeName}"`;
+      kubelet.log(
+        'E',
+        'kubelet_node_status.go:695',
+        `"Failed to set some node status fields" ${fields}`,
+      );
+    }
+    const isDue = now - this.lastReportAt >= kubelet.config.nodeStatusReportMs;
     if (!isDue && !hasChanged(old, status)) return;
     this.lastReportAt = now;
     // A resource that is no longer advertised stays unless the patch removes it.
@@ -179,6 +193,17 @@ export class NodeStatusReporter {
     );
   }
 
+  private recordPressureChanges(): void {
+    const { kubelet } = this;
+    const { pressures } = kubelet.nodeStatusInputs;
+    for (const [type, begun, ended] of pressureReasons) {
+      const isTrue = pressures.includes(type);
+      if (isTrue !== this.pressures.includes(type))
+        kubelet.recordNodeEvent(events.node(isTrue ? begun : ended, kubelet.config.nodeName));
+    }
+    this.pressures = pressures;
+  }
+
   private recordReadinessChange(status: NodeStatus): void {
     const isReady = readyOf(status);
     if (isReady !== this.wasReady) {
@@ -188,6 +213,11 @@ export class NodeStatusReporter {
     this.wasReady = isReady;
   }
 }
+
+const pressureReasons = [
+  ['MemoryPressure', 'NodeHasInsufficientMemory', 'NodeHasSufficientMemory'],
+  ['DiskPressure', 'NodeHasDiskPressure', 'NodeHasNoDiskPressure'],
+] as const;
 
 const readyOf = (status: NodeStatus | undefined): boolean =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';

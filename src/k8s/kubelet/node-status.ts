@@ -2,16 +2,17 @@
  * The Node that a kubelet registers, and its status. Upstream: pkg/kubelet/kubelet_node_status.go,
  * pkg/kubelet/nodestatus/setters.go.
  *
- * Simplified (Nodes): A node never reports memory, disk or PID pressure. All nodes are amd64.
+ * Simplified (Nodes): All nodes are amd64.
  */
 import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { formatQuantity } from '../../api/quantity.ts';
 import type { Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import type { Machine } from '../../host/index.ts';
 import { hexIdFrom, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
 import { type ContainerRuntime, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
+import type { Namespace } from '../../host/net/namespace.ts';
 import type { KubeletConfig } from './config.ts';
+import { allocatableOf, capacityOf, formatBytes, formatMillicores } from './node-resources.ts';
 
 export interface NodeStatusInputs {
   readonly config: KubeletConfig;
@@ -19,28 +20,31 @@ export interface NodeStatusInputs {
   readonly runtime: ContainerRuntime;
   /** Why the node is not ready, if it is not. */
   readonly problem: string | undefined;
+  /** The pressure conditions that are true. */
+  readonly pressures: readonly string[];
 }
 
-const kibi = 1024;
+/** Whether one of a machine's network interfaces has this address. */
+export const hasAddress = (machine: Machine, address: string): boolean =>
+  [...(machine.net as Namespace).devices.values()].some(({ addresses }) =>
+    addresses.some(({ ip }) => ip === address),
+  );
 
-const kibibytes = (bytes: number): string => `${Math.floor(bytes / kibi)}Ki`;
-
-/** The memory and disk capacity that remains after Linux's own overhead. */
-const memoryOf = ({ description: { memoryBytes } }: Machine): number =>
-  Math.floor((memoryBytes * 0.957) / kibi) * kibi;
-const diskOf = ({ description: { diskBytes } }: Machine): number =>
-  Math.floor((diskBytes * 0.965) / kibi) * kibi;
-
-/** Returns the resources available to Pods: CPU in millicores, the rest in whole units. */
-export const allocatableOf = ({
+/** Returns an error message if the node cannot have the address of `--node-ip`. */
+export function nodeIpProblem({
+  config: { nodeIp },
   machine,
-  config,
-}: Pick<NodeStatusInputs, 'machine' | 'config'>) => ({
-  cpu: machine.description.cpus * 1000,
-  memory: memoryOf(machine) - config.evictionHardMemoryBytes,
-  pods: config.maxPods,
-  'ephemeral-storage': Math.floor(diskOf(machine) * 0.9),
-});
+}: Pick<NodeStatusInputs, 'machine' | 'config'>): string | undefined {
+  if (nodeIp === machine.description.ip) return undefined;
+  if (/^127\.|^::1$/.test(nodeIp)) return "nodeIP can't be loopback address";
+  return hasAddress(machine, nodeIp)
+    ? undefined
+    : `node IP: "${nodeIp}" not found in the host's network interfaces`;
+}
+
+/** Returns the address that the node's Pods have as their host IP. */
+export const hostIpOf = (node: Pick<NodeStatusInputs, 'machine' | 'config'>): string =>
+  nodeIpProblem(node) === undefined ? node.config.nodeIp : node.machine.description.ip;
 
 /** Returns the extended resources, such as `example.com/dongle`. The kubelet only counts them. */
 export const extendedResources = (amounts: NodeStatus['capacity'] = {}): Record<string, string> =>
@@ -71,7 +75,10 @@ export function newNode(inputs: NodeStatusInputs): Node {
       labels: nodeLabels(config),
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
-    spec: taints.length === 0 ? {} : { taints },
+    spec: {
+      ...(config.providerId === undefined ? {} : { providerID: config.providerId }),
+      ...(taints.length === 0 ? {} : { taints }),
+    },
     status: nodeStatus(inputs, undefined),
   } as unknown as Node;
 }
@@ -79,29 +86,33 @@ export function newNode(inputs: NodeStatusInputs): Node {
 /** The status now; conditions that did not change keep their times. */
 export function nodeStatus(inputs: NodeStatusInputs, old: NodeStatus | undefined): NodeStatus {
   const { config, machine, runtime } = inputs;
-  const { cpus } = machine.description;
+  const capacity = capacityOf(machine);
   const allocatable = allocatableOf(inputs);
   const extended = extendedResources(old?.capacity);
   const huge = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' };
+  const addresses =
+    nodeIpProblem(inputs) === undefined
+      ? [
+          { address: config.nodeIp, type: 'InternalIP' },
+          { address: config.nodeName, type: 'Hostname' },
+        ]
+      : old?.addresses;
   return {
-    addresses: [
-      { address: config.nodeIp, type: 'InternalIP' },
-      { address: config.nodeName, type: 'Hostname' },
-    ],
+    ...(addresses && { addresses }),
     allocatable: {
-      cpu: String(cpus),
+      cpu: formatMillicores(allocatable.cpu),
       'ephemeral-storage': String(allocatable['ephemeral-storage']),
       ...extended,
       ...huge,
-      memory: kibibytes(allocatable.memory),
+      memory: formatBytes(allocatable.memory),
       pods: String(config.maxPods),
     },
     capacity: {
-      cpu: String(cpus),
-      'ephemeral-storage': kibibytes(diskOf(machine)),
+      cpu: formatMillicores(capacity.cpu),
+      'ephemeral-storage': formatBytes(capacity['ephemeral-storage']),
       ...extended,
       ...huge,
-      memory: kibibytes(memoryOf(machine)),
+      memory: formatBytes(capacity.memory),
       pods: String(config.maxPods),
     },
     conditions: conditionsOf(inputs, old?.conditions),
@@ -139,7 +150,7 @@ function imagesOf(runtime: ContainerRuntime): NonNullable<NodeStatus['images']> 
 }
 
 function conditionsOf(
-  { machine, problem }: NodeStatusInputs,
+  { machine, problem, pressures }: NodeStatusInputs,
   old: readonly NodeCondition[] | undefined,
 ): readonly NodeCondition[] {
   const now = formatTime(machine.site.clock);
@@ -156,13 +167,22 @@ function conditionsOf(
     };
   };
   return [
-    make(
-      'MemoryPressure',
-      'False',
-      'KubeletHasSufficientMemory',
-      'kubelet has sufficient memory available',
-    ),
-    make('DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    pressures.includes('MemoryPressure')
+      ? make(
+          'MemoryPressure',
+          'True',
+          'KubeletHasInsufficientMemory',
+          'kubelet has insufficient memory available',
+        )
+      : make(
+          'MemoryPressure',
+          'False',
+          'KubeletHasSufficientMemory',
+          'kubelet has sufficient memory available',
+        ),
+    pressures.includes('DiskPressure')
+      ? make('DiskPressure', 'True', 'KubeletHasDiskPressure', 'kubelet has disk pressure')
+      : make('DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
     make('PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
     problem === undefined
       ? make('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status')
@@ -178,7 +198,3 @@ function machineIdOf({ name, description: { mac } }: Machine): string {
 /** Returns the boot ID, which changes with every boot. */
 export const bootIdOf = ({ name, bootedAt }: Machine): string =>
   uuidFrom(hexIdFrom(`${name}@${bootedAt}`));
-
-/** Formats millicores as a quantity. */
-export const cpuText = (millis: number): string =>
-  formatQuantity({ nanos: BigInt(millis) * 1_000_000n, format: 'DecimalSI' });

@@ -4,12 +4,13 @@
  * SyncTerminatingPod, SyncTerminatedPod).
  */
 import { goQuote } from '../../lib/go/text.ts';
-import type { Pod, PodStatus } from '../../api/types.gen.ts';
-import { parseTime } from '../../kernel/calendar.ts';
+import type { Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
+import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import { Actor, type Coroutine } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
 import { timing } from './config.ts';
 import { events } from './events.ts';
+import { hostIpOf } from './node-status.ts';
 import { podWorkerChart, type podWorkerMachine, type PodWorkerEffect } from './pod-worker-chart.ts';
 import type { ProbeManager } from './prober.ts';
 import { hasResourceChange, type PendingResize, withResourcesOf } from './resize.ts';
@@ -65,6 +66,8 @@ export class PodWorker {
   private readonly work: PodSyncState;
   private task: Task | undefined;
   private graceSeconds: number | undefined;
+  /** The DisruptionTarget condition of a Pod that was evicted for node pressure. */
+  private disruption: PodCondition | undefined;
   private mountDelay = 500;
 
   constructor(kubelet: WorkerContext, pod: Pod, isStatic: boolean, eviction: Eviction | undefined) {
@@ -165,11 +168,24 @@ export class PodWorker {
     this.actor.send({ type: 'terminate' });
   }
 
-  /** Evicts the Pod without a grace period, because it exceeded a limit. */
-  evict(message: string): void {
+  /**
+   * Evicts the Pod.
+   * @param isDisruption whether the node is the cause, and not a limit of the Pod.
+   */
+  evict(message: string, graceSeconds: number, isDisruption: boolean): void {
     this.eviction = { reason: 'Evicted', message };
-    this.kubelet.recordEvent(this.pod, events.rejected('Evicted', message));
-    this.terminate(0);
+    this.kubelet.recordEvent(this.pod, events.warning('Evicted', message));
+    if (isDisruption) {
+      this.disruption = {
+        lastProbeTime: null as never,
+        lastTransitionTime: formatTime(this.kubelet.machine.site.clock),
+        message,
+        reason: 'TerminationByKubelet',
+        status: 'True',
+        type: 'DisruptionTarget',
+      };
+    }
+    this.terminate(graceSeconds);
   }
 
   /** Cancels the worker's coroutines and timers when the kubelet stops. */
@@ -183,7 +199,7 @@ export class PodWorker {
     const { kubelet, pod, work } = this;
     const view = new PodView(kubelet.runtime.recordsOf(this.uid));
     const generated = generatePodStatus(pod, view, kubelet.statuses.get(this.uid) ?? pod.status, {
-      hostIp: kubelet.config.nodeIp,
+      hostIp: hostIpOf(kubelet),
       now: kubelet.machine.site.clock,
       isTerminating: this.isTerminating,
       pendingResize: this.pendingResize,
@@ -207,6 +223,7 @@ export class PodWorker {
     const { reason: _, message: __, ...rest } = status;
     return {
       ...rest,
+      conditions: status.conditions?.filter((one) => one !== this.disruption) ?? [],
       phase: old?.phase ?? 'Pending',
       ...(old?.reason === undefined ? {} : { reason: old.reason }),
       ...(old?.message === undefined ? {} : { message: old.message }),
@@ -216,6 +233,11 @@ export class PodWorker {
   /** Marks the status as failed. A Pod that was rejected at admission has no container statuses. */
   private evicted(generated: PodStatus): PodStatus {
     const status = { ...generated, phase: 'Failed', ...this.eviction };
+    const { disruption } = this;
+    if (disruption !== undefined) {
+      const others = status.conditions?.filter(({ type }) => type !== disruption.type) ?? [];
+      status.conditions = [disruption, ...others];
+    }
     if (this.kubelet.runtime.recordsOf(this.uid).containers.length > 0) return status;
     const { containerStatuses: _, initContainerStatuses: __, ...rest } = status;
     return rest;

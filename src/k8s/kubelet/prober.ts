@@ -2,8 +2,6 @@
  * Runs probes, with one statechart per probe and container. Upstream: pkg/kubelet/prober
  * (worker.go, prober.go, results/results_manager.go).
  *
- * Simplified (Probes): A gRPC probe ignores its `service` field.
- *
  * Simplified (Probes): The readiness probe of a control plane Pod pauses after a success, until
  * another probe of that control plane fails.
  */
@@ -13,7 +11,7 @@ import { Actor, type Coroutine } from '../../kernel/index.ts';
 import type { PodContext } from './context.ts';
 import { events, fieldPathOf } from './events.ts';
 import { expandAll } from './expansion.ts';
-import { execIn, httpGet, portOf, tcpConnect } from './handlers.ts';
+import { execIn, httpProbe, portOf, tcpConnect } from './handlers.ts';
 import { probeChart, type ProbeEffect, type probeMachine } from './probe-chart.ts';
 import type { Task } from './task.ts';
 
@@ -146,13 +144,12 @@ class Prober {
     if (probe.httpGet !== undefined) {
       const port = portOf(probe.httpGet.port, spec);
       if (port === undefined) return noPort(probe.httpGet.port);
-      const { status, body, error } = yield* httpGet(
+      const { status, body, error } = yield* httpProbe(
         kubelet,
         probe.httpGet,
-        probe.httpGet.host ?? ip,
+        probe.httpGet.host || ip,
         port,
         timeoutMs,
-        'probe',
       );
       if (error !== undefined) return { isSuccess: false, output: error };
       if (status >= 200 && status < 300) return { isSuccess: true, output: body };
@@ -171,7 +168,7 @@ class Prober {
     const protocol = probe.grpc === undefined ? 'tcp' : 'grpc';
     const problem = yield* tcpConnect(
       kubelet,
-      probe.tcpSocket?.host ?? ip,
+      probe.tcpSocket?.host || ip,
       port,
       timeoutMs,
       protocol,

@@ -22,3 +22,7 @@ export function formatRequestError(
   const { ip = '', port = 0 } = config.server ?? {};
   return `${verb} "https://${ip}:${port}${path}?${query}timeout=10s": ${failure.body}`;
 }
+
+/** Formats several errors as Go's aggregate error does. */
+export const aggregate = (problems: readonly string[]): string =>
+  problems.length === 1 ? (problems[0] as string) : `[${problems.join(', ')}]`;

@@ -34,7 +34,15 @@ function ask(
               open.send({
                 type: 'request',
                 id: 1,
-                request: { method: 'GET', credential: { type: 'token', token: 'any' }, ...request },
+                request: {
+                  method: 'GET',
+                  credential: {
+                    type: 'certificate',
+                    commonName: 'admin',
+                    organizations: ['system:masters'],
+                  },
+                  ...request,
+                },
               });
               for (const data of send) open.send({ type: 'data', id: 1, ...data });
             },

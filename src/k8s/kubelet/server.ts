@@ -2,19 +2,21 @@
  * The kubelet's server on port 10250: logs, exec, attach, port-forward and health. It uses the
  * messages of client/wire.ts. Upstream: pkg/kubelet/server/server.go; there, containerd serves the
  * streams (streaming/).
- *
- * Simplified (Authentication and authorization): The kubelet's own API (port 10250) allows
- * everything to a client that has any certificate or token.
  */
 import { badRequest, notFound } from '../../api/status.ts';
 import type { Connection } from '../../host/index.ts';
+import { handshakeProblem } from '../../lib/x509/verify.ts';
+import type { ApiClient } from '../client/api-client.ts';
 import { healthResponse } from '../client/component.ts';
 import { type ApiRequest, channels, type ClientMessage } from '../client/wire.ts';
-import type { NodeContext } from './context.ts';
+import type { PodContext } from './context.ts';
 import { findLogContainer, parseLogOptions, LogReader } from './log-reader.ts';
 import { serveNodeInfo, type NodeInfoContext } from './node-info-endpoints.ts';
+import { hasAddress } from './node-status.ts';
 import type { PodWorker } from './pod-worker.ts';
 import { ResourceMetrics } from './resource-metrics.ts';
+import { ServerAuth } from './server-auth.ts';
+import { servingCertificateOf } from './serving-certificate.ts';
 import { attach, exec } from './streaming/commands.ts';
 import { portForward } from './streaming/port-forward.ts';
 import { ResponseWriter, type StreamSession } from './streaming/response-writer.ts';
@@ -25,7 +27,7 @@ import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/ne
 /** The paths that continue with a namespace and a Pod name. */
 const podPaths = new Set(['containerLogs', 'exec', 'attach', 'portForward']);
 
-interface ServerContext extends NodeContext, NodeInfoContext {
+interface ServerContext extends PodContext, NodeInfoContext {
   readonly workers: ReadonlyMap<string, PodWorker>;
   /** Returns the worker of the Pod with this name. */
   findPod(namespace: string, name: string): PodWorker | undefined;
@@ -33,26 +35,31 @@ interface ServerContext extends NodeContext, NodeInfoContext {
 
 export class KubeletServer {
   private readonly kubelet: ServerContext;
+  private readonly auth: ServerAuth;
   private metrics: ResourceMetrics | undefined;
 
-  constructor(kubelet: ServerContext) {
+  constructor(kubelet: ServerContext, client: ApiClient | undefined) {
     this.kubelet = kubelet;
+    this.auth = new ServerAuth(kubelet, client);
   }
 
-  start(): void {
+  /** Opens the ports. Returns false if the main one is not available, which ends the kubelet. */
+  start(): boolean {
     const { process, config } = this.kubelet;
     // Plain HTTP on the loopback address: `curl -sSL http://localhost:10248/healthz`.
     const answer = ({ path }: HttpRequest) => {
       const { status, body } = healthResponse(path);
       return httpResponse(status, body, { 'Content-Type': 'text/plain; charset=utf-8' });
     };
-    serveHttp(process, config.healthzPort, answer, '127.0.0.1');
-    if (config.readOnlyPort !== undefined)
-      serveHttp(process, config.readOnlyPort, (request) => this.serveReadOnly(request));
-    process.net.listen(process, config.port, (connection) => {
+    const { address: ip, port } = config;
+    if (config.healthzPort !== 0)
+      serveHttp(process, config.healthzPort, answer, config.healthzAddress);
+    if (config.readOnlyPort !== 0)
+      serveHttp(process, config.readOnlyPort, (request) => this.serveReadOnly(request), ip);
+    const accept = (connection: Connection) => {
       const sessions = new Map<number, StreamSession>();
       return {
-        received: (payload) => {
+        received: (payload: unknown) => {
           if (!rejectPlainHttp(payload, connection))
             this.handleMessage(payload as ClientMessage, connection, sessions);
         },
@@ -60,7 +67,16 @@ export class KubeletServer {
           for (const session of sessions.values()) session.ended?.();
         },
       };
-    });
+    };
+    const isForeign =
+      !/^(0\.0\.0\.0|::|127\..*)$/.test(ip) && !hasAddress(this.kubelet.machine, ip);
+    if (!isForeign && process.net.listen(process, port, accept, ip === '::' ? {} : { ip }))
+      return true;
+    const why = isForeign ? 'cannot assign requested address' : 'address already in use';
+    const error = `err="listen tcp ${ip}:${port}: bind: ${why}"`;
+    this.kubelet.log('E', 'server.go:186', `"Failed to listen and serve" ${error}`);
+    this.kubelet.timers.after(0, 'exit', () => process.end(1));
+    return false;
   }
 
   private serveReadOnly({ path }: HttpRequest): HttpResponse {
@@ -72,18 +88,17 @@ export class KubeletServer {
     return httpResponse(status, body);
   }
 
-  /** Returns the error response for an anonymous request, unless such requests are allowed. */
-  private checkAuth({ credential, path }: ApiRequest): readonly [number, string] | undefined {
-    const { isAnonymousAllowed, authorizationMode } = this.kubelet.config;
-    if (credential !== undefined) return undefined;
-    if (!isAnonymousAllowed) return [401, 'Unauthorized'];
-    if (authorizationMode === 'AlwaysAllow') return undefined;
-    const [own] = /^(pods|healthz|configz)\b/.exec(path.slice(1)) ?? [];
-    const parts = path.startsWith('/metrics') ? 'metrics' : `${own ?? ''} proxy`.trim();
-    return [
-      403,
-      `Forbidden (user=system:anonymous, verb=get, resource=nodes, subresource(s)=[${parts}])\n`,
-    ];
+  /** Returns the client's error if the TLS handshake fails. */
+  private handshakeProblem({ trust }: ApiRequest, { remote }: Connection): string | undefined {
+    const { kubelet } = this;
+    if (trust === undefined && kubelet.config.tlsCertFile !== undefined) return undefined;
+    const certificate = servingCertificateOf(kubelet);
+    if (certificate !== undefined)
+      return trust && handshakeProblem(certificate, trust, kubelet.machine.site);
+    const from = `${remote.ip}:${remote.port}`;
+    const why = 'no serving certificate available for the kubelet';
+    kubelet.log('I', 'log.go:245', `http: TLS handshake error from ${from}: ${why}`);
+    return 'remote error: tls: internal error';
   }
 
   private handleMessage(
@@ -93,8 +108,20 @@ export class KubeletServer {
   ): void {
     const { id } = message;
     if (message.type === 'request') {
-      const session = this.serve(message.request, new ResponseWriter(connection, id));
-      if (session !== undefined) sessions.set(id, session);
+      const { request } = message;
+      const body = this.handshakeProblem(request, connection);
+      if (body !== undefined)
+        return connection.send({
+          type: 'response',
+          id,
+          response: { status: 0, reason: 'tls', body },
+        });
+      const reply = new ResponseWriter(connection, id);
+      this.kubelet.run(this.auth.check(request), (denial) => {
+        const session =
+          denial === undefined ? this.serve(request, reply) : reply.respond(...denial);
+        if (session !== undefined) sessions.set(id, session);
+      });
     } else if (message.type === 'cancel') {
       sessions.get(id)?.ended?.();
       sessions.delete(id);
@@ -105,8 +132,8 @@ export class KubeletServer {
 
   private serve(request: ApiRequest, reply: ResponseWriter): StreamSession | undefined {
     const [, what = '', namespace = '', name = '', container = ''] = request.path.split('/');
-    const denial = this.checkAuth(request);
-    if (denial !== undefined) return void reply.respond(...denial);
+    if (!this.kubelet.config.hasDebuggingHandlers && (podPaths.has(what) || what === 'configz'))
+      return void reply.respond(405, 'Debug endpoints are disabled.\n');
     if (request.path === '/metrics/resource') {
       this.metrics ??= new ResourceMetrics(this.kubelet);
       reply.respond(200, this.metrics.render());

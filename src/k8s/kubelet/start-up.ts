@@ -1,238 +1,266 @@
 /**
- * Reads the kubelet's flags, configuration file and kubeconfig at start-up. If something is missing
+ * Reads the kubelet's flags, configuration files and kubeconfig at start-up. If something is missing
  * or invalid, the kubelet logs the error and exits, and systemd restarts it. Upstream:
  * cmd/kubelet/app/server.go.
  */
-import { quantityValue } from '../../api/quantity.ts';
-import type { Machine, Process } from '../../host/index.ts';
-import { cgroupsOf } from '../../host/kernel-facts/index.ts';
-import { type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
-import { formatTime } from '../../kernel/calendar.ts';
+import type { Process } from '../../host/index.ts';
+import { isIp } from '../../host/net/address.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { runtimeOf } from '../../host/runtime/index.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
+import { goQuote } from '../../lib/go/text.ts';
+import { settingsOfFields } from '../../lib/settings.ts';
 import { parseCommandLine } from '../client/command-line.ts';
-import { type ClientConfig, clientConfig, parseKubeconfig } from '../client/kubeconfig.ts';
+import { gatesProblem } from '../client/feature-gates.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
-import { validityOf } from '../../lib/x509/verify.ts';
-import { type KubeletConfiguration, readConfigFile } from './config-file.ts';
-import { type KubeletConfig, kubeletConfig, type NodeTaint } from './config.ts';
+import { type BootstrapPaths, loadClientConfig } from './client-config.ts';
+import { type ConfigValues, entriesOf, mergeDropIns, readConfigFile } from './config-file.ts';
+import {
+  applyFlags,
+  type Flags,
+  isMapFlag,
+  legacyDefaults,
+  parseNodeLabels,
+} from './config-flags.ts';
+import { parseReserved, parseThresholds } from './config-resources.ts';
+import { configProblem } from './config-validation.ts';
+import { type KubeletConfig, kubeletConfig } from './config.ts';
 import { kubeletFlags } from './flags.ts';
-import { gatesProblem } from '../client/feature-gates.ts';
+import { cgroupProblem, runtimeEndpointProblem, swapProblem, tuneKernel } from './host-checks.ts';
+import { reservationProblem } from './node-resources.ts';
+import { prepareServingCertificate, servingKeyPairProblem } from './serving-certificate.ts';
+import { kubeletSettings } from './settings.ts';
 
-type Flags = ReadonlyMap<string, string>;
-
-/** Formats a start-up error. */
-const failed = (problem: string): string => `failed to run Kubelet: ${problem}`;
+/** Why the kubelet cannot start. */
+export interface StartError {
+  /** The text to log. */
+  readonly error: string;
+  /** The location and message of the log line, if they are not those of a failed command. */
+  readonly prefix?: readonly [location: string, message: string];
+  readonly isPanic?: boolean;
+}
 
 /**
  * The result of start-up: a complete configuration, a configuration that still needs TLS bootstrap,
- * or an error message.
+ * or an error.
  */
-export type KubeletStart = KubeletConfig | { readonly anonymous: KubeletConfig } | string;
+export type KubeletStart =
+  | KubeletConfig
+  | { readonly anonymous: KubeletConfig; readonly paths: BootstrapPaths }
+  | StartError;
+
+const failed = (problem: string): StartError => ({ error: `failed to run Kubelet: ${problem}` });
 
 /** Reads flags and files. */
 export function readKubeletConfig(process: Process): KubeletStart {
   const flags = parseCommandLine(process.args, kubeletFlags);
   if (typeof flags === 'string') {
-    return flags.startsWith('unknown command') ? flags : `failed to parse kubelet flag: ${flags}`;
+    const isCommand = flags.startsWith('unknown command');
+    return { error: isCommand ? flags : `failed to parse kubelet flag: ${flags}` };
   }
   const gates = flags.get('feature-gates');
   const wrong = gates === undefined ? undefined : gatesProblem(gates);
   if (wrong !== undefined)
-    return `failed to set feature gates from initial flags-based config: ${wrong}`;
-  const path = flags.get('config') ?? '';
-  const read = path === '' ? { file: {}, warning: undefined } : readConfigFile(process.files, path);
-  if (typeof read === 'string') {
-    return (
-      `failed to load kubelet config file, path: ${path}, error: ` +
-      `failed to load Kubelet config file ${path}, error ${read}`
+    return { error: `failed to set feature gates from initial flags-based config: ${wrong}` };
+  const labelText = flags.get('node-labels');
+  const nodeLabels = labelText === undefined ? {} : parseNodeLabels(labelText);
+  if (typeof nodeLabels === 'string')
+    return { error: `failed to validate kubelet flags: ${nodeLabels}` };
+  const values = readValues(process, flags);
+  if ('error' in values) return values;
+  const hostname = process.files.read('/etc/hostname') ?? process.machine.name;
+  const nodeName = (flags.get('hostname-override') || hostname).trim().toLowerCase();
+  return buildConfig(process, flags, values, { nodeName, nodeLabels });
+}
+
+/** Merges the configuration file, the drop-in files and the flags, and validates the result. */
+function readValues(process: Process, flags: Flags): ConfigValues | StartError {
+  const path = flags.get('config');
+  const values = path ? readConfigFile(process, path) : legacyDefaults();
+  if (typeof values === 'string') return { error: values };
+  const directory = flags.get('config-dir');
+  const unmerged = directory ? mergeDropIns(process, directory, values) : undefined;
+  if (unmerged !== undefined) return { error: `failed to merge kubelet configs: ${unmerged}` };
+  const gates = entriesOf(values, 'featureGates').map((pair) => pair.join('='));
+  const wrongGate = gates.length === 0 ? undefined : gatesProblem(gates.join());
+  if (wrongGate !== undefined) {
+    const merging = 'failed to merge global and in-flight KubeletConfiguration';
+    return { error: `${merging} while setting defaults, error: ${wrongGate}`, isPanic: true };
+  }
+  const inFiles = new Map(values);
+  const malformed = applyFlags(flags, values);
+  if (malformed !== undefined) return { error: `failed to parse kubelet flag: ${malformed}` };
+  const error = configProblem(values);
+  if (error !== undefined) return { error };
+  // The entries of a map flag are reported one by one, as the file's are.
+  const fields = [...values]
+    .filter(
+      ([name, value]) =>
+        inFiles.get(name) === value || /^(eviction|\w+Reserved|featureG)\w*\./.test(name),
+    )
+    .map(([name, value]) => ({ path: name, value, type: undefined }));
+  reportNotSimulated(process, kubeletSettings, settingsOfFields(fields));
+  reportNotSimulated(
+    process,
+    kubeletFlags,
+    [...flags].filter(([flag]) => !isMapFlag(flag)),
+  );
+  return values;
+}
+
+function buildConfig(
+  process: Process,
+  flags: Flags,
+  values: ConfigValues,
+  node: Pick<KubeletConfig, 'nodeName' | 'nodeLabels'>,
+): KubeletStart {
+  const { files, machine } = process;
+  const given = fieldsOf(values, machine.description.cpus);
+  const tlsCertFile = prepareServingCertificate(process, node.nodeName, values);
+  const authority = given.clientCaFile;
+  if (authority && files.read(authority) === undefined) {
+    const missing = `${authority}: open ${authority}: no such file or directory`;
+    const error = `failed to construct kubelet dependencies: unable to load client CA file ${missing}`;
+    return { error };
+  }
+  const provider = flags.get('cloud-provider');
+  if (provider && provider !== 'external') {
+    return failed(
+      `cloud provider ${goQuote(provider)} was specified, but built-in cloud providers are disabled. ` +
+        'Please set --cloud-provider=external and migrate to an external cloud provider',
     );
   }
-  if (read.warning !== undefined) {
-    const message = `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(read.warning)}`;
-    klog(process, 'I', 'codec.go:118', message);
-  }
-  return missingFile(process, flags, read.file) ?? buildConfig(process, flags, read.file);
-}
-
-/** Returns an error if the configured client CA file is missing. */
-function missingFile(
-  { files }: Process,
-  flags: Flags,
-  file: KubeletConfiguration,
-): string | undefined {
-  const authority = flags.get('client-ca-file') ?? file.authentication?.x509?.clientCAFile ?? '';
-  if (authority === '' || files.read(authority) !== undefined) return undefined;
-  return (
-    'failed to construct kubelet dependencies: unable to load client CA file ' +
-    `${authority}: open ${authority}: no such file or directory`
-  );
-}
-
-function buildConfig(process: Process, flags: Flags, file: KubeletConfiguration): KubeletStart {
-  const client = clientOf(process, flags);
-  if (typeof client === 'object' && 'problem' in client) return failed(client.problem);
-  const problem =
-    runtimeProblem(process, flags, file) ??
-    cgroupProblem(process) ??
-    swapProblem(process, flags, file);
+  const paths = {
+    kubeconfig: flags.get('kubeconfig') ?? '',
+    bootstrap: flags.get('bootstrap-kubeconfig') ?? '',
+  };
+  const client = loadClientConfig(process, paths);
+  if (typeof client === 'string') return failed(client);
+  const problem = authProblem(values, client !== undefined) ?? machineProblem(process, values);
   if (problem !== undefined) return failed(problem);
-  const hostname = process.files.read('/etc/hostname') ?? process.machine.name;
-  const nodeName = (flags.get('hostname-override') ?? hostname).trim().toLowerCase();
-  const number = (flag: string, given: number | undefined) => {
-    const text = flags.get(flag);
-    const value = text === undefined ? given : Number(text);
-    return value === 0 ? undefined : value;
-  };
-  const given = {
-    clusterDns: flags.get('cluster-dns')?.split(',') ?? file.clusterDNS,
-    clusterDomain: flags.get('cluster-domain') ?? file.clusterDomain,
-    maxPods: number('max-pods', file.maxPods),
-    port: number('port', file.port),
-    healthzPort: number('healthz-port', file.healthzPort),
-    readOnlyPort: number('read-only-port', file.readOnlyPort),
-    authorizationMode: flags.get('authorization-mode') ?? file.authorization?.mode,
-    isAnonymousAllowed:
-      (flags.get('anonymous-auth') ?? String(file.authentication?.anonymous?.enabled)) === 'true',
-    resolvConf: flags.get('resolv-conf') ?? file.resolvConf,
-    evictionHardMemoryBytes: memoryOf(flags.get('eviction-hard'), file),
-  };
+  const reserved = parseReserved(values);
+  if (typeof reserved === 'string') return failed(reserved);
+  const evictionThresholds = parseThresholds(values, flags.get('eviction-hard') === '');
+  if (typeof evictionThresholds === 'string') return failed(evictionThresholds);
+  const nodeIp = flags.has('node-ip')
+    ? parseNodeIp(process, flags.get('node-ip') ?? '')
+    : undefined;
+  if (typeof nodeIp === 'object') return nodeIp;
+  logCgroupDriver(process, given.cgroupDriver);
   const config = kubeletConfig({
-    nodeName,
+    ...node,
+    ...given,
+    nodeIp: nodeIp ?? machine.description.ip,
     version: releaseOf(process),
-    cgroupDriver: flags.get('cgroup-driver') ?? file.cgroupDriver ?? 'cgroupfs',
-    nodeIp: flags.get('node-ip') ?? process.machine.description.ip,
     server: client?.server,
     credential: client?.credential,
     trust: client?.trust,
-    rotatesCertificates:
-      (flags.get('rotate-certificates') ?? String(file.rotateCertificates)) === 'true',
-    staticPodPath: flags.get('pod-manifest-path') ?? file.staticPodPath,
-    nodeLabels: Object.fromEntries(pairs(flags.get('node-labels'))),
-    registerWithTaints:
-      taintsOf(flags.get('register-with-taints')) ?? file.registerWithTaints ?? [],
-    ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
+    staticPodPath: (values.get('staticPodPath') as string | undefined) || undefined,
+    tlsCertFile,
+    reserved,
+    evictionThresholds,
+    values,
   });
-  return client?.needsBootstrap ? { anonymous: config } : config;
+  const error =
+    reservationProblem({ machine, config }) ??
+    tuneKernel(files, values.get('protectKernelDefaults') === true);
+  if (error !== undefined)
+    return { error, prefix: ['kubelet.go:1643', 'Failed to start ContainerManager'] };
+  const unreadable = servingKeyPairProblem(files, values);
+  if (unreadable !== undefined)
+    return { error: unreadable, prefix: ['server.go:186', 'Failed to listen and serve'] };
+  return client?.needsBootstrap ? { anonymous: config, paths } : config;
 }
 
-const pairs = (list = ''): [string, string][] =>
-  list
-    .split(',')
-    .filter(Boolean)
-    .map((pair) => [pair.split('=')[0] ?? '', pair.slice(pair.indexOf('=') + 1)]);
-
-/** `key=value:effect,key:effect`. */
-const taintsOf = (list: string | undefined): NodeTaint[] | undefined =>
-  list
-    ?.split(',')
-    .filter(Boolean)
-    .map((taint) => {
-      const [, key = '', value, effect = ''] = /^([^=:]*)(?:=([^:]*))?:(.*)$/.exec(taint) ?? [];
-      return { key, ...(value ? { value } : {}), effect };
-    });
-
-/** `memory.available<100Mi`. */
-function memoryOf(flag: string | undefined, file: KubeletConfiguration): number | undefined {
-  const text =
-    /memory\.available<([^,]+)/.exec(flag ?? '')?.[1] ?? file.evictionHard?.['memory.available'];
-  return text === undefined || text.endsWith('%') ? undefined : quantityValue(text);
+/** Converts the plain fields. As in Go, a zero usually selects the default. */
+function fieldsOf(values: ConfigValues, cpus: number): Partial<KubeletConfig> {
+  const number = (path: string) => values.get(path) as number | undefined;
+  const ms = (path: string) =>
+    Math.max(0, parseGoDuration(String(values.get(path))) ?? 0) || undefined;
+  const updateMs = ms('nodeStatusUpdateFrequency');
+  const perCore = cpus * (number('podsPerCore') || Infinity);
+  const isParallel = values.get('serializeImagePulls') === false;
+  const fields: { readonly [K in keyof KubeletConfig]?: unknown } = {
+    cgroupDriver: values.get('cgroupDriver') === 'systemd' ? 'systemd' : 'cgroupfs',
+    clusterDns: ((values.get('clusterDNS') ?? []) as string[]).filter(isIp),
+    clusterDomain: values.get('clusterDomain') ?? '',
+    resolvConf: values.get('resolvConf'),
+    maxPods: Math.min(number('maxPods') || 110, perCore),
+    registerWithTaints: values.get('registerWithTaints'),
+    providerId: values.get('providerID') || undefined,
+    rotatesCertificates: values.get('rotateCertificates'),
+    evictionMaxPodGraceSeconds: number('evictionMaxPodGracePeriod'),
+    pressureTransitionMs: ms('evictionPressureTransitionPeriod'),
+    imageGcHighPercent: number('imageGCHighThresholdPercent'),
+    imageGcLowPercent: number('imageGCLowThresholdPercent'),
+    imageMinimumGcAgeMs: ms('imageMinimumGCAge'),
+    maxParallelImagePulls: number('maxParallelImagePulls') ?? (isParallel ? Infinity : 1),
+    allowedUnsafeSysctls: values.get('allowedUnsafeSysctls'),
+    isSeccompDefault: values.get('seccompDefault'),
+    // A shorter period would slow down the whole simulation.
+    nodeStatusUpdateMs: updateMs && Math.max(1_000, updateMs),
+    nodeStatusReportMs: ms('nodeStatusReportFrequency') ?? updateMs,
+    address: values.get('address') || undefined,
+    port: number('port') || undefined,
+    healthzAddress: values.get('healthzBindAddress') || undefined,
+    healthzPort: number('healthzPort'),
+    readOnlyPort: number('readOnlyPort'),
+    hasDebuggingHandlers: values.get('enableDebuggingHandlers'),
+    clientCaFile: values.get('authentication.x509.clientCAFile') ?? '',
+    acceptsTokens: values.get('authentication.webhook.enabled'),
+    isAnonymousAllowed: values.get('authentication.anonymous.enabled'),
+    authorizationMode: values.get('authorization.mode') || undefined,
+  };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-/**
- * Returns the API client's configuration, or undefined in standalone mode. `needsBootstrap` is set
- * if the kubelet has only a bootstrap token.
- */
-function clientOf(
-  process: Process,
-  flags: Flags,
-): (ClientConfig & { readonly needsBootstrap?: true }) | { readonly problem: string } | undefined {
-  const { files } = process;
-  const path = flags.get('kubeconfig') ?? '';
-  if (path === '') return undefined;
-  const text = files.read(path);
-  const first = flags.get('bootstrap-kubeconfig') ?? '';
-  const missing = (at: string) => `stat ${at}: no such file or directory`;
-  const config =
-    text === undefined
-      ? undefined
-      : clientConfig(parseKubeconfig(text, (file) => files.read(file)));
-  if (text === undefined || (first !== '' && isExpired(process, path, config))) {
-    if (first === '') return { problem: `invalid kubeconfig: ${missing(path)}` };
-    const given = files.read(first);
-    const found = given === undefined ? undefined : clientConfig(parseKubeconfig(given));
-    if (found !== undefined) return { ...found, credential: undefined, needsBootstrap: true };
-    const why = given === undefined ? missing(first) : 'invalid configuration';
-    return { problem: `unable to load bootstrap kubeconfig: ${why}` };
-  }
-  return config;
-}
-
-/**
- * Whether the client certificate has expired, which is logged. The kubelet must then bootstrap
- * again.
- */
-function isExpired(process: Process, path: string, config: ClientConfig | undefined): boolean {
-  if (config?.credential?.type !== 'certificate') return false;
-  const { notAfter } = validityOf(config.credential, process.site);
-  if (process.site.clock <= notAfter) return false;
-  const end = formatTime(notAfter).replace('T', ' ').replace('Z', ' +0000 UTC');
-  const problem = `part of the existing bootstrap client certificate in ${path} is expired: ${end}`;
-  klog(process, 'E', 'bootstrap.go:266', `"Unhandled Error" err="${problem}"`);
-  return true;
-}
-
-const defaultEndpoint = 'unix:///run/containerd/containerd.sock';
-
-/** Returns an error if the container runtime is unavailable. */
-function runtimeProblem(
-  { machine }: Process,
-  flags: Flags,
-  file: KubeletConfiguration,
-): string | undefined {
-  const endpoint =
-    flags.get('container-runtime-endpoint') || file.containerRuntimeEndpoint || defaultEndpoint;
-  return runtimeEndpointProblem(machine, endpoint);
-}
-
-/** Returns an error if no container runtime responds at the endpoint. */
-export function runtimeEndpointProblem(machine: Machine, endpoint: string): string | undefined {
-  const problem = callProblem(runtimeOf(machine), endpoint.replace(/^unix:\/\//, ''));
-  if (problem === undefined) return undefined;
-  return (
-    'validate service connection: validate CRI v1 runtime API for endpoint ' +
-    `"${endpoint}": rpc error: code = ${problem}`
+/** containerd 2 tells the kubelet its cgroup driver, so the kubelet's own setting is not used. */
+function logCgroupDriver(process: Process, driver: string | undefined): void {
+  if (driver === 'systemd' || runtimeOf(process.machine)?.unreportedCgroupDriver !== undefined)
+    return;
+  klog(
+    process,
+    'I',
+    'server.go:1444',
+    '"Using cgroup driver setting received from the CRI runtime"',
   );
 }
 
-function callProblem(runtime: ContainerRuntime | undefined, socket: string): string | undefined {
-  const isSocket = /^(\/var)?\/run\/containerd\/containerd\.sock$/.test(socket);
-  if (runtime === undefined || !isSocket || !runtime.isUp) {
-    const why = runtime?.hasSocket && isSocket ? 'connection refused' : 'no such file or directory';
-    return (
-      'Unavailable desc = connection error: desc = "transport: Error while dialing: ' +
-      `dial unix ${socket}: connect: ${why}"`
-    );
+/** The webhooks need an API server. */
+function authProblem(values: ConfigValues, hasClient: boolean): string | undefined {
+  const mode = (values.get('authorization.mode') || 'Webhook') as string;
+  if (!hasClient && values.get('authentication.webhook.enabled') !== false)
+    return 'no client provided, cannot use webhook authentication';
+  if (mode !== 'Webhook' && mode !== 'AlwaysAllow') return `unknown authorization mode ${mode}`;
+  return mode === 'Webhook' && !hasClient
+    ? 'no client provided, cannot use webhook authorization'
+    : undefined;
+}
+
+function machineProblem(process: Process, values: ConfigValues): string | undefined {
+  const endpoint = values.get('containerRuntimeEndpoint') as string | undefined;
+  return (
+    runtimeEndpointProblem(process.machine, endpoint || 'unix:///run/containerd/containerd.sock') ??
+    cgroupProblem(process) ??
+    (values.get('failSwapOn') === false ? undefined : swapProblem(process))
+  );
+}
+
+/** Returns the address of `--node-ip`, or undefined if it leaves the choice to the kubelet. */
+function parseNodeIp(process: Process, text: string): string | StartError | undefined {
+  const words = text.split(',').map((word) => word.trim());
+  const ips = words.filter((word) => isIp(word) || /^[\da-f]*:[\da-f:]+$/i.test(word));
+  const invalid = words.filter((word) => word !== '' && !ips.includes(word));
+  if (invalid.length > 0) {
+    const ignoring = '"Could not parse some node IP(s), ignoring them"';
+    klog(process, 'I', 'server.go:1246', `${ignoring} IPs=${JSON.stringify(invalid)}`);
   }
-  return runtime.hasCri
-    ? undefined
-    : 'Unimplemented desc = unknown service runtime.v1.RuntimeService';
-}
-
-function cgroupProblem({ files }: Process): string | undefined {
-  const { controllers } = cgroupsOf(files);
-  const missing = ['cpu', 'cpuset', 'memory'].filter((name) => !controllers.includes(name));
-  if (controllers.length === 0 || missing.length === 0) return undefined;
-  return `system validation failed - Following Cgroup subsystem not mounted: [${missing.join(' ')}]`;
-}
-
-/** /proc/swaps has a header line, and one line per device. */
-function swapProblem(
-  { files }: Process,
-  flags: Flags,
-  file: KubeletConfiguration,
-): string | undefined {
-  const isRefused = (flags.get('fail-swap-on') ?? String(file.failSwapOn ?? true)) !== 'false';
-  const lines = (files.read('/proc/swaps') ?? '').trim().split('\n');
-  if (!isRefused || lines.length < 2) return undefined;
-  return 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
+  if (ips.length > 2 || (ips.length === 2 && ips.filter(isIp).length !== 1)) {
+    const rule = 'must contain either a single IP or a dual-stack pair of IPs';
+    return failed(`bad --node-ip ${goQuote(text)}: ${rule}`);
+  }
+  // No machine has an IPv6 address, so the Node's status will report one as not found.
+  const ip = ips.find((one) => !isIp(one)) ?? ips[0];
+  return ip === '0.0.0.0' || ip === '::' ? undefined : ip;
 }

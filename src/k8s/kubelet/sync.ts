@@ -19,11 +19,14 @@ import { MountError } from './claims.ts';
 import { timing } from './config.ts';
 import {
   containerConfig,
-  hostnameOf,
+  kernelHostnameOf,
   oomScoreOf,
   verifyRunAsNonRoot,
+  wantsClusterDns,
+  withSeccompDefault,
   writePodFiles,
 } from './container-config.ts';
+import { collectGarbage, purgeInitContainers } from './container-gc.ts';
 import type { PodContext } from './context.ts';
 import {
   ContainerConfigError,
@@ -34,6 +37,7 @@ import { events, fieldPathOf, findContainer, podText } from './events.ts';
 import { runHook } from './hooks.ts';
 import type { ImageManager } from './image-manager.ts';
 import type { ObjectReader } from './object-reader.ts';
+import { aggregate } from './request-error.ts';
 import { limitsOf } from './resize.ts';
 import type { StartFailure } from './status.ts';
 import { runAll, type Task, waitFor } from './task.ts';
@@ -86,7 +90,7 @@ export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Corou
   if (actions.killsPod) {
     const isKilled = yield* killPod(kubelet, work, undefined);
     if (!isKilled || !actions.createsSandbox) return isKilled;
-    purgeInitContainers(kubelet, work);
+    purgeInitContainers(runtime, pod);
   } else {
     for (const kill of actions.kills) yield* killForReason(kubelet, work, kill);
     for (const spec of pod.spec?.containers ?? []) {
@@ -130,22 +134,27 @@ function* createSandbox(
       protocol,
     }));
   const runtimeClass = yield* kubelet.reader.runtimeClassOf(pod);
-  if (typeof runtimeClass === 'string') {
-    kubelet.recordEvent(pod, events.sandboxFailed(runtimeClass));
+  const { resolvConf, clusterDns } = kubelet.config;
+  const isMissing = resolvConf !== '' && kubelet.machine.files.read(resolvConf) === undefined;
+  if (isMissing || typeof runtimeClass === 'string') {
+    const problem = isMissing ? `open ${resolvConf}: no such file or directory` : runtimeClass;
+    kubelet.recordEvent(pod, events.sandboxFailed(problem as string));
     return undefined;
   }
+  if (clusterDns.length === 0 && wantsClusterDns(pod))
+    kubelet.recordEvent(pod, events.missingClusterDns(pod));
   const config = {
     namespace: metadata.namespace ?? 'default',
     name: metadata.name,
     uid: metadata.uid,
     attempt,
+    hostname: kernelHostnameOf(pod, kubelet.config),
     sysctls: Object.fromEntries(
       (spec?.securityContext?.sysctls ?? []).map(({ name, value }) => [
         name.replaceAll('/', '.'),
         value,
       ]),
     ),
-    hostname: spec?.hostNetwork ? kubelet.config.nodeName : hostnameOf(pod),
     isHostNetwork: spec?.hostNetwork ?? false,
     labels: metadata.labels ?? {},
     hostPorts: spec?.hostNetwork ? [] : hostPorts,
@@ -160,7 +169,7 @@ function* createSandbox(
   }
   const sandbox = outcome.value;
   writePodFiles(pod, sandbox.net?.ip ?? '', kubelet.config, kubelet.machine.files, kubelet.disk);
-  collectGarbage(kubelet, work);
+  collectGarbage(kubelet.runtime, pod);
   return sandbox;
 }
 
@@ -246,7 +255,7 @@ function* createAndStart(
   );
   if (!started.ok) return failed('RunContainerError', started.error.message);
   record(events.started(spec.name));
-  collectGarbage(kubelet, work);
+  collectGarbage(kubelet.runtime, pod);
   return yield* postStart(kubelet, work, started.value, spec, record);
 }
 
@@ -272,7 +281,14 @@ function* configure(
     const { memoryBytes } = kubelet.machine.description;
     const oomScoreAdjust = oomScoreOf(pod, spec, memoryBytes);
     const config = {
-      ...containerConfig(pod, spec, attempt, env, volumes, kubelet.disk),
+      ...containerConfig(
+        withSeccompDefault(pod, kubelet.config),
+        spec,
+        attempt,
+        env,
+        volumes,
+        kubelet.disk,
+      ),
       oomScoreAdjust,
     };
     const pidNamespace = pidNamespaceOf(kubelet, pod, spec, sandbox);
@@ -363,10 +379,6 @@ export function* killPod(
   kubelet.recordEvent(pod, events.killFailed(aggregate(problems)));
   return false;
 }
-
-/** Formats several errors as Go's aggregate error does. */
-const aggregate = (problems: readonly string[]): string =>
-  problems.length === 1 ? (problems[0] as string) : `[${problems.join(', ')}]`;
 
 function* killContainer(
   kubelet: SyncContext,
@@ -462,38 +474,4 @@ export function* mountVolumes(kubelet: SyncContext, work: PodSyncState): Corouti
 
 function recordFor(kubelet: SyncContext, pod: Pod, container: string, draft: EventDraft): void {
   kubelet.recordEvent(pod, { ...draft, fieldPath: fieldPathOf(pod, container) });
-}
-
-/** Removes the init containers, which must run again in a new sandbox. */
-function purgeInitContainers(kubelet: SyncContext, { pod }: PodSyncState): void {
-  const names = new Set((pod.spec?.initContainers ?? []).map(({ name }) => name));
-  if (names.size === 0) return;
-  for (const { id, config } of kubelet.runtime.recordsOf(pod.metadata.uid).containers) {
-    if (names.has(config.name)) kubelet.runtime.removeContainer(id);
-  }
-}
-
-/** Keeps one dead container per name, and only the old sandboxes that still have containers. */
-function collectGarbage(kubelet: SyncContext, { pod }: PodSyncState): void {
-  const { runtime } = kubelet;
-  const { containers, sandboxes } = runtime.recordsOf(pod.metadata.uid);
-  if (containers.length > 1) {
-    const dead = new Map<string, Container[]>();
-    for (const container of containers) {
-      if (container.state !== 'exited') continue;
-      const { name } = container.config;
-      const others = dead.get(name);
-      if (others === undefined) dead.set(name, [container]);
-      else others.push(container);
-    }
-    for (const runs of dead.values()) {
-      for (const { id } of runs.slice(0, -1)) runtime.removeContainer(id);
-    }
-  }
-  for (const sandbox of sandboxes.slice(0, -1)) {
-    const isUsed = runtime
-      .recordsOf(pod.metadata.uid)
-      .containers.some((container) => container.sandbox === sandbox);
-    if (!isUsed && !sandbox.isReady) runtime.removePodSandbox(sandbox.id);
-  }
 }

@@ -75,6 +75,11 @@ export class PodDisk {
     this.files.remove(`/${uid}`);
   }
 
+  /** Deletes the emptyDir volumes of a Pod that has terminated. */
+  removeEmptyDirs(uid: string): void {
+    this.files.remove(`/${uid}/volumes/kubernetes.io~empty-dir`);
+  }
+
   /** Creates or updates one volume. Throws a MountError. */
   *mount(pod: Pod, volume: Volume, inputs: EnvironmentInputs): Coroutine<MountedVolume> {
     const { name, emptyDir, hostPath, persistentVolumeClaim, ephemeral } = volume;

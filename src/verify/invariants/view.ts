@@ -1,4 +1,5 @@
 /** The state that invariants check: etcd's objects according to the trace, and the machines. */
+import type { Node } from '../../api/types.gen.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { type Machine, type Process } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
@@ -99,7 +100,7 @@ export class InvariantView extends ClusterState {
     if (!this.isHealthy) this.brokenAt = this.now;
   }
 
-  /** Whether all machines, cables, disks and daemons work. */
+  /** Whether all machines, cables, disks and daemons work, and no node is under pressure. */
   get isHealthy(): boolean {
     if ([...this.hardware.values()].some(({ isCableCut }) => isCableCut)) return false;
     for (const machine of this.machines.values()) {
@@ -108,6 +109,9 @@ export class InvariantView extends ClusterState {
       if (stackOf({ machine }).nic.blocked.size > 0) return false;
       const running = new Set([...machine.processes.values()].map(programOf));
       if (!daemons[role].every((name) => running.has(name))) return false;
+      const { conditions = [] } = this.find<Node>('Node', machine.name)?.status ?? {};
+      if (conditions.some(({ type, status }) => type.endsWith('Pressure') && status === 'True'))
+        return false;
     }
     return true;
   }

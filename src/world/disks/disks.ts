@@ -1,8 +1,8 @@
 /** The initial contents of each machine's disk, as kubeadm leaves them. */
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
-import { writeKubeconfig } from '../../k8s/client/index.ts';
 import { containerdConfigPath, preparedConfig } from '../../host/runtime/containerd/read-config.ts';
+import { certificateFileOf, credentialPaths, writeKubeconfig } from '../../k8s/client/index.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
@@ -207,10 +207,23 @@ export function setFilePermissions(machine: Machine): void {
   const openTmp = () => files.setAttributes('/tmp', { mode: 0o1777 });
   openTmp();
   machine.onHalt(openTmp);
+  const mountSharedMemory = () => {
+    files.remove('/dev/shm');
+    files.makeDirectory('/dev/shm');
+    files.setAttributes('/dev/shm', { mode: 0o1777 });
+  };
+  mountSharedMemory();
+  machine.onHalt(mountSharedMemory);
   files.setAttributes('/home/learner', { owner: 1000, group: 1000 });
   if (files.stat('/etc/sysconfig')) files.link('/etc/sysconfig/selinux', '/etc/selinux/config');
   const secret =
     /^\/(etc\/kubernetes\/.*\.(conf|key|yaml)|var\/lib\/kubelet\/.*\.pem|root\/\.kube\/config)$/;
   for (const path in description.disk)
     if (secret.test(path)) files.setAttributes(path, { mode: 0o600 });
+  // The kubelet's current certificate is a link to a file that is named after its date.
+  const pem = description.disk[credentialPaths.current];
+  if (pem === undefined) return;
+  const dated = certificateFileOf(machine.site.clock);
+  files.write(dated, pem, 0o600);
+  files.link(credentialPaths.current, dated);
 }

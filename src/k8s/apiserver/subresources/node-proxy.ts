@@ -48,7 +48,7 @@ export function* nodeProxy(context: RequestContext): Coroutine<ApiResponse | und
     if (context.route.subresource === 'log') return { status: 200, headers: plain, body: '' };
     throw new StatusError(badRequest(`pod ${pod.metadata.name} does not have a host assigned`));
   }
-  forwardTo(context, nodeAddressOf(context, nodeName), kubeletRequest(context, pod, container));
+  forwardTo(context, nodeName, kubeletRequest(context, pod, container));
   return undefined;
 }
 
@@ -89,10 +89,14 @@ function throwAmbiguousContainer(
   );
 }
 
+function nodeOf(context: RequestContext, name: string): Node | undefined {
+  const nodes = context.server.registry.named('nodes') as Resource;
+  return nodes.cache.get(nodes.key('', name))?.object as Node | undefined;
+}
+
 /** Returns a node's InternalIP. Throws upstream's error if it has none. */
 export function nodeAddressOf(context: RequestContext, name: string): string {
-  const nodes = context.server.registry.named('nodes') as Resource;
-  const node = nodes.cache.get(nodes.key('', name))?.object as Node | undefined;
+  const node = nodeOf(context, name);
   const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
   if (address !== undefined) return address;
   throw new StatusError(
@@ -121,7 +125,10 @@ function kubeletRequest(context: RequestContext, { metadata }: Pod, container: s
 }
 
 /** Opens one connection to the kubelet for one stream. When either side ends, so does the other. */
-export function forwardTo(context: RequestContext, ip: string, request: ApiRequest): void {
+export function forwardTo(context: RequestContext, nodeName: string, request: ApiRequest): void {
+  const ip = nodeAddressOf(context, nodeName);
+  const port =
+    nodeOf(context, nodeName)?.status?.daemonEndpoints?.kubeletEndpoint?.Port || kubeletPort;
   const { process } = context.server;
   const { stream } = context;
   let isOver = false;
@@ -136,13 +143,13 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
     if (!hasBegun)
       failStream(
         context,
-        statusResponse(context, kubeletUnreachable(context, ip, request, problem)),
+        statusResponse(context, kubeletUnreachable(context, `${ip}:${port}`, request, problem)),
       );
     stream.end();
   };
   const connection: Connection = process.net.connect(
     process,
-    { ip, port: kubeletPort },
+    { ip, port },
     {
       opened: (opened) => {
         const problem = kubeletClientProblem(context.server);
@@ -156,7 +163,10 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
       },
       received: (payload) => {
         const message = payload as ServerMessage;
-        if (message.type === 'response') {
+        if (message.type === 'response' && message.response.status === 0) {
+          fail(String(message.response.body));
+          connection.close();
+        } else if (message.type === 'response') {
           hasBegun = message.isStream === true;
           if (hasBegun) stream.begin(message.response);
           else {
@@ -170,7 +180,7 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
           finish();
         }
       },
-      closed: (reason) => fail(dialProblems[reason] ?? 'EOF'),
+      closed: (reason) => fail(`dial tcp ${ip}:${port}: ${dialProblems[reason] ?? 'EOF'}`),
     },
     { timeoutMs: dialTimeoutMs },
   );
@@ -217,19 +227,18 @@ const dialProblems: Partial<Record<CloseReason, string>> = {
 // oxlint-disable-next-line max-params -- the context, the kubelet, the request and the error
 function kubeletUnreachable(
   context: RequestContext,
-  ip: string,
+  address: string,
   request: ApiRequest,
   problem: string,
 ): Status {
   const { subresource } = context.route;
-  const cause = problem.startsWith('tls: ') ? problem : `dial tcp ${ip}:${kubeletPort}: ${problem}`;
   if (subresource === 'proxy') {
-    const text = `error trying to reach service: ${cause}`;
+    const text = `error trying to reach service: ${problem}`;
     return serviceUnavailable(text);
   }
   const isLog = subresource === 'log';
   if (!isLog && !isTranslated(context)) {
-    return plainFailure(500, `error dialing backend: ${cause}`);
+    return plainFailure(500, `error dialing backend: ${problem}`);
   }
   const query = Object.entries(request.query ?? {})
     .filter(([key]) => key !== 'podUID')
@@ -237,8 +246,8 @@ function kubeletUnreachable(
     .map(([key, value]) => (isLog ? `${key}=${value}` : kubeletParameter(key, value)))
     .toSorted(byParameter)
     .join('&');
-  const url = `https://${ip}:${kubeletPort}${request.path}${query === '' ? '' : `?${query}`}`;
-  const failed = `${JSON.stringify(url)}: ${cause}`;
+  const url = `https://${address}${request.path}${query === '' ? '' : `?${query}`}`;
+  const failed = `${JSON.stringify(url)}: ${problem}`;
   return isLog
     ? plainFailure(500, `Get ${failed}`)
     : internalError(`error sending request: Post ${failed}`);

@@ -160,9 +160,10 @@ function locateNode(
 }
 
 function forwardToKubelet(context: RequestContext, path: string): void {
-  const { request } = context;
+  // The client's trust is about the API server's certificate, not the kubelet's.
+  const { trust: _, ...request } = context.request;
   const { name } = splitSchemeNamePort(context);
-  forwardTo(context, nodeAddressOf(context, name), {
+  forwardTo(context, name, {
     ...request,
     path,
     credential: {

@@ -26,9 +26,11 @@ export const finalizePhase: Phase<InitContext> = {
       decodeBase64(new RegExp(`${name}: (\\S+)`).exec(text)?.[1] ?? '') ?? '';
     const pem = data('client-certificate-data') + data('client-key-data');
     if (pem === '' || call.isDryRun) return;
-    const file = certificateFileOf(call.process.site.clock);
-    call.write(file, pem);
-    call.process.files.link(current, file);
+    if (call.read(current) === undefined) {
+      const file = certificateFileOf(call.process.site.clock);
+      call.write(file, pem);
+      call.process.files.link(current, file);
+    }
     call.write(kubeconfig, withCertificateFile(text));
     yield* stopKubelet(call);
     startKubelet(call);

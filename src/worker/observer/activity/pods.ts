@@ -47,6 +47,18 @@ export function podActivity(write: ObservedWrite): ActivityDraft | undefined {
 function stateActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityDraft | undefined {
   const { at, user, because } = write;
   const options = { because, things: [narratedObjectOf(pod)] };
+  if (pod.status?.reason === 'Evicted' && previous.status?.reason !== 'Evicted') {
+    const { message = '' } = pod.status;
+    const isRejected = message.startsWith('Pod was rejected');
+    const resource = /resource: ephemeral|DiskPressure/.test(message) ? 'disk' : 'memory';
+    const cause = isRejected || message.startsWith('The node was low') ? resource : 'limit';
+    const facts = { cause, isRejected: Number(isRejected) };
+    return draft(at, user, 'evicted', {
+      ...options,
+      facts,
+      about: `${user} ${cause} ${isRejected}`,
+    });
+  }
   if (isPodReady(pod) !== isPodReady(previous)) {
     if (isPodReady(pod)) return draft(at, user, 'ready', options);
     if (pod.status?.phase === 'Succeeded') return draft(at, user, 'finished', options);
