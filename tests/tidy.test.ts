@@ -170,6 +170,8 @@ describe('references to files', () => {
         used.add(path.startsWith('.') ? posix.join(posix.dirname(file), path) : path);
       }
     }
+    // The generator of the documentation reads this file.
+    used.add('src/world/settings.ts');
     // The compiler finds declaration files without an import.
     const unused = sources.filter((file) => !file.endsWith('.d.ts') && !used.has(`src/${file}`));
     expect(unused).toEqual([]);

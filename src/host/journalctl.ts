@@ -1,73 +1,195 @@
-/** `journalctl -u NAME [-n N] [-f]`, with the `short` output format. */
+/**
+ * `journalctl` (systemd 255).
+ *
+ * Simplified (Linux): The journal has the last 1,000 lines of each service, and no messages of the
+ * kernel. `journalctl` never starts a pager.
+ */
 import type { Coroutine } from '../kernel/index.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
 import { Inbox } from './inbox.ts';
-import type { Machine } from './machine.ts';
+import { JournalArgumentError, journalFilter, parseSpan } from './journal-filter.ts';
+import { bootIdOf, explain, formatEntry, type JournalEntry } from './journal-format.ts';
+import { hexIdFrom } from './machine-id.ts';
+import { programWithOptions, refuseNotSimulated } from './options.ts';
 import type { Process } from './process.ts';
-import { type Program, select } from './program.ts';
-import type { JournalLine, Service } from './service.ts';
-import { systemdOf } from './systemd-manager.ts';
-import { journalTime } from './systemd-text.ts';
+import { select } from './program.ts';
+import type { JournalLine } from './service.ts';
+import { type Systemd, systemdOf } from './systemd-manager.ts';
+import { statusTime } from './systemd-text.ts';
 
-/** Formats a journal line as journalctl does. */
-export const journalText = ({ name }: Machine, { time, source, pid, text }: JournalLine): string =>
-  `${journalTime(time)} ${name} ${source}[${pid}]: ${text}`;
-
-export const journalctl: Program = {
-  name: 'journalctl',
-  *main(process) {
-    const systemd = systemdOf(process.machine);
-    const { args, machine } = process;
-    const value = (...names: string[]) => {
-      for (const [i, word] of args.entries()) {
-        if (names.includes(word)) return args[i + 1];
-        const long = names.find((name) => name.startsWith('--') && word.startsWith(`${name}=`));
-        if (long !== undefined) return word.slice(long.length + 1);
-      }
-      return undefined;
-    };
-    const flags = args.filter((word) => /^-[a-z]+$/.test(word)).join('');
-    const follows = flags.includes('f') || args.includes('--follow');
-    const name = value('-u', '--unit', '-xeu', '-fu', '-eu', '-xu');
-    // The simulated kernel logs nothing, so `-k` finds no entries.
-    const services =
-      systemd === undefined || flags.includes('k') || args.includes('--dmesg')
-        ? []
-        : name === undefined
-          ? [...systemd.services.values()]
-          : [systemd.find(name)];
-    const lines = () =>
-      services.flatMap((service) => service?.journal ?? []).toSorted((a, b) => a.time - b.time);
-    const asked = value('-n', '--lines');
-    const count = asked === undefined ? (follows ? 10 : Infinity) : Number(asked);
-    const all = lines();
-    if (all.length === 0) process.print('-- No entries --\n');
-    const shown = count === Infinity ? all : all.slice(all.length - Math.min(count, all.length));
-    for (const line of shown) process.print(`${journalText(machine, line)}\n`);
-    if (follows) yield* follow(process, services, lines);
-    return 0;
-  },
+const options: OptionSpec = {
+  simulated: `b,boot=? disk-usage e,pager-end f,follow g,grep= k,dmesg list-boots n,lines=? no-hostname no-tail
+    o,output= p,priority= q,quiet r,reverse rotate S,since= t,identifier= u,unit= U,until= vacuum-files=
+    vacuum-size= vacuum-time= x,catalog`,
+  noEffect: 'a,all flush l,full no-pager sync system utc',
+  normalize: attachOptionalValues,
 };
 
-function* follow(
-  process: Process,
-  services: readonly (Service | undefined)[],
-  lines: () => readonly JournalLine[],
-): Coroutine {
+/** Rewrites `-n 5` and `-b -1` as `-n5` and `-b-1`. journalctl takes these values from the next word. */
+function attachOptionalValues(args: readonly string[]): readonly string[] {
+  const words: string[] = [];
+  for (const word of args) {
+    const last = words.at(-1) ?? '';
+    const isValue =
+      /^(-[aefklqrx]*[bn]|--lines|--boot)$/.test(last) && /^([-+]?\d+|all|[\da-f]{32})$/.test(word);
+    words.push(isValue ? `${words.pop()}${last.startsWith('--') ? '=' : ''}${word}` : word);
+  }
+  return words;
+}
+
+export const journalctl = programWithOptions('journalctl', options, function* (process, words) {
+  const systemd = systemdOf(process.machine);
+  const format = words.value('o') ?? 'short';
+  if (/^(export|help|json-(sse|seq)|short-delta|verbose|with-unit)$/.test(format))
+    return refuseNotSimulated(process, `-o ${format}`);
+  try {
+    if (
+      !/^(cat|json(-pretty)?|short(-(full|iso|iso-precise|monotonic|precise|unix))?)$/.test(format)
+    )
+      throw new JournalArgumentError(`Unknown output format '${format}'.`);
+    if (words.has('f') && words.has('r'))
+      throw new JournalArgumentError('Please specify either --reverse or --follow, not both.');
+    if (systemd === undefined) {
+      process.printError('No journal files were found.\n');
+      process.print('-- No entries --\n');
+      return 0;
+    }
+    if (words.has('list-boots')) return listBoots(process, systemd);
+    if (words.given.some((name) => /^(disk-usage|flush|rotate|sync|vacuum-.*)$/.test(name)))
+      return maintain(process, systemd, words);
+    return yield* show(process, systemd, words);
+  } catch (problem) {
+    if (!(problem instanceof JournalArgumentError)) throw problem;
+    process.printError(`${problem.message}\n`);
+    return 1;
+  }
+});
+
+/** Returns the entries of all services in order, except for lines in `seen`, to which it adds them. */
+function readEntries(
+  { services, bootTimes }: Systemd,
+  seen = new WeakSet<JournalLine>(),
+): JournalEntry[] {
+  const entries: JournalEntry[] = [];
+  for (const { journal, fullName: unit } of services.values()) {
+    for (const line of journal) {
+      if (seen.has(line)) continue;
+      seen.add(line);
+      entries.push({
+        ...line,
+        unit,
+        bootTime: bootTimes.findLast((time) => time <= line.time) ?? 0,
+      });
+    }
+  }
+  return entries.sort((a, b) => a.time - b.time);
+}
+
+/** Applies `-n`: `5` keeps the last five entries, and `+5` the first five. */
+function limit(
+  entries: readonly JournalEntry[],
+  { has, value }: ParsedArgs,
+): readonly JournalEntry[] {
+  const implied = has('f') && !has('S') && !has('no-tail') ? '10' : has('e') ? '1000' : 'all';
+  const asked = (value('n') ?? implied) || '10';
+  if (asked === 'all') return entries;
+  if (!/^\+?\d+$/.test(asked))
+    throw new JournalArgumentError(`Failed to parse --lines='${asked}'.`);
+  const count = Number(asked);
+  return asked.startsWith('+')
+    ? entries.slice(0, count)
+    : entries.slice(Math.max(0, entries.length - count));
+}
+
+function* show(process: Process, systemd: Systemd, words: ParsedArgs): Coroutine<number> {
+  const { machine } = process;
+  const { has, value } = words;
+  const format = value('o') ?? 'short';
+  const hasNotices = !has('q') && format.startsWith('short');
+  const isWanted = journalFilter(machine, systemd.bootTimes, words);
+  const seen = new WeakSet<JournalLine>();
+  let lastBoot: number | undefined;
+  const print = (entries: readonly JournalEntry[]) => {
+    for (const entry of entries) {
+      if (hasNotices && (lastBoot ?? entry.bootTime) !== entry.bootTime)
+        process.print(`-- Boot ${bootIdOf(machine, entry.bootTime)} --\n`);
+      lastBoot = entry.bootTime;
+      const explanation = has('x') && format.startsWith('short') ? explain(machine, entry) : '';
+      process.print(`${formatEntry(machine, entry, format, !has('no-hostname'))}\n${explanation}`);
+    }
+  };
+  const shown = limit(readEntries(systemd, seen).filter(isWanted), words);
+  if (has('k')) process.printError("kubarium: the kernel's messages are not simulated\n");
+  if (shown.length === 0 && hasNotices && !has('f')) process.print('-- No entries --\n');
+  print(has('r') ? shown.toReversed() : shown);
+  if (!has('f')) return Number(has('g') && shown.length === 0);
   const updates = new Inbox<true>();
   const notify = () => {
     if (updates.size === 0) updates.push(true);
   };
-  let last = lines().at(-1);
-  for (const service of services) service?.followers.add(notify);
-  try {
-    for (;;) {
-      yield* select([updates]);
-      const all = lines();
-      const from = last === undefined ? 0 : all.lastIndexOf(last) + 1;
-      for (const line of all.slice(from)) process.print(`${journalText(process.machine, line)}\n`);
-      last = all.at(-1);
-    }
-  } finally {
-    for (const service of services) service?.followers.delete(notify);
+  systemd.followers.add(notify);
+  process.onExit(() => systemd.followers.delete(notify));
+  for (;;) {
+    yield* select([updates]);
+    print(readEntries(systemd, seen).filter(isWanted));
   }
+}
+
+function listBoots(process: Process, systemd: Systemd): number {
+  const { bootTimes } = systemd;
+  const entries = readEntries(systemd);
+  process.print(`IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY\n`);
+  for (const [at, time] of bootTimes.entries()) {
+    const last = entries.findLast(({ bootTime }) => bootTime === time)?.time ?? time;
+    const index = String(at + 1 - bootTimes.length).padStart(3);
+    process.print(
+      `${index} ${bootIdOf(process.machine, time)} ${statusTime(time)} ${statusTime(last)}\n`,
+    );
+  }
+  return 0;
+}
+
+/** For each journal, when its entries were last archived by `--rotate`, in ms since 1970. */
+const archivedAt = new WeakMap<Systemd, number>();
+/** The size of a new journal file. The simulated entries never fill one. */
+const fileMiB = 8;
+
+/** `--disk-usage`, `--rotate` and `--vacuum-*`. Vacuuming deletes only archived entries. */
+function maintain(process: Process, systemd: Systemd, words: ParsedArgs): number {
+  const { clock } = process.site;
+  if (words.has('disk-usage')) {
+    const size = fileMiB * (archivedAt.has(systemd) ? 2 : 1);
+    process.print(`Archived and active journals take up ${size}.0M in the file system.\n`);
+    return 0;
+  }
+  const [size, time, files] = ['size', 'time', 'files'].map((name) =>
+    words.value(`vacuum-${name}`),
+  );
+  const [, digits, unit = ''] = /^([\d.]+)([KMGT]?)B?$/.exec(size ?? '1T') ?? [];
+  const maxMiB = Number(digits) * 1024 ** (unit === '' ? -2 : 'KMGT'.indexOf(unit) - 1);
+  const maxAgeMs = time === undefined ? Infinity : parseSpan(time);
+  if (Number.isNaN(maxMiB)) throw new JournalArgumentError(`Failed to parse vacuum size: ${size}`);
+  if (Number.isNaN(maxAgeMs))
+    throw new JournalArgumentError(`Failed to parse vacuum time: ${time}`);
+  const isRoot = process.identity.uid === 0;
+  if (words.has('rotate') && !isRoot)
+    throw new JournalArgumentError(
+      'Failed to connect to /run/systemd/journal/io.systemd.journal: Permission denied',
+    );
+  if (words.has('rotate')) archivedAt.set(systemd, clock);
+  if ((size ?? time ?? files) === undefined) return 0;
+  const until = archivedAt.get(systemd);
+  const isTooOld = (readEntries(systemd)[0]?.time ?? clock) < clock - maxAgeMs;
+  const isDeleted =
+    isRoot && until !== undefined && (maxMiB < 2 * fileMiB || files === '1' || isTooOld);
+  if (isDeleted) {
+    archivedAt.delete(systemd);
+    for (const { journal } of systemd.services.values())
+      journal.splice(0, journal.findLastIndex((line) => line.time <= until) + 1);
+  }
+  const folder = `/var/log/journal/${process.files.read('/etc/machine-id')?.trim() ?? hexIdFrom(process.machine.name)}`;
+  process.printError(
+    `Vacuuming done, freed ${isDeleted ? `${fileMiB}.0M` : '0B'} of archived journals from ${folder}.\n`,
+  );
+  return 0;
 }

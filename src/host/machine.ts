@@ -1,8 +1,9 @@
 import type { Site, TimerHandle } from '../kernel/index.ts';
-import { type FileTable, Files } from './files.ts';
+import type { FileTable } from './files.ts';
 import { Process, type SpawnOptions } from './process.ts';
 import type { Program } from './program.ts';
 import type { NetNamespace } from './socket.ts';
+import { MachineFiles } from './machine-files.ts';
 
 /** A machine's name, addresses and hardware. */
 export interface MachineDescription {
@@ -37,7 +38,7 @@ export class Machine {
   readonly hardware: MachineDescription;
   /** The hardware that the operating system sees. Kernel arguments can hide CPUs and memory. */
   description: MachineDescription;
-  readonly files: Files;
+  readonly files: MachineFiles;
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
@@ -66,7 +67,7 @@ export class Machine {
     this.site = site;
     this.hardware = description;
     this.description = description;
-    this.files = new Files(description.disk, () => site.clock);
+    this.files = new MachineFiles(description.disk, () => site.clock);
     for (const path of ['/tmp', '/run', '/root', '/etc', '/mnt', '/var/log', '/proc']) {
       this.files.makeDirectory(path);
     }

@@ -30,7 +30,7 @@ export class Service {
   /** The times of recent automatic restarts, in simulated ms. */
   readonly recentStarts: number[] = [];
   readonly journal: JournalLine[] = [];
-  readonly followers = new Set<() => void>();
+
   restartTimer: TimerHandle | undefined;
   stopTimer: TimerHandle | undefined;
   readonly stopped: (() => void)[] = [];

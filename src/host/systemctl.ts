@@ -2,11 +2,14 @@
 import type { Coroutine } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import type { Process } from './process.ts';
-import { type Program, select, type Signal, parseSignal, sleep, take } from './program.ts';
+import { select, parseSignal, sleep, take, isUnsimulatedSignal } from './program.ts';
 import type { Service } from './service.ts';
 import { type ShutdownMode, type Systemd, systemdOf } from './systemd-manager.ts';
 import { enabledState, statusText } from './unit-status.ts';
-import { unitFiles } from './unit-file.ts';
+import { programWithOptions, refuseNotSimulated } from './options.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
+import { listUnitFiles, listUnits, showProperties } from './unit-lists.ts';
+import { matchesUnit } from './systemd-text.ts';
 
 /** The verbs that shut the machine down. */
 const shutdownVerbs: Readonly<Record<string, ShutdownMode>> = {
@@ -22,70 +25,87 @@ export const notBooted =
 /** The time to reload all units. `enable`, `mask` and their opposites also reload. */
 const reloadMs = 250;
 
-/** The options that take a separate value. */
-const optionsWithValue: ReadonlySet<string> = new Set([
-  '-s',
-  '--signal',
-  '-t',
-  '--type',
-  '-n',
-  '--lines',
-]);
-
-/** Starts, stops and shows units. */
-export const systemctl: Program = {
-  name: 'systemctl',
-  *main(process) {
-    const systemd = systemdOf(process.machine);
-    if (systemd === undefined) {
-      process.printError(notBooted);
-      return 1;
-    }
-    const argv = process.args
-      .slice(1)
-      .filter((word, i) => !word.startsWith('-') && !optionsWithValue.has(process.args[i] ?? ''));
-    const [verb = 'list-units', ...names] = argv;
-    if (verb === 'list-units')
-      return listUnits(process, systemd, process.args.includes('--failed'));
-    if (
-      process.identity.uid !== 0 &&
-      /^((re)?start|stop|kill|(en|dis)able|(un)?mask|daemon-.*|reboot|poweroff)$/.test(verb)
-    ) {
-      const what = names.map((name) => ` ${name.replace(/(\.service)?$/, '.service')}`).join('');
-      process.printError(`Failed to ${verb}${what}: Interactive authentication required.\n`);
-      return 1;
-    }
-    if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
-      yield* sleep(reloadMs);
-      systemd.reload();
-      return 0;
-    }
-    if (verb === 'list-unit-files') return listUnitFiles(process, systemd);
-    const mode = shutdownVerbs[verb];
-    if (mode !== undefined) {
-      systemd.shutDown(mode);
-      return 0;
-    }
-    if (!verbs.includes(verb)) {
-      process.printError(`Unknown command verb ${verb}.\n`);
-      return 1;
-    }
-    if (names.length === 0) {
-      process.printError('Too few arguments.\n');
-      return 1;
-    }
-    if (/^((en|dis)able|(un)?mask)$/.test(verb)) yield* sleep(reloadMs);
-    let code = 0;
-    for (const name of names) code = (yield* runVerb(process, systemd, verb, name)) || code;
-    return code;
-  },
+const options: OptionSpec = {
+  simulated: `a,all failed n,lines= no-legend now p,property= P= plain q,quiet s,signal= state= t,type=service
+    value version`,
+  noEffect: 'l,full no-ask-password no-pager no-wall system',
 };
 
+/** The verbs of the real systemctl that are not simulated. */
+const otherVerbs = (): readonly string[] =>
+  `add-requires add-wants bind cancel clean default edit emergency exit freeze get-default help hibernate
+  hybrid-sleep import-environment isolate kexec link list-automounts list-dependencies list-jobs list-machines
+  list-paths list-sockets list-timers log-level log-target mount-image preset preset-all rescue revert
+  service-log-level service-log-target service-watchdogs set-default set-environment set-property
+  show-environment soft-reboot suspend suspend-then-hibernate switch-root thaw unset-environment whoami`.split(
+    /\s+/,
+  );
+
+/** Starts, stops and shows units. */
+export const systemctl = programWithOptions('systemctl', options, function* (process, words) {
+  const systemd = systemdOf(process.machine);
+  if (words.has('version')) {
+    process.print(`systemd ${process.files.stat('/etc/redhat-release') ? 252 : 255}\n`);
+    return 0;
+  }
+  if (systemd === undefined) {
+    process.printError(notBooted);
+    return 1;
+  }
+  const [verb = 'list-units', ...patterns] = words.operands;
+  if (verb === 'list-units') return listUnits(process, systemd, words);
+  if (verb === 'list-unit-files') return listUnitFiles(process, systemd, words);
+  if (otherVerbs().includes(verb)) return refuseNotSimulated(process, verb);
+  if (
+    process.identity.uid !== 0 &&
+    /(start|^stop|^kill|able|mask|reload|reexec|^reset-failed|^reboot|^poweroff|^halt)$/.test(verb)
+  ) {
+    const what = patterns.map((name) => ` ${name.replace(/(\.service)?$/, '.service')}`).join('');
+    process.printError(`Failed to ${verb}${what}: Interactive authentication required.\n`);
+    return 1;
+  }
+  if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
+    yield* sleep(reloadMs);
+    systemd.reload();
+    return 0;
+  }
+  const services = [...systemd.services.values()];
+  if (verb === 'is-system-running') {
+    const isDegraded = services.some(({ state }) => state === 'failed');
+    if (!words.has('q')) process.print(isDegraded ? 'degraded\n' : 'running\n');
+    return Number(isDegraded);
+  }
+  const mode = shutdownVerbs[verb];
+  if (mode !== undefined) {
+    systemd.shutDown(mode);
+    return 0;
+  }
+  if (!verbs.includes(verb)) {
+    process.printError(`Unknown command verb ${verb}.\n`);
+    return 1;
+  }
+  if (patterns.length === 0 && verb !== 'reset-failed') {
+    if (verb === 'status' || verb === 'show')
+      return refuseNotSimulated(process, `${verb} without a unit`);
+    process.printError('Too few arguments.\n');
+    return 1;
+  }
+  const names = (patterns.length === 0 ? ['*'] : patterns).flatMap((pattern) =>
+    pattern.includes('*')
+      ? services.map(({ fullName }) => fullName).filter((name) => matchesUnit(name, pattern))
+      : pattern,
+  );
+  if (/(able|mask)$/.test(verb)) yield* sleep(reloadMs);
+  let code = 0;
+  for (const name of names) code = (yield* runVerb(process, systemd, words, name)) || code;
+  return code;
+});
+
 /** The legacy `service NAME VERB` command. */
-export const serviceCommand: Program = {
-  name: 'service',
-  *main(process) {
-    const [, name, verb] = process.args;
+export const serviceCommand = programWithOptions(
+  'service',
+  { simulated: '', stopsAtOperand: true },
+  function* (process, { operands: [name, verb] }) {
     if (name === undefined || verb === undefined) {
       process.printError(
         'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]\n',
@@ -102,7 +122,7 @@ export const serviceCommand: Program = {
     });
     return (yield* take(exit)) ?? 1;
   },
-};
+);
 
 const verbs = [
   'start',
@@ -120,6 +140,11 @@ const verbs = [
   'mask',
   'unmask',
   'reset-failed',
+  'reenable',
+  'show',
+  'try-restart',
+  'reload-or-restart',
+  'try-reload-or-restart',
 ];
 
 /** The verbs that warn if a unit's files have changed since they were loaded. */
@@ -128,13 +153,17 @@ const verbsThatWarn: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 
 function* runVerb(
   process: Process,
   systemd: Systemd,
-  verb: string,
+  words: ParsedArgs,
   name: string,
 ): Coroutine<number> {
+  const [verb = ''] = words.operands;
+  const report = (text: string) => process.print(words.has('q') ? '' : `${text}\n`);
   const service = systemd.find(name);
   const full = /\.(service|target|swap|socket|timer)$/.test(name) ? name : `${name}.service`;
+  if (verb === 'mask' && words.has('now') && service !== undefined)
+    yield* stopService(systemd, service);
   if (verb.endsWith('mask')) return mask(process, systemd, full, verb === 'mask');
-  if (service === undefined) return unknownUnit(process, verb, full);
+  if (service === undefined) return unknownUnit(process, verb, full, report);
   if (verbsThatWarn.has(verb) && systemd.isChanged(service)) {
     process.printError(
       `Warning: The unit file, source configuration file or drop-ins of ${full} changed on disk. ` +
@@ -157,50 +186,83 @@ function* runVerb(
       yield* stopService(systemd, service);
       return 0;
     case 'restart':
+    case 'try-restart':
+    case 'reload-or-restart':
+    case 'try-reload-or-restart':
+      if (verb.startsWith('try') && service.state !== 'active') return 0;
+      if (verb.includes('reload') && service.unit.canReload && service.state === 'active')
+        return reloadService(process, service);
       yield* stopService(systemd, service);
       return yield* startService(process, systemd, service);
     case 'reload':
-      if (service.unit.canReload) service.process?.kill('SIGHUP');
-      return 0;
+      return reloadService(process, service);
     case 'kill':
-      service.process?.kill(signalOf(process.args));
-      return 0;
+      return killService(process, service, words.value('s') ?? 'TERM');
+    case 'show':
+      return showProperties(process, service, words);
+    case 'reenable':
+      enable(process, service, false, systemd);
+      return enable(process, service, true, systemd);
     case 'enable':
     case 'disable':
-      return enable(process, service, verb === 'enable', systemd);
+      if (!words.has('q')) enable(process, service, verb === 'enable', systemd);
+      else systemd.enable(service, verb === 'enable');
+      if (words.has('now') && verb === 'enable') systemd.start(service);
+      else if (words.has('now')) systemd.stop(service, () => undefined);
+      return 0;
     case 'is-active':
-      process.print(`${service.state}\n`);
+      report(service.state);
       return service.state === 'active' ? 0 : 3;
     case 'is-failed':
-      process.print(`${service.state}\n`);
+      report(service.state);
       return service.state === 'failed' ? 0 : 1;
     case 'is-enabled':
-      process.print(`${enabledState(service)}\n`);
+      report(enabledState(service));
       return service.isEnabled ? 0 : 1;
     case 'status':
-      process.print(statusText(systemd, service));
+      process.print(statusText(systemd, service, Number(words.value('n') ?? 10)));
       return service.state === 'active' ? 0 : 3;
     default:
       return 0;
   }
 }
 
-/** Parses the signal from `-s KILL`, `--signal=SIGKILL` or `-9`. */
-function signalOf(args: readonly string[]): Signal {
-  const at = args.findIndex((word) => /^(-s|--signal)$/.test(word));
-  const joined = args.find((word) => /^(--signal=|-s[A-Z\d]|-\d)/.test(word));
-  const name = at >= 0 ? args[at + 1] : joined?.replace(/^(--signal=|-s?)/, '');
-  return parseSignal(name) ?? 'SIGTERM';
+function reloadService(process: Process, { unit, fullName, process: own }: Service): number {
+  if (!unit.canReload) {
+    process.printError(
+      `Failed to reload ${fullName}: Job type reload is not applicable for unit ${fullName}.\n`,
+    );
+    return 3;
+  }
+  if (!own?.isRunning) {
+    process.printError(`${fullName} is not active, cannot reload.\n`);
+    return 1;
+  }
+  own.kill('SIGHUP');
+  return 0;
 }
 
-function unknownUnit(process: Process, verb: string, full: string): number {
+function killService(process: Process, service: Service, name: string): number {
+  if (isUnsimulatedSignal(name)) return refuseNotSimulated(process, `the signal ${name}`);
+  const signal = parseSignal(name);
+  if (signal === undefined) process.printError(`Failed to parse signal string '${name}'.\n`);
+  else service.process?.kill(signal);
+  return Number(signal === undefined);
+}
+
+function unknownUnit(
+  process: Process,
+  verb: string,
+  full: string,
+  report: (text: string) => void,
+): number {
   switch (verb) {
     case 'status':
       process.printError(`Unit ${full} could not be found.\n`);
       return 4;
     case 'is-active':
     case 'is-failed':
-      process.print('inactive\n');
+      report('inactive');
       return verb === 'is-active' ? 3 : 1;
     case 'is-enabled':
       process.printError(`Failed to get unit file state for ${full}: No such file or directory\n`);
@@ -252,10 +314,6 @@ function enable(process: Process, service: Service, isEnabled: boolean, systemd:
         : `Removed "${link}".\n`,
     );
   }
-  if (process.args.includes('--now')) {
-    if (isEnabled) systemd.start(service);
-    else systemd.stop(service, () => undefined);
-  }
   return 0;
 }
 
@@ -286,41 +344,5 @@ function printFiles(process: Process, { unit: { source }, fullName }: Service): 
     (path) => `# ${path}\n${process.machine.files.read(path) ?? ''}`,
   );
   process.print(files.join('\n'));
-  return 0;
-}
-
-function listUnitFiles(process: Process, systemd: Systemd): number {
-  const names = unitFiles(process.machine.files);
-  const width = Math.max(9, ...names.map((name) => name.length));
-  process.print(`${'UNIT FILE'.padEnd(width)} STATE    PRESET\n`);
-  for (const name of names) {
-    const service = systemd.find(name);
-    if (service === undefined) continue;
-    process.print(`${name.padEnd(width)} ${enabledState(service).padEnd(8)} enabled\n`);
-  }
-  process.print(`\n${names.length} unit files listed.\n`);
-  return 0;
-}
-
-function listUnits(process: Process, systemd: Systemd, isOfFailed: boolean): number {
-  const rows = [...systemd.services.values()]
-    .filter(({ state }) => (isOfFailed ? state === 'failed' : state !== 'inactive'))
-    .sort((a, b) => (a.unit.name < b.unit.name ? -1 : 1));
-  const width = Math.max(4, ...rows.map(({ fullName }) => fullName.length));
-  process.print(`  ${'UNIT'.padEnd(width)} LOAD   ACTIVE     SUB     DESCRIPTION\n`);
-  for (const { fullName, state, unit, isActiveExited: remains } of rows) {
-    const sub = remains
-      ? 'exited'
-      : state === 'active'
-        ? 'running'
-        : state === 'failed'
-          ? 'failed'
-          : 'auto-restart';
-    process.print(
-      `${state === 'failed' ? '●' : ' '} ${fullName.padEnd(width)} loaded ` +
-        `${state.padEnd(10)} ${sub.padEnd(7)} ${unit.description}\n`,
-    );
-  }
-  process.print(`\n${rows.length} loaded units listed.\n`);
   return 0;
 }

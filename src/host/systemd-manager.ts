@@ -50,6 +50,10 @@ interface Shutdown {
 export class Systemd {
   readonly machine: Machine;
   readonly services = new Map<string, Service>();
+  /** When each boot started, in ms since 1970. */
+  readonly bootTimes: number[] = [];
+  /** Callbacks for each new line in a journal. */
+  readonly followers = new Set<() => void>();
   private readonly address: number;
   private shutdown: Shutdown | undefined;
 
@@ -240,6 +244,7 @@ export class Systemd {
   }
 
   private boot(): void {
+    this.bootTimes.push(this.machine.site.clock);
     const { files } = this.machine;
     // A disk may already contain the kernel's state from a boot.
     if (files.read(swapsPath) === undefined) startKernel(this.machine);
@@ -348,7 +353,7 @@ export class Systemd {
   private append(service: Service, line: Omit<JournalLine, 'time'>): void {
     service.journal.push({ time: this.machine.site.clock, ...line });
     if (service.journal.length > keptLines) service.journal.shift();
-    for (const follower of service.followers) follower();
+    for (const follower of this.followers) follower();
   }
 
   private sink(service: Service, source: string): OutputSink {

@@ -1,5 +1,6 @@
 /** Times and sizes as systemctl and journalctl print them; all in UTC. */
 import { civilTime, twoDigits, monthNames, weekdayNames } from '../kernel/calendar.ts';
+import { linearRegExp } from '../kernel/regexp/linear.ts';
 
 /** `Mon 2025-06-16 13:55:36 UTC`. */
 export function statusTime(ms: number): string {
@@ -31,4 +32,13 @@ export function relativeTime(ms: number): string {
     return `${Math.floor(seconds / 3_600)}h ${Math.floor(seconds / 60) % 60}min`;
   const whole = Math.floor(seconds / 86_400);
   return `${whole} day${whole === 1 ? '' : 's'}`;
+}
+
+/** Whether a unit's full name matches `kubelet`, `kubelet.service` or a pattern such as `kube*`. */
+export function matchesUnit(fullName: string, pattern: string): boolean {
+  const source = pattern
+    .replaceAll(/[^\w*?-]/g, '\\$&')
+    .replaceAll('?', '.')
+    .replaceAll('*', '.*');
+  return linearRegExp(`^${source}(\\.service)?$`).test(fullName);
 }

@@ -1,5 +1,5 @@
 /** The output of `systemctl status`, in the layout of systemd 255. */
-import { journalText } from './journalctl.ts';
+import { journalText } from './journal-format.ts';
 import type { Service } from './service.ts';
 import type { Systemd } from './systemd-manager.ts';
 import { relativeTime, statusTime } from './systemd-text.ts';
@@ -25,7 +25,7 @@ function dropInLines(paths: readonly string[]): string[] {
 }
 
 /** Returns systemd's result word for a failed last run. */
-function resultOf({ lastExit, result }: Service): string | undefined {
+export function resultOf({ lastExit, result }: Service): string | undefined {
   if (result !== undefined) return result;
   // These signals count as a clean exit.
   if (/signal=(HUP|INT|PIPE|TERM)/.test(lastExit?.text ?? '')) return undefined;
@@ -34,7 +34,7 @@ function resultOf({ lastExit, result }: Service): string | undefined {
 }
 
 /** Formats the status of a service. */
-export function statusText(systemd: Systemd, service: Service): string {
+export function statusText(systemd: Systemd, service: Service, lineCount = 10): string {
   const { unit, state } = service;
   const { machine } = systemd;
   const isRunning = service.process?.isRunning ?? false;
@@ -80,6 +80,8 @@ export function statusText(systemd: Systemd, service: Service): string {
       `             └─${service.lastPid} ${service.process?.args.join(' ')}`,
     );
   }
-  const journal = service.journal.slice(-10).map((line) => journalText(machine, line));
+  const journal = service.journal
+    .slice(-lineCount || Infinity)
+    .map((line) => journalText(machine, line));
   return [...lines, ...(journal.length === 0 ? [] : ['', ...journal])].join('\n') + '\n';
 }

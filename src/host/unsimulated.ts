@@ -10,7 +10,7 @@ const applets = (): string =>
   cryptpw dc delgroup deluser dmesg dnsdomainname dos2unix factor fdisk findfs flock fsck fuser getopt getty
   groups halt hd hostid hwclock ifdown ifup insmod ionice iostat ipaddr ipcalc ipcs iplink ipneigh iproute
   iprule killall5 last link linux64 logger login logread losetup lsmod lsof lsusb lzcat lzma mdev mkfifo mknod
-  mkpasswd mkswap modinfo modprobe mountpoint mpstat nmeter nologin nsenter ntpd passwd ping6 pivot_root pmap
+  mkpasswd mkswap modinfo modprobe mountpoint mpstat nmeter nologin ntpd passwd ping6 pivot_root pmap
   poweroff pscan pstree pwdx rdate reboot renice reset rmmod run-parts sendmail setpriv setsid sha3sum sha512sum shred
   ssl_client su sum swapoff swapon syslogd traceroute6 tree udhcpc umount unix2dos unlzma unshare unxz unzip
   uudecode uuencode who whois xzcat`;
@@ -19,8 +19,8 @@ const applets = (): string =>
 const essentials = (): string =>
   `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors dmesg
   dpkg dpkg-deb dpkg-query factor findmnt flock fmt getconf getopt gpasswd groupadd groupdel groups hostid
-  iconv ionice ipcs last ldconfig ldd link locale logger login logname lsblk lscpu lsns mkfifo mknod
-  mountpoint namei nsenter passwd pathchk perl pinky pr prlimit ptx renice runuser script sdiff service setpriv
+  iconv ionice ipcs last ldconfig ldd link locale logger login logname lsblk lscpu mkfifo mknod
+  mountpoint namei passwd pathchk perl pinky pr prlimit ptx renice runuser script sdiff service setpriv
   setsid sha224sum sha384sum sha512sum shred su sum taskset tput tsort umount unexpand unshare update-alternatives
   useradd userdel usermod users vdir whereis who zdiff zgrep`;
 

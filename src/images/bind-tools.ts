@@ -97,7 +97,13 @@ export const dig = programWithOptions(
   'dig',
   { simulated: 'q= t= x=', noEffect: '4 p=53', unknown: (written) => `Invalid option: ${written}` },
   function* (process, { operands: words, value }) {
-    const other = words.find((word) => word.startsWith('+') && !queryOptions.test(word));
+    const isBrief = words.includes('+short') || words.includes('+noall');
+    const hidesSection = (word: string) =>
+      /^\+no(additional|authority|cmd|comments|question|stats)$/.test(word);
+    const other = words.find(
+      (word) =>
+        word.startsWith('+') && !queryOptions.test(word) && !(isBrief && hidesSection(word)),
+    );
     if (other !== undefined) return refuseNotSimulated(process, other);
     const setting = (name: string) =>
       words.find((word) => word.startsWith(`+${name}`))?.split('=')[1];

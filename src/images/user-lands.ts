@@ -40,7 +40,7 @@ const applets = `
   top touch tr traceroute true uname uniq uptime vi watch wc wget which whoami xargs yes base64 basename
   awk chown chroot clear cmp diff du md5sum mount cksum sha1sum sha256sum stty tac arp gzip gunzip zcat bc comm
   fallocate fold hexdump install killall less nice nl nohup od paste pgrep pkill shuf split strings
-  truncate usleep xxd chgrp sync unlink arch busybox expand sysctl tty`;
+  truncate usleep xxd chgrp sync unlink arch busybox expand sysctl tty nsenter`;
 
 const coreutils = `
   apt apt-get
@@ -49,7 +49,7 @@ const coreutils = `
   sleep sort stat tail tar tee test timeout touch tr true uname uniq uptime wc which whoami xargs yes
   awk chown chroot cmp comm diff fallocate fold getent install join md5sum more mount nice nl nohup od
   paste cksum sha1sum sha256sum shuf split stty tac truncate chgrp sync unlink gzip gunzip zcat
-  arch expand numfmt stdbuf tty`;
+  arch expand numfmt stdbuf tty lsns nsenter`;
 
 const accounts = {
   '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n',

@@ -19,6 +19,7 @@ import { formatPrintf } from './printf.ts';
 import { readUntil } from './read-line.ts';
 import { trap } from './trap.ts';
 import { variableBuiltins } from './variables.ts';
+import { isUnsimulatedSignal } from '../host/program.ts';
 
 export type Builtin = (args: readonly string[], shell: Interpreter) => Coroutine<number>;
 
@@ -41,7 +42,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
     return 1;
   }
   state.set('OLDPWD', process.cwd);
-  process.cwd = at;
+  process.cwd = words.includes('-P') ? process.files.follow(at) : at;
   if (args[1] === '-') shell.streams.stdout.write(`${at}\n`);
   return 0;
 }
@@ -208,7 +209,11 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
     const wanted = (words.shift() as string).slice(1);
     const found = parseSignal(wanted);
     if (found === undefined && wanted !== '0') {
-      shell.printError(`kill: ${wanted}: invalid signal specification`);
+      shell.printError(
+        isUnsimulatedSignal(wanted)
+          ? `kill: the signal ${wanted} is not simulated in Kubarium`
+          : `kill: ${wanted}: invalid signal specification`,
+      );
       return 1;
     }
     signal = found;
@@ -242,10 +247,11 @@ function sendSignal(
   return undefined;
 }
 
-function* history(_args: readonly string[], { state, streams }: Interpreter): Coroutine<number> {
-  state.history.forEach((line, i) =>
-    streams.stdout.write(`${String(i + 1).padStart(5)}  ${line}\n`),
-  );
+function* history([, word]: readonly string[], { state, streams }: Interpreter): Coroutine<number> {
+  if (word === '-c') state.history.splice(0);
+  const first = state.history.length - number(word, Infinity);
+  for (const [at, line] of state.history.entries())
+    if (at >= first) streams.stdout.write(`${String(at + 1).padStart(5)}  ${line}\n`);
   return 0;
 }
 
@@ -328,8 +334,8 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   kill,
   logout: jump('exit'),
   printf,
-  pwd: function* (_args, { process, streams }) {
-    streams.stdout.write(`${process.cwd}\n`);
+  pwd: function* (args, { process: { files, cwd }, streams }) {
+    streams.stdout.write(`${args.includes('-P') ? files.follow(cwd) : cwd}\n`);
     return 0;
   },
   read,

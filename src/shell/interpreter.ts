@@ -38,6 +38,7 @@ import {
 import { runPendingTraps, handleFailure, runExitTrap, catchExit } from './trap.ts';
 import { errorPrefix, formatTimes, quoteForTrace } from './reporting.ts';
 import { runCompound } from './compound.ts';
+import { builtinOptionError } from './builtin-options.ts';
 
 /** The maximum nesting depth of function calls and of sourced files. */
 const maxDepth = 200;
@@ -361,6 +362,11 @@ export class Interpreter {
   ): Coroutine<number> {
     if (typeof what !== 'function')
       return yield* this.with(streams, () => this.callFunction(what, words));
+    const problem = words[1]?.startsWith('-')
+      ? builtinOptionError(words[0] ?? '', words.slice(1))
+      : undefined;
+    if (problem !== undefined)
+      return yield* this.with(streams, () => this.refuse(`${words[0]}: ${problem}`));
     // `exec` without a command redirects the shell's own streams.
     if (words[0] === 'exec' && words.length === 1) this.streams = streams;
     // Expand the values first: `local x=$x` reads the outer variable.
@@ -372,6 +378,11 @@ export class Interpreter {
     const status = yield* this.with(streams, () => what(words, this));
     for (const one of declared) yield* assign(this.expansion, one, words);
     return status;
+  }
+
+  private *refuse(message: string): Coroutine<number> {
+    this.printError(message);
+    return 2;
   }
 
   private *callFunction(body: Command, words: readonly string[]): Coroutine<number> {

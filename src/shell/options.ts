@@ -3,6 +3,7 @@ import type { Process, OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
 import { optionsByLetter, optionNames } from './option-names.ts';
+import { shoptNameError } from './builtin-options.ts';
 
 /** The part of the interpreter that these builtins use. */
 interface Shell {
@@ -61,13 +62,19 @@ function* set([, ...words]: readonly string[], shell: Shell): Coroutine<number> 
 }
 
 /** Only the pattern options have an effect. The others are just stored. */
-function* shopt(
-  [, ...words]: readonly string[],
-  { state: { options }, streams }: Shell,
-): Coroutine<number> {
+function* shopt([, ...words]: readonly string[], shell: Shell): Coroutine<number> {
+  const {
+    state: { options },
+    streams,
+  } = shell;
   const flags = words.filter((word) => word.startsWith('-')).join('');
   const names = words.filter((word) => !word.startsWith('-'));
   for (const name of names) {
+    const problem = shoptNameError(name);
+    if (problem !== undefined) {
+      shell.printError(`shopt: ${problem}`);
+      return 1;
+    }
     if (flags.includes('s')) options.add(name);
     else if (flags.includes('u')) options.delete(name);
     else if (!flags.includes('q'))

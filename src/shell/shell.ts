@@ -21,6 +21,8 @@ import { parse } from './parser.ts';
 import { ShellState } from './state.ts';
 import { type Script, ShellSyntaxError } from './syntax.ts';
 import { runExitTrap, catchExit } from './trap.ts';
+import { builtinOptionError } from './builtin-options.ts';
+import { failWith } from './command.ts';
 
 /** Creates the shell program. `bash` and `sh` differ in their messages and prompts. */
 export const shell = (name: 'sh' | 'bash'): Program => ({
@@ -34,6 +36,8 @@ function* run(process: Process): Coroutine<number> {
   const state = new ShellState(process.env, []);
   state.origin = process;
   state.isBash = /(^|[-/])bash$/.test(process.args[0] ?? '');
+  const problem = builtinOptionError('sh', rest);
+  if (problem !== undefined) return failWith(process, problem, 2);
   const letters = takeOptions(rest, state);
   if (rest[0] === '--') rest.shift();
   const command = letters.includes('c') ? (rest.shift() ?? '') : undefined;

@@ -73,7 +73,7 @@ const inPath = userPrograms.map(({ name }) => name);
 /** All programs by name, including those that only containers can install. */
 const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redisCli('7.0.15')]));
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
-const byNameOnNodes = new Map([
+export const byNameOnNodes = new Map([
   ...byName,
   ...named([
     ...serverPrograms,

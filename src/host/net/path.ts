@@ -62,7 +62,8 @@ export class PacketPath {
     const device = this.vxlanDevice();
     this.hop(packet, 'eth0', 'eth0', `UDP ${vxlanPort} from the wire`);
     if (!this.admitsTunnel('INPUT', wrappedBy)) return this.drop(packet, 'filter INPUT');
-    if (device === undefined) return this.drop(packet, `nobody listens on UDP ${vxlanPort}`);
+    if (device === undefined)
+      return this.drop(packet, `no VXLAN device listens on UDP port ${vxlanPort}`);
     this.hop(packet, 'decapsulate', device.name, `VXLAN ${device.vxlan?.id ?? 0}`);
     this.capture(packet, 'host', device.name, 'In');
     this.input(packet, device.name);

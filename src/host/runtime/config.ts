@@ -11,6 +11,8 @@ export interface SandboxConfig {
   readonly attempt: number;
   readonly hostname: string;
   readonly isHostNetwork: boolean;
+  /** The Pod's QoS class, which determines its control group. */
+  readonly qosClass?: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly hostPorts: readonly HostPort[];
   /** The kernel parameters that the Pod sets, by their names with dots. */

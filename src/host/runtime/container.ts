@@ -18,6 +18,7 @@ import { ProcFiles } from './proc-files.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
 import { capabilitiesOf } from './capabilities.ts';
+import type { RuntimeRecords } from './namespaces.ts';
 
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
@@ -32,6 +33,7 @@ export interface ContainerExit {
 
 export interface ContainerPort {
   readonly machine: Machine;
+  readonly records: RuntimeRecords;
   changed(container: Container): void;
 }
 
@@ -102,7 +104,7 @@ export class Container {
     };
     this.files.mount(
       '/proc',
-      new ProcFiles(port.machine, this),
+      new ProcFiles(port.machine, port.records, this),
       '/',
       security.isPrivileged !== true,
     );

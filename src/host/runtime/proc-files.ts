@@ -1,16 +1,27 @@
 /**
- * A container's /proc, generated on each read: the status, command line, environment and root of
- * each of its processes.
+ * /proc, generated on each read: the status, command line, environment, namespaces and root of each
+ * process.
+ *
+ * Simplified (Linux): /proc/PID is read-only, and has only the most used files. /proc/self is a
+ * container's first process, or a machine's newest process.
  */
 import { type FileEntry, type FileError, Files } from '../files.ts';
 import { modeOf } from '../kernel-facts/apparmor.ts';
+import { startParameters } from '../kernel-facts/sysctl.ts';
 import type { Machine } from '../machine.ts';
 import { type ParameterScope, readParameter, writeParameter } from '../net/parameters.ts';
 import type { Process } from '../process.ts';
 import { capabilityLines } from './capabilities.ts';
-import type { Container } from './container.ts';
 import { mountsOf } from './mounts.ts';
-import { startParameters } from '../kernel-facts/sysctl.ts';
+import {
+  cgroupPathOf,
+  namespacesOf,
+  type NamespaceType,
+  namespaceTypes,
+  type RuntimeRecords,
+  type ContainerRecord,
+} from './namespaces.ts';
+import type { SecurityConfig } from './config.ts';
 
 const directory: FileEntry = { type: 'directory', mode: 0o555 };
 /** These files describe the machine, regardless of the container's limits. */
@@ -18,76 +29,62 @@ const machineWideFiles = ['cpuinfo', 'loadavg', 'meminfo', 'swaps', 'uptime', 'v
 const isParameter = (path: string): boolean => /^\/sys(\/|$)/.test(path);
 const nameOf = (path: string): string => path.slice('/sys/'.length).replaceAll('/', '.');
 /** `root` exists but is not listed. On Linux it is a link, which tree walks do not follow. */
-const names = ['attr', 'cgroup', 'cmdline', 'comm', 'environ', 'mounts', 'status'];
+const names = ['attr', 'cgroup', 'cmdline', 'comm', 'environ', 'mounts', 'ns', 'status'];
 
-export class ProcFiles extends Files {
-  private readonly machine: Machine;
-  private readonly container: Container;
+/** The directories of the processes, as seen from a machine or from one of its containers. */
+export class ProcessDirectories extends Files {
+  protected readonly machine: Machine;
+  protected readonly viewer: ContainerRecord | undefined;
+  private readonly runtime: RuntimeRecords | undefined;
 
-  constructor(machine: Machine, container: Container) {
+  constructor(machine: Machine, runtime: RuntimeRecords | undefined, viewer?: ContainerRecord) {
     super();
     this.machine = machine;
-    this.container = container;
+    this.runtime = runtime;
+    this.viewer = viewer;
   }
 
   override entry(path: string): FileEntry | undefined {
     if (path === '/') return directory;
-    if (isParameter(path)) return this.parameterEntry(path);
-    if (machineWideFiles.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);
-    // /proc/mounts is a link to the reading process's own mounts.
-    const [, pid = '', name, ...below] = (path === '/mounts' ? '/1/mounts' : path).split('/');
+    const [, pid = '', name, ...below] = path.split('/');
     const process = this.find(pid);
     if (process === undefined) return undefined;
-    if (name === undefined) return directory;
     if (name === 'root') return process.files.entry(`/${below.join('/')}`);
-    if (name === 'attr' && below.length === 0) return directory;
+    if (name === undefined || (/^(attr|ns)$/.test(name) && below.length === 0)) return directory;
+    if (name === 'ns') {
+      const type = below.join('/') as NamespaceType;
+      if (!namespaceTypes().includes(type)) return undefined;
+      return { type: 'link', target: `${type}:[${namespacesOf(process, this.runtime)[type]}]` };
+    }
     const text = this.textOf(process, [name, ...below].join('/'));
-    return text === undefined ? undefined : { type: 'file', text, mode: 0o444 };
+    const { uid: owner, gid: group } = process.identity;
+    const mode = name === 'environ' ? 0o400 : 0o444;
+    return text === undefined ? undefined : { type: 'file', text, mode, owner, group };
   }
 
   override list(path: string): readonly string[] | undefined {
     if (path === '/')
       return this.processes()
-        .map(({ visiblePid }) => String(visiblePid))
-        .sort()
-        .concat([...machineWideFiles, 'mounts', 'sys'].sort());
-    if (isParameter(path)) return this.machineFiles().list(`/proc${path}`);
+        .map((one) => String(this.pidOf(one)))
+        .sort();
     const [, pid = '', name, ...below] = path.split('/');
     const process = this.find(pid);
-    if (name === 'root') return process?.files.list(`/${below.join('/')}`);
-    if (name === 'attr' && below.length === 0) return ['current'];
-    return process === undefined || name !== undefined ? undefined : names;
+    if (process === undefined) return undefined;
+    if (name === 'root') return process.files.list(`/${below.join('/')}`);
+    if (below.length > 0) return undefined;
+    return name === undefined ? names : { attr: ['current'], ns: namespaceTypes() }[name];
   }
 
-  /** Writes a kernel parameter. /proc is mounted read-only unless the container is privileged. */
-  override write(path: string, text: string): FileError | undefined {
-    if (!isParameter(path)) return 'EROFS';
-    if (this.entry(path)?.type !== 'file') return 'ENOENT';
-    if (this.container.identity.uid !== 0) return 'EACCES';
-    // A redirection truncates the file, which does not change a parameter, and then appends to it.
-    const value = text.trim().split('\n').at(-1) ?? '';
-    if (value !== '') writeParameter(this.scope, nameOf(path), value);
-    return undefined;
+  private get pidNamespace(): string {
+    return this.viewer?.config.pidNamespace ?? this.viewer?.id ?? 'host';
   }
 
-  private get scope(): ParameterScope {
-    return { machine: this.machine, net: this.container.sandbox.net ?? this.machine.net };
-  }
-
-  private parameterEntry(path: string): FileEntry | undefined {
-    const entry = this.machineFiles().entry(`/proc${path}`);
-    if (entry?.type !== 'file') return entry;
-    return { ...entry, text: `${readParameter(this.scope, nameOf(path)) ?? ''}\n` };
-  }
-
-  private machineFiles(): Files {
-    startParameters(this.machine.files);
-    return this.machine.files;
+  private pidOf(process: Process): number {
+    return this.pidNamespace === 'host' ? process.pid : process.visiblePid;
   }
 
   private processes(): Process[] {
-    const { id, config } = this.container;
-    const { pidNamespace = id } = config;
+    const { pidNamespace } = this;
     return [...this.machine.processes.values()].filter(
       (process) => pidNamespace === 'host' || process.pidNamespace === pidNamespace,
     );
@@ -95,18 +92,22 @@ export class ProcFiles extends Files {
 
   private find(pid: string): Process | undefined {
     const all = this.processes();
-    return all.find(({ visiblePid }) => pid === 'self' || String(visiblePid) === pid);
+    if (pid !== 'self') return all.find((one) => String(this.pidOf(one)) === pid);
+    return this.viewer?.process ?? all.findLast(({ container }) => container === undefined);
   }
 
   private textOf(process: Process, name: string): string | undefined {
+    const container = this.runtime?.containers.get(process.container ?? '');
+    const security =
+      process.container === undefined ? { isPrivileged: true } : (container?.config.security ?? {});
     switch (name) {
       case 'attr/current': {
-        const { appArmorProfile: own, isPrivileged } = this.container.config.security ?? {};
+        const { appArmorProfile: own, isPrivileged }: SecurityConfig = security;
         if (own !== undefined) return `${own} (${modeOf(this.machine.files, own)})\n`;
         return isPrivileged === true ? 'unconfined\n' : 'cri-containerd.apparmor.d (enforce)\n';
       }
       case 'cgroup':
-        return '0::/\n';
+        return `0::${this.cgroupOf(process)}\n`;
       case 'cmdline':
         return process.args.map((word) => `${word}\0`).join('');
       case 'comm':
@@ -120,26 +121,84 @@ export class ProcFiles extends Files {
           .map(({ device, at, type, options }) => `${device} ${at} ${type} ${options} 0 0\n`)
           .join('');
       case 'status':
-        return statusOf(process, this.container);
+        return this.statusOf(process) + capabilityLines(security, process.identity.uid === 0);
       default:
         return undefined;
     }
   }
+
+  /** Returns a process's control group, relative to the root of the viewer's cgroup namespace. */
+  private cgroupOf(process: Process): string {
+    const path = cgroupPathOf(process, this.runtime);
+    const own = this.viewer?.config.security?.isPrivileged ? undefined : this.viewer?.process;
+    if (own === undefined) return path;
+    const [from, to] = [cgroupPathOf(own, this.runtime).split('/'), path.split('/')];
+    const shared = from.findIndex((name, at) => name !== to[at]);
+    return shared < 0 ? '/' : `${'/..'.repeat(from.length - shared)}/${to.slice(shared).join('/')}`;
+  }
+
+  private statusOf(process: Process): string {
+    const { parent, identity } = process;
+    const { uid, gid, groups } = identity;
+    const four = (id: number) => [id, id, id, id].join('\t');
+    const pid = this.pidOf(process);
+    const isHost = this.pidNamespace === 'host';
+    const isVisible = isHost || parent?.pidNamespace === process.pidNamespace;
+    const orphan = Number(isHost && pid !== 1);
+    const parentPid = parent !== undefined && isVisible ? this.pidOf(parent) : orphan;
+    const inner = isHost && !process.isInHostPidNamespace ? `\t${process.visiblePid}` : '';
+    return (
+      `Name:\t${commandOf(process)}\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t${pid}\n` +
+      `Ngid:\t0\nPid:\t${pid}\nPPid:\t${parentPid}\nTracerPid:\t0\n` +
+      `Uid:\t${four(uid)}\nGid:\t${four(gid)}\nFDSize:\t64\nGroups:\t${groups.join(' ')} \n` +
+      `NSpid:\t${pid}${inner}\nThreads:\t1\n`
+    );
+  }
 }
 
-const commandOf = ({ args, program }: Process): string =>
-  (args[0] ?? program.name).replace(/^.*\//, '').slice(0, 15);
+/** A container's /proc: its processes, and the files that describe the machine. */
+export class ProcFiles extends ProcessDirectories {
+  override entry(path: string): FileEntry | undefined {
+    if (isParameter(path)) return this.parameterEntry(path);
+    if (machineWideFiles.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);
+    // /proc/mounts is a link to the reading process's own mounts.
+    return super.entry(path === '/mounts' ? '/self/mounts' : path);
+  }
 
-function statusOf(process: Process, { config }: Container): string {
-  const { visiblePid, parent, identity } = process;
-  const { uid, gid, groups } = identity;
-  const four = (id: number) => [id, id, id, id].join('\t');
-  const parentPid =
-    process.isInit || parent?.container !== process.container ? 0 : parent?.visiblePid;
-  return (
-    `Name:\t${commandOf(process)}\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t${visiblePid}\n` +
-    `Ngid:\t0\nPid:\t${visiblePid}\nPPid:\t${parentPid ?? 0}\nTracerPid:\t0\n` +
-    `Uid:\t${four(uid)}\nGid:\t${four(gid)}\nFDSize:\t64\nGroups:\t${groups.join(' ')} \n` +
-    `Threads:\t1\n${capabilityLines(config.security ?? {}, uid === 0)}`
-  );
+  override list(path: string): readonly string[] | undefined {
+    if (isParameter(path)) return this.machineFiles().list(`/proc${path}`);
+    const own = super.list(path);
+    return path === '/' ? own?.concat([...machineWideFiles, 'mounts', 'sys'].sort()) : own;
+  }
+
+  /** Writes a kernel parameter. /proc is mounted read-only unless the container is privileged. */
+  override write(path: string, text: string): FileError | undefined {
+    if (!isParameter(path)) return 'EROFS';
+    if (this.entry(path)?.type !== 'file') return 'ENOENT';
+    if (this.viewer?.identity.uid !== 0) return 'EACCES';
+    // A redirection truncates the file, which does not change a parameter, and then appends to it.
+    const value = text.trim().split('\n').at(-1) ?? '';
+    if (value !== '') writeParameter(this.scope, nameOf(path), value);
+    return undefined;
+  }
+
+  private get scope(): ParameterScope {
+    return { machine: this.machine, net: this.viewer?.sandbox.net ?? this.machine.net };
+  }
+
+  private parameterEntry(path: string): FileEntry | undefined {
+    const entry = this.machineFiles().entry(`/proc${path}`);
+    if (entry?.type !== 'file') return entry;
+    return { ...entry, text: `${readParameter(this.scope, nameOf(path)) ?? ''}\n` };
+  }
+
+  private machineFiles(): Files {
+    startParameters(this.machine.files);
+    return this.machine.files;
+  }
 }
+
+const commandOf = ({ args, program, container }: Process): string =>
+  (container === undefined ? program.name : (args[0] ?? program.name))
+    .replace(/^.*\//, '')
+    .slice(0, 15);

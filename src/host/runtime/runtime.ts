@@ -295,7 +295,7 @@ export class ContainerRuntime {
     }
     const problem = profileProblem(this.machine.files, config.security);
     if (problem !== undefined) return done(failure('Unknown', problem));
-    const port = { machine: this.machine, changed: this.containerChanged };
+    const port = { machine: this.machine, records: this, changed: this.containerChanged };
     const { namespace, name } = sandbox.config;
     const id = this.newId(`Container ${namespace}/${name}/${config.name}`);
     const container = new Container(port, id, sandbox, config, image, done);

@@ -8,6 +8,7 @@ import type { Machine } from '../machine.ts';
 import type { Container } from './container.ts';
 import { busyMillisOf } from './cpu.ts';
 import { runtimeOf } from './runtime.ts';
+import { ProcessDirectories } from './proc-files.ts';
 
 /** The memory that an idle system uses, and the size of its page cache. */
 const systemBytes = 410 * 2 ** 20;
@@ -71,6 +72,7 @@ export const loadOf = (machine: Machine): number =>
 export function installUsageFiles(machine: Machine): void {
   for (const [name, text] of Object.entries({ cpuinfo, loadavg, meminfo, uptime, version }))
     machine.files.generate(`/proc/${name}`, () => text(machine));
+  machine.files.processDirectories = () => new ProcessDirectories(machine, runtimeOf(machine));
 }
 
 const cpuinfo = ({ description: { cpus } }: Machine): string =>

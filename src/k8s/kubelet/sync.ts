@@ -49,6 +49,7 @@ import {
 } from './pod-actions.ts';
 import type { MountedVolume, PodDisk } from './volumes.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
+import { qosOf } from '../../api/kinds/pod/qos.ts';
 
 /** The parts of the kubelet that a sync uses. */
 export interface SyncContext extends PodContext {
@@ -156,6 +157,7 @@ function* createSandbox(
       ]),
     ),
     isHostNetwork: spec?.hostNetwork ?? false,
+    qosClass: qosOf(pod),
     labels: metadata.labels ?? {},
     hostPorts: spec?.hostNetwork ? [] : hostPorts,
     ...(runtimeClass === undefined ? {} : { runtimeHandler: runtimeClass.handler }),

@@ -1,4 +1,4 @@
-import { civilTime, twoDigits } from '../../kernel/calendar.ts';
+import { civilTime, twoDigits, daysSince1970 } from '../../kernel/calendar.ts';
 import { utc, type TimeZone } from './time-zones.ts';
 
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
@@ -51,9 +51,10 @@ export function formatDate(epochMs: number, format: string, zone: TimeZone = utc
     R: `${twoDigits(t.hour)}:${twoDigits(t.minute)}`,
     C: String(Math.floor(t.year / 100)),
     h: (months[t.month - 1] ?? '').slice(0, 3),
-    j: String(
-      Math.floor((epochMs + zone.minutes * 60_000 - Date.UTC(t.year, 0)) / 86_400_000) + 1,
-    ).padStart(3, '0'),
+    j: String(daysSince1970(t.year, t.month, t.day) - daysSince1970(t.year, 1, 1) + 1).padStart(
+      3,
+      '0',
+    ),
     k: String(t.hour).padStart(2),
     l: String(t.hour % 12 || 12).padStart(2),
     P: t.hour < 12 ? 'am' : 'pm',

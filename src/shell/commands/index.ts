@@ -26,6 +26,7 @@ import { tar } from './tar.ts';
 import { terminalCommands } from './terminal.ts';
 import { textCommands } from './text.ts';
 import { top } from './top.ts';
+import { namespaceCommands } from './namespaces.ts';
 
 export const commands: readonly Program[] = [
   ...textCommands,
@@ -49,6 +50,7 @@ export const commands: readonly Program[] = [
   ...viewerCommands,
   ...smallUtilities,
   ...mountCommands,
+  ...namespaceCommands,
   ...terminalCommands,
   ...aptPrograms,
 ].map(withErrorReporting);

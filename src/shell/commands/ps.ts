@@ -1,9 +1,10 @@
-/** `ps`, as in procps and BusyBox. Resource usage is tracked only per container, so sizes are 0. */
+/** `ps`, as in procps and BusyBox. A container's whole usage is shown on its first process. */
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { command, type ParsedArgs } from '../command.ts';
-import { UsageError } from '../numbers.ts';
+import { command, type ParsedArgs, notSimulatedError } from '../command.ts';
 import { isGnu } from './gnu.ts';
+import { busyMillisOf, memoryOf, runningContainers, runtimeOf } from '../../host/runtime/index.ts';
+import { cgroupPathOf, namespacesOf, namespaceTypes } from '../../host/runtime/namespaces.ts';
 
 /** Returns the processes visible in the viewer's PID namespace. */
 export const visibleProcesses = (viewer: Process): Process[] =>
@@ -17,23 +18,37 @@ export const commandLine = (process: Process): string =>
 /** Returns the kernel's name for a process (comm), at most 15 characters. */
 export const shortName = ({ program }: Process): string => program.name.slice(0, 15);
 
+/** Returns the PID of a process's parent. One that was started from outside a container has none in it. */
+export function parentPidOf({ parent, pidNamespace, pid }: Process, viewer: Process): number {
+  if (viewer.isInHostPidNamespace) return parent?.pid ?? (pid === 1 ? 0 : 1);
+  return parent !== undefined && parent.pidNamespace === pidNamespace ? parent.visiblePid : 0;
+}
+
+/** Whether a process belongs to one of the users in a list such as `root,1000`. */
+export const isOwnedBy = ({ user, identity }: Process, users: string): boolean =>
+  users.split(',').some((one) => one === user || one === String(identity.uid));
+
 /** A column's heading, width (negative for left-aligned) and cell function. */
 type Column = readonly [heading: string, width: number, cell: (one: Process) => string | number];
 
 function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
   const { site } = viewer;
   const isBusybox = !isGnu(viewer);
-  // A process started from outside a container has no parent inside it.
-  const parentOf = ({ parent, pidNamespace, pid }: Process) => {
-    if (viewer.isInHostPidNamespace) return parent?.pid ?? (pid === 1 ? 0 : 1);
-    return parent !== undefined && parent.pidNamespace === pidNamespace ? parent.visiblePid : 0;
+  const runtime = runtimeOf(viewer.machine);
+  const containers = new Map(runningContainers(viewer.machine).map((one) => [one.process, one]));
+  const { total } = memoryOf(viewer.machine);
+  const bytesOf = (one: Process) => containers.get(one)?.memoryBytes ?? 0;
+  const cpuOf = (one: Process) => {
+    const container = containers.get(one);
+    return (container === undefined ? 0 : busyMillisOf(container) / 10).toFixed(1);
   };
+  const secondsOf = (one: Process) => Math.floor((site.now - one.startedAt) / 1000);
   const startOf = ({ startedAt }: Process) =>
     formatTime(site.clock - (site.now - startedAt)).slice(11, 16);
   const stateOf = (one: Process) => (one === viewer ? 'R+' : one.tty === undefined ? 'Ss' : 'S+');
   return new Map<string, Column>([
     ['pid', ['PID', isBusybox ? 5 : 7, (one) => one.pidFor(viewer)]],
-    ['ppid', ['PPID', isBusybox ? 5 : 7, parentOf]],
+    ['ppid', ['PPID', isBusybox ? 5 : 7, (one) => parentPidOf(one, viewer)]],
     ['user', ['USER', -8, (one) => one.user]],
     ['uid', ['UID', 5, (one) => one.identity.uid]],
     ['comm', ['COMMAND', -15, shortName]],
@@ -43,52 +58,118 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
     ['tty', ['TTY', -8, (one) => (one.tty === undefined ? '?' : 'pts/0')]],
     ['stat', ['STAT', -4, stateOf]],
     ['stime', ['STIME', 5, startOf]],
-    ['etimes', ['ELAPSED', 7, (one) => Math.floor((site.now - one.startedAt) / 1000)]],
+    ['etimes', ['ELAPSED', 7, secondsOf]],
+    [
+      'etime',
+      [
+        'ELAPSED',
+        11,
+        (one) =>
+          formatTime(secondsOf(one) * 1000)
+            .slice(11, 19)
+            .replace(/^00:/, ''),
+      ],
+    ],
+    ['cgroup', ['CGROUP', -27, (one) => `0::${cgroupPathOf(one, runtime)}`]],
+    ...namespaceTypes().map((type): [string, Column] => [
+      `${type}ns`,
+      [`${type.toUpperCase()}NS`, 10, (one) => namespacesOf(one, runtime)[type]],
+    ]),
     ['time', ['TIME', isBusybox ? 5 : 8, () => (isBusybox ? '0:00' : '00:00:00')]],
     ['bsdtime', ['TIME', 6, () => '0:00']],
     ['c', ['C', 2, () => 0]],
-    ['%cpu', ['%CPU', 4, () => '0.0']],
-    ['%mem', ['%MEM', 4, () => '0.0']],
-    ['vsz', ['VSZ', 6, () => 0]],
-    ['rss', ['RSS', 5, () => 0]],
+    ['%cpu', ['%CPU', 4, cpuOf]],
+    ['%mem', ['%MEM', 4, (one) => ((100 * bytesOf(one)) / total).toFixed(1)]],
+    ['vsz', ['VSZ', 6, (one) => Math.round(bytesOf(one) / 1024)]],
+    ['rss', ['RSS', 5, (one) => Math.round(bytesOf(one) / 1024)]],
   ]);
 }
 
-/** Returns the column list that the options select. */
-function formatOf(process: Process, { has, operands: [bsd = ''] }: ParsedArgs): string {
-  const given = process.args.filter((_, at) => /^-?[a-z]*o$/i.test(process.args[at - 1] ?? ''));
-  if (given.length > 0) return given.join(',');
+const options = {
+  simulated: 'e,A a C= f forest no-headers,no-heading o,format= p,pid= ppid= sort= u,U,user= x',
+  noEffect: 'w',
+  normalize: rewriteBsdStyle,
+  unknown: (written: string) =>
+    `error: ${written.startsWith('--') ? 'unknown gnu long option' : 'unsupported SysV option'}\n\nUsage:\n ps [options]`,
+};
+
+/** Rewrites `-aux` as `aux`, and the BSD options that take a value as their counterparts: `axo pid`. */
+function rewriteBsdStyle(args: readonly string[]): readonly string[] {
+  const counterparts: Readonly<Record<string, string>> = { o: '-o', p: '-p', k: '--sort' };
+  return args.flatMap((given, at) => {
+    if (/^(-[a-zA-Z]*[CopuU]|--(format|p?pid|sort|user))$|^[a-z]*[opk]$/.test(args[at - 1] ?? ''))
+      return given;
+    const word = given.replace(/^-(?=[afuwo]*x[afuwo]*$)/, '');
+    const [, letters = '', last] = /^([a-z]*)([opk])$/.exec(word) ?? [];
+    return last === undefined ? word : [letters, counterparts[last] ?? ''].filter(Boolean);
+  });
+}
+
+/** Returns the column list that the options select. `bsd` has the options without a dash. */
+function formatOf(process: Process, { has, values }: ParsedArgs, bsd: string): string {
+  if (has('o')) return values('o').join(',');
   if (!isGnu(process)) return 'pid,user,time,args';
-  if (has('u') || bsd.includes('u'))
-    return 'user,pid,%cpu,%mem,vsz,rss,tty,stat,stime=START,bsdtime,args';
-  return has('f') ? 'user=UID,pid,ppid,c,stime,tty,time,cmd' : 'pid,tty,time,comm=CMD';
+  if (bsd.includes('u')) return 'user,pid,%cpu,%mem,vsz,rss,tty,stat,stime=START,bsdtime,args';
+  if (has('f')) return 'user=UID,pid,ppid,c,stime,tty,time,cmd';
+  return bsd === '' ? 'pid,tty,time,comm=CMD' : 'pid,tty,stat,bsdtime,args';
 }
 
 function selectProcesses(
   process: Process,
-  { has, value, operands: [bsd = ''] }: ParsedArgs,
+  { has, values, operands }: ParsedArgs,
+  bsd: string,
 ): Process[] {
-  const [pids, names] = ['p', 'C'].map((letter) => value(letter)?.split(/[, ]/));
-  const isAll = !isGnu(process) || has('e') || has('A') || has('a') || /[ax]/.test(bsd);
+  const listOf = (option: string) => values(option).flatMap((list) => list.split(/[, ]/));
+  const pids = [...listOf('p'), ...operands.filter((word) => /^\d+$/.test(word))];
+  const isChosen = pids.length > 0 || ['C', 'ppid', 'u'].some(has);
+  const isAll = ['e', 'a', 'x'].some(has) || /[ax]/.test(bsd) || (!isChosen && !isGnu(process));
   return visibleProcesses(process).filter(
     (one) =>
-      pids?.includes(String(one.pidFor(process))) ??
-      names?.includes(shortName(one)) ??
-      (isAll || one.tty === process.tty),
+      isAll ||
+      (!isChosen && one.tty === process.tty) ||
+      pids.includes(String(one.pidFor(process))) ||
+      listOf('ppid').includes(String(parentPidOf(one, process))) ||
+      listOf('C').includes(shortName(one)) ||
+      (has('u') && isOwnedBy(one, values('u').join())),
   );
 }
 
-export const ps = command('ps', { valued: 'Cop' }, function* (process, words) {
+/** Orders processes as a tree. Returns each with its depth. */
+function asTree(processes: readonly Process[]): Map<Process, number> {
+  const depths = new Map<Process, number>();
+  const visit = (one: Process, depth: number) => {
+    depths.set(one, depth);
+    for (const child of processes) if (child.parent === one) visit(child, depth + 1);
+  };
+  for (const one of processes) if (!processes.some((other) => other === one.parent)) visit(one, 0);
+  return depths;
+}
+
+export const ps = command('ps', options, function* (process, words) {
+  const bsd = words.operands.join('').replaceAll(/\d/g, '');
+  const [other] = /[^afuwx]/.exec(bsd) ?? [];
+  if (other !== undefined) throw notSimulatedError(`the option ${other}`);
   const known = columnsOf(process);
-  const columns = formatOf(process, words)
+  const columnOf = (name: string): Column => {
+    const column = known.get(name.replace(/^p(cpu|mem)$/, '%$1'));
+    if (column === undefined) throw notSimulatedError(`the column ${name}`);
+    return column;
+  };
+  const columns = formatOf(process, words, bsd)
     .split(/[, ]/)
     .map((word): Column => {
       const [name = '', heading] = word.split('=');
-      const column = known.get(name.replace(/^p(cpu|mem)$/, '%$1'));
-      if (column === undefined)
-        throw new UsageError(`the column ${name} is not simulated in Kubarium`);
-      return [heading ?? column[0], column[1], column[2]];
+      const [own, width, cell] = columnOf(name);
+      return [heading ?? own, width, cell];
     });
+  const shown = selectProcesses(process, words, bsd);
+  for (const key of words.value('sort')?.split(',').toReversed() ?? []) {
+    const [, , cell] = columnOf(key.replace(/^[-+]/, ''));
+    const rank = (one: Process) => Number(cell(one)) || cell(one);
+    const sign = key.startsWith('-') ? -1 : 1;
+    shown.sort((a, b) => sign * (Number(rank(a) > rank(b)) - Number(rank(a) < rank(b))));
+  }
+  const isTree = words.has('forest') || bsd.includes('f');
   const line = (textOf: (column: Column) => string | number, isLeft = false): void => {
     const cells = columns.map((column) => {
       const [text, width] = [String(textOf(column)), Math.abs(column[1])];
@@ -98,7 +179,9 @@ export const ps = command('ps', { valued: 'Cop' }, function* (process, words) {
   };
   if (!words.has('no-headers') && columns.some(([heading]) => heading !== ''))
     line(([heading]) => heading, !isGnu(process));
-  const shown = selectProcesses(process, words);
-  for (const one of shown) line(([, , cell]) => cell(one));
+  for (const [one, depth] of isTree ? asTree(shown) : shown.map((each) => [each, 0] as const)) {
+    const branch = depth === 0 ? '' : `${'    '.repeat(depth - 1)} \\_ `;
+    line(([, , cell]) => (cell === commandLine || cell === shortName ? branch : '') + cell(one));
+  }
   return Number(shown.length === 0);
 });

@@ -12,8 +12,9 @@ import { invalidNumberError } from '../numbers.ts';
 import { findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { readHosts } from '../../host/net/hosts-file.ts';
-import { loadOf } from '../../host/runtime/index.ts';
+import { loadOf, runtimeOf } from '../../host/runtime/index.ts';
 import { formatDate } from './date-format.ts';
+import { utsHostname } from '../../host/runtime/namespaces.ts';
 
 const echo: Program = {
   name: 'echo',
@@ -111,7 +112,9 @@ function canonicalName({ files }: Process, name: string): string | undefined {
 }
 
 const hostnameOf = (process: Process) =>
-  process.files.read('/etc/hostname')?.trim() ?? process.env['HOSTNAME'] ?? process.machine.name;
+  utsHostname(process, runtimeOf(process.machine)) ??
+  process.env['HOSTNAME'] ??
+  process.machine.name;
 
 const whoami = command('whoami', { simulated: '' }, function* (process) {
   const { uid } = process.identity;

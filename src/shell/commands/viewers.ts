@@ -8,6 +8,7 @@ import { command, failWith, readInput } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
+import { pathInProc } from '../../host/machine-files.ts';
 
 const pager = (name: 'less' | 'more'): Program =>
   command(name, { simulated: '', noEffect: 'e,E F i,I r,R S X' }, function* (process, words) {
@@ -93,7 +94,8 @@ const du = command(
       has('b') ? fileSize(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
-      if (has('x') && depth > 0 && files.isMountPoint(at)) return 0;
+      if (depth > 0 && (pathInProc(at) !== undefined || (has('x') && files.isMountPoint(at))))
+        return 0;
       const isFolder = files.entry(at)?.type === 'directory';
       let sum = isFolder ? 4 : sizeOf(at);
       const names = isFolder ? (files.list(at) ?? []) : [];

@@ -139,9 +139,20 @@ function runOption(target: ZoneTarget, option: string, value: string): Result {
   }
 }
 
+/** Matches the long options of the real command, most of them by their verb. */
+const realOption =
+  /^--((add|change|check|complete|delete|get|info|list|load|lockdown|new|panic|path|query|remove|reset|runtime|set)-|(direct|family|help|helper|icmptype|ipset|module|option|passthrough|permanent|policy|quiet|reload|service|state|timeout|type|version|zone)(=|$))/;
+
 function run(process: Process): Result {
   const options = [...process.args.join(' ').matchAll(/ --([\w-]+)(?:[= ](?!--)(\S+))?/g)];
   const given = (name: string) => options.find(([, option]) => option === name);
+  const other = process.args.find((word) => word.startsWith('-') && !realOption.test(word));
+  if (/^-[hqV]$/.test(other ?? '')) return [`kubarium: firewall-cmd ${other} is not simulated`, 2];
+  if (other !== undefined)
+    return [
+      `usage: 'firewall-cmd --help' for usage information or see firewall-cmd(1) man page\nfirewall-cmd: error: unrecognized arguments: ${other}`,
+      2,
+    ];
   const runtime = runningZones(process.machine);
   if (runtime === undefined)
     return [given('state') ? 'not running' : 'FirewallD is not running', 252];

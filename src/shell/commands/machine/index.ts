@@ -12,6 +12,7 @@ import { swapCommands } from './swap.ts';
 import { sysctl } from './sysctl.ts';
 import { ufw, ufwInit } from './ufw.ts';
 import { userCommands } from './users.ts';
+import { command } from '../../command.ts';
 
 export const machineCommands: readonly Program[] = [
   ...swapCommands,
@@ -35,13 +36,11 @@ export const redHatCommands: readonly Program[] = [
 /**
  * Creates a program that repeats a boot step, so that a change in /etc applies without a reboot.
  */
-const bootStepProgram = (name: string, step: (files: Files) => void): Program => ({
-  name,
-  *main({ files }) {
+const bootStepProgram = (name: string, step: (files: Files) => void): Program =>
+  command(name, { simulated: '' }, function* ({ files }) {
     step(files);
     return 0;
-  },
-});
+  });
 
 /** The programs that only systemd units run. */
 export const unitPrograms: readonly Program[] = [

@@ -8,6 +8,7 @@
 import type { Files, Machine, Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 import { coversPort, firewalldServices } from './firewalld.ts';
+import { command } from '../../command.ts';
 
 const settingsPath = '/etc/ufw/ufw.conf';
 const rulesPath = '/etc/ufw/user.rules';
@@ -50,14 +51,15 @@ function stopUfw(machine: Machine): void {
 }
 
 /** The program of ufw's unit. `stop` deactivates the rules but leaves ufw enabled. */
-export const ufwInit: Program = {
-  name: 'ufw-init',
-  *main({ machine, args }) {
-    if (args[1] === 'stop') stopUfw(machine);
+export const ufwInit = command(
+  'ufw-init',
+  { simulated: '' },
+  function* ({ machine }, { operands }) {
+    if (operands[0] === 'stop') stopUfw(machine);
     else startUfw(machine);
     return 0;
   },
-};
+);
 
 /** Parses `allow 6443/tcp`, `deny ssh` or `allow from 10.244.0.0/16 to any port 53`. */
 function parseRule(line: string): string | undefined {
@@ -142,7 +144,7 @@ export const ufw: Program = {
     const output = runUfw(process.machine, line);
     if (output === undefined) {
       process.printError(
-        'kubarium: ufw simulates only status, enable, disable, reload, and [delete] allow|deny with a PORT or from RANGE\n',
+        'kubarium: this is invalid or not simulated. ufw simulates status, enable, disable, reload, and [delete] allow|deny with a PORT or from RANGE.\n',
       );
       return 1;
     }

@@ -48,7 +48,7 @@ export interface CurlOptions {
 
 export const curlSpec: OptionSpec = {
   simulated: `cacert= cert,E= connect-timeout= cookie,b= data,d= data-binary= data-raw= data-urlencode=
-    dump-header,D= fail,f fail-with-body get,G head,I header,H= include,i insecure,k json= key= location,L
+    dump-header,D= fail,f fail-with-body get,G head,I header,H= help,h include,i insecure,k json= key= location,L
     max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
     retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
     user-agent,A= verbose,v write-out,w=`,

@@ -8,7 +8,6 @@ import {
   type Connection,
   Inbox,
   type Process,
-  type Program,
   type OutputSink,
   type Tty,
   interrupt,
@@ -16,6 +15,7 @@ import {
   loginEnvironment,
 } from '../../../host/index.ts';
 import { lookupAccount } from '../accounts.ts';
+import { command } from '../../command.ts';
 
 /** A message between client and server. `code` is an exit code. */
 export type SshMessage =
@@ -39,25 +39,22 @@ export const sshPort = 22;
 /** The time for the key exchange and the PAM session. */
 const loginMs = 150;
 
-export const sshd: Program = {
-  name: 'sshd',
-  *main(process) {
-    const listener = process.net.listen(process, sshPort, (connection) => {
-      const session = new Session(process, connection);
-      return {
-        received: (message) => session.receive(message as SshMessage),
-        closed: () => session.disconnect(),
-      };
-    });
-    if (listener === undefined) {
-      process.printError('error: Bind to port 22 on 0.0.0.0 failed: Address already in use.\n');
-      return 255;
-    }
-    process.print('Server listening on 0.0.0.0 port 22.\n');
-    yield* take(new Inbox());
-    return 0;
-  },
-};
+export const sshd = command('sshd', { simulated: '', noEffect: 'D' }, function* (process) {
+  const listener = process.net.listen(process, sshPort, (connection) => {
+    const session = new Session(process, connection);
+    return {
+      received: (message) => session.receive(message as SshMessage),
+      closed: () => session.disconnect(),
+    };
+  });
+  if (listener === undefined) {
+    process.printError('error: Bind to port 22 on 0.0.0.0 failed: Address already in use.\n');
+    return 255;
+  }
+  process.print('Server listening on 0.0.0.0 port 22.\n');
+  yield* take(new Inbox());
+  return 0;
+});
 
 /** The server's side of one connection. */
 class Session {

@@ -21,18 +21,24 @@ const maxRedirects = 5;
 /** The timeout for the whole transfer, unless -T sets one. */
 const defaultTimeoutSeconds = 900;
 
+const twoLetterOptions = new Map([
+  ['-nc', '--no-clobber'],
+  ['-nd', '--no-directories'],
+  ['-nH', '--no-host-directories'],
+  ['-np', '--no-parent'],
+  ['-nv', '--no-verbose'],
+]);
+
 export const wget: Program = command(
   'wget',
   {
     simulated: `c,continue header= no-verbose N,timestamping O,output-document= P,directory-prefix=
     post-data= q,quiet S,server-response spider,s t,tries=
     T,timeout,connect-timeout,read-timeout= U,user-agent=`,
-    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-proxy progress=
-    show-progress`,
+    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-hsts no-proxy progress= show-progress v,verbose`,
     counts: 't',
     seconds: 'T',
-    normalize: (args) =>
-      args.map((word) => word.replace(/^-nv$/, '--no-verbose').replace(/^-n[cdHp]$/, '-n')),
+    normalize: (args) => args.map((word) => twoLetterOptions.get(word) ?? word),
   },
   function* (process, words) {
     if (words.operands.length === 0) {

@@ -5,14 +5,14 @@ import { notSimulatedError, type ParsedArgs } from '../../command.ts';
 /** Returns apt's message for an unknown option. */
 export const unknownAptOption = (written: string): string =>
   `E: Command line option ${written.startsWith('--') ? written : `'${written[1]}' [from ${written}]`} ` +
-  'is not understood in combination with the other options';
+  `is not understood in combination with the other options${written.startsWith('--') ? '' : '.'}`;
 
 export const aptOptions: OptionSpec = {
-  simulated: `a,all-versions allow-change-held-packages allow-downgrades autoremove,auto-remove installed
+  simulated: `a,all-versions allow-change-held-packages allow-downgrades autoremove,auto-remove force-yes installed
     o,option= only-upgrade purge q,quiet reinstall s,simulate,dry-run,just-print,no-act upgradable,upgradeable
     y,yes,assume-yes`,
   // Packages here recommend nothing, and an installation never stops halfway.
-  noEffect: `allow-releaseinfo-change f,fix-broken m,fix-missing,ignore-missing no-install-recommends
+  noEffect: `allow-releaseinfo-change allow-unauthenticated f,fix-broken m,fix-missing,ignore-missing no-install-recommends
     no-install-suggests show-progress`,
   unknown: unknownAptOption,
 };

@@ -69,7 +69,8 @@ export function* runAptTransaction(job: AptJob, transaction: Transaction): Corou
       ? [['Held packages were changed', 'change-held-packages']]
       : []),
   ];
-  const [risk, flag] = risks.find(([, name]) => !words.has(`allow-${name}`)) ?? [];
+  const [risk, flag] =
+    risks.find(([, name]) => !words.has(`allow-${name}`) && !words.has('force-yes')) ?? [];
   const refusal =
     assumesYes(words) && risk !== undefined
       ? `E: ${risk} and -y was used without --allow-${flag}.\n`

@@ -1,0 +1,42 @@
+/** A machine's file system, in which /proc has a directory for each process. */
+import { type FileEntry, type FileError, Files, normalizePath } from './files.ts';
+
+/** Matches the start of a path in a process's directory. */
+const processPath = /^\/proc(?=\/(\d+|self)(\/|$))/;
+
+export class MachineFiles extends Files {
+  /** Returns the directories of the processes, with paths such as `/1/status`. The world sets this. */
+  processDirectories: (() => Files) | undefined;
+
+  override entry(path: string): FileEntry | undefined {
+    const inner = pathInProc(path);
+    return inner === undefined ? super.entry(path) : this.processDirectories?.().entry(inner);
+  }
+
+  override list(path: string): readonly string[] | undefined {
+    const inner = pathInProc(path);
+    if (inner !== undefined) return this.processDirectories?.().list(inner);
+    const names = super.list(path);
+    if (names === undefined || normalizePath(path) !== '/proc') return names;
+    return [...(this.processDirectories?.().list('/') ?? []), ...names];
+  }
+
+  override write(path: string, text: string, mode?: number): FileError | undefined {
+    return pathInProc(path) === undefined ? super.write(path, text, mode) : 'EROFS';
+  }
+
+  override makeDirectory(path: string): FileError | undefined {
+    return pathInProc(path) === undefined ? super.makeDirectory(path) : 'EROFS';
+  }
+
+  override remove(path: string): FileError | undefined {
+    return pathInProc(path) === undefined ? super.remove(path) : 'EPERM';
+  }
+}
+
+/** Returns a path relative to /proc, if it is in the directory of a process. */
+export function pathInProc(path: string): string | undefined {
+  if (!path.includes('proc')) return undefined;
+  const at = normalizePath(path);
+  return processPath.test(at) ? at.slice('/proc'.length) : undefined;
+}

@@ -1,0 +1,125 @@
+/**
+ * The namespaces and the control group of a process, as /proc/PID and `lsns` show them.
+ *
+ * Simplified (Linux): All processes share the machine's user and time namespaces. A Pod has its own
+ * IPC namespace even with `hostIPC`.
+ */
+import { fnv1a } from '../../kernel/fnv.ts';
+import type { Process } from '../process.ts';
+import { systemdOf } from '../systemd-manager.ts';
+import type { ContainerConfig, SandboxConfig } from './config.ts';
+import type { Identity } from '../identity.ts';
+import type { NetNamespace } from '../socket.ts';
+
+interface SandboxRecord {
+  readonly id: string;
+  readonly config: SandboxConfig;
+  readonly net: NetNamespace | undefined;
+}
+
+export interface ContainerRecord {
+  readonly id: string;
+  readonly config: ContainerConfig;
+  readonly sandbox: SandboxRecord;
+  readonly identity: Identity;
+  readonly process: Process | undefined;
+}
+
+/** The part of the container runtime that tells where a process belongs. */
+export interface RuntimeRecords {
+  readonly containers: ReadonlyMap<string, ContainerRecord>;
+  readonly sandboxes: ReadonlyMap<string, SandboxRecord>;
+}
+
+/** The inode numbers of the namespaces that Linux 6.8 boots with. */
+const initialNamespaces = {
+  cgroup: 4_026_531_835,
+  ipc: 4_026_531_839,
+  mnt: 4_026_531_841,
+  net: 4_026_531_840,
+  pid: 4_026_531_836,
+  time: 4_026_531_834,
+  user: 4_026_531_837,
+  uts: 4_026_531_838,
+};
+
+export type NamespaceType = keyof typeof initialNamespaces;
+export type Namespaces = Readonly<Record<NamespaceType, number>>;
+
+export const namespaceTypes = (): readonly NamespaceType[] =>
+  Object.keys(initialNamespaces) as NamespaceType[];
+
+/** The namespaces that a process got from `nsenter`, and the host name in them. */
+interface Entered {
+  readonly namespaces: Namespaces;
+  readonly hostname: string | undefined;
+}
+
+const entered = new WeakMap<Process, Entered>();
+
+/** Records the namespaces of a process that `nsenter` has started. Its children inherit them. */
+export const enterNamespaces = (process: Process, state: Entered): void =>
+  void entered.set(process, state);
+
+const ancestorsOf = (process: Process): readonly Process[] =>
+  process.parent === undefined ? [process] : [process, ...ancestorsOf(process.parent)];
+
+const enteredBy = (process: Process): Entered | undefined =>
+  ancestorsOf(process).flatMap((one) => entered.get(one) ?? [])[0];
+
+/** Returns the host name in a process's UTS namespace. */
+export const utsHostname = (
+  process: Process,
+  runtime: RuntimeRecords | undefined,
+): string | undefined =>
+  enteredBy(process)?.hostname ??
+  runtime?.sandboxes.get(process.container ?? '')?.config.hostname ??
+  process.files.read('/etc/hostname')?.trim();
+
+/** Returns the container and the sandbox of a process. A pause process has only a sandbox. */
+function placeOf({ container: id = '' }: Process, runtime: RuntimeRecords | undefined) {
+  const container = runtime?.containers.get(id);
+  return { container, sandbox: container?.sandbox ?? runtime?.sandboxes.get(id) };
+}
+
+/** Returns the inode number of each of a process's namespaces. */
+export function namespacesOf(process: Process, runtime: RuntimeRecords | undefined): Namespaces {
+  const known = enteredBy(process);
+  if (known !== undefined) return known.namespaces;
+  const { container, sandbox } = placeOf(process, runtime);
+  const owners: Partial<Record<NamespaceType, string | undefined>> = {
+    cgroup: container?.config.security?.isPrivileged ? undefined : container?.id,
+    ipc: sandbox?.id,
+    mnt: process.container,
+    net: process.net === process.machine.net ? undefined : process.net.name,
+    pid: process.isInHostPidNamespace ? undefined : process.pidNamespace,
+    uts: sandbox?.config.isHostNetwork ? undefined : sandbox?.id,
+  };
+  const namespaces = { ...initialNamespaces };
+  for (const type of namespaceTypes()) {
+    const owner = owners[type];
+    if (owner !== undefined)
+      namespaces[type] = 4_026_532_000 + ((fnv1a(type + owner) >>> 0) % 9_000_000);
+  }
+  return namespaces;
+}
+
+/** Returns the path of a process's control group, as the systemd cgroup driver names it. */
+export function cgroupPathOf(process: Process, runtime: RuntimeRecords | undefined): string {
+  const { sandbox } = placeOf(process, runtime);
+  if (sandbox !== undefined) {
+    const { qosClass = 'Guaranteed', uid } = sandbox.config;
+    const parent = qosClass === 'Guaranteed' ? 'kubepods' : `kubepods-${qosClass.toLowerCase()}`;
+    const slices = new Set(['kubepods', parent, `${parent}-pod${uid.replaceAll('-', '_')}`]);
+    const path = [...slices].map((name) => `/${name}.slice`).join('');
+    return `${path}/cri-containerd-${process.container}.scope`;
+  }
+  const line = ancestorsOf(process);
+  const services = [...(systemdOf(process.machine)?.services.values() ?? [])];
+  const service = services.find((one) => one.process === line.at(-1));
+  if (service === undefined && process.isInit) return '/init.scope';
+  // A login session leaves the group of sshd.
+  const login = line.at(service?.process?.program.name === 'sshd' ? -2 : -1) ?? service?.process;
+  if (login === service?.process) return `/system.slice/${service?.fullName}`;
+  return `/user.slice/user-${login?.identity.uid}.slice/session-${login?.pid}.scope`;
+}
