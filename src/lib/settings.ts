@@ -5,7 +5,14 @@
 import { isObject } from './json.ts';
 
 export type SettingKind =
-  'flag' | 'setting' | 'annotation' | 'plugin' | 'directive' | 'environment variable';
+  | 'flag'
+  | 'feature gate'
+  | 'controller'
+  | 'setting'
+  | 'annotation'
+  | 'plugin'
+  | 'directive'
+  | 'environment variable';
 
 /**
  * One kind of settings of one program. Both lists have lines of `type name name …`, and together they

@@ -7,11 +7,13 @@
  * backend and no batching.
  */
 import type { Json } from '../../lib/json.ts';
-import type { YamlError } from '../../lib/yaml/index.ts';
-import type { Files, Process } from '../../host/index.ts';
+import { listConfigFields, settingsOfFields } from '../../lib/settings.ts';
+import type { Process } from '../../host/index.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
-import { readYaml } from '../client/read-yaml.ts';
+import { readConfigFile } from '../client/config-file.ts';
 import type { RequestContext } from './request-context.ts';
+import { auditPolicy } from './settings.ts';
 
 interface Rule {
   readonly level: 'None' | 'Metadata' | 'Request' | 'RequestResponse';
@@ -24,11 +26,11 @@ interface Rule {
     readonly resources?: readonly string[];
     readonly resourceNames?: readonly string[];
   }[];
+  readonly omitManagedFields?: boolean;
   readonly nonResourceURLs?: readonly string[];
   readonly omitStages?: readonly string[];
 }
 interface Policy {
-  readonly kind?: string;
   readonly rules?: readonly Rule[];
   readonly omitStages?: readonly string[];
 }
@@ -42,16 +44,43 @@ export interface AuditedResponse {
 }
 
 /** Reads an audit policy. Returns an error message if it is invalid. */
-export function readAuditPolicy(files: Files, path: string): Policy | string {
+export function readAuditPolicy(process: Process, path: string): Policy | string {
   const before = 'loading audit policy file: ';
-  try {
-    const policy = readYaml(files.read(path) ?? '') as Policy;
-    if (policy.kind !== 'Policy') return `${before}failed decoding: Object 'Kind' is missing`;
-    if ((policy.rules ?? []).length > 0) return policy;
-    return `${before}loaded illegal policy with 0 rules from file ${path}`;
-  } catch (problem) {
-    return `${before}failed decoding: ${(problem as YamlError).message}`;
-  }
+  const file = readConfigFile(process.files.read(path) ?? '', {
+    kind: 'Policy',
+    apiVersion: /^audit\.k8s\.io\/v1$/,
+    scheme: 'pkg/audit/scheme.go:30',
+  });
+  if (typeof file === 'string') return `${before}failed decoding: ${file}`;
+  const policy = file as Policy;
+  const { rules = [], omitStages } = policy;
+  if (rules.length === 0) return `${before}loaded illegal policy with 0 rules from file ${path}`;
+  const problem =
+    stagesProblem(omitStages, 'omitStages') ??
+    rules.map((rule, i) => ruleProblem(rule, `rules[${i}]`)).find(Boolean);
+  if (problem !== undefined) return `${before}${problem}: from file ${path}`;
+  const omits = rules.some(({ omitManagedFields }) => omitManagedFields);
+  const fields = listConfigFields(auditPolicy, omits ? { ...file, omitManagedFields: true } : file);
+  reportNotSimulated(process, auditPolicy, settingsOfFields(fields));
+  return policy;
+}
+
+function stagesProblem(stages: readonly string[] = [], path: string): string | undefined {
+  const allowed = 'RequestReceived,ResponseStarted,ResponseComplete,Panic';
+  const at = stages.findIndex((stage) => !allowed.split(',').includes(stage));
+  return at < 0
+    ? undefined
+    : `${path}[${at}]: Invalid value: "${stages[at]}": allowed stages are ${allowed}`;
+}
+
+function ruleProblem(rule: Rule, path: string): string | undefined {
+  const { level, nonResourceURLs: urls = [], resources = [], namespaces = [] } = rule;
+  if (!level) return `${path}.level: Required value`;
+  if (!/^(None|Metadata|Request|RequestResponse)$/.test(level))
+    return `${path}.level: Unsupported value: "${level}": supported values: "None", "Metadata", "Request", "RequestResponse"`;
+  if (urls.length > 0 && resources.length + namespaces.length > 0)
+    return `${path}.nonResourceURLs: Invalid value: []string{"${urls.join('", "')}"}: rules cannot apply to both regular resources and non-resource URLs`;
+  return stagesProblem(rule.omitStages, `${path}.omitStages`);
 }
 
 export class AuditLog {

@@ -23,9 +23,11 @@ const userCache = new WeakMap<Credential | User, User>();
  * Returns the request's user, who is anonymous without a credential. Throws Unauthorized if it is
  * invalid.
  */
-export function authenticate(server: Server, { credential }: ApiRequest): User {
+export function authenticate(server: Server, { credential, path }: ApiRequest): User {
   if (credential === undefined) {
-    if (server.options.isAnonymousAllowed) return anonymous;
+    const { isAnonymousAllowed, anonymousPaths = [] } = server.options;
+    if (isAnonymousAllowed && (anonymousPaths.length === 0 || anonymousPaths.includes(path)))
+      return anonymous;
     throw new StatusError(unauthorized());
   }
   if (credential.type === 'certificate') return fromCertificate(server, credential);

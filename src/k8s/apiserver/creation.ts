@@ -19,6 +19,7 @@ import { writeContext } from './before-update.ts';
 import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory } from './field-history.ts';
 import type { Resource } from './resource.ts';
+import { warnOfNoEffect } from './no-effect-warnings.ts';
 import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
@@ -81,6 +82,7 @@ function* prepareNew(
     throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
   }
   if (kind.warnings !== undefined) context.warnings.push(...kind.warnings(prepared));
+  warnOfNoEffect(context, prepared);
   yield* runValidation({ context, resource, operation: 'CREATE', object: prepared, options });
   return prepared;
 }

@@ -1,53 +1,61 @@
-/** The flags of kube-apiserver (cmd/kube-apiserver/app/options of 1.33). */
+/**
+ * The flags of kube-apiserver (cmd/kube-apiserver/app/options of 1.33).
+ *
+ * Simplified (API server): The API server uses only the first of `--etcd-servers`. The files of the
+ * front proxy must exist, but aggregated APIs do not check them.
+ */
 import { componentFlags } from '../client/command-line.ts';
 import { servingFlags } from '../client/flag-groups.ts';
 
 export const apiserverFlags = componentFlags('kube-apiserver', {
-  simulated: `ip advertise-address
-bool allow-privileged enable-bootstrap-token-auth
-list authorization-mode enable-admission-plugins disable-admission-plugins etcd-servers
-list kubelet-preferred-address-types requestheader-allowed-names service-account-key-file
-list requestheader-extra-headers-prefix requestheader-group-headers requestheader-username-headers
-text client-ca-file etcd-cafile etcd-certfile etcd-keyfile kubelet-client-certificate
-text kubelet-client-key proxy-client-cert-file proxy-client-key-file requestheader-client-ca-file
-text service-account-issuer service-account-signing-key-file service-cluster-ip-range
-text tls-cert-file tls-private-key-file token-auth-file
-int secure-port`,
+  simulated: `bool allow-privileged=true anonymous-auth enable-bootstrap-token-auth
+bool enable-garbage-collector=true profiling=false service-account-lookup=true watch-cache=true
+duration event-ttl request-timeout
+int default-not-ready-toleration-seconds default-unreachable-toleration-seconds
+int kubernetes-service-node-port=0 min-request-timeout secure-port
+ip advertise-address bind-address
+list authorization-mode disable-admission-plugins enable-admission-plugins etcd-servers
+list kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname|InternalIP
+list requestheader-allowed-names=front-proxy-client
+list requestheader-extra-headers-prefix=X-Remote-Extra- requestheader-group-headers=X-Remote-Group
+list requestheader-username-headers=X-Remote-User runtime-config service-account-issuer
+list service-account-key-file
+text admission-control-config-file audit-log-format=json audit-log-mode=blocking audit-log-path
+text audit-policy-file authentication-config authorization-config client-ca-file
+text encryption-provider-config etcd-cafile etcd-certfile etcd-keyfile etcd-prefix=/registry
+text kubelet-client-certificate kubelet-client-key proxy-client-cert-file proxy-client-key-file
+text requestheader-client-ca-file service-account-signing-key-file service-cluster-ip-range
+text service-node-port-range storage-backend=etcd3 tls-cert-file tls-private-key-file
+text token-auth-file`,
   notSimulated: () => `${servingFlags()}
-bool aggregator-reject-forwarding-redirect anonymous-auth audit-log-compress
+bool aggregator-reject-forwarding-redirect audit-log-batch-throttle-enable audit-log-compress
 bool audit-log-truncate-enabled audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled
-bool audit-log-batch-throttle-enable emulation-forward-compatible enable-aggregator-routing
-bool enable-garbage-collector enable-logs-handler enable-priority-and-fairness
-bool encryption-provider-config-automatic-reload service-account-extend-token-expiration
-bool runtime-config-emulation-forward-compatible service-account-lookup shutdown-send-retry-after
-bool watch-cache
+bool emulation-forward-compatible enable-aggregator-routing enable-logs-handler
+bool enable-priority-and-fairness encryption-provider-config-automatic-reload
+bool runtime-config-emulation-forward-compatible service-account-extend-token-expiration
+bool shutdown-send-retry-after
 duration audit-log-batch-max-wait audit-webhook-batch-max-wait audit-webhook-initial-backoff
-duration coordinated-leadership-lease-duration coordinated-leadership-renew-deadline
-duration coordinated-leadership-retry-period etcd-compaction-interval etcd-readycheck-timeout
-duration etcd-count-metric-poll-period etcd-db-metric-poll-interval etcd-healthcheck-timeout
-duration event-ttl kubelet-timeout livez-grace-period request-timeout shutdown-delay-duration
-duration service-account-max-token-expiration shutdown-watch-termination-grace-period
+duration etcd-compaction-interval etcd-count-metric-poll-period etcd-db-metric-poll-interval
+duration etcd-healthcheck-timeout etcd-readycheck-timeout kubelet-timeout livez-grace-period
+duration service-account-max-token-expiration shutdown-delay-duration
+duration shutdown-watch-termination-grace-period storage-initialization-timeout
 float audit-log-batch-throttle-qps audit-webhook-batch-throttle-qps goaway-chance
-int apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size audit-log-maxage
-int audit-log-batch-throttle-burst audit-log-maxbackup audit-log-maxsize delete-collection-workers
-int audit-log-truncate-max-batch-size audit-log-truncate-max-event-size default-watch-cache-size
-int audit-webhook-batch-buffer-size audit-webhook-batch-max-size audit-webhook-batch-throttle-burst
-int audit-webhook-truncate-max-batch-size audit-webhook-truncate-max-event-size kubelet-port
-int kubelet-read-only-port kubernetes-service-node-port lease-reuse-duration-seconds
-int max-connection-bytes-per-sec max-mutating-requests-inflight max-requests-inflight
-int min-request-timeout
-ip bind-address
-list admission-control api-audiences cors-allowed-origins etcd-servers-overrides oidc-signing-algs
-list oidc-required-claim strict-transport-security-directives watch-cache-sizes
-text admission-control-config-file audit-log-format audit-log-mode audit-log-path audit-log-version
-text audit-policy-file audit-webhook-config-file audit-webhook-mode audit-webhook-version
-text authentication-config authentication-token-webhook-config-file
-text authentication-token-webhook-version authorization-config authorization-policy-file
-text authorization-webhook-config-file authorization-webhook-version debug-socket-path
-text egress-selector-config-file encryption-provider-config endpoint-reconciler-type etcd-prefix
-text external-hostname kubelet-certificate-authority oidc-ca-file oidc-client-id oidc-groups-claim
-text oidc-groups-prefix oidc-issuer-url oidc-username-claim oidc-username-prefix
-text peer-advertise-ip peer-advertise-port peer-ca-file runtime-config service-account-jwks-uri
-text service-account-signing-endpoint service-node-port-range storage-backend storage-media-type
-text tracing-config-file`,
+int apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size
+int audit-log-batch-throttle-burst audit-log-maxage audit-log-maxbackup audit-log-maxsize
+int audit-log-truncate-max-batch-size audit-log-truncate-max-event-size
+int audit-webhook-batch-buffer-size audit-webhook-batch-max-size
+int audit-webhook-batch-throttle-burst audit-webhook-truncate-max-batch-size
+int audit-webhook-truncate-max-event-size default-watch-cache-size delete-collection-workers
+int kubelet-port kubelet-read-only-port lease-reuse-duration-seconds max-connection-bytes-per-sec
+int max-mutating-requests-inflight max-requests-inflight
+list admission-control api-audiences cors-allowed-origins etcd-servers-overrides
+list oidc-required-claim oidc-signing-algs strict-transport-security-directives watch-cache-sizes
+text audit-log-version audit-webhook-config-file audit-webhook-mode audit-webhook-version
+text authentication-token-webhook-config-file authentication-token-webhook-version
+text authorization-policy-file authorization-webhook-config-file authorization-webhook-version
+text debug-socket-path egress-selector-config-file endpoint-reconciler-type external-hostname
+text kubelet-certificate-authority oidc-ca-file oidc-client-id oidc-groups-claim
+text oidc-groups-prefix oidc-issuer-url oidc-username-claim oidc-username-prefix peer-advertise-ip
+text peer-advertise-port peer-ca-file service-account-jwks-uri service-account-signing-endpoint
+text storage-media-type tracing-config-file`,
 });

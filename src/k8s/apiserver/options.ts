@@ -1,4 +1,5 @@
 /** The kube-apiserver flags that have an effect here (cmd/kube-apiserver/app/options). */
+import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Process } from '../../host/index.ts';
 import { publicKeysIn } from '../../lib/x509/keys.ts';
 import { defaultTokenKey } from '../client/service-account-token.ts';
@@ -20,6 +21,18 @@ export interface ServerOptions {
   /** The plugins that are enabled in addition to the default ones. */
   readonly enabledPlugins: ReadonlySet<string>;
   readonly isAnonymousAllowed: boolean;
+  /** The only paths that allow anonymous requests. Empty means all. */
+  readonly anonymousPaths?: readonly string[];
+  /** How long Pods tolerate a node that is not ready or unreachable by default. */
+  readonly notReadySeconds: number;
+  readonly unreachableSeconds: number;
+  readonly podSecurity?: {
+    /** The cluster's levels, as the labels of a namespace. */
+    readonly defaults: Readonly<Record<string, string>>;
+    readonly exemptions: {
+      readonly [list in 'namespaces' | 'usernames' | 'runtimeClasses']?: readonly string[];
+    };
+  };
   readonly advertiseAddress: string;
   readonly serviceAccountIssuer: string;
   /** The public keys of the pair that signs ServiceAccount tokens, and of those that are accepted. */
@@ -46,6 +59,7 @@ export function readOptions(
   kinds: readonly Kind[],
   flags: ReadonlyMap<string, string>,
   { net, files }: Process,
+  nodePorts: readonly [number, number],
 ): ServerOptions {
   const text = (name: string, otherwise: string) => flags.get(name) ?? otherwise;
   const keysAt = (name: string) =>
@@ -63,8 +77,8 @@ export function readOptions(
       url,
       tls: { authority: flags.get('etcd-cafile'), certificate: flags.get('etcd-certfile') },
     },
-    serviceRange: text('service-cluster-ip-range', '10.96.0.0/12'),
-    nodePorts: portRange(text('service-node-port-range', '30000-32767')),
+    serviceRange: text('service-cluster-ip-range', '10.96.0.0/12').replace(/,.*/, ''),
+    nodePorts,
     bindAddress: /^(0\.0\.0\.0|::)?$/.test(text('bind-address', ''))
       ? undefined
       : flags.get('bind-address'),
@@ -76,7 +90,7 @@ export function readOptions(
     serviceAccountIssuer: text(
       'service-account-issuer',
       'https://kubernetes.default.svc.cluster.local',
-    ),
+    ).replace(/,.*/, ''),
     tokenSigningKey: keysAt('service-account-signing-key-file')[0] ?? defaultTokenKey,
     tokenKeys: flags.has('service-account-key-file')
       ? keysAt('service-account-key-file')
@@ -86,15 +100,11 @@ export function readOptions(
     clientCaFile: flags.get('client-ca-file'),
     kubeletClientFiles: [text('kubelet-client-certificate', ''), text('kubelet-client-key', '')],
     takesBootstrapTokens: flags.get('enable-bootstrap-token-auth') === 'true',
-    requestTimeoutMs: 60_000,
-    minRequestTimeoutMs: 1_800_000,
-    eventTtlSeconds: 3_600,
+    notReadySeconds: Number(text('default-not-ready-toleration-seconds', '300')),
+    unreachableSeconds: Number(text('default-unreachable-toleration-seconds', '300')),
+    requestTimeoutMs: parseGoDuration(text('request-timeout', '')) || 60_000,
+    minRequestTimeoutMs: (Number(text('min-request-timeout', '')) || 1_800) * 1_000,
+    eventTtlSeconds: Math.ceil((parseGoDuration(text('event-ttl', '')) || 3_600_000) / 1_000),
     hasWatchList: /(?:^|,)WatchList=true(?:,|$)/.test(text('feature-gates', '')),
   };
-}
-
-/** Parses `30000-32767` or `30000+100`. */
-function portRange(text: string): readonly [number, number] {
-  const [, first = '30000', sign, last = '32767'] = /^(\d+)([-+])(\d+)$/.exec(text) ?? [];
-  return [Number(first), sign === '+' ? Number(first) + Number(last) : Number(last)];
 }

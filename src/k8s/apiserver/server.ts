@@ -14,6 +14,7 @@ import type {
   Signal,
 } from '../../host/index.ts';
 import { type Site, assert } from '../../kernel/index.ts';
+import { invalidFlagValue } from '../../lib/pflag.ts';
 import { klog } from '../client/klog.ts';
 import { commandFailed, exitingDaemon, isFlags, parseStartupFlags } from '../client/start-up.ts';
 import { type ClientMessage, describeApiMessage } from '../client/wire.ts';
@@ -24,10 +25,12 @@ import { Bootstrap } from './bootstrap.ts';
 import { Cacher } from './cacher.ts';
 import { Compactor } from './compactor.ts';
 import { ActiveRequest, type RequestConnection } from './active-request.ts';
+import { applyConfigFiles } from './config-files.ts';
 import { CrdController } from './crd/controller.ts';
 import { EtcdClient } from './etcd-client.ts';
 import { EventLeases } from './event-leases.ts';
 import type { Server } from './request-context.ts';
+import { parsePortRange } from './flag-validation.ts';
 import { apiserverFlags } from './flags.ts';
 import { giveUpLease } from './master-leases.ts';
 import { type ServerOptions, readOptions } from './options.ts';
@@ -51,13 +54,22 @@ export const kubeApiserver = (
   start: (process) => {
     const flags = parseStartupFlags(process, apiserverFlags, false);
     if (!isFlags(flags)) return flags;
+    const range = flags.get('service-node-port-range') ?? '30000-32767';
+    const nodePorts = parsePortRange(range);
+    if (typeof nodePorts === 'string') {
+      process.printError(
+        `Error: ${invalidFlagValue('--service-node-port-range', range, nodePorts)}\n`,
+      );
+      return exitingDaemon(process);
+    }
     const problem = startProblem(flags, process.files);
     if (problem !== undefined) return commandFailed(process, problem);
     const encryption = encryptionOf(process, flags);
     if (typeof encryption === 'string') return commandFailed(process, encryption);
     const audit = auditOf(process, flags);
     if (typeof audit === 'string') return commandFailed(process, audit);
-    const read = readOptions(kinds, flags, process);
+    const read = applyConfigFiles(process, flags, readOptions(kinds, flags, process, nodePorts));
+    if (typeof read === 'string') return commandFailed(process, read);
     const options = encryption === undefined ? read : { ...read, encryption };
     logStart(process, options);
     const etcdProblem = etcdFileProblem(flags, process.files);
@@ -77,7 +89,7 @@ function encryptionOf(process: Process, flags: Flags): Encryption | string | und
 /** Returns the audit log, which needs both a policy and a log path, or an error message. */
 function auditOf(process: Process, flags: Flags): AuditLog | string | undefined {
   const path = flags.get('audit-policy-file') ?? '';
-  const policy = path === '' ? undefined : readAuditPolicy(process.files, path);
+  const policy = path === '' ? undefined : readAuditPolicy(process, path);
   const log = flags.get('audit-log-path') ?? '';
   if (policy === undefined || typeof policy === 'string') return policy;
   return log === '' ? undefined : new AuditLog(process, policy, log);

@@ -1,13 +1,10 @@
 /**
  * The errors that keep kube-apiserver from starting: invalid flag values and missing files.
  * Upstream: cmd/kube-apiserver/app/options/validation.go, apiserver/pkg/server/options.
- *
- * Simplified (API server): `--runtime-config` is only checked for syntax. It does not enable or
- * disable any API.
  */
 import type { Files } from '../../host/index.ts';
 import { missingFileError } from '../client/start-up.ts';
-import { pluginNames } from './admission/index.ts';
+import { invalidFlags } from './flag-validation.ts';
 import {
   certificatesProblem,
   keyPairProblem,
@@ -45,8 +42,6 @@ const files: readonly string[] = [
 
 /** The flags for etcd's TLS files, which are opened last. */
 const etcdFiles: readonly string[] = ['etcd-certfile', 'etcd-keyfile', 'etcd-cafile'];
-
-const modes = new Set(['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node']);
 
 /** Combines several errors as Go's aggregate errors do. */
 const aggregate = (problems: readonly string[]): string | undefined =>
@@ -96,42 +91,4 @@ function keyProblem(flags: Flags, disk: Files): string | undefined {
         : `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`,
     )
   );
-}
-
-function invalidFlags(flags: Flags): string[] {
-  const problems: string[] = [];
-  const list = (name: string) => (flags.get(name) ?? '').split(',').filter(Boolean);
-  const port = Number(flags.get('secure-port') ?? 6443);
-  if (list('etcd-servers').length === 0) problems.push('--etcd-servers must be specified');
-  if (port < 1 || port > 65_535) {
-    const range = 'must be between 1 and 65535, inclusive. It cannot be turned off with 0';
-    problems.push(`--secure-port ${port} ${range}`);
-  }
-  for (const range of list('service-cluster-ip-range')) {
-    if (!/^(\d{1,3}\.){3}\d{1,3}\/\d{1,2}$|:.*\/\d{1,3}$/.test(range)) {
-      problems.push('--service-cluster-ip-range must contain at least one valid cidr');
-    }
-  }
-  if (!flags.has('service-account-issuer')) {
-    problems.push('service-account-issuer is a required flag');
-  }
-  for (const [key = ''] of list('runtime-config').map((pair) => pair.split('='))) {
-    if (!key.includes('/') && key !== 'v1') problems.push(`runtime-config invalid key ${key}`);
-  }
-  const wanted = list('authorization-mode');
-  for (const mode of wanted) {
-    if (!modes.has(mode)) problems.push(`authorization-mode "${mode}" is not a valid mode`);
-  }
-  if (wanted.includes('ABAC') && !flags.has('authorization-policy-file')) {
-    problems.push("authorization-mode ABAC's authorization policy file not passed");
-  }
-  if (wanted.includes('Webhook') && !flags.has('authorization-webhook-config-file')) {
-    problems.push("authorization-mode Webhook's authorization config file not passed");
-  }
-  for (const flag of ['enable-admission-plugins', 'disable-admission-plugins']) {
-    for (const name of list(flag)) {
-      if (!pluginNames().has(name)) problems.push(`${flag} plugin "${name}" is unknown`);
-    }
-  }
-  return problems;
 }

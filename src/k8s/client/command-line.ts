@@ -3,7 +3,7 @@
  * github.com/spf13/pflag (flag.go), component-base/cli/flag.
  */
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
-import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
+import { parseSettingList, type SettingsDeclaration, settingType } from '../../lib/settings.ts';
 
 /** Declares a component's flags, together with those that every Kubernetes component accepts. */
 export function componentFlags(
@@ -17,12 +17,18 @@ export function componentFlags(
 bool help version
 int v=0|1|2
 text feature-gates logging-format=text`,
-    notSimulated: () => `${own.notSimulated()}
+    notSimulated: () => `${withoutSettings(own.notSimulated(), own.simulated)}
 bool log-json-split-stream log-text-split-stream
 duration log-flush-frequency
 text vmodule log-json-info-buffer-size log-text-info-buffer-size`,
   };
 }
+
+/** Removes the flags of a shared group that this component simulates. */
+const withoutSettings = (list: string, simulated: string): string =>
+  list.replaceAll(/ (\S+)/g, (word, name: string) =>
+    parseSettingList(simulated).has(name) ? '' : word,
+  );
 
 /** Returns the flag values by name, or an error message. Repeated list flags are joined. */
 export function parseCommandLine(
@@ -46,8 +52,9 @@ export function parseCommandLine(
     const type = typeOf(name) as string;
     const error = flagValueError(type, text);
     if (error !== undefined) return invalidFlagValue(`--${name}`, text, error);
-    const earlier = type === 'list' ? flags.get(name) : undefined;
-    flags.set(name, earlier === undefined ? text : `${earlier},${text}`);
+    const earlier = type === 'list' || name === 'feature-gates' ? flags.get(name) : undefined;
+    const value = type === 'bool' ? String(/^[1tT]/.test(text)) : text;
+    flags.set(name, earlier === undefined ? value : `${earlier},${value}`);
   }
   return flags;
 }

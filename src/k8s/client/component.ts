@@ -4,7 +4,8 @@
  */
 import type { Connection, Process } from '../../host/index.ts';
 import { ApiClient, type ClientOptions } from './api-client.ts';
-import { clientConfig, parseKubeconfig } from './kubeconfig.ts';
+import { type ClientConfig, clientConfig, parseKubeconfig } from './kubeconfig.ts';
+import { inClusterConfig } from './in-cluster.ts';
 import { klog } from './klog.ts';
 import { LeaderElection } from './leader-election.ts';
 import { releaseOf } from './release.ts';
@@ -31,18 +32,28 @@ export interface StartProblem {
   readonly problem: string;
 }
 
+/** Loads a kubeconfig or, without a path, the Pod's own credentials. Returns an error message. */
+function loadClientConfig(process: Process, path: string): ClientConfig | string {
+  if (path === '') {
+    const config = inClusterConfig(process);
+    return typeof config === 'string'
+      ? 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
+      : config;
+  }
+  const text = process.files.read(path);
+  if (text === undefined) return `stat ${path}: no such file or directory`;
+  const config = clientConfig(parseKubeconfig(text, (file) => process.files.read(file)));
+  return config?.problem ?? config ?? `invalid configuration: ${path}`;
+}
+
 /** Creates a client from the file that `--kubeconfig` names. */
 export function clientFromFlags(
   process: Process,
   flags: ReadonlyMap<string, string>,
   options: Omit<ClientOptions, 'server' | 'credential' | 'userAgent'>,
 ): ApiClient | StartProblem {
-  const path = flags.get('kubeconfig') ?? '';
-  const text = process.files.read(path);
-  if (text === undefined) return { problem: `stat ${path}: no such file or directory` };
-  const config = clientConfig(parseKubeconfig(text, (file) => process.files.read(file)));
-  if (config === undefined) return { problem: `invalid configuration: ${path}` };
-  if (config.problem !== undefined) return { problem: config.problem };
+  const config = loadClientConfig(process, flags.get('kubeconfig') ?? '');
+  if (typeof config === 'string') return { problem: config };
   const { server, credential, trust } = config;
   const userAgent = `${process.program.name}/${releaseOf(process)} (linux/amd64) kubernetes/8adc0f0`;
   return new ApiClient(process, { ...options, server, credential, trust, userAgent });
@@ -65,6 +76,7 @@ export function serveHealth(process: Process, port: number, ip?: string): boolea
     const response = healthResponse(message.request.path);
     connection.send({ type: 'response', id: message.id, response }, String(response.status));
   };
+  if (port === 0) return false;
   const options = ip === undefined ? {} : { ip };
   return process.net.listen(process, port, () => ({ received }), options) !== undefined;
 }
@@ -73,10 +85,11 @@ export function serveHealth(process: Process, port: number, ip?: string): boolea
 export function runWhenLeader(
   client: ApiClient,
   flags: ReadonlyMap<string, string>,
-  lease: string,
+  defaultLease: string,
   begin: () => void,
 ): LeaderElection | undefined {
   const { process } = client;
+  const lease = flags.get('leader-elect-resource-name') ?? defaultLease;
   if (flags.get('leader-elect') === 'false') {
     begin();
     return undefined;

@@ -9,7 +9,8 @@ import { type SettingsDeclaration, parseSettingList } from '../../lib/settings.t
 import { parseCommandLine } from './command-line.ts';
 import { klog } from './klog.ts';
 import { releaseOf } from './release.ts';
-import { gatesProblem } from './feature-gates.ts';
+import { gatesProblem, reportFeatureGates } from './feature-gates.ts';
+import { commonFlagProblem } from './flag-validation.ts';
 
 /** Returns a daemon that only exits with this code. */
 export function exitingDaemon(process: Process, code = 1): Daemon {
@@ -37,10 +38,11 @@ export function parseStartupFlags(
   const { name } = process.program;
   if (typeof flags !== 'string') {
     const gates = flags.get('feature-gates');
-    const problem = gates === undefined ? undefined : gatesProblem(gates);
+    const problem = (gates ? gatesProblem(gates) : undefined) ?? commonFlagProblem(flags);
     if (problem !== undefined) return commandFailed(process, problem);
     if (flags.get('version') === undefined) {
       reportNotSimulated(process, declaration, flags);
+      if (gates) reportFeatureGates(process, gates);
       return flags;
     }
     process.print(`Kubernetes ${releaseOf(process)}\n`);

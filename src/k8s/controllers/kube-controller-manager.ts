@@ -5,6 +5,7 @@
  * cmd/kube-controller-manager.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import {
   ApiClient,
   clientFromFlags,
@@ -27,9 +28,10 @@ import {
 } from '../client/index.ts';
 import { controllerManagerFiles, controllerManagerFlags, tokenFiles } from './flags.ts';
 import { loops, reconcilers } from './list.ts';
-import { type ControllerManagerOptions, optionsFrom } from './options.ts';
+import { clusterCidrProblem, type ControllerManagerOptions, optionsFrom } from './options.ts';
 import { useServiceAccount } from './service-account-client.ts';
-import { type IsEnabled, parseControllersFlag } from './selection.ts';
+import { type IsEnabled, namedControllers, parseControllersFlag } from './selection.ts';
+import { controllerNames } from './settings.ts';
 
 const qps = 20;
 const burst = 30;
@@ -41,8 +43,12 @@ export const kubeControllerManager: Program = { name: 'kube-controller-manager',
 function start(process: Process): Daemon {
   const flags = parseStartupFlags(process, controllerManagerFlags, true);
   if (!isFlags(flags)) return flags;
-  const isEnabled = parseControllersFlag(flags.get('controllers') ?? '*');
+  const isEnabled = parseControllersFlag(
+    (flags.get('enable-garbage-collector') === 'false' ? '-garbagecollector,' : '') +
+      (flags.get('controllers') ?? '*'),
+  );
   if (typeof isEnabled === 'string') return commandFailed(process, isEnabled);
+  reportNotSimulated(process, controllerNames, namedControllers(flags.get('controllers') ?? ''));
   const client = clientFromFlags(process, flags, {});
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
   const missing = missingFileError(process.files, flags, controllerManagerFiles);
@@ -52,7 +58,9 @@ function start(process: Process): Daemon {
   runWhenLeader(client, flags, 'kube-controller-manager', () =>
     discover(client, (served) => {
       const problem =
-        missingFileError(process.files, flags, tokenFiles) ?? signingKeyProblem(process, flags);
+        missingFileError(process.files, flags, tokenFiles) ??
+        signingKeyProblem(process, flags) ??
+        clusterCidrProblem(flags);
       if (problem === undefined) {
         return run(client, optionsFrom(process, flags, served), isEnabled);
       }

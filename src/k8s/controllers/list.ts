@@ -71,7 +71,7 @@ export const reconcilers: Readonly<Record<string, ReconcilerEntry>> = {
   },
   'certificatesigningrequest-signing-controller': {
     account: 'certificate-controller',
-    make: csrSigning,
+    make: (options) => (options.signingCa === undefined ? undefined : csrSigning(options)),
   },
   'certificatesigningrequest-approving-controller': {
     account: 'certificate-controller',

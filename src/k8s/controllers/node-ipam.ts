@@ -2,9 +2,9 @@
  * Assigns each node a part of the cluster's Pod network: a /24 from --cluster-cidr. Upstream:
  * pkg/controller/nodeipam/ipam/range_allocator.go.
  *
- * Simplified (Pod network): A node's Pod CIDR is always an IPv4 /24, so the usual /16 cluster range
- * has room for 256 nodes.
+ * Simplified (Pod network): A node's Pod CIDR is always IPv4.
  */
+import { cidrText, contains, parseCidr } from '../../host/net/address.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Node } from '../../api/types.gen.ts';
 import {
@@ -16,11 +16,13 @@ import {
 } from '../client/index.ts';
 import type { MakeController } from './options.ts';
 
-const nodeMaskSize = 24;
-
-export const nodeIpamController: MakeController = ({ allocateNodeCidrs, clusterCidr }) => {
+export const nodeIpamController: MakeController = ({
+  allocateNodeCidrs,
+  clusterCidr,
+  nodeMaskSize = 24,
+}) => {
   if (!allocateNodeCidrs || clusterCidr === undefined) return undefined;
-  const ranges = new CidrSet(clusterCidr);
+  const ranges = new CidrSet(clusterCidr, nodeMaskSize);
   return defineController({
     name: 'node-ipam-controller',
     workers: 1,
@@ -70,21 +72,22 @@ const assign = (node: Node, podCIDR: string): ApiWrite => ({
 });
 
 /**
- * Allocates the /24s of the cluster's range in order. A released range is reused only after all
+ * Allocates the subnets of the cluster's range in order. A released range is reused only after all
  * others. Upstream: ipam/cidrset/cidr_set.go.
  */
 class CidrSet {
   private readonly base: number;
   private readonly count: number;
+  private readonly maskSize: number;
   private candidate = 0;
   /** By Node UID, so that a reconcile on a stale cache does not assign a second range. */
   private readonly given = new Map<string, string>();
 
-  constructor(clusterCidr: string) {
-    const [address = '', bits = '16'] = clusterCidr.split('/');
-    const [a = 0, b = 0, c = 0] = address.split('.').map(Number);
-    this.base = (a << 16) | (b << 8) | c;
-    this.count = 2 ** Math.max(0, nodeMaskSize - Number(bits));
+  constructor(clusterCidr: string, maskSize: number) {
+    const { base = 0, prefix = 16 } = parseCidr(clusterCidr) ?? {};
+    this.base = base;
+    this.maskSize = maskSize;
+    this.count = 2 ** Math.max(0, maskSize - prefix);
   }
 
   givenTo(uid: string): string | undefined {
@@ -98,11 +101,16 @@ class CidrSet {
   }
 
   private next(used: ReadonlySet<string>): string | undefined {
+    // Ranges of another size were assigned before the mask size was changed.
+    const others = [...used]
+      .filter((range) => !range.endsWith(`/${this.maskSize}`))
+      .flatMap((range) => parseCidr(range) ?? []);
     for (let tried = 0; tried < this.count; tried++) {
-      const at = this.base + this.candidate;
+      const base = this.base + this.candidate * 2 ** (32 - this.maskSize);
       this.candidate = (this.candidate + 1) % this.count;
-      const cidr = `${(at >> 16) & 255}.${(at >> 8) & 255}.${at & 255}.0/${nodeMaskSize}`;
-      if (!used.has(cidr)) return cidr;
+      const cidr = { base, prefix: this.maskSize };
+      const overlaps = others.some((other) => contains(other, base) || contains(cidr, other.base));
+      if (!overlaps && !used.has(cidrText(cidr))) return cidrText(cidr);
     }
     return undefined;
   }

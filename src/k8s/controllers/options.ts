@@ -1,3 +1,5 @@
+import { parseCidr } from '../../host/net/address.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Process } from '../../host/index.ts';
 import {
   type Controller,
@@ -16,6 +18,10 @@ export interface ControllerManagerOptions {
   readonly hasOwnAccounts: boolean;
   readonly clusterCidr: string | undefined;
   readonly allocateNodeCidrs: boolean;
+  /** The prefix length of each node's Pod CIDR. */
+  readonly nodeMaskSize: number;
+  readonly autoscalerPeriodMs: number;
+  readonly downscaleStabilizationMs: number;
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeMonitorPeriodMs: number;
   readonly terminatedPodThreshold: number;
@@ -53,6 +59,28 @@ export interface LoopEntry {
   readonly rateFactor?: { readonly qps: number; readonly burst: number };
 }
 
+const ipv4RangeOf = (flags: ReadonlyMap<string, string>): string | undefined =>
+  flags
+    .get('cluster-cidr')
+    ?.split(',')
+    .find((range) => range.includes('.'));
+
+const nodeMaskSizeOf = (flags: ReadonlyMap<string, string>): number =>
+  Number(flags.get('node-cidr-mask-size-ipv4') ?? flags.get('node-cidr-mask-size')) || 24;
+
+/** Returns the error with which the node IPAM controller refuses its ranges, if any. */
+export function clusterCidrProblem(flags: ReadonlyMap<string, string>): string | undefined {
+  if (flags.get('allocate-node-cidrs') !== 'true') return undefined;
+  const ranges = (flags.get('cluster-cidr') ?? '').split(',');
+  const at = ranges.findIndex(
+    (range) => !range.includes('/') || !(range.includes(':') || parseCidr(range)),
+  );
+  if (at >= 0) return `invalid CIDR[${at}]: <nil> (invalid CIDR address: ${ranges[at]})`;
+  return (parseCidr(ipv4RangeOf(flags) ?? '')?.prefix ?? 0) > nodeMaskSizeOf(flags)
+    ? 'mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family'
+    : undefined;
+}
+
 export function optionsFrom(
   process: Process,
   flags: ReadonlyMap<string, string>,
@@ -62,7 +90,13 @@ export function optionsFrom(
   return {
     served,
     hasOwnAccounts: flags.get('use-service-account-credentials') === 'true',
-    clusterCidr: flags.get('cluster-cidr'),
+    clusterCidr: ipv4RangeOf(flags),
+    nodeMaskSize: nodeMaskSizeOf(flags),
+    autoscalerPeriodMs: durationMs(flags.get('horizontal-pod-autoscaler-sync-period'), 0) || 15_000,
+    downscaleStabilizationMs: durationMs(
+      flags.get('horizontal-pod-autoscaler-downscale-stabilization'),
+      300_000,
+    ),
     allocateNodeCidrs: flags.get('allocate-node-cidrs') === 'true',
     nodeMonitorGracePeriodMs: durationMs(
       flags.get('node-monitor-grace-period'),
@@ -80,13 +114,5 @@ export function optionsFrom(
   };
 }
 
-/** `50s`, `1m30s`. */
-function durationMs(text: string | undefined, fallback: number): number {
-  if (text === undefined) return fallback;
-  const units: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1 };
-  let total = 0;
-  for (const [, amount, unit = 's'] of text.matchAll(/([\d.]+)(ms|h|m|s)/g)) {
-    total += Number(amount) * (units[unit] ?? 0);
-  }
-  return total;
-}
+const durationMs = (text: string | undefined, fallback: number): number =>
+  parseGoDuration(text ?? '') ?? fallback;

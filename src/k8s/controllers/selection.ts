@@ -59,3 +59,9 @@ export function parseControllersFlag(list: string): IsEnabled | string {
   }
   return (name, isOnRequest = false) => wanted.get(name) ?? (wanted.has('*') && !isOnRequest);
 }
+
+/** Returns the controllers that a valid list enables by name, as settings. */
+export const namedControllers = (list: string): (readonly [string, string])[] =>
+  list
+    .split(',')
+    .flatMap((item) => (/^\w/.test(item) ? [[nameOf(item) ?? item, ''] as const] : []));

@@ -1,43 +1,50 @@
-/** Parses etcd's flags (server/etcdmain of 3.5), with the error messages of Go's flag package. */
+/**
+ * Parses etcd's flags (server/etcdmain of 3.5), with the error messages of Go's flag package.
+ *
+ * Simplified (etcd): A member checks its own peer certificate and key, but not those of its peers.
+ */
+import { flagValueError } from '../../lib/pflag.ts';
+import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
 
-/** The flags that kubeadm's manifest uses. */
-const commonFlags =
-  ' advertise-client-urls cert-file client-cert-auth data-dir experimental-initial-corrupt-check ' +
-  'experimental-watch-progress-notify-interval initial-advertise-peer-urls initial-cluster key-file ' +
-  'initial-cluster-state listen-client-urls listen-metrics-urls listen-peer-urls name ' +
-  'peer-cert-file peer-client-cert-auth peer-key-file peer-trusted-ca-file snapshot-count ' +
-  'trusted-ca-file ';
-
-const otherFlags = (): string =>
-  ' advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention ' +
-  'auto-tls backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost ' +
-  'cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file client-key-file ' +
-  'config-file cors discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name ' +
-  'election-timeout enable-grpc-gateway enable-log-rotation enable-pprof enable-v2 ' +
-  'experimental-bootstrap-defrag-threshold-megabytes experimental-compact-hash-check-enabled ' +
-  'experimental-compact-hash-check-time experimental-compaction-batch-limit ' +
-  'experimental-compaction-sleep-interval experimental-corrupt-check-time ' +
-  'experimental-distributed-tracing-address experimental-distributed-tracing-instance-id ' +
-  'experimental-distributed-tracing-sampling-rate experimental-distributed-tracing-service-name ' +
-  'experimental-downgrade-check-time experimental-enable-distributed-tracing ' +
-  'experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist ' +
-  'experimental-enable-v2v3 experimental-max-learners experimental-memory-mlock ' +
-  'experimental-peer-skip-client-san-verification experimental-stop-grpc-service-on-defrag ' +
-  'experimental-txn-mode-write-with-shared-buffer experimental-warning-apply-duration ' +
-  'experimental-warning-unary-request-duration force-new-cluster grpc-keepalive-interval ' +
-  'grpc-keepalive-min-time grpc-keepalive-timeout heartbeat-interval host-whitelist ' +
-  'initial-cluster-token initial-election-tick-advance listen-client-http-urls log-level ' +
-  'log-outputs log-rotation-config-json logger max-concurrent-streams max-request-bytes ' +
-  'max-snapshots max-txn-ops max-wals metrics peer-auto-tls peer-cert-allowed-cn ' +
-  'peer-cert-allowed-hostname peer-client-cert-file peer-client-key-file peer-crl-file pre-vote ' +
-  'proxy proxy-dial-timeout proxy-failure-wait proxy-read-timeout proxy-refresh-interval ' +
-  'proxy-write-timeout quota-backend-bytes raft-read-timeout raft-write-timeout ' +
-  'self-signed-cert-validity socket-reuse-address socket-reuse-port strict-reconfig-check ' +
-  'tls-max-version tls-min-version unsafe-no-fsync v2-deprecation version wal-dir ';
-
-/** Boolean flags, whose value may be omitted. */
-const booleanFlags =
-  /^(client-cert-auth|peer-client-cert-auth|experimental-initial-corrupt-check|auto-tls|peer-auto-tls|force-new-cluster|enable-(pprof|v2)|version|pre-vote|strict-reconfig-check)$/;
+export const etcdFlags: SettingsDeclaration = {
+  program: 'etcd',
+  kind: 'flag',
+  simulated: `bool auto-tls=false client-cert-auth=true experimental-initial-corrupt-check=true
+bool force-new-cluster peer-auto-tls=false peer-client-cert-auth=true pre-vote
+bool strict-reconfig-check version
+duration experimental-watch-progress-notify-interval=5s
+int election-timeout heartbeat-interval quota-backend-bytes snapshot-count
+text advertise-client-urls cert-file data-dir initial-advertise-peer-urls initial-cluster
+text initial-cluster-state initial-cluster-token key-file listen-client-urls listen-metrics-urls
+text listen-peer-urls log-level=info logger=zap name peer-cert-file peer-key-file
+text peer-trusted-ca-file trusted-ca-file`,
+  notSimulated: () => `bool enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
+bool experimental-compact-hash-check-enabled experimental-enable-distributed-tracing
+bool experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist
+bool experimental-memory-mlock experimental-peer-skip-client-san-verification
+bool experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer
+bool initial-election-tick-advance socket-reuse-address socket-reuse-port unsafe-no-fsync
+duration backend-batch-interval experimental-compact-hash-check-time
+duration experimental-compaction-sleep-interval experimental-corrupt-check-time
+duration experimental-downgrade-check-time experimental-warning-apply-duration
+duration experimental-warning-unary-request-duration grpc-keepalive-interval
+duration grpc-keepalive-min-time grpc-keepalive-timeout raft-read-timeout raft-write-timeout
+int auth-token-ttl backend-batch-limit bcrypt-cost
+int experimental-bootstrap-defrag-threshold-megabytes experimental-compaction-batch-limit
+int experimental-distributed-tracing-sampling-rate experimental-max-learners
+int max-concurrent-streams max-request-bytes max-snapshots max-txn-ops max-wals proxy-dial-timeout
+int proxy-failure-wait proxy-read-timeout proxy-refresh-interval proxy-write-timeout
+int self-signed-cert-validity
+text auth-token auto-compaction-mode auto-compaction-retention backend-bbolt-freelist-type
+text cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file client-key-file
+text config-file cors discovery discovery-fallback discovery-proxy discovery-srv
+text discovery-srv-name experimental-distributed-tracing-address
+text experimental-distributed-tracing-instance-id experimental-distributed-tracing-service-name
+text experimental-enable-v2v3 host-whitelist listen-client-http-urls log-outputs
+text log-rotation-config-json metrics peer-cert-allowed-cn peer-cert-allowed-hostname
+text peer-client-cert-file peer-client-key-file peer-crl-file proxy tls-max-version
+text tls-min-version v2-deprecation wal-dir`,
+};
 
 /** Returns the flags by name, or an error message. */
 export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
@@ -46,19 +53,18 @@ export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, str
     const arg = args[i] ?? '';
     const [, name = '', value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
     if (name === '') return `'${arg}' is not a valid flag`;
-    if (!commonFlags.includes(` ${name} `) && !otherFlags().includes(` ${name} `)) {
-      return `flag provided but not defined: -${name}`;
-    }
-    const isSwitch = booleanFlags.test(name);
-    const text = value ?? (isSwitch ? 'true' : args[(i += 1)]);
+    const type = settingType(etcdFlags, name);
+    if (type === undefined) return `flag provided but not defined: -${name}`;
+    const text = value ?? (type === 'bool' ? 'true' : args[(i += 1)]);
     if (text === undefined) return `flag needs an argument: -${name}`;
-    if (isSwitch && !/^(true|false|[01tf])$/i.test(text)) {
-      return `invalid boolean value ${JSON.stringify(text)} for -${name}: parse error`;
-    }
-    if (/-(count|timeout|bytes)$|^heartbeat/.test(name) && !/^\d+$/.test(text)) {
-      return `invalid value ${JSON.stringify(text)} for flag -${name}: parse error`;
-    }
-    flags.set(name, text);
+    const quoted = JSON.stringify(text);
+    if (flagValueError(type, text) !== undefined)
+      return type === 'bool'
+        ? `invalid boolean value ${quoted} for -${name}: parse error`
+        : `invalid value ${quoted} for flag -${name}: parse error`;
+    if (name === 'initial-cluster-state' && !/^(new|existing)$/.test(text))
+      return `invalid value ${quoted} for flag -${name}: invalid value`;
+    flags.set(name, type === 'bool' ? String(/^[1tT]/.test(text)) : text);
   }
   return flags;
 }

@@ -7,14 +7,17 @@ import { bootstrap, memberNameOf } from './bootstrap.ts';
 import type { EtcdDisk, MemberData } from './disk.ts';
 import { Logger } from './logger.ts';
 import { EtcdServer, etcdVersion } from './server.ts';
-import { type EtcdFlags, exitFatally, startEtcd } from './start-up.ts';
+import { type EtcdFlags, exitFatally, exitWith, startEtcd } from './start-up.ts';
 
 /** @param disk holds the data that survives the process. */
 export const etcdProgram = (disk: EtcdDisk): Program => ({
   name: 'etcd',
   start: (process) => {
     const flags = startEtcd(process);
-    return flags instanceof Map ? start(process, flags, disk) : (flags as Daemon);
+    if (!(flags instanceof Map)) return flags as Daemon;
+    if (flags.get('version') !== 'true') return start(process, flags, disk);
+    process.print(`etcd Version: ${etcdVersion}\nGo OS/Arch: linux/amd64\n`);
+    return exitWith(process, 0);
   },
 });
 

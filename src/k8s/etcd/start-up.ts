@@ -4,7 +4,8 @@
  */
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import type { Daemon, Process } from '../../host/index.ts';
-import { parseEtcdFlags, etcdUsage } from './flags.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { etcdFlags, parseEtcdFlags, etcdUsage } from './flags.ts';
 import { Logger } from './logger.ts';
 
 export type EtcdFlags = ReadonlyMap<string, string>;
@@ -27,8 +28,9 @@ export function startEtcd(process: Process): EtcdFlags | Daemon {
   }
   const problem =
     checkTiming(flags) ?? checkFiles(process, flags) ?? checkListenAddresses(process, flags);
-  if (problem === undefined) return flags;
-  return exitFatally(process, problem);
+  if (problem !== undefined) return exitFatally(process, problem);
+  reportNotSimulated(process, etcdFlags, flags);
+  return flags;
 }
 
 /** Logs a fatal error and returns a daemon that exits with code 1. */
@@ -37,7 +39,7 @@ export function exitFatally(process: Process, error: string): Daemon {
   return exitWith(process, 1);
 }
 
-function exitWith(process: Process, code: number): Daemon {
+export function exitWith(process: Process, code: number): Daemon {
   process.after(0, {});
   return { receive: () => process.end(code) };
 }

@@ -5,6 +5,7 @@
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { keyOf } from '../../api/object.ts';
 import { updateGroupCount, type PodGroup, NodeInfo, podInfo } from './node-info.ts';
+import type { Profiles } from './plugin.ts';
 import { Nominations } from './nominations.ts';
 
 /** The cluster state for one scheduling cycle. */
@@ -20,10 +21,13 @@ export interface SchedulerSnapshot {
   /** How many nodes have an image, by its name. */
   readonly imageSpread: ReadonlyMap<string, number>;
   readonly nominations: Nominations;
+  /** The configured plugins by scheduler name. Undefined for the default profile. */
+  readonly profiles?: Profiles | undefined;
 }
 
 export class SchedulerCache {
   readonly nominations = new Nominations();
+  profiles: Profiles | undefined;
   private readonly byName = new Map<string, NodeInfo>();
   private readonly nodeOfPod = new Map<string, string>();
   /** Pods whose node is not in the cache (yet). */
@@ -44,6 +48,7 @@ export class SchedulerCache {
       groups: this.groups,
       imageSpread: this.imageSpread,
       nominations: this.nominations,
+      profiles: this.profiles,
     };
   }
 

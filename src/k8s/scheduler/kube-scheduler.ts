@@ -4,8 +4,7 @@
  * server has the binding. Upstream: cmd/kube-scheduler, pkg/scheduler (scheduler.go,
  * schedule_one.go, eventhandlers.go).
  *
- * Simplified (Scheduling): The scheduler has only the default profile. It has no extenders and no
- * Permit phase.
+ * Simplified (Scheduling): The scheduler has no extenders and no Permit phase.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import {
@@ -20,6 +19,7 @@ import {
   parseStartupFlags,
   runWhenLeader,
 } from '../client/index.ts';
+import { readSchedulerConfiguration } from './configuration.ts';
 import { schedulerFiles, schedulerFlags } from './flags.ts';
 import { Scheduler } from './scheduler.ts';
 
@@ -28,8 +28,13 @@ const healthPort = 10_259;
 export const kubeScheduler: Program = { name: 'kube-scheduler', start };
 
 function start(process: Process): Daemon {
-  const flags = parseStartupFlags(process, schedulerFlags, true);
-  if (!isFlags(flags)) return flags;
+  const given = parseStartupFlags(process, schedulerFlags, true);
+  if (!isFlags(given)) return given;
+  const configuration = given.get('config')
+    ? readSchedulerConfiguration(process, given)
+    : undefined;
+  if (typeof configuration === 'string') return commandFailed(process, configuration);
+  const flags = configuration?.flags ?? given;
   const client = clientFromFlags(process, flags, { qps: 50, burst: 100 });
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
   const missing = missingFileError(process.files, flags, schedulerFiles);
@@ -42,7 +47,7 @@ function start(process: Process): Daemon {
   );
   serveHealth(process, Number(flags.get('secure-port') ?? healthPort), flags.get('bind-address'));
   // Fill the caches before the election, so that a new leader can start at once.
-  const scheduler = new Scheduler(client);
+  const scheduler = new Scheduler(client, configuration?.profiles);
   const election = client.with({ qps: 50, burst: 100 });
   runWhenLeader(election, flags, 'kube-scheduler', () => scheduler.run());
   return { signal: endOnSignal(process) };

@@ -49,6 +49,11 @@ export interface SchedulerPlugin {
   ) => NodeScorer | undefined;
 }
 
+/** The plugins for each scheduler name. */
+export type Profiles = ReadonlyMap<string, readonly SchedulerPlugin[]>;
+
+export const defaultSchedulerName = 'default-scheduler';
+
 export type ClusterChange =
   'node added' | 'node updated' | 'pod added' | 'pod deleted' | 'volume changed';
 

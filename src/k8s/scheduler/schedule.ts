@@ -62,6 +62,11 @@ export function schedulePod(
   return { node, nodes: feasible, columns, totals, rejected, evaluated };
 }
 
+const pluginsFor = (
+  { pod }: PodInfo,
+  { profiles }: SchedulerSnapshot,
+): readonly SchedulerPlugin[] => profiles?.get(pod.spec.schedulerName ?? '') ?? plugins;
+
 /** Returns how many feasible nodes to look for: 50 % minus 1 % per 125 nodes, at least 5 %. */
 export function numFeasibleNodesToFind(total: number): number {
   if (total < minFeasible) return total;
@@ -108,7 +113,7 @@ function runPreFilters(
   snapshot: SchedulerSnapshot,
   view: ReconcileView,
 ): RejectedNode[] | undefined {
-  for (const { name: plugin, preFilter } of plugins) {
+  for (const { name: plugin, preFilter } of pluginsFor(pod, snapshot)) {
     const rejection = preFilter?.(pod, snapshot, view);
     if (rejection === undefined) continue;
     return snapshot.nodes.map((node) => ({ node, plugin, rejection, isFromPreFilter: true }));
@@ -128,7 +133,7 @@ function prepareFilters(
   view: ReconcileView,
 ): PreparedFilter[] {
   const ready: PreparedFilter[] = [];
-  for (const plugin of plugins) {
+  for (const plugin of pluginsFor(pod, snapshot)) {
     const filter = plugin.filter?.(pod, snapshot, view);
     if (filter !== undefined) ready.push({ plugin, filter });
   }
@@ -174,7 +179,7 @@ function scoreNodes(
   view: ReconcileView,
 ): ScoreColumn[] {
   const columns: ScoreColumn[] = [];
-  for (const { name, weight = 1, score } of plugins) {
+  for (const { name, weight = 1, score } of pluginsFor(pod, snapshot)) {
     const ready = score?.(pod, snapshot, nodes, view);
     if (ready === undefined) continue;
     const scores = new Array<number>(nodes.length);

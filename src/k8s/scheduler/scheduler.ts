@@ -24,6 +24,7 @@ import { SchedulerCache } from './cache.ts';
 import { decisionTable } from './decision-table.ts';
 import { fitError } from './fit-error.ts';
 import type { NodeInfo } from './node-info.ts';
+import { defaultSchedulerName, type Profiles } from './plugin.ts';
 import { findVolumeMatches } from './plugins/volume-binding.ts';
 import {
   type PreemptionCandidate,
@@ -57,7 +58,6 @@ const schedulerEvents = {
   }),
 };
 
-const schedulerName = 'default-scheduler';
 /**
  * The duration of a scheduling cycle on a real machine. It also bounds the work per kernel event.
  */
@@ -70,14 +70,16 @@ export class Scheduler {
   private readonly client: ApiClient;
   private readonly informers: InformerFactory;
   private readonly view: CacheView;
-  private readonly recorder: EventRecorder;
+  /** One recorder for each profile, by its scheduler name. */
+  private readonly recorders = new Map<string, EventRecorder>();
   private readonly volumes: VolumeBinder;
   private readonly address: number;
   private isLeading = false;
   private isArmed = false;
   private nextStart = 0;
 
-  constructor(client: ApiClient) {
+  constructor(client: ApiClient, profiles?: Profiles) {
+    this.cache.profiles = profiles;
     this.client = client;
     this.process = client.process;
     const { site, machine } = this.process;
@@ -86,7 +88,11 @@ export class Scheduler {
     this.informers = new InformerFactory(client.with({ qps: 50, burst: 100 }));
     this.view = new CacheView(this.informers, () => site.clock);
     const events = client.with({ qps: 50, burst: 100 });
-    this.recorder = new EventRecorder(events, { component: schedulerName, instance: machine.name });
+    for (const component of profiles?.keys() ?? [defaultSchedulerName])
+      this.recorders.set(
+        component,
+        new EventRecorder(events, { component, instance: machine.name }),
+      );
     this.queue = new SchedulingQueue(site, () => this.scheduleCycle());
     this.volumes = new VolumeBinder(client, this.informers);
     this.addEventHandlers();
@@ -152,14 +158,18 @@ export class Scheduler {
         this.queue.onClusterChange('pod added');
       return;
     }
-    if (!isSchedulableHere(pod)) return;
+    if (!this.isSchedulableHere(pod)) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.forget(keyOf(pod));
     const { nominatedNodeName } = pod.status ?? {};
     if (nominatedNodeName !== old?.status?.nominatedNodeName) {
       this.cache.nominations.set(pod, nominatedNodeName);
     }
-    if (old === undefined || !isSchedulableHere(old)) this.queue.add(pod);
+    if (old === undefined || !this.isSchedulableHere(old)) this.queue.add(pod);
     else this.queue.update(pod, old);
+  }
+
+  private isSchedulableHere(pod: Pod): boolean {
+    return this.recorders.has(schedulerNameOf(pod)) && !pod.spec.schedulingGates?.length;
   }
 
   private forget(key: string): void {
@@ -221,7 +231,9 @@ export class Scheduler {
     this.client.request({ method: 'POST', path, body, because }, (response) => {
       this.queue.done(key);
       if (isOk(response)) {
-        this.recorder.record(pod, schedulerEvents.scheduled(pod, node.name));
+        this.recorders
+          .get(schedulerNameOf(pod))
+          ?.record(pod, schedulerEvents.scheduled(pod, node.name));
         return;
       }
       this.unassume(pod);
@@ -235,7 +247,7 @@ export class Scheduler {
     if (now?.spec.nodeName) return;
     this.cache.removePod(key);
     this.queue.onClusterChange('pod deleted');
-    if (now !== undefined && isSchedulableHere(now)) this.queue.add(now);
+    if (now !== undefined && this.isSchedulableHere(now)) this.queue.add(now);
   }
 
   private handleSchedulingFailure(queued: QueuedPodInfo, { rejected }: SchedulingDecision): void {
@@ -253,7 +265,7 @@ export class Scheduler {
     if (result?.eviction !== undefined) this.evict(pod, result.eviction);
     this.queue.addUnschedulable(queued, [...new Set(rejected.map(({ plugin }) => plugin))]);
     if (nominated !== undefined) this.cache.nominations.set(pod, nominated ?? '');
-    this.recorder.record(pod, schedulerEvents.failed(message));
+    this.recorders.get(schedulerNameOf(pod))?.record(pod, schedulerEvents.failed(message));
     this.patchCondition(pod, message, nominated);
   }
 
@@ -314,13 +326,15 @@ export class Scheduler {
         type: 'DisruptionTarget',
         status: 'True',
         reason: preemptionReason,
-        message: `${schedulerName}: preempting to accommodate a higher priority pod`,
+        message: `${schedulerNameOf(preemptor)}: preempting to accommodate a higher priority pod`,
         lastTransitionTime: formatTime(this.process.site.clock),
       });
       this.patchStatus(pod, status, because, () =>
         this.client.request({ method: 'DELETE', path, because }, (response) => {
           if (isOk(response))
-            this.recorder.record(pod, schedulerEvents.preempted(preemptor, node.name));
+            this.recorders
+              .get(schedulerNameOf(preemptor))
+              ?.record(pod, schedulerEvents.preempted(preemptor, node.name));
         }),
       );
     }
@@ -342,9 +356,7 @@ function nominationOf(
   return isLost ? null : undefined;
 }
 
-/** Whether the Pod uses this scheduler and has no scheduling gates. */
-const isSchedulableHere = ({ spec }: Pod): boolean =>
-  (spec.schedulerName ?? schedulerName) === schedulerName && !spec.schedulingGates?.length;
+const schedulerNameOf = ({ spec }: Pod): string => spec.schedulerName ?? defaultSchedulerName;
 
 /** Whether a Node update affects scheduling, unlike the kubelet's periodic status reports. */
 function affectsScheduling(node: Node, old: Node): boolean {

@@ -9,20 +9,27 @@ import type { AdmissionPlugin } from './plugin.ts';
 const notReady = 'node.kubernetes.io/not-ready';
 const unreachable = 'node.kubernetes.io/unreachable';
 
-const toleration = (key: string): Toleration =>
-  Object.freeze({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
-const defaults = [toleration(notReady), toleration(unreachable)] as const;
+const toleration = (key: string, tolerationSeconds: number): Toleration => ({
+  key,
+  operator: 'Exists',
+  effect: 'NoExecute',
+  tolerationSeconds,
+});
 
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   handles: ({ operation, resource, subresource = '' }) =>
     operation === 'CREATE' && resource.kind.kind === 'Pod' && subresource === '',
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
-  *admit(_, object) {
+  *admit({ context }, object) {
     const { spec } = object as Pod;
     if (spec === undefined) return object;
     const tolerations = spec.tolerations ?? [];
-    const missing = defaults.filter(
+    const { notReadySeconds, unreachableSeconds } = context.server.options;
+    const missing = [
+      toleration(notReady, notReadySeconds),
+      toleration(unreachable, unreachableSeconds),
+    ].filter(
       ({ key }) =>
         !tolerations.some(
           (one) => (one.key === key || !one.key) && (one.effect === 'NoExecute' || !one.effect),

@@ -12,10 +12,12 @@ import {
 import { persistentVolumeClaimResize } from './claim-resize.ts';
 import { defaultIngressClass, defaultStorageClass } from './default-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
+import { denyServiceExternalIps } from './deny-service-external-ips.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
+import { podNodeSelector } from './pod-node-selector.ts';
 import { podSecurity } from './pod-security/index.ts';
 import { priority } from './priority.ts';
 import { resourceQuotaPlugin } from './resource-quota.ts';
@@ -29,7 +31,7 @@ import { mutatingWebhooks, validatingWebhooks } from './webhooks/index.ts';
 export type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 
 /**
- * The default plugins of 1.33, plus NodeRestriction. Omitted: ClusterTrustBundleAttest (its kind is
+ * The default plugins of 1.33, plus some optional ones. Omitted: ClusterTrustBundleAttest (its kind is
  * alpha and not served) and PodTopologyLabels (its feature gate is off).
  */
 const plugins: readonly AdmissionPlugin[] = [
@@ -40,6 +42,7 @@ const plugins: readonly AdmissionPlugin[] = [
   nodeRestriction,
   taintNodesByCondition,
   podSecurity,
+  podNodeSelector,
   priority,
   defaultTolerationSeconds,
   defaultStorageClass,
@@ -50,6 +53,7 @@ const plugins: readonly AdmissionPlugin[] = [
   certificateSigning,
   certificateSubjectRestriction,
   defaultIngressClass,
+  denyServiceExternalIps,
   mutatingWebhooks,
   validatingAdmissionPolicy,
   validatingWebhooks,
@@ -57,22 +61,8 @@ const plugins: readonly AdmissionPlugin[] = [
   resourceQuotaPlugin,
 ];
 
-/** All plugin names that the server's flags accept, whether or not they are simulated. */
-export const pluginNames = (): ReadonlySet<string> =>
-  new Set([
-    ...plugins.map(({ name }) => name),
-    autoProvision,
-    ...(unsimulatedPlugins().match(/\w+/g) ?? []),
-  ]);
-
 /** The plugin that creates missing namespaces (see namespace-provision.ts). */
 export const autoProvision = 'NamespaceAutoProvision';
-
-const unsimulatedPlugins = (): string =>
-  'AlwaysAdmit AlwaysDeny ClusterTrustBundleAttest DenyServiceExternalIPs EventRateLimit ' +
-  'ExtendedResourceToleration ImagePolicyWebhook LimitPodHardAntiAffinityTopology ' +
-  'MutatingAdmissionPolicy NamespaceExists OwnerReferencesPermissionEnforcement ' +
-  'PersistentVolumeLabel PodNodeSelector PodTolerationRestriction PodTopologyLabels';
 
 const chains = new WeakMap<ServerOptions, readonly AdmissionPlugin[]>();
 

@@ -24,15 +24,12 @@ import {
   type ServedResource,
   type Reason,
 } from '../../client/index.ts';
-import type { StartController } from '../options.ts';
+import type { ControllerManagerOptions, StartController } from '../options.ts';
 import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
 import { computeReplicasForMetrics, type ReplicaProposal } from './metrics.ts';
 import { fetchUsage } from './metrics-client.ts';
 
 type Autoscaler = HorizontalPodAutoscaler;
-
-/** --horizontal-pod-autoscaler-sync-period. */
-const periodMs = 15_000;
 
 interface Scale {
   readonly metadata: object;
@@ -40,20 +37,20 @@ interface Scale {
   readonly status?: { readonly replicas?: number; readonly selector?: string };
 }
 
-export const horizontalPodAutoscaler: StartController = (context, { served }) => {
-  new HorizontalController(context, served).start();
+export const horizontalPodAutoscaler: StartController = (context, options) => {
+  new HorizontalController(context, options).start();
 };
 
 class HorizontalController {
   private readonly context: ControllerContext;
-  private readonly served: readonly ServedResource[];
+  private readonly options: ControllerManagerOptions;
   private readonly recorder: EventRecorder;
   private readonly address: number;
   private readonly histories = new Map<string, ScalingHistory>();
 
-  constructor(context: ControllerContext, served: readonly ServedResource[]) {
+  constructor(context: ControllerContext, options: ControllerManagerOptions) {
     this.context = context;
-    this.served = served;
+    this.options = options;
     this.recorder = new EventRecorder(context.client, { component: 'horizontal-pod-autoscaler' });
     const { process } = context.client;
     this.address = process.site.register(this);
@@ -67,7 +64,11 @@ class HorizontalController {
       added: (autoscaler) => {
         const key = keyOf(autoscaler);
         if (this.histories.has(key)) return;
-        this.histories.set(key, { recommendations: [], changes: [] });
+        this.histories.set(key, {
+          recommendations: [],
+          changes: [],
+          defaultWindowMs: this.options.downscaleStabilizationMs,
+        });
         this.requeue(key);
       },
     });
@@ -83,7 +84,7 @@ class HorizontalController {
     this.requeue(key);
     new AutoscalerSync(
       this.context,
-      this.served,
+      this.options.served,
       this.recorder,
       autoscaler,
       this.histories.get(key) as ScalingHistory,
@@ -91,7 +92,7 @@ class HorizontalController {
   }
 
   private requeue(key: string): void {
-    this.context.client.process.site.after(periodMs, this.address, { key });
+    this.context.client.process.site.after(this.options.autoscalerPeriodMs, this.address, { key });
   }
 }
 

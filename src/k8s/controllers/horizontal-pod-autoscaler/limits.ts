@@ -14,6 +14,8 @@ export interface ScalingHistory {
   readonly recommendations: { readonly at: number; readonly replicas: number }[];
   /** The scale events, with their times. `by` is negative for a scale-down. */
   readonly changes: { readonly at: number; readonly by: number }[];
+  /** The stabilization window for scaling down, unless the autoscaler sets its own. */
+  readonly defaultWindowMs?: number;
 }
 
 export interface NormalizedReplicas {
@@ -50,7 +52,9 @@ export function normalizeDesiredReplicas(
   const up = behavior?.scaleUp;
   const down = behavior?.scaleDown;
   const upWindow = (up?.stabilizationWindowSeconds ?? 0) * 1000;
-  const downWindow = (down?.stabilizationWindowSeconds ?? downscaleStabilizationMs / 1000) * 1000;
+  const downWindow =
+    (down?.stabilizationWindowSeconds ??
+      (history.defaultWindowMs ?? downscaleStabilizationMs) / 1000) * 1000;
   let lowest = desired;
   let highest = desired;
   for (const { at, replicas } of history.recommendations) {

@@ -3,7 +3,13 @@
  * Upstream: plugins/noderesources (fit.go, least_allocated.go).
  */
 import type { NodeInfo, PodInfo } from '../node-info.ts';
-import { maxScore, type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
+import {
+  maxScore,
+  type SchedulerPlugin,
+  type NodeRejection,
+  type NodeScorer,
+  rejection,
+} from '../plugin.ts';
 
 export const nodeResourcesFit: SchedulerPlugin = {
   name: 'NodeResourcesFit',
@@ -21,6 +27,18 @@ export const nodeResourcesFit: SchedulerPlugin = {
     },
   }),
 };
+
+/** The scoring strategy MostAllocated, which prefers the fuller node. */
+export const mostAllocatedScore = (pod: PodInfo): NodeScorer => ({
+  of: (info) => {
+    const cpu = mostAllocated(info.assumedMilliCpu + pod.assumedMilliCpu, info.allocatableMilliCpu);
+    const memory = mostAllocated(info.assumedMemory + pod.assumedMemory, info.allocatableMemory);
+    return Math.floor((cpu + memory) / 2);
+  },
+});
+
+const mostAllocated = (requested: number, capacity: number): number =>
+  capacity === 0 ? 0 : Math.floor((Math.min(requested, capacity) * maxScore) / capacity);
 
 function leastAllocated(requested: number, capacity: number): number {
   if (capacity === 0 || requested > capacity) return 0;

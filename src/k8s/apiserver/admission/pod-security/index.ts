@@ -3,8 +3,8 @@
  * plugin/pkg/admission/security/podsecurity/admission.go and pod-security-admission
  * admission/admission.go.
  *
- * Simplified (Pod security): Pod Security admission has no exemptions (kubeadm configures none) and
- * writes no audit annotations. It checks a namespace's existing Pods without a time limit.
+ * Simplified (Pod security): Pod Security admission writes no audit annotations. It
+ * checks a namespace's existing Pods without a time limit.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { StatusError, invalidObject } from '../../../../api/status.ts';
@@ -64,6 +64,7 @@ export const podSecurity: AdmissionPlugin = {
   *validate(attributes) {
     const { object } = attributes;
     if (object === undefined) return;
+    if (isExempt(attributes, object)) return;
     if (object.kind === 'Namespace') checkNamespace(attributes, object as Namespace);
     else if (object.kind === 'Pod') checkPod(attributes, object as Pod);
     else checkWorkload(attributes, object);
@@ -137,7 +138,31 @@ function policyOfNamespace({
 }: AdmissionAttributes): PodSecurityPolicyLevels {
   const namespaces = server.registry.named('namespaces');
   const entry = namespaces?.cache.get(namespaces.key('', route.namespace));
-  return policyOf(entry?.object.metadata.labels);
+  return policyWithDefaults(server, entry?.object.metadata.labels);
+}
+
+/** The cluster's defaults apply to each mode for which a namespace has no label. */
+function policyWithDefaults(
+  { options }: Server,
+  labels: ApiObject['metadata']['labels'],
+): PodSecurityPolicyLevels {
+  const defaults = options.podSecurity?.defaults;
+  return policyOf(defaults === undefined ? labels : { ...defaults, ...labels });
+}
+
+function isExempt(
+  { context: { server, route, user } }: AdmissionAttributes,
+  object: ApiObject,
+): boolean {
+  const exemptions = server.options.podSecurity?.exemptions;
+  if (exemptions === undefined || object.kind === 'Namespace') return false;
+  const { spec } = object.kind === 'Pod' ? (object as Pod) : (templateOf(object) ?? {});
+  const { namespaces = [], usernames = [], runtimeClasses = [] } = exemptions;
+  return (
+    namespaces.includes(route.namespace) ||
+    usernames.includes(user.name) ||
+    runtimeClasses.includes(spec?.runtimeClassName ?? '')
+  );
 }
 
 function checkNamespace(
@@ -145,8 +170,11 @@ function checkNamespace(
   namespace: Namespace,
 ): void {
   const { metadata } = namespace;
-  const policy = policyOf(metadata.labels);
-  const before = previous === undefined ? undefined : policyOf(previous.metadata.labels);
+  const policy = policyWithDefaults(context.server, metadata.labels);
+  const before =
+    previous === undefined
+      ? undefined
+      : policyWithDefaults(context.server, previous.metadata.labels);
   const { errors, enforce } = policy;
   if (errors.length > 0 && !isDeepEqual(errors, before?.errors)) {
     throw new StatusError(invalidObject(resource.kind, metadata.name, errors));
