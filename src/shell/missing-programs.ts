@@ -46,6 +46,7 @@ function advice(): Readonly<Record<string, string>> {
     argocd: 'Argo CD is not simulated. Apply manifests with kubectl apply -f FILE.',
     flux: 'Flux is not simulated. Apply manifests with kubectl apply -f FILE.',
     git: 'git is not simulated. Download a file with curl -O URL, drop it on the page, or type it in the editor.',
+    htpasswd: 'Install it with: sudo apt-get install apache2-utils',
     yq: 'Use kubectl get … -o json | jq, or kubectl get … -o jsonpath=….',
     'ssh-keygen':
       'ssh-keygen is not simulated. All machines already accept your key: ssh worker-1.',

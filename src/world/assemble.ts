@@ -28,6 +28,7 @@ import { dockerPrograms } from '../shell/commands/machine/docker.ts';
 import { machineCommands, redHatCommands, unitPrograms } from '../shell/commands/machine/index.ts';
 import { startUfw } from '../shell/commands/machine/ufw.ts';
 import { networkCommands } from '../shell/commands/net/index.ts';
+import { htpasswd } from '../shell/commands/htpasswd.ts';
 import { apk } from '../shell/commands/packages/apk.ts';
 import { rpmTools } from '../shell/commands/packages/machine/dnf.ts';
 import { packageTools } from '../shell/commands/packages/machine/tools.ts';
@@ -71,7 +72,9 @@ const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
 const inPath = userPrograms.map(({ name }) => name);
 /** All programs by name, including those that only containers can install. */
-const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redisCli('7.0.15')]));
+const byName = new Map(
+  named([...userPrograms, apk, busybox, busyboxHttpd, htpasswd, redisCli('7.0.15')]),
+);
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 export const byNameOnNodes = new Map([
   ...byName,

@@ -1,6 +1,7 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
 import { parseSecondsToMs } from '../../numbers.ts';
+import { CookieJar } from './curl-cookies.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findOption, type OptionSpec } from '../../../lib/getopt.ts';
@@ -42,12 +43,16 @@ export interface CurlOptions {
   readonly failsWithBody: boolean;
   /** `-D`: the file for the response headers. */
   readonly headerFile: string | undefined;
+  /** The cookie engine, which `-c` and a file name for `-b` turn on. */
+  readonly cookies: CookieJar | undefined;
+  readonly cookieFile: string | undefined;
   /** `--resolve host:port:address`: addresses by host and port. */
   readonly addresses: ReadonlyMap<string, string>;
 }
 
 export const curlSpec: OptionSpec = {
-  simulated: `cacert= cert,E= connect-timeout= cookie,b= data,d= data-binary= data-raw= data-urlencode=
+  simulated: `cacert= cert,E= connect-timeout= cookie,b= cookie-jar,c=
+    data,d= data-binary= data-raw= data-urlencode=
     dump-header,D= fail,f fail-with-body get,G head,I header,H= help,h include,i insecure,k json= key= location,L
     max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
     retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
@@ -98,7 +103,7 @@ export function* parseCurlOptions(process: Process): Coroutine<CurlOptions | str
       if (option.name === 'json') add('json', '');
     }
   }
-  return optionsOf(values);
+  return optionsOf(process, values);
 }
 
 /**
@@ -119,7 +124,7 @@ function* dataOf(process: Process, name: string, value: string): Coroutine<strin
   return name === 'data' ? text?.replaceAll(/[\r\n]/g, '') : text;
 }
 
-function optionsOf(values: ReadonlyMap<string, readonly string[]>): CurlOptions {
+function optionsOf(process: Process, values: ReadonlyMap<string, readonly string[]>): CurlOptions {
   const last = (name: string) => values.get(name)?.at(-1);
   const ms = (name: string) => {
     const seconds = last(name);
@@ -139,9 +144,13 @@ function optionsOf(values: ReadonlyMap<string, readonly string[]>): CurlOptions 
       ? { accept: 'application/json', 'content-type': 'application/json' }
       : {}),
   };
-  const [user, cookie, referer] = ['user', 'cookie', 'referer'].map(last);
+  const [user, referer, cookieFile] = ['user', 'referer', 'cookie-jar'].map(last);
+  const cookies = values.get('cookie') ?? [];
+  const cookie = cookies.filter((one) => one.includes('=')).join('; ');
+  const cookieFiles = cookies.filter((one) => !one.includes('='));
+  const keepsCookies = cookieFile !== undefined || cookieFiles.length > 0;
   if (user !== undefined) headers['authorization'] = `Basic ${encodeBase64(user)}`;
-  if (cookie !== undefined) headers['cookie'] = cookie;
+  if (cookie !== '') headers['cookie'] = cookie;
   if (referer !== undefined) headers['referer'] = referer;
   for (const header of values.get('header') ?? []) {
     const [name = '', value = ''] = header.split(/:\s*(.*)/s);
@@ -152,6 +161,8 @@ function optionsOf(values: ReadonlyMap<string, readonly string[]>): CurlOptions 
     headers,
     body,
     method: last('request'),
+    cookies: keepsCookies ? new CookieJar(process, cookieFiles) : undefined,
+    cookieFile,
 
     showsErrors: !values.has('silent') || values.has('show-error'),
     showsHeaders: values.has('include') || values.has('head'),

@@ -45,6 +45,7 @@ export const curl: Program = {
     let status = 0;
     for (const url of options.urls) status = yield* transfer(connections, process, url, options);
     connections.close();
+    if (options.cookieFile !== undefined) options.cookies?.save(options.cookieFile);
     return status;
   },
 };
@@ -122,8 +123,14 @@ function* followRedirects(
 ): Coroutine<Transfer | CurlFailure> {
   let address = first;
   for (let hops = 0; ; hops++) {
-    const done = yield* fetch(connections, process, address, options);
-    if ('code' in done || !options.followsRedirects) return done;
+    // After a redirect, another host gets neither the credentials nor a custom Host header.
+    const { host: _host, authorization: _authorization, ...others } = options.headers;
+    const own = address.host === first.host ? options.headers : others;
+    const sent = options.cookies?.addTo(own, address) ?? own;
+    const done = yield* fetch(connections, process, address, { ...options, headers: sent });
+    if ('code' in done) return done;
+    options.cookies?.takeFrom(done.response, own, address);
+    if (!options.followsRedirects) return done;
     const { status, headers } = done.response;
     const location = headers['Location'] ?? headers['location'];
     if (status < 300 || status > 399 || location === undefined) return done;

@@ -8,7 +8,10 @@ import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { base64Letters } from '../../../lib/base64.ts';
 import { md5, sha1 } from '../../../lib/digests.ts';
+import { md5Crypt } from '../../../lib/password-hash.ts';
 import { hexDigest } from '../../../lib/sha256.ts';
+import { splitLines } from '../../command.ts';
+import { randomSalt, readPasswords } from '../htpasswd.ts';
 import { Invocation, notSimulated, OpensslError, type OpensslOptions } from './invocation.ts';
 import { generateKeyCommand, keyCommand } from './keys.ts';
 import { requestCommand } from './request.ts';
@@ -47,6 +50,23 @@ function randomCommand(call: Invocation): number {
     const text = Array.from({ length }, () => base64Letters[random.below(64)]).join('');
     call.write(`${text.padEnd(Math.ceil(count / 3) * 4, '=')}\n`);
   } else call.write(textOf(Uint8Array.from(bytes)));
+  return 0;
+}
+
+/** `openssl passwd`: hashes each password. */
+function* passwordCommand(call: Invocation): Coroutine<number> {
+  const { process } = call;
+  let passwords = call.has('stdin') ? splitLines(yield* call.input('')) : call.args;
+  if (passwords.length === 0 && !call.has('stdin')) {
+    const prompts = ['Password: ', ...(call.has('noverify') ? [] : ['Verifying - Password: '])];
+    const [first = '', again = first] = yield* readPasswords(process, prompts);
+    if (first !== again) throw new OpensslError('Verify failure');
+    passwords = [first];
+  }
+  for (const password of passwords) {
+    const salt = call.value('salt') ?? randomSalt(process, 8);
+    process.print(`${md5Crypt(password, salt, call.has('apr1') ? '$apr1$' : '$1$')}\n`);
+  }
   return 0;
 }
 
@@ -111,6 +131,12 @@ purpose= attime= crl_check x509_strict partial_chain no_check_time nameopt= veri
   md5: digest,
   sha1: digest,
   sha256: digest,
+  passwd: {
+    run: passwordCommand,
+    simulated: 'apr1 1 salt= stdin noverify quiet',
+    notSimulated: 'in= table reverse 5 6 aixmd5',
+    takesArguments: true,
+  },
   rand: {
     run: randomCommand,
     simulated: 'out= hex base64',
@@ -120,7 +146,7 @@ purpose= attime= crl_check x509_strict partial_chain no_check_time nameopt= veri
 };
 
 const otherCommands =
-  /^(|help|asn1parse|base64|ca|ciphers|cm[ps]|crl.*|dhparam|dsa.*|ec|ecparam|enc|engine|errstr|gendsa|info|kdf|list|mac|nseq|ocsp|passwd|pkcs\d+|pkey.+|prime|rehash|rsautl|s_\w+|sess_id|sha.+|smime|speed|spkac|srp|storeutl|ts|aes.+|des.*)$/;
+  /^(|help|asn1parse|base64|ca|ciphers|cm[ps]|crl.*|dhparam|dsa.*|ec|ecparam|enc|engine|errstr|gendsa|info|kdf|list|mac|nseq|ocsp|pkcs\d+|pkey.+|prime|rehash|rsautl|s_\w+|sess_id|sha.+|smime|speed|spkac|srp|storeutl|ts|aes.+|des.*)$/;
 
 function* main(process: Process): Coroutine<number> {
   const name = process.args[1] ?? '';

@@ -28,6 +28,7 @@ libtirpc-common 1.3.3+ds-1 14.0 35|libtirpc3 1.3.3+ds-1 85.2 226|libuv1 1.44.2-1
 libxml2 2.9.14+dfsg-1.3~deb12u6 688.8 1867|libxtables12 1.8.9-2 30.8 101|nano 7.2-1+deb12u1 689.6 2804
 net-tools 2.10-0.1+deb12u2 243.4 978|netbase 6.4 12.8 36|netcat-openbsd 1.219-1 41.5 108
 netcat-traditional 1.10-47 67.9 143|openssl 3.0.20-1~deb12u2 1438.7 2310|procps 2:4.0.2-3 708.7 2091
+apache2-utils 2.4.68-1~deb12u1 218.7 448|libapr1 1.7.2-3+deb12u1 102.1 288|libaprutil1 1.6.3-1 87.8 280
 psmisc 23.6-1 258.7 909|publicsuffix 20230209.2326-1 126.4 339|redis-tools 5:7.0.15-1~deb12u7 991.9 5837
 telnet 0.17+2.4-2+deb12u3 41.9 54|traceroute 1:2.1.2-1 51.5 155|vim 2:9.0.1378-2+deb12u2 1567.8 3650
 vim-common 2:9.0.1378-2+deb12u2 124.8 245|vim-runtime 2:9.0.1378-2+deb12u2 7026.8 36406
@@ -67,4 +68,5 @@ traceroute: traceroute : traceroute
 jq: jq : libonig5 libjq1 jq
 openssl: openssl : libssl3 openssl : ca-certificates
 ca-certificates: : libssl3 openssl ca-certificates
+apache2-utils: htpasswd : libapr1 libaprutil1 apache2-utils
 redis-tools: redis-cli : libatomic1 libjemalloc2 liblzf1 libssl3 redis-tools : ruby-redis`;
