@@ -333,8 +333,8 @@ function namespaceOf({ context, resource }: AdmissionAttributes): ApiObject | un
   return namespaces?.cache.get(namespaces.key('', namespace))?.object;
 }
 
-/** Returns the AdmissionRequest fields that expressions can read. */
-function requestOf(
+/** Returns the fields of an AdmissionRequest, apart from its objects. */
+export function requestOf(
   { context, resource, operation, options }: AdmissionAttributes,
   object: ApiObject,
 ): Json {

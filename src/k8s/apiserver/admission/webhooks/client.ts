@@ -1,19 +1,34 @@
 /**
- * Calls a webhook: resolves its Service, connects over the node's network, and starts TLS. Follows
- * apiserver pkg/util/webhook/client.go and the aggregator's service resolvers. Every call fails,
- * with Go's error text, because no simulated webhook server has a certificate: whatever listens
- * responds in plain HTTP.
+ * Calls a webhook: resolves its Service, connects over the node's network, and posts an
+ * AdmissionReview. Follows apiserver pkg/util/webhook/client.go, the aggregator's service resolvers,
+ * and admission/plugin/webhook/request.
  */
+import type { Status } from '../../../../api/status.ts';
 import type { Service } from '../../../../api/types.gen.ts';
-import type { CloseReason } from '../../../../host/index.ts';
+import type { CloseReason, Endpoint } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
+import { decodeBase64 } from '../../../../lib/base64.ts';
+import { type JsonObject, isObject } from '../../../../lib/json.ts';
+import { publicCaVerifyOptions, verifyOptionsFor } from '../../../../lib/x509/verify.ts';
+import { plainHttpResponseError } from '../../../client/tls-port.ts';
+import type { ApiRequest, ApiResponse, ServerMessage } from '../../../client/wire.ts';
 import { type RequestContext, pause } from '../../request-context.ts';
 import type { Webhook } from './matching.ts';
 
 const pollMs = 1;
 
-/** Calls the webhook and returns the error text that follows `failed to call webhook: `. */
-export function* callWebhook(context: RequestContext, hook: Webhook): Coroutine<string> {
+export interface AdmissionResponse {
+  readonly allowed?: boolean;
+  readonly status?: Pick<Status, 'code' | 'reason' | 'message'>;
+  readonly warnings?: readonly string[];
+}
+
+/** Returns the webhook's response, or the error text that follows `failed to call webhook: `. */
+export function* callWebhook(
+  context: RequestContext,
+  hook: Webhook,
+  request: JsonObject,
+): Coroutine<AdmissionResponse | string> {
   const seconds = hook.timeoutSeconds ?? 10;
   const post = (problem: string) => `Post "${urlOf(hook)}?timeout=${seconds}s": ${problem}`;
   const { service } = hook.clientConfig;
@@ -25,7 +40,26 @@ export function* callWebhook(context: RequestContext, hook: Webhook): Coroutine<
   const problem = serviceProblem(found as Service, port);
   if (problem !== undefined) return post(problem);
   const ip = (found as Service).spec?.clusterIP ?? '';
-  return post(yield* dialProblem(context, ip, port, seconds * 1000));
+  const host = hostOf(urlOf(hook));
+  const authority = decodeBase64(hook.clientConfig.caBundle ?? '');
+  const review: ApiRequest = {
+    method: 'POST',
+    path: service.path ?? '/',
+    headers: { host, 'content-type': 'application/json' },
+    trust: verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host),
+    body: { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request },
+  };
+  const result = yield* exchange(context, { ip, port }, review, seconds * 1000);
+  if (typeof result === 'string') return post(result);
+  const { status, body } = result;
+  if (status === 0) return post(String(body));
+  if (status === 404) return 'the server could not find the requested resource';
+  if (status >= 300)
+    return `the server responded with the status code ${status} but did not return more information`;
+  // Only the servers of add-ons send objects. Any other one knows nothing of the request.
+  return isObject(body) && isObject(body['response'])
+    ? (body['response'] as AdmissionResponse)
+    : 'Kubarium does not simulate webhook servers other than those of its add-ons';
 }
 
 function serviceProblem({ metadata, spec }: Service, port: number): string | undefined {
@@ -52,21 +86,25 @@ const dialErrors: Readonly<Record<CloseReason, string>> = {
   timeout: 'i/o timeout',
 };
 
-function* dialProblem(
+/** Sends a request over a new connection. Returns the response, or Go's error text. */
+function* exchange(
   context: RequestContext,
-  ip: string,
-  port: number,
+  { ip, port }: Endpoint,
+  request: ApiRequest,
   timeoutMs: number,
-): Coroutine<string> {
+): Coroutine<ApiResponse | string> {
   const { process, site } = context.server;
   const until = site.now + timeoutMs;
-  let outcome: string | undefined;
+  let outcome: ApiResponse | string | undefined;
   const connection = process.net.connect(
     process,
     { ip, port },
     {
-      opened: () => (outcome ??= 'http: server gave HTTP response to HTTPS client'),
-      received: () => undefined,
+      opened: (open) => open.send({ type: 'request', id: 1, request }, `POST ${request.path}`),
+      received: (payload) => {
+        const message = payload as ServerMessage;
+        outcome ??= message.type === 'response' ? message.response : plainHttpResponseError;
+      },
       closed: (reason) => (outcome ??= `dial tcp ${ip}:${port}: ${dialErrors[reason]}`),
     },
   );

@@ -11,11 +11,13 @@ import { goQuote } from '../../../../lib/go/text.ts';
 import { StatusError, badRequest, internalError } from '../../../../api/status.ts';
 import type { ValidatingWebhookConfiguration } from '../../../../api/types.gen.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
+import type { JsonObject } from '../../../../lib/json.ts';
+import { plainFailure } from '../../request-context.ts';
 import { objectsOf } from '../namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
 import { forbid } from '../forbid.ts';
-import { meetsConditions } from '../validating-admission-policy.ts';
-import { callWebhook } from './client.ts';
+import { meetsConditions, requestOf } from '../validating-admission-policy.ts';
+import { type AdmissionResponse, callWebhook } from './client.ts';
 import { type Webhook, matchesWebhook } from './matching.ts';
 
 const group = 'admissionregistration.k8s.io';
@@ -70,12 +72,34 @@ function* callAll(attributes: AdmissionAttributes, resource: string, object: Api
     if (options?.isDryRun === true && !['None', 'NoneOnDryRun'].includes(hook.sideEffects)) {
       throw new StatusError(badRequest(`admission webhook ${named} does not support dry run`));
     }
-    const problem = yield* callWebhook(context, hook);
-    if (hook.failurePolicy === 'Ignore') continue;
-    throw new StatusError(
-      internalError(`failed calling webhook ${named}: failed to call webhook: ${problem}`),
-    );
+    const response = yield* callWebhook(context, hook, admissionRequest(attributes, object));
+    if (typeof response !== 'string') {
+      context.warnings.push(...(response.warnings ?? []));
+      if (response.allowed !== true) throw denial(named, response);
+    } else if (hook.failurePolicy !== 'Ignore') {
+      throw new StatusError(
+        internalError(`failed calling webhook ${named}: failed to call webhook: ${response}`),
+      );
+    }
   }
+}
+
+function admissionRequest(attributes: AdmissionAttributes, object: ApiObject): JsonObject {
+  const { operation, previous = null, context } = attributes;
+  const objects =
+    operation === 'DELETE' ? { object: null, oldObject: object } : { object, oldObject: previous };
+  const request = requestOf(attributes, object) as JsonObject;
+  return { ...request, uid: String(context.id), ...objects } as unknown as JsonObject;
+}
+
+function denial(named: string, { status = {} }: AdmissionResponse): StatusError {
+  const { code = 400, reason, message = reason } = status;
+  const why = message === undefined ? ' without explanation' : `: ${message}`;
+  const failure = plainFailure(
+    Math.max(code, 400),
+    `admission webhook ${named} denied the request${why}`,
+  );
+  return new StatusError(reason === undefined ? failure : { ...failure, reason });
 }
 
 /**
