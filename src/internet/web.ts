@@ -6,6 +6,7 @@
 import type { JsonObject } from '../lib/json.ts';
 import { hexDigest } from '../lib/sha256.ts';
 import { executable } from '../host/index.ts';
+import type { Choices } from '../kernel/choices.ts';
 import { bytesOf } from '../kernel/bytes.ts';
 import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
@@ -63,7 +64,7 @@ function download(url: string): string | undefined {
 }
 
 /** Returns the content at a URL, or undefined if there is none. */
-export function webPage(url: string): string | undefined {
+export function webPage(url: string, choices?: Choices): string | undefined {
   if (/^http:\/\/info\.cern\.ch\/?$/.test(url)) return firstSite;
   if (/^https?:\/\/www\.cloudflare\.com\/cdn-cgi\/trace$/.test(url)) return cloudflareTrace;
   // A course's init container fetches this for images/nodejs-course.ts.
@@ -75,7 +76,7 @@ export function webPage(url: string): string | undefined {
   const downloaded = download(url);
   if (downloaded !== undefined) return downloaded;
   for (const addon of addons) {
-    const manifest = addon.manifestAt(url);
+    const manifest = addon.manifestAt(url, choices);
     if (manifest !== undefined) return manifest;
   }
   const path = exampleUrls

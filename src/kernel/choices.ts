@@ -34,6 +34,11 @@ export class Choices {
     return value;
   }
 
+  /** Whether the session that is being replayed made a choice for this purpose. */
+  isRecorded(what: string): boolean {
+    return Object.hasOwn(this.recorded, `${what} 1`);
+  }
+
   /** Releases a choice whose value was not used after all. */
   release(what: string, value: string): void {
     for (let index = this.counts.get(what) ?? 0; index > 0; index--) {

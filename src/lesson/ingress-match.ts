@@ -1,9 +1,11 @@
 /** Finds the Ingress whose rule a request matched, from a cluster's state. */
 import type { Ingress, IngressClass, Pod } from '../api/types.gen.ts';
+import { annotationsOf } from '../addons/ingress-nginx/annotations.ts';
 import {
-  usesRegex,
   type NginxLocation,
-  getBackendServers,
+  RouteBuilder,
+  compareAge,
+  usesRegex,
 } from '../addons/ingress-nginx/routes.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
@@ -15,21 +17,24 @@ export function matchIngress(
   { host, path }: { readonly host: string; readonly path: string },
 ): Ingress | undefined {
   if (receiver.metadata.labels?.['app.kubernetes.io/name'] !== 'ingress-nginx') return undefined;
-  const servers = getBackendServers({
-    ingresses: [...cluster.of<Ingress>('Ingress').values()].filter((ingress) =>
-      isServedBy(receiver, ingress, cluster),
-    ),
+  const servers = new RouteBuilder({
+    ingresses: [...cluster.of<Ingress>('Ingress').values()]
+      .filter((ingress) => isServedBy(receiver, ingress, cluster))
+      .toSorted(compareAge)
+      .map((ingress) => ({ ingress, settings: Object.fromEntries(annotationsOf(ingress)) })),
+    defaultBackend: '',
     service: () => undefined,
     slices: () => [],
-    certificate: () => undefined,
-  });
+    warn: () => undefined,
+  }).build();
   const { locations = [] } =
     [host, host.replace(/^[^.]+/, '*'), '_']
-      .map((name) => servers.find((server) => server.host === name))
+      .map((name) => servers.find((server) => [server.host, ...server.aliases].includes(name)))
       .find((server) => server !== undefined) ?? {};
   // They are sorted by length, the longest first.
   const hasPatterns = locations.some(usesRegex);
-  return locations.find((location) => matches(location, path, hasPatterns))?.ingress;
+  const found = locations.find((location) => matches(location, path, hasPatterns));
+  return found?.serviceName ? found.owner?.ingress : undefined;
 }
 
 function isServedBy(controller: Pod, { metadata, spec }: Ingress, cluster: ClusterState): boolean {
@@ -37,18 +42,16 @@ function isServedBy(controller: Pod, { metadata, spec }: Ingress, cluster: Clust
   const flag = (name: string): string | undefined =>
     args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
   const annotated = metadata.annotations?.['kubernetes.io/ingress.class'];
-  if (annotated !== undefined) return annotated === (flag('ingress-class') ?? 'nginx');
-  if (spec.ingressClassName === undefined) return flag('watch-ingress-without-class') === 'true';
+  if (spec.ingressClassName === undefined)
+    return annotated === undefined
+      ? flag('watch-ingress-without-class') === 'true'
+      : annotated === (flag('ingress-class') ?? 'nginx');
   const found = cluster.find<IngressClass>('IngressClass', spec.ingressClassName);
   return found?.spec?.controller === (flag('controller-class') ?? 'k8s.io/ingress-nginx');
 }
 
-function matches(
-  { path: rule, pathType }: NginxLocation,
-  path: string,
-  isRegExp: boolean,
-): boolean {
-  if (!isRegExp) return pathType === 'Exact' ? path === rule : path.startsWith(rule);
+function matches({ path: rule, isExact }: NginxLocation, path: string, isRegExp: boolean): boolean {
+  if (!isRegExp) return isExact ? path === rule : path.startsWith(rule);
   try {
     return linearRegExp(`^${rule}`, 'i').test(path);
   } catch {

@@ -1,135 +1,135 @@
 /**
- * Renders nginx.conf from the Ingresses. Upstream: rootfs/etc/nginx/template/nginx.tmpl,
- * template.go. This version is shorter, and lists backends in `upstream` blocks, where the real
- * controller passes them to Lua.
+ * Renders nginx.conf from the servers. Upstream: rootfs/etc/nginx/template/nginx.tmpl, template.go.
+ * This version has only the directives that are simulated.
  */
-import {
-  nginxAnnotation,
-  type IngressSources,
-  endpointsOf,
-  usesRegex,
-  type NginxLocation,
-  type NginxServer,
-  getBackendServers,
-  upstreamName,
-} from './routes.ts';
+import type { ParsedIngress } from './annotations.ts';
+import { type ControllerConfig, listOf } from './config-map.ts';
+import { block, quote, rateLimitsOf, renderLocation, when } from './location-template.ts';
+import { type NginxServer, usesRegex } from './routes.ts';
 
-export const fakeCertificate = '/etc/ingress-controller/ssl/default-fake-certificate.pem';
-
-const head = `
-# Made by the ingress controller: what is changed here does not stay.
-pid /tmp/nginx/nginx.pid;
-daemon off;
-worker_processes auto;
-
-events {
-    worker_connections 16384;
+export interface TemplateData {
+  readonly config: ControllerConfig;
+  readonly servers: readonly NginxServer[];
+  readonly ports: { readonly http: number; readonly https: number; readonly default: number };
+  readonly nameServers: readonly string[];
+  /** Returns the file with the certificate and key for a host. */
+  certificateFile(host: string, ingresses: readonly ParsedIngress[]): string;
 }
 
-http {
-    client_body_temp_path /tmp/nginx/client-body;
-    fastcgi_temp_path /tmp/nginx/fastcgi-temp;
-    proxy_temp_path /tmp/nginx/proxy-temp;
-    scgi_temp_path /tmp/nginx/scgi-temp;
-    uwsgi_temp_path /tmp/nginx/uwsgi-temp;
-    server_tokens off;
-    default_type text/html;
-
-    log_format upstreaminfo '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
-        '"$http_referer" "$http_user_agent" $request_length $request_time [$proxy_upstream_name] '
-        '[$proxy_alternative_upstream_name] $upstream_addr $upstream_response_length '
-        '$upstream_response_time $upstream_status $req_id';
-    access_log /var/log/nginx/access.log upstreaminfo;
-
-    proxy_connect_timeout 5s;
-    proxy_read_timeout 60s;
-    proxy_set_header Host $host;
-    proxy_set_header X-Request-ID $req_id;
-    proxy_set_header X-Real-IP $remote_addr;
-    proxy_set_header X-Forwarded-For $remote_addr;
-    proxy_set_header X-Forwarded-Host $host;
-    proxy_set_header X-Forwarded-Port $server_port;
-    proxy_set_header X-Forwarded-Proto $scheme;
-    proxy_set_header X-Forwarded-Scheme $scheme;
-    proxy_set_header X-Scheme $scheme;
-`;
-
-export interface RenderedConfig {
-  readonly text: string;
-  /** The configuration without the endpoints, which change with the Pods. */
-  readonly withoutEndpoints: string;
-}
-
-export function renderNginxConfig(cluster: IngressSources): RenderedConfig {
-  const servers = getBackendServers(cluster);
-  const upstreams = new Map<string, readonly string[]>();
-  for (const { locations } of servers) {
-    for (const one of locations) upstreams.set(upstreamName(one), endpointsOf(cluster, one));
-  }
-  const bodies = servers.map((server) => renderServer(server, upstreams));
-  const pools = [...upstreams].filter(([, endpoints]) => endpoints.length > 0).map(renderUpstream);
-  const withoutEndpoints = servers.map((server) => renderServer(server)).join('');
-  return { text: `${head}${[...pools, ...bodies].join('')}}\n`, withoutEndpoints };
-}
-
-const renderUpstream = ([name, endpoints]: readonly [string, readonly string[]]): string =>
-  `\n    upstream ${name} {\n${endpoints.map((one) => `        server ${one};\n`).join('')}    }\n`;
-
-function renderServer(
-  server: NginxServer,
-  upstreams?: ReadonlyMap<string, readonly string[]>,
-): string {
-  const { host, locations, certificate = fakeCertificate, redirectsToHttps } = server;
-  const ending = host === '_' ? ' default_server' : '';
-  const hasPatterns = locations.some(usesRegex);
-  return `
-    ## start server ${host}
-    server {
-        server_name ${host};
-        listen 80${ending};
-        listen 443${ending} ssl;
-        ssl_certificate ${certificate};
-        ssl_certificate_key ${certificate};
-        set $req_id $request_id;
-        set $proxy_upstream_name "-";
-${redirectsToHttps ? '        if ($scheme = http) {\n            return 308 https://$host$request_uri;\n        }\n' : ''}${locations
-    .map((one) => renderLocation(one, hasPatterns, upstreams?.get(upstreamName(one))))
-    .join('')}${
-    locations.some(({ path }) => path === '/')
-      ? ''
-      : '        location / {\n            return 404;\n        }\n'
-  }    }
-    ## end server ${host}
-`;
-}
-
-const quoted = (text: string): string => text.replaceAll(/[\\"]/g, '\\$&');
-
-function locationMatcher({ path, pathType }: NginxLocation, hasPatterns: boolean): string {
-  if (hasPatterns) return `~* "^${quoted(path)}"`;
-  return `${pathType === 'Exact' ? '= ' : ''}"${quoted(path)}"`;
-}
-
-function renderLocation(
-  location: NginxLocation,
-  hasPatterns: boolean,
-  endpoints: readonly string[] | undefined,
-): string {
-  const { ingress, path, service } = location;
-  const name = upstreamName(location);
-  const target = nginxAnnotation(ingress, 'rewrite-target');
-  const rewrite =
-    target === '' || target === path ? '' : `rewrite "(?i)${quoted(path)}" ${target} break;\n`;
-  const pass = endpoints?.length === 0 ? 'return 503;' : `proxy_pass http://${name};`;
+export function renderNginxConfig(data: TemplateData): string {
+  const { config, servers, ports } = data;
+  const ingresses = new Set(
+    servers.flatMap(({ locations }) => locations.map(({ owner }) => owner)),
+  );
   const lines = [
-    `set $namespace "${ingress.metadata.namespace}";`,
-    `set $ingress_name "${ingress.metadata.name}";`,
-    `set $service_name "${service.name}";`,
-    `set $proxy_upstream_name "${name}";`,
-    ...(rewrite === '' ? [] : [rewrite.trimEnd()]),
-    pass,
+    '# The ingress controller writes this file, and overwrites changes to it.',
+    'pid /tmp/nginx/nginx.pid;',
+    'daemon off;',
+    `worker_processes ${config['worker-processes']};`,
+    ...block('events', ['worker_connections 16384;']),
+    ...block('http', [
+      ...httpDirectives(data),
+      ...block('upstream upstream_balancer', [
+        '# A placeholder. The controller passes the endpoints to the Lua code, without a reload.',
+        'server 0.0.0.1;',
+      ]),
+      ...[...ingresses].flatMap((owner) =>
+        rateLimitsOf(owner).map(
+          ({ zone, rate }) => `limit_req_zone $limit_key zone=${zone}:5m rate=${rate};`,
+        ),
+      ),
+      ...servers.flatMap((server) => [
+        ...renderWwwRedirect(server, data),
+        ...renderServer(server, data),
+      ]),
+      '# The backend for requests that match no Ingress.',
+      ...block('server', [
+        `listen ${ports.default} default_server;`,
+        'access_log off;',
+        'return 404;',
+      ]),
+    ]),
   ];
-  return `        location ${locationMatcher(location, hasPatterns)} {\n${lines
-    .map((line) => `            ${line}\n`)
-    .join('')}        }\n`;
+  return `${lines.join('\n')}\n`;
+}
+
+function httpDirectives({ config, nameServers }: TemplateData): string[] {
+  const isOn = (key: string) => config[key] === 'true';
+  return [
+    'client_body_temp_path /tmp/nginx/client-body;',
+    ...['fastcgi', 'proxy', 'scgi', 'uwsgi'].map(
+      (kind) => `${kind}_temp_path /tmp/nginx/${kind}-temp;`,
+    ),
+    'default_type text/html;',
+    ...when(!isOn('server-tokens'), 'server_tokens off;', 'more_clear_headers Server;'),
+    `log_format upstreaminfo '${config['log-format-upstream']?.replaceAll(/(?<!\\)'/g, "\\'")}';`,
+    `access_log ${isOn('disable-access-log') ? 'off' : '/var/log/nginx/access.log upstreaminfo'};`,
+    ...when(nameServers.length > 0, `resolver ${nameServers.join(' ')} valid=30s;`),
+    `limit_req_status ${config['limit-req-status-code']};`,
+    ...listOf(config['hide-headers']).map((name) => `proxy_hide_header ${name};`),
+    ...when(
+      isOn('use-forwarded-headers') || isOn('enable-real-ip'),
+      `real_ip_header ${config['forwarded-for-header']};`,
+      'real_ip_recursive on;',
+      ...listOf(config['proxy-real-ip-cidr']).map((range) => `set_real_ip_from ${range};`),
+    ),
+    ...when(
+      isOn('use-gzip'),
+      'gzip on;',
+      'gzip_vary on;',
+      `gzip_comp_level ${config['gzip-level']};`,
+      `gzip_min_length ${config['gzip-min-length']};`,
+      `gzip_types ${config['gzip-types']};`,
+    ),
+  ];
+}
+
+function serverBlock(
+  { host, aliases, ingresses }: Omit<NginxServer, 'locations'>,
+  data: TemplateData,
+  body: readonly string[],
+): string[] {
+  const ending = host === '_' ? ' default_server' : '';
+  const certificate = data.certificateFile(host, ingresses);
+  return [
+    '',
+    `## start server ${host}`,
+    ...block('server', [
+      `server_name ${[host, ...aliases].map(quote).join(' ')};`,
+      `listen ${data.ports.http}${ending};`,
+      `listen ${data.ports.https}${ending} ssl;`,
+      `ssl_certificate ${certificate};`,
+      `ssl_certificate_key ${certificate};`,
+      'set $req_id $request_id;',
+      ...block('if ($http_x_request_id)', ['set $req_id $http_x_request_id;']),
+      'set $proxy_upstream_name "-";',
+      ...body,
+    ]),
+    `## end server ${host}`,
+  ];
+}
+
+function renderServer(server: NginxServer, data: TemplateData): string[] {
+  const { host, locations, ingresses } = server;
+  const hasPatterns = locations.some(usesRegex);
+  const hasTls = host !== '_' && ingresses.some(({ ingress }) => ingress.spec.tls?.length);
+  const hasHealthz = host === '_' && !locations.some(({ path }) => path === '/healthz');
+  return serverBlock(server, data, [
+    ...locations.flatMap((location, index) =>
+      renderLocation(location, { config: data.config, index, hasPatterns, hasTls }),
+    ),
+    ...when(hasHealthz, ...block('location /healthz', ['access_log off;', 'return 200;'])),
+  ]);
+}
+
+/** `from-to-www-redirect`: a server for the host's other name, with or without `www.`. */
+function renderWwwRedirect({ host, ingresses }: NginxServer, data: TemplateData): string[] {
+  const from = host.startsWith('www.') ? host.slice(4) : `www.${host}`;
+  const isWanted = ingresses.some(({ settings }) => settings['from-to-www-redirect'] === 'true');
+  if (!isWanted || host === '_' || data.servers.some((one) => one.host === from)) return [];
+  return serverBlock({ host: from, aliases: [], ingresses }, data, [
+    ...block('if ($request_uri ~ "^(.*?)/?$")', [
+      `return ${data.config['http-redirect-code']} $scheme://${host}:$server_port$1;`,
+    ]),
+  ]);
 }

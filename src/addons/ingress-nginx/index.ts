@@ -2,7 +2,10 @@
 import { defineImage } from '../../images/define-image.ts';
 import { nginxProgram } from '../../images/nginx/program.ts';
 import { ingressController } from './program.ts';
-import { ingressNginxVersions, ingressNginxManifest } from './manifest.ts';
+import { certgen } from './certgen.ts';
+import { LuaModule } from './lua-module.ts';
+import { ingressNginxManifest } from './manifest.ts';
+import { ingressReleases, otherCertgenTags } from './releases.ts';
 import { logLinks } from '../../images/nginx/log-files.ts';
 import type { Addon } from '../addon.ts';
 
@@ -23,16 +26,19 @@ const image = defineImage({
   memoryBytes: 90_000_000,
   cpuMillis: 2,
   tags: Object.fromEntries(
-    ingressNginxVersions.map(({ controller, nginx: version }) => {
-      const nginx = nginxProgram(version, false);
-      const program = ingressController(nginx, { controller, nginx: version });
+    ingressReleases.map((release) => {
+      const program = ingressController(release);
       return [
-        controller,
+        release.controller,
         {
           programs: {
             '/usr/bin/dumb-init': program,
             '/nginx-ingress-controller': program,
-            '/usr/bin/nginx': nginx,
+            '/usr/bin/nginx': {
+              name: 'nginx',
+              start: (process) =>
+                nginxProgram(release.nginx, false, new LuaModule()).start?.(process) ?? {},
+            },
           },
         },
       ];
@@ -40,4 +46,21 @@ const image = defineImage({
   ),
 });
 
-export const ingressNginxAddon: Addon = { images: [image], manifestAt: ingressNginxManifest };
+const certgenImage = defineImage({
+  repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
+  sizeBytes: 27_000_000,
+  user: '65532',
+  entrypoint: ['/kube-webhook-certgen'],
+  programs: { '/kube-webhook-certgen': certgen },
+  tags: Object.fromEntries(
+    [...ingressReleases.map((one) => one.certgen), ...otherCertgenTags.split(' ')].map((tag) => [
+      tag,
+      {},
+    ]),
+  ),
+});
+
+export const ingressNginxAddon: Addon = {
+  images: [image, certgenImage],
+  manifestAt: ingressNginxManifest,
+};

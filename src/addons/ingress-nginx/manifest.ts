@@ -1,32 +1,13 @@
 /**
  * The manifest of the NGINX Ingress controller, written after github.com/kubernetes/ingress-nginx
- * deploy/static/provider/*. It omits the admission webhook and its Jobs.
+ * deploy/static/provider/*.
  */
+import type { Choices } from '../../kernel/choices.ts';
+import { admissionManifest } from './admission-manifest.ts';
+import { type IngressRelease, ingressReleases } from './releases.ts';
+
 const name = 'ingress-nginx';
 const controllerName = `${name}-controller`;
-
-/** Each minor release, with its patch versions and the nginx version in its images. */
-const releases: readonly (readonly [minor: string, patches: readonly number[], nginx: string])[] = [
-  ['1.0', [0, 1, 2, 3, 4, 5], '1.19.9'],
-  ['1.1', [0, 1, 2, 3], '1.19.9'],
-  ['1.2', [0, 1], '1.19.10'],
-  ['1.3', [0, 1], '1.19.10'],
-  ['1.4', [0], '1.19.10'],
-  ['1.5', [1], '1.21.6'],
-  ['1.6', [4], '1.21.6'],
-  ['1.7', [0, 1], '1.21.6'],
-  ['1.8', [0, 1, 2, 4, 5], '1.21.6'],
-  ['1.9', [0, 1, 3, 4, 5, 6], '1.21.6'],
-  ['1.10', [0, 1, 2, 3, 4, 5, 6], '1.25.5'],
-  ['1.11', [0, 1, 2, 3, 4, 5, 6, 7, 8], '1.25.5'],
-  ['1.12', [0, 1, 2, 3, 4, 5, 6, 7, 8], '1.25.5'],
-  ['1.13', [0, 1, 2, 3, 4, 5], '1.27.1'],
-  ['1.14', [0, 1], '1.27.1'],
-];
-
-export const ingressNginxVersions = releases.flatMap(([minor, patches, nginx]) =>
-  patches.map((patch) => ({ controller: `v${minor}.${patch}`, nginx })),
-);
 
 const latest = 'v1.14.1';
 
@@ -34,16 +15,23 @@ const urlPattern =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/(main|controller-(v[\d.]+))\/deploy\/static\/provider\/(baremetal|cloud|kind)\/deploy\.yaml$/;
 
 /** Returns the manifest at a URL, or undefined if there is none. */
-export function ingressNginxManifest(url: string): string | undefined {
+export function ingressNginxManifest(url: string, choices?: Choices): string | undefined {
   const [, branch = '', version = latest, provider = ''] = urlPattern.exec(url) ?? [];
-  const isKnown = ingressNginxVersions.some(({ controller }) => controller === version);
-  return branch === '' || !isKnown ? undefined : manifest(version, provider);
+  const release = ingressReleases.find(({ controller }) => controller === version);
+  if (branch === '' || release === undefined) return undefined;
+  // Earlier releases of Kubarium served a manifest without the webhook, and their sessions keep it.
+  const wasCreated = (service: string) =>
+    choices?.isRecorded(`address Service ${name}/${service}`) === true;
+  const hasWebhook = !wasCreated(controllerName) || wasCreated(`${controllerName}-admission`);
+  return manifest(release, provider, hasWebhook);
 }
 
 /**
  * Returns the manifest for a provider: `cloud` uses a LoadBalancer, `kind` the node's own ports.
  */
-function manifest(version: string, provider: string): string {
+function manifest(release: IngressRelease, provider: string, hasWebhook: boolean): string {
+  const version = release.controller;
+  const forWebhook = (text: string) => (hasWebhook ? text : '');
   const labels = (indent: string, isController = true): string =>
     `${indent}${isController ? `app.kubernetes.io/component: controller\n${indent}` : ''}` +
     `app.kubernetes.io/instance: ${name}\n${indent}app.kubernetes.io/name: ${name}\n`;
@@ -67,6 +55,9 @@ function manifest(version: string, provider: string): string {
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 1`;
+  const admission = hasWebhook
+    ? admissionManifest(release, labels('    '), metadata)
+    : { access: [], service: [], jobs: [], configuration: [] };
   return [
     `apiVersion: v1\nkind: Namespace\nmetadata:\n  labels:\n${labels('    ', false)}  name: ${name}\n`,
     `apiVersion: v1\nautomountServiceAccountToken: true\n${metadata('ServiceAccount', name)}`,
@@ -96,6 +87,7 @@ subjects:
   name: ${name}
   namespace: ${name}
 `,
+    ...admission.access,
     `apiVersion: v1\ndata: null\n${metadata('ConfigMap', controllerName)}`,
     `apiVersion: v1\n${metadata('Service', controllerName)}spec:
 ${provider === 'cloud' ? '  externalTrafficPolicy: Local\n' : ''}  ipFamilies:
@@ -115,6 +107,7 @@ ${provider === 'cloud' ? '  externalTrafficPolicy: Local\n' : ''}  ipFamilies:
   selector:
 ${labels('    ')}  type: ${provider === 'baremetal' ? 'NodePort' : 'LoadBalancer'}
 `,
+    ...admission.service,
     `apiVersion: apps/v1\n${metadata('Deployment', controllerName)}spec:
   minReadySeconds: 0
   revisionHistoryLimit: 10
@@ -135,7 +128,10 @@ ${labels('        ')}    spec:
         - --controller-class=k8s.io/${name}
         - --ingress-class=nginx
         - --configmap=$(POD_NAMESPACE)/${controllerName}
-${more.map((flag) => `        - ${flag}\n`).join('')}        env:
+${forWebhook(`        - --validating-webhook=:8443
+        - --validating-webhook-certificate=/usr/local/certificates/cert
+        - --validating-webhook-key=/usr/local/certificates/key
+`)}${more.map((flag) => `        - ${flag}\n`).join('')}        env:
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -156,7 +152,10 @@ ${more.map((flag) => `        - ${flag}\n`).join('')}        env:
         - containerPort: 443${hostPort(443)}
           name: https
           protocol: TCP
-        readinessProbe:
+${forWebhook(`        - containerPort: 8443
+          name: webhook
+          protocol: TCP
+`)}        readinessProbe:
           failureThreshold: 3${probe}
         resources:
           requests:
@@ -173,7 +172,15 @@ ${more.map((flag) => `        - ${flag}\n`).join('')}        env:
           runAsUser: 101
           seccompProfile:
             type: RuntimeDefault
-      dnsPolicy: ClusterFirst
+${forWebhook(`        volumeMounts:
+        - mountPath: /usr/local/certificates/
+          name: webhook-cert
+          readOnly: true
+      volumes:
+      - name: webhook-cert
+        secret:
+          secretName: ${name}-admission
+`)}      dnsPolicy: ClusterFirst
       nodeSelector:
         kubernetes.io/os: linux
       serviceAccountName: ${name}
@@ -187,6 +194,8 @@ ${
 `
     : ''
 }`,
+    ...admission.jobs,
     `apiVersion: networking.k8s.io/v1\n${metadata('IngressClass', 'nginx', true)}spec:\n  controller: k8s.io/${name}\n`,
+    ...admission.configuration,
   ].join('---\n');
 }

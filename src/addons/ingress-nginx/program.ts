@@ -1,124 +1,139 @@
 /**
  * The NGINX Ingress controller: generates nginx.conf from the cluster's Ingresses, runs nginx with
  * it, and writes its address into each Ingress's status. Upstream:
- * github.com/kubernetes/ingress-nginx (internal/ingress/controller/nginx.go, controller.go).
+ * github.com/kubernetes/ingress-nginx (cmd/nginx/main.go, internal/ingress/controller/nginx.go).
  *
- * Simplified (Ingress): The ingress-nginx controller reloads nginx when Pods change. The real one
- * updates the list of Pods without a reload.
- *
- * Simplified (Ingress): The ingress-nginx controller has no admission webhook, so it does not
- * reject an Ingress when you create it. It has no leader election either: every replica writes the
- * status.
+ * Simplified (Ingress): The ingress-nginx controller has no leader election: every replica writes
+ * the status. Earlier releases behave as v1.14 does, apart from their defaults for snippets and
+ * validation.
  */
-import {
-  derivePublicKey,
-  encodePrivateKey,
-  keyPairProblem,
-  namedKey,
-} from '../../lib/x509/keys.ts';
-import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
-import { httpResponse } from '../../host/net/http.ts';
-import { serveHttp } from '../../host/net/serve-http.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { EndpointSlice, Ingress } from '../../api/types.gen.ts';
-import {
-  ApiClient,
-  encodeCertificate,
-  EventRecorder,
-  InformerFactory,
-  klog,
-  parseFlags,
-} from '../../k8s/client/index.ts';
+import type { Daemon, Process, Program, Signal } from '../../host/index.ts';
+import { httpResponse } from '../../host/net/http.ts';
+import { resolverConfig } from '../../host/net/resolver.ts';
+import { serveHttp } from '../../host/net/serve-http.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { loadNginxConfig } from '../../images/nginx/configuration.ts';
+import { nginxProgram } from '../../images/nginx/program.ts';
+import { NginxConfigError } from '../../images/nginx/syntax.ts';
+import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
-import { fakeCertificate, renderNginxConfig } from './configuration.ts';
-import type { IngressSources } from './routes.ts';
+import { ApiClient, EventRecorder, InformerFactory, klog } from '../../k8s/client/index.ts';
+import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import { settingType } from '../../lib/settings.ts';
+import { serveAdmission } from './admission.ts';
+import { normalizeBool } from './annotation-rules.ts';
+import { certificateFile, writeFakeCertificate } from './certificates.ts';
+import { renderNginxConfig } from './configuration.ts';
+import { passwordFileOf } from './location-template.ts';
+import { LuaModule } from './lua-module.ts';
+import type { IngressRelease } from './releases.ts';
+import { RouteBuilder } from './routes.ts';
+import { ingressFlags } from './settings.ts';
 import { IngressStatusWriter } from './status.ts';
+import { type ControllerParts, IngressStore } from './store.ts';
 
 const component = 'nginx-ingress-controller';
-const healthPort = 10_254;
 const configurationPath = '/etc/nginx/nginx.conf';
+const testPath = '/tmp/nginx/nginx-cfg';
 /** Upstream reloads 0.3 times a second at most. */
 const betweenSyncsMs = 3_333;
-const watched = ['Ingress', 'IngressClass', 'Service', 'EndpointSlice', 'Secret'] as const;
+const watched = [
+  'Ingress',
+  'IngressClass',
+  'Service',
+  'EndpointSlice',
+  'Secret',
+  'ConfigMap',
+] as const;
+const rule = '-'.repeat(79);
 
-/**
- * @param nginx the nginx program.
- * @param versions the versions to print in the start-up banner.
- */
-export const ingressController = (
-  nginx: Program,
-  versions: { readonly controller: string; readonly nginx: string },
-): Program => ({
+export const ingressController = (release: IngressRelease): Program => ({
   name: component,
   start: (process) => {
-    process.print(banner(versions));
+    process.print(
+      `${rule}\nNGINX Ingress controller\n  Release:       ${release.controller}\n` +
+        '  Repository:    https://github.com/kubernetes/ingress-nginx\n' +
+        `  nginx version: nginx/${release.nginx}\n\n${rule}\n\n`,
+    );
+    const flags = readFlags(process.args);
+    if (typeof flags === 'string') {
+      process.printError(`${flags}\n`);
+      return exitingDaemon(process, 2);
+    }
+    if (flags.get('version') === 'true') return exitingDaemon(process, 0);
+    if (flags.has('publish-service') && flags.has('publish-status-address')) {
+      const problem = 'flags --publish-service and --publish-status-address are mutually exclusive';
+      klog(process, 'F', 'main.go:64', problem);
+      return exitingDaemon(process, 255);
+    }
+    reportNotSimulated(process, ingressFlags, flags);
     const config = inClusterConfig(process);
     if (typeof config === 'string') {
-      klog(
-        process,
-        'E',
-        'main.go:84',
-        `Error while initiating a connection to the Kubernetes API server. Reason: ${config}`,
-      );
-      process.end(255);
-      return {};
+      const problem = 'Error while initiating a connection to the Kubernetes API server.';
+      klog(process, 'F', 'main.go:262', `${problem} Reason: ${config}`);
+      return exitingDaemon(process, 255);
     }
     const { server, credential, url } = config;
     klog(process, 'I', 'main.go:205', `"Creating API client" host="${url}"`);
-    const userAgent = `${component}/${versions.controller}`;
-    return new IngressNginx(
-      new ApiClient(process, { server, credential, userAgent }),
-      nginx,
-    ).start();
+    const userAgent = `${component}/${release.controller}`;
+    const client = new ApiClient(process, { server, credential, userAgent });
+    return new IngressNginx(client, release, flags).start();
   },
 });
 
-const banner = (versions: { readonly controller: string; readonly nginx: string }): string => {
-  const rule = `${'-'.repeat(79)}\n`;
-  return (
-    `${rule}NGINX Ingress controller\n  Release:       ${versions.controller}\n` +
-    '  Repository:    https://github.com/kubernetes/ingress-nginx\n' +
-    `  nginx version: nginx/${versions.nginx}\n\n${rule}\n`
-  );
-};
+/** Parses the flags after dumb-init's own arguments. Booleans become `true` or `false`. */
+function readFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
+  const flags = parseCommandLine(args.slice(args[1] === '--' ? 2 : 0), ingressFlags);
+  if (typeof flags !== 'string') {
+    const isBool = (name: string) => settingType(ingressFlags, name) === 'bool';
+    return new Map(
+      [...flags].map(([name, text]) => [name, isBool(name) ? normalizeBool(text) : text]),
+    );
+  }
+  // The controller ignores arguments that are not flags.
+  const at = args.findLastIndex((word) => flags === `unknown command ${word}`);
+  return at < 0 ? flags : readFlags(args.toSpliced(at, 1));
+}
 
 type TimerEvent = 'sync' | 'status';
 
 class IngressNginx {
-  private readonly client: ApiClient;
+  private readonly parts: ControllerParts;
   private readonly process: Process;
-  private readonly nginx: Program;
-  private readonly flags: ReadonlyMap<string, string>;
-  private readonly informers: InformerFactory;
-  private readonly recorder: EventRecorder;
+  private readonly store: IngressStore;
   private readonly status: IngressStatusWriter;
+  private readonly lua = new LuaModule();
+  private readonly nginx: Program;
   private server: Process | undefined;
-  private running = { text: '', withoutEndpoints: '' };
+  /** The last configuration that was rendered. */
+  private rendered = '';
   private syncedAt = -betweenSyncsMs;
   private isWaiting = false;
 
-  constructor(client: ApiClient, nginx: Program) {
-    this.client = client;
-    this.process = client.process;
-    this.nginx = nginx;
-    this.flags = parseFlags(this.process.args);
-    this.informers = new InformerFactory(client);
-    this.recorder = new EventRecorder(client, { component });
-    this.status = new IngressStatusWriter(client, this.informers, this.flags);
+  constructor(client: ApiClient, release: IngressRelease, flags: ReadonlyMap<string, string>) {
+    const { process } = client;
+    const informers = new InformerFactory(client);
+    this.process = process;
+    this.parts = {
+      process,
+      version: release.controller,
+      flags,
+      informers,
+      recorder: new EventRecorder(client, { component }),
+      warn: (location, message) => klog(process, 'W', location, message),
+    };
+    this.store = new IngressStore(this.parts);
+    this.status = new IngressStatusWriter(client, informers, flags);
+    this.nginx = nginxProgram(release.nginx, false, this.lua);
   }
 
   start(): Daemon {
-    const { process, informers } = this;
-    process.files.makeDirectory('/etc/ingress-controller/ssl');
-    process.files.write(
-      fakeCertificate,
-      encodeCertificate({
-        commonName: 'Kubernetes Ingress Controller Fake Certificate',
-        organizations: ['Acme Co'],
-        key: derivePublicKey(namedKey('ingress')),
-      }) + encodePrivateKey(namedKey('ingress')),
-    );
+    const { process, informers } = this.parts;
+    writeFakeCertificate(this.parts);
+    for (const path of ['/etc/ingress-controller/auth', '/tmp/nginx'])
+      process.files.makeDirectory(path);
     klog(process, 'I', 'nginx.go:273', '"Starting NGINX Ingress controller"');
     for (const kind of watched) {
       informers.of(kind).on({
@@ -130,13 +145,14 @@ class IngressNginx {
     }
     this.status.watch();
     informers.start();
-    serveHttp(process, healthPort, ({ path }) =>
+    serveHttp(process, this.port('healthz', 10_254), ({ path }) =>
       path !== '/healthz'
         ? httpResponse(404, '404 page not found\n')
         : this.isServing
           ? httpResponse(200, 'ok')
           : httpResponse(500, 'nginx is not running\n'),
     );
+    serveAdmission(this.parts, this.store);
     process.after(0, 'status' satisfies TimerEvent);
     return {
       receive: (event: TimerEvent) => (event === 'sync' ? this.sync() : this.updateStatus()),
@@ -144,23 +160,25 @@ class IngressNginx {
     };
   }
 
+  private port(name: string, usual: number): number {
+    return Number(this.parts.flags.get(`${name}-port`) ?? usual);
+  }
+
   private get isServing(): boolean {
     return this.server !== undefined && this.server.exitCode === undefined;
   }
 
   private onChange(object: ApiObject): void {
-    if (object.kind === 'Ingress' && this.isOurs(object as Ingress)) {
-      this.recorder.record(object, {
-        type: 'Normal',
-        reason: 'Sync',
-        message: 'Scheduled for sync',
-      });
-    }
+    const { recorder, flags } = this.parts;
+    const isOwn =
+      object.kind === 'Ingress' && this.store.classProblem(object as Ingress) === undefined;
+    if (isOwn && flags.get('disable-sync-events') !== 'true')
+      recorder.record(object, { type: 'Normal', reason: 'Sync', message: 'Scheduled for sync' });
     this.scheduleSync();
   }
 
   private scheduleSync(): void {
-    if (this.isWaiting || !watched.every((kind) => this.informers.of(kind).hasSynced)) return;
+    if (this.isWaiting || !watched.every((kind) => this.parts.informers.of(kind).hasSynced)) return;
     this.isWaiting = true;
     const { now } = this.process.site;
     this.process.after(
@@ -169,52 +187,93 @@ class IngressNginx {
     );
   }
 
-  /**
-   * Whether this controller handles an Ingress: by class, legacy annotation, or flag if it has
-   * neither.
-   */
-  private isOurs({ metadata, spec }: Ingress): boolean {
-    const { flags } = this;
-    const annotated = metadata.annotations?.['kubernetes.io/ingress.class'];
-    if (annotated !== undefined) return annotated === (flags.get('ingress-class') ?? 'nginx');
-    if (spec.ingressClassName === undefined)
-      return flags.get('watch-ingress-without-class') === 'true';
-    const { controller } =
-      this.informers.of('IngressClass').store.get(spec.ingressClassName)?.spec ?? {};
-    return controller === (flags.get('controller-class') ?? 'k8s.io/ingress-nginx');
-  }
-
   private get ingresses(): readonly Ingress[] {
-    return this.informers
-      .of('Ingress')
-      .store.list()
-      .filter((one) => this.isOurs(one));
+    const all = this.parts.informers.of('Ingress').store.list();
+    return all.filter((one) => this.store.classProblem(one) === undefined);
   }
 
   private sync(): void {
-    const { process } = this;
+    const { process, informers, flags, warn } = this.parts;
     this.isWaiting = false;
     this.syncedAt = process.site.now;
-    const next = renderNginxConfig(this.cluster);
-    if (next.text === this.running.text) return;
-    const isNew = next.withoutEndpoints !== this.running.withoutEndpoints;
-    if (isNew)
+    const service = (key: string) => informers.of('Service').store.get(key);
+    const defaultService = flags.get('default-backend-service') || undefined;
+    if (
+      this.rendered === '' &&
+      defaultService !== undefined &&
+      service(defaultService) === undefined
+    ) {
+      const [namespace, name] = defaultService.split('/');
+      const problem = `no service with name ${name} found in namespace ${namespace}: services "${name}" not found`;
+      klog(process, 'F', 'main.go:80', problem);
+      return process.end(255);
+    }
+    const ingresses = this.store.refresh();
+    for (const one of ingresses)
+      if (one.passwords !== undefined) process.files.write(passwordFileOf(one), one.passwords);
+    const ports = {
+      http: this.port('http', 80),
+      https: this.port('https', 443),
+      default: this.port('default-server', 8181),
+    };
+    const slices = new Map<string, EndpointSlice[]>();
+    for (const slice of informers.of('EndpointSlice').store.list()) {
+      const { namespace, labels } = slice.metadata;
+      const key = `${namespace}/${labels?.['kubernetes.io/service-name']}`;
+      slices.set(key, [...(slices.get(key) ?? []), slice]);
+    }
+    const routes = new RouteBuilder({
+      ingresses,
+      defaultBackend: defaultService ?? { host: '127.0.0.1', port: ports.default },
+      service,
+      slices: (key) => slices.get(key) ?? [],
+      warn,
+    });
+    const { config } = this.store;
+    const text = renderNginxConfig({
+      config,
+      servers: routes.build(),
+      ports,
+      nameServers: resolverConfig(process).servers,
+      certificateFile: (host, owners) => certificateFile(this.parts, host, owners),
+    });
+    if (text === this.rendered || this.reload(text))
+      Object.assign(this.lua, { backends: routes.backends, config, httpsPort: ports.https });
+  }
+
+  /** Tests a configuration, and makes nginx use it. Returns false if it is invalid. */
+  private reload(text: string): boolean {
+    const { process, informers, recorder } = this.parts;
+    const { POD_NAME: name, POD_NAMESPACE: namespace } = process.env;
+    const pod = informers.of('Pod').store.get(`${namespace}/${name}`);
+    const record = (type: 'Normal' | 'Warning', message: string) =>
+      pod && recorder.record(pod, { type, reason: 'RELOAD', message });
+    klog(
+      process,
+      'I',
+      'controller.go:217',
+      '"Configuration changes detected, backend reload required"',
+    );
+    process.files.write(testPath, text);
+    const tested = loadNginxConfig(process.files, testPath, this.lua.directives);
+    if (tested instanceof NginxConfigError) {
+      const output = `\n${rule}\nError: exit status 1\nnginx: [emerg] ${tested.message}\nnginx: configuration file ${testPath} test failed\n\n${rule}\n`;
       klog(
         process,
-        'I',
-        'controller.go:217',
-        '"Configuration changes detected, backend reload required"',
+        'E',
+        'controller.go:225',
+        `Unexpected failure reloading the backend:\n${output}`,
       );
-    this.running = next;
-    process.files.write(configurationPath, next.text);
+      record('Warning', `Error reloading NGINX: ${output}`);
+      return false;
+    }
+    this.rendered = text;
+    process.files.write(configurationPath, text);
     if (this.isServing) this.server?.kill('SIGHUP');
     else this.startNginx();
-    if (!isNew) return;
     klog(process, 'I', 'controller.go:231', '"Backend successfully reloaded"');
-    const { POD_NAME: name, POD_NAMESPACE: namespace } = process.env;
-    const pod = this.informers.of('Pod').store.get(`${namespace}/${name}`);
-    const message = 'NGINX reload triggered due to a change in configuration';
-    if (pod !== undefined) this.recorder.record(pod, { type: 'Normal', reason: 'RELOAD', message });
+    record('Normal', 'NGINX reload triggered due to a change in configuration');
+    return true;
   }
 
   private startNginx(): void {
@@ -227,46 +286,6 @@ class IngressNginx {
       stdout: process.stdout,
       stderr: process.stderr,
     });
-  }
-
-  private get cluster(): IngressSources {
-    const { informers, process, ingresses } = this;
-    const slices = new Map<string, EndpointSlice[]>();
-    for (const slice of informers.of('EndpointSlice').store.list()) {
-      const key = `${slice.metadata.namespace}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`;
-      slices.set(key, [...(slices.get(key) ?? []), slice]);
-    }
-    return {
-      ingresses,
-      service: (key) => informers.of('Service').store.get(key),
-      slices: (key) => slices.get(key) ?? [],
-      certificate: (key) => {
-        const { data } = informers.of('Secret').store.get(key) ?? {};
-        const [text = '', privateKey = ''] = ['tls.crt', 'tls.key'].map((name) =>
-          decodeBase64(data?.[name] ?? ''),
-        );
-        const problem = keyPairProblem(text, privateKey);
-        if (data !== undefined && problem !== undefined)
-          klog(
-            process,
-            'W',
-            'backend_ssl.go:47',
-            `Error obtaining X.509 certificate: unexpected error creating SSL Cert: certificate and private key does not have a matching public key: ${problem}`,
-          );
-        if (problem !== undefined) {
-          klog(
-            process,
-            'W',
-            'controller.go:1468',
-            `Error getting SSL certificate "${key}": local SSL certificate ${key} was not found. Using default certificate`,
-          );
-          return undefined;
-        }
-        const file = `/etc/ingress-controller/ssl/${key.replace('/', '-')}.pem`;
-        process.files.write(file, `${text}\n${privateKey}`);
-        return file;
-      },
-    };
   }
 
   private updateStatus(): void {

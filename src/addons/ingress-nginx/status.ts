@@ -34,14 +34,20 @@ export class IngressStatusWriter {
   }
 
   write(ingresses: readonly Ingress[]): void {
+    if (this.isOff('update-status')) return;
     this.put(ingresses, this.addresses, () => undefined);
   }
 
   /** Removes the addresses from the Ingresses if this is the last replica. */
   clear(ingresses: readonly Ingress[], done: () => void): void {
-    if (this.replicas.length > 1) return done();
+    const isKept = this.isOff('update-status') || this.isOff('update-status-on-shutdown');
+    if (isKept || this.replicas.length > 1) return done();
     klog(this.client.process, 'I', 'status.go:140', '"removing value from ingress status"');
     this.put(ingresses, [], done);
+  }
+
+  private isOff(flag: string): boolean {
+    return this.flags.get(flag) === 'false';
   }
 
   private put(
@@ -81,7 +87,8 @@ export class IngressStatusWriter {
     const nodes = this.replicas
       .filter(isReady)
       .map(({ spec }) => this.informers.of('Node').store.get(spec?.nodeName ?? ''));
-    return [...new Set(nodes.map(addressOfNode))]
+    const isInternal = this.flags.get('report-node-internal-ip-address') === 'true';
+    return [...new Set(nodes.map((node) => addressOfNode(node, isInternal)))]
       .filter((one) => one !== '')
       .toSorted()
       .map(addressOf);
@@ -124,8 +131,8 @@ const isReady = ({ status }: Pod): boolean =>
 const addressOf = (text: string): IngressLoadBalancerIngress =>
   /^[\d.]+$/.test(text) ? { ip: text } : { hostname: text };
 
-function addressOfNode(node: Node | undefined): string {
+function addressOfNode(node: Node | undefined, isInternal: boolean): string {
   const by = (wanted: string) =>
     node?.status?.addresses?.find(({ type }) => type === wanted)?.address;
-  return by('ExternalIP') ?? by('InternalIP') ?? '';
+  return (isInternal ? undefined : by('ExternalIP')) ?? by('InternalIP') ?? '';
 }

@@ -1,4 +1,6 @@
 /** The listening sockets of a running nginx, and the handling of incoming requests. */
+import { type BindError, anyAddress, bindTcp } from '../../host/bind.ts';
+import { errnoMessage, errnoNumber } from '../../host/errno.ts';
 import type { Connection, Listener, Process } from '../../host/index.ts';
 import {
   type HttpRequest,
@@ -18,8 +20,6 @@ import { httpToHttpsError, defaultStatusPage } from './pages.ts';
 import { processRequest } from './request-phases.ts';
 import type { NginxRequest, NginxRuntime } from './request.ts';
 import { absolutePath } from './syntax.ts';
-
-const anyAddress = '0.0.0.0';
 
 export class NginxListener {
   hasWorkers = true;
@@ -51,14 +51,10 @@ export class NginxListener {
     const wanted = socketsOf(configuration);
     for (const [address, { ip, number }] of wanted) {
       if (this.listeners.has(address)) continue;
-      const isLocal = ip === anyAddress || this.process.net.isLocal(ip);
-      const listener = isLocal ? this.listen(ip, number) : undefined;
-      if (listener === undefined) {
+      const listener = this.listen(ip, number);
+      if (typeof listener === 'string') {
         this.closeAllExcept(socketsOf(this.configuration));
-        const error = isLocal
-          ? '98: Address already in use'
-          : '99: Cannot assign requested address';
-        return `bind() to ${address} failed (${error})`;
+        return `bind() to ${address} failed (${errnoNumber(listener)}: ${errnoMessage(listener)})`;
       }
       this.listeners.set(address, listener);
     }
@@ -75,14 +71,14 @@ export class NginxListener {
     }
   }
 
-  private listen(ip: string, port: number): Listener | undefined {
+  private listen(ip: string, port: number): Listener | BindError {
     const accept = () => {
       const number = (this.connections += 1);
       return {
         received: (payload: unknown, from: Connection) => this.received(payload, from, number),
       };
     };
-    return this.process.net.listen(this.process, port, accept, { ip });
+    return bindTcp(this.process, { ip, port }, accept);
   }
 
   private received(payload: unknown, connection: Connection, number: number): void {

@@ -27,7 +27,7 @@ import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
-export type FetchUrl = (url: string) => string | undefined;
+export type FetchUrl = (url: string, choices?: Process['site']['choices']) => string | undefined;
 
 type Query = Readonly<Record<string, string | readonly string[] | undefined>>;
 
@@ -74,7 +74,7 @@ export class Context {
   constructor(process: Process, flags: GlobalFlags, fetchUrl: FetchUrl) {
     this.process = process;
     this.flags = flags;
-    this.fetchUrl = fetchUrl;
+    this.fetchUrl = (url) => fetchUrl(url, process.site.choices);
     this.commandLine = process.args.map(shellQuote).join(' ');
   }
 

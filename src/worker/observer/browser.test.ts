@@ -49,8 +49,9 @@ test('names both the Ingress controller and the backend Pod', () => {
   type(`kubectl apply -f ${manifest}`);
   type('kubectl create deployment web --image=nginx');
   type('kubectl expose deployment web --port=80');
-  type('kubectl create ingress web --class=nginx --rule="shop.local/*=web:80"');
   type('kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller');
+  type('sleep 2');
+  type('kubectl create ingress web --class=nginx --rule="shop.local/*=web:80"');
   type('kubectl rollout status deployment web');
   type('echo "192.168.56.12 shop.local" >> /etc/hosts; sleep 5');
   const port = type(
