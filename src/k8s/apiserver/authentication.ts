@@ -24,7 +24,7 @@ const userCache = new WeakMap<Credential | User, User>();
  * invalid.
  */
 export function authenticate(server: Server, { credential, path }: ApiRequest): User {
-  if (credential === undefined) {
+  if (credential === undefined || isIgnoredCertificate(server, credential)) {
     const { isAnonymousAllowed, anonymousPaths = [] } = server.options;
     if (isAnonymousAllowed && (anonymousPaths.length === 0 || anonymousPaths.includes(path)))
       return anonymous;
@@ -39,6 +39,10 @@ export function authenticate(server: Server, { credential, path }: ApiRequest): 
   userCache.set(user, whole);
   return whole;
 }
+
+/** A server with its own certificate but without `--client-ca-file` asks for none from clients. */
+const isIgnoredCertificate = ({ options }: Server, { type }: Credential): boolean =>
+  type === 'certificate' && !options.clientCaFile && options.certificateFile !== undefined;
 
 function fromCertificate(server: Server, credential: Credential & { type: 'certificate' }): User {
   const problem = clientCertificateProblem(server, credential);

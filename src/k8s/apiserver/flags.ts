@@ -14,6 +14,7 @@ duration event-ttl request-timeout
 int default-not-ready-toleration-seconds default-unreachable-toleration-seconds
 int kubernetes-service-node-port=0 min-request-timeout secure-port
 ip advertise-address bind-address
+list api-audiences
 list authorization-mode disable-admission-plugins enable-admission-plugins etcd-servers
 list kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname|InternalIP
 list requestheader-allowed-names=front-proxy-client
@@ -48,7 +49,7 @@ int audit-webhook-batch-throttle-burst audit-webhook-truncate-max-batch-size
 int audit-webhook-truncate-max-event-size default-watch-cache-size delete-collection-workers
 int kubelet-port kubelet-read-only-port lease-reuse-duration-seconds max-connection-bytes-per-sec
 int max-mutating-requests-inflight max-requests-inflight
-list admission-control api-audiences cors-allowed-origins etcd-servers-overrides
+list admission-control cors-allowed-origins etcd-servers-overrides
 list oidc-required-claim oidc-signing-algs strict-transport-security-directives watch-cache-sizes
 text audit-log-version audit-webhook-config-file audit-webhook-mode audit-webhook-version
 text authentication-token-webhook-config-file authentication-token-webhook-version

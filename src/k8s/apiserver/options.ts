@@ -35,6 +35,8 @@ export interface ServerOptions {
   };
   readonly advertiseAddress: string;
   readonly serviceAccountIssuer: string;
+  /** The audiences of the tokens that this server accepts. */
+  readonly audiences: readonly string[];
   /** The public keys of the pair that signs ServiceAccount tokens, and of those that are accepted. */
   readonly tokenSigningKey: string;
   readonly tokenKeys: readonly string[];
@@ -66,6 +68,7 @@ export function readOptions(
     text(name, '')
       .split(',')
       .flatMap((path) => publicKeysIn(files.read(path) ?? ''));
+  const issuers = text('service-account-issuer', 'https://kubernetes.default.svc.cluster.local');
   const url = text('etcd-servers', 'http://127.0.0.1:2379');
   const etcd = /\/\/([^:/]+):(\d+)/.exec(url);
   return {
@@ -87,10 +90,8 @@ export function readOptions(
     enabledPlugins: new Set(text('enable-admission-plugins', '').split(',')),
     isAnonymousAllowed: text('anonymous-auth', 'true') === 'true',
     advertiseAddress: text('advertise-address', net.ip ?? '127.0.0.1'),
-    serviceAccountIssuer: text(
-      'service-account-issuer',
-      'https://kubernetes.default.svc.cluster.local',
-    ).replace(/,.*/, ''),
+    serviceAccountIssuer: issuers.replace(/,.*/, ''),
+    audiences: text('api-audiences', issuers).split(','),
     tokenSigningKey: keysAt('service-account-signing-key-file')[0] ?? defaultTokenKey,
     tokenKeys: flags.has('service-account-key-file')
       ? keysAt('service-account-key-file')

@@ -9,12 +9,16 @@ import { hasValidSignature } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';
 import type { Server, User } from './request-context.ts';
 
-/** Returns a token's user, or undefined if the token is invalid or has expired. */
-export function authenticateToken(server: Server, token: string): User | undefined {
+/** Returns a token's user, or undefined if the token is invalid, expired or for another audience. */
+export function authenticateToken(
+  server: Server,
+  token: string,
+  audiences?: readonly string[],
+): User | undefined {
   return (
     readStatic(server, token) ??
     readBootstrapToken(server, token) ??
-    readServiceAccount(server, token)
+    readServiceAccount(server, token, audiences?.length ? audiences : server.options.audiences)
   );
 }
 
@@ -55,6 +59,8 @@ function claimsOf(claims: Claims | LegacyClaims): Claims {
 }
 
 interface Claims {
+  /** Absent in a legacy token. */
+  readonly aud?: readonly string[];
   readonly exp: number;
   readonly sub: string;
   readonly jti?: string;
@@ -90,9 +96,14 @@ function verify({ registry, options }: Server, token: string): Verified | undefi
   return found;
 }
 
-function readServiceAccount(server: Server, token: string): User | undefined {
+function readServiceAccount(
+  server: Server,
+  token: string,
+  audiences: readonly string[],
+): User | undefined {
   const found = verify(server, token);
   if (found === undefined || found.claims.exp * 1000 < server.site.clock) return undefined;
+  if (found.claims.aud?.some((one) => audiences.includes(one)) === false) return undefined;
   const { namespace, serviceaccount, pod, secretName } = found.claims['kubernetes.io'];
   if (secretName !== undefined && !hasSecret(server, namespace, secretName)) return undefined;
   if (!objectExists(server, 'serviceaccounts', namespace, serviceaccount)) return undefined;

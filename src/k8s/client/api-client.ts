@@ -44,6 +44,7 @@ export class ApiClient {
   private readonly shared: InFlightRequests;
   private readonly options: ClientOptions;
   private credential: ClientOptions['credential'];
+  private onUnauthorized: (() => void) | undefined;
   private readonly bucket: TokenBucket | undefined;
 
   constructor(
@@ -62,8 +63,12 @@ export class ApiClient {
     return this.shared.process;
   }
 
-  /** Uses another credential, such as a renewed token, from the next request on. */
-  setCredential(credential: Credential): void {
+  /**
+   * Uses another credential, such as a renewed token, from the next request on.
+   * @param onUnauthorized called whenever the server rejects the credential of a request.
+   */
+  setCredential(credential: Credential, onUnauthorized?: () => void): void {
+    this.onUnauthorized = onUnauthorized;
     this.credential = credential;
   }
 
@@ -78,7 +83,12 @@ export class ApiClient {
     onResponse: (response: ApiResponse) => void,
     timeoutMs?: number,
   ): number {
-    return this.enqueue(request, onResponse, undefined, timeoutMs);
+    const { onUnauthorized } = this;
+    const respond = (response: ApiResponse) => {
+      if (response.status === 401) onUnauthorized?.();
+      onResponse(response);
+    };
+    return this.enqueue(request, onUnauthorized ? respond : onResponse, undefined, timeoutMs);
   }
 
   /** Opens a stream: a watch, logs, exec. */

@@ -1,7 +1,7 @@
 /** Validates `--feature-gates`, and reports the gates that differ from their defaults. */
 import type { Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { settingType } from '../../lib/settings.ts';
+import { describeNotSimulated, settingType } from '../../lib/settings.ts';
 import { featureGates } from './feature-gate-settings.ts';
 
 /** The gates that are locked to their default. `!` marks a gate that is locked to false. */
@@ -39,6 +39,10 @@ export function reportFeatureGates(process: Process, list: string): void {
     pairsOf(list).map(([name = '', value = '']) => [name, String(/^[1tT]/.test(value))] as const),
   );
 }
+
+/** Whether a gate has the value that it has by default. A locked gate can have no other. */
+export const isDefaultGate = (name: string, value: unknown): boolean =>
+  describeNotSimulated(featureGates, [[name, String(value)]]).length === 0;
 
 /** Validates `Name=true,Other=false`. Returns an error message, or undefined. */
 export function gatesProblem(list: string): string | undefined {

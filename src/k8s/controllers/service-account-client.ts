@@ -1,7 +1,8 @@
 /**
  * A controller's own identity: a service account in kube-system, and a token that is renewed before
- * it expires. Upstream: pkg/controller (DynamicClientBuilder).
+ * it expires or when it is rejected. Upstream: pkg/controller (DynamicClientBuilder).
  */
+import type { TimerHandle } from '../../kernel/index.ts';
 import { type ApiClient, type Reason, isOk } from '../client/index.ts';
 
 const path = '/api/v1/namespaces/kube-system/serviceaccounts';
@@ -29,6 +30,7 @@ class AccountToken {
   private readonly own: ApiClient;
   private readonly name: string;
   private begin: (() => void) | undefined;
+  private renewal: TimerHandle | undefined;
   private readonly address: number;
 
   constructor(root: ApiClient, own: ApiClient, name: string, begin: () => void) {
@@ -50,7 +52,7 @@ class AccountToken {
         const { status } = (response.body ?? {}) as { status?: { token?: string } };
         if (response.status === 404) return this.createAccount();
         if (!isOk(response) || status?.token === undefined) return this.requestAfter(retryMs);
-        this.own.setCredential({ type: 'token', token: status.token });
+        this.own.setCredential({ type: 'token', token: status.token }, () => this.renewNow());
         this.requestAfter(lifetimeSeconds * 800);
         this.begin?.();
         this.begin = undefined;
@@ -60,7 +62,15 @@ class AccountToken {
 
   /** Called by the kernel only. */
   receive(): void {
+    this.renewal = undefined;
     this.requestToken();
+  }
+
+  /** Replaces a token that the server rejects, unless a new one has been requested already. */
+  private renewNow(): void {
+    if (this.renewal === undefined) return;
+    this.root.process.site.cancel(this.renewal);
+    this.receive();
   }
 
   private createAccount(): void {
@@ -78,6 +88,6 @@ class AccountToken {
   }
 
   private requestAfter(ms: number): void {
-    this.root.process.site.after(ms, this.address, {});
+    this.renewal = this.root.process.site.after(ms, this.address, {});
   }
 }

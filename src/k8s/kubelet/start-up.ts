@@ -11,7 +11,7 @@ import { parseGoDuration } from '../../lib/go/duration.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { settingsOfFields } from '../../lib/settings.ts';
 import { parseCommandLine } from '../client/command-line.ts';
-import { gatesProblem } from '../client/feature-gates.ts';
+import { gatesProblem, isDefaultGate } from '../client/feature-gates.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
 import { type BootstrapPaths, loadClientConfig } from './client-config.ts';
@@ -98,6 +98,10 @@ function readValues(process: Process, flags: Flags): ConfigValues | StartError {
     .filter(
       ([name, value]) =>
         inFiles.get(name) === value || /^(eviction|\w+Reserved|featureG)\w*\./.test(name),
+    )
+    .filter(
+      ([name, value]) =>
+        !name.startsWith('featureGates.') || !isDefaultGate(name.replace(/^\w+\./, ''), value),
     )
     .map(([name, value]) => ({ path: name, value, type: undefined }));
   reportNotSimulated(process, kubeletSettings, settingsOfFields(fields));

@@ -48,7 +48,7 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
   const { object } = yield* findEntry(context, resource);
   const { name, namespace = '', uid } = object.metadata;
   const { serviceAccountIssuer, tokenSigningKey } = context.server.options;
-  const audiences = spec.audiences?.length ? spec.audiences : [serviceAccountIssuer];
+  const audiences = spec.audiences?.length ? spec.audiences : context.server.options.audiences;
   const bound = boundClaims(context, spec, namespace);
   const now = Math.floor(context.server.site.clock / 1000);
   const isProjected = spec.expirationSeconds === warnAfter;

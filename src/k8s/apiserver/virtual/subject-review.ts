@@ -22,8 +22,11 @@ export function* tokenReview(context: RequestContext): Coroutine<ApiResponse> {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
   const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a TokenReview'));
-  const { token = '' } = (data['spec'] ?? {}) as { token?: string };
-  const user = authenticateToken(context.server, token);
+  const { token = '', audiences } = (data['spec'] ?? {}) as {
+    token?: string;
+    audiences?: readonly string[];
+  };
+  const user = authenticateToken(context.server, token, audiences);
   return jsonResponse(context, 201, {
     kind: 'TokenReview',
     apiVersion: 'authentication.k8s.io/v1',

@@ -43,7 +43,8 @@ export class Invocation {
         const value = inline ?? words.shift();
         if (value === undefined) throw usageError(`Option -${name} needs a value`);
         this.options.push([name, value]);
-      } else {
+      } else if (/^(in|out|key)form$/.test(name) && /^pem$/i.test(words[0] ?? '')) words.shift();
+      else {
         const others = declared.notSimulated + commonOptions;
         throw has(others, name) || has(others, `${name}=`) || algorithmName.test(name)
           ? notSimulated(`${command} -${name}`)

@@ -18,7 +18,7 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import { certificateParts, formatSubject } from './certificate-text.ts';
 import { altNamesInConfig, configValue, parseConfig } from './config-file.ts';
-import { type Invocation, OpensslError } from './invocation.ts';
+import { type Invocation, notSimulated, OpensslError } from './invocation.ts';
 import { loadPrivateKey } from './keys.ts';
 
 function parseCertificate(text: string, what: string, path: string): Certificate {
@@ -81,6 +81,8 @@ function signRequest(call: Invocation, text: string): string {
 
 export function* x509Command(call: Invocation): Coroutine<number> {
   const { site } = call.process;
+  const extension = call.value('ext') ?? 'subjectAltName';
+  if (extension !== 'subjectAltName') throw notSimulated(`x509 -ext ${extension}`);
   const input = yield* call.input('certificate');
   const text = call.has('req') ? signRequest(call, input) : input;
   const certificate = parseCertificate(text, 'certificate', call.inputName);
