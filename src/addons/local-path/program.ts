@@ -19,13 +19,19 @@ import {
   enqueueSelf,
   klog,
   type ReconcileResult,
-  parseFlags,
   nothingToDo,
   type ReconcileView,
   waitsForConsumer,
 } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { storageClassOf } from '../../api/storage.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { parseCommandLine } from '../../k8s/client/command-line.ts';
+import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import { formatTime } from '../../kernel/calendar.ts';
+import { describeNotSimulated } from '../../lib/settings.ts';
+import { type NodePaths, directoryOn, readNodePaths } from './node-paths.ts';
+import { localPathAnnotations, localPathFlags, localPathParameters } from './settings.ts';
 
 export const localPathProvisioner: Program = { name: 'local-path-provisioner', start };
 
@@ -35,6 +41,37 @@ const nodeAnnotation = 'volume.kubernetes.io/selected-node';
 const provisionedByAnnotation = 'pv.kubernetes.io/provisioned-by';
 
 function start(process: Process): Daemon {
+  const log = (level: string, message: string) =>
+    process.printError(
+      `time="${formatTime(process.site.clock)}" level=${level} msg="${message}"\n`,
+    );
+  const args = process.args.filter((word) => word !== 'start');
+  const flags = parseCommandLine(
+    args.map((word) => word.replace(/^-(?=[a-z])/, '--')),
+    localPathFlags,
+  );
+  if (typeof flags === 'string') {
+    log(
+      'fatal',
+      `Critical error: ${flags.replace('unknown flag: -', 'flag provided but not defined: ')}`,
+    );
+    return exitingDaemon(process);
+  }
+  reportNotSimulated(process, localPathFlags, flags);
+  const file = flags.get('config') ?? '/etc/config/config.json';
+  const first = readNodePaths(process, file);
+  if (typeof first === 'string') {
+    log('fatal', `Error starting daemon: ${first}`);
+    return exitingDaemon(process);
+  }
+  let paths = first;
+  // The file may change. If it becomes invalid, its last valid version stays in effect.
+  const currentPaths = () => {
+    const read = readNodePaths(process, file);
+    if (typeof read === 'string') log('error', `failed to load the new config file: ${read}`);
+    else paths = read;
+    return paths;
+  };
   const config = inClusterConfig(process);
   if (typeof config === 'string') {
     klog(process, 'E', 'main.go:289', `"Error starting daemon" err="${config}"`);
@@ -49,28 +86,22 @@ function start(process: Process): Daemon {
     qps: 5,
     burst: 10,
   });
-  const file = parseFlags(process.args).get('config') ?? '/etc/config/config.json';
-  const directory = /"paths"\s*:\s*\[\s*"([^"]+)"/.exec(process.files.read(file) ?? '')?.[1];
   const informers = new InformerFactory(client);
-  new ControllerRunner(
-    { client, informers },
-    provisioner(directory ?? '/opt/local-path-provisioner'),
-  ).start();
+  new ControllerRunner({ client, informers }, provisioner(currentPaths)).start();
   informers.start();
   klog(process, 'I', 'controller.go:824', `"Starting provisioner controller ${driver}"`);
   return { signal: endOnSignal(process) };
 }
 
-const provisioner = (directory: string) =>
+const provisioner = (paths: () => NodePaths) =>
   defineController({
     name: driver,
     watches: { PersistentVolumeClaim: enqueueSelf, PersistentVolume: enqueueSelf },
     reads: ['StorageClass'],
-    reconcile: (view, key) =>
-      key.includes('/') ? provision(view, key, directory) : remove(view, key),
+    reconcile: (view, key) => (key.includes('/') ? provision(view, key, paths) : remove(view, key)),
   });
 
-function provision(view: ReconcileView, key: string, directory: string): ReconcileResult {
+function provision(view: ReconcileView, key: string, paths: () => NodePaths): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
   if (
     claim === undefined ||
@@ -90,9 +121,22 @@ function provision(view: ReconcileView, key: string, directory: string): Reconci
   if (node === undefined) return failed(claim, 'configuration error, no node was specified');
   const name = `pvc-${claim.metadata.uid}`;
   if (view.get('PersistentVolume', name) !== undefined) return nothingToDo;
+  const { parameters = {}, metadata } = storageClass;
+  const directory = directoryOn(paths(), node, parameters['nodePath']);
+  if (typeof directory !== 'string') return failed(claim, directory.error);
+  const notes = [
+    ...describeNotSimulated(localPathParameters, Object.entries(parameters)),
+    ...describeNotSimulated(
+      localPathAnnotations,
+      Object.entries({ ...metadata.annotations, ...annotations }),
+    ),
+  ];
   const message = `External provisioner is provisioning volume for claim "${keyOf(claim)}"`;
   return {
-    events: [claimEvent(claim, 'Normal', 'Provisioning', message)],
+    events: [
+      claimEvent(claim, 'Normal', 'Provisioning', message),
+      ...notes.map((note) => claimEvent(claim, 'Warning', 'NotSimulated', note.message)),
+    ],
     writes: [
       {
         verb: 'create',

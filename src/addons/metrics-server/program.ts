@@ -19,10 +19,14 @@ import { serveHttp } from '../../host/net/serve-http.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Node } from '../../api/types.gen.ts';
-import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../../k8s/client/index.ts';
+import { ApiClient, InformerFactory, isOk, klog } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
+import { parseCommandLine } from '../../k8s/client/command-line.ts';
+import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { serveMetricsApi } from './api.ts';
+import { metricsServerFlags } from './flags.ts';
 import { MetricsStorage } from './samples.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
 
@@ -35,14 +39,45 @@ const userAgent = 'metrics-server/v0.7.2';
 
 export const metricsServer: Program = { name: 'metrics-server', start };
 
+/** Returns the flags, or the error message for invalid ones. */
+function readFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
+  // Some manifests repeat the program's name in `args`, which it ignores.
+  const flags = parseCommandLine(
+    args.filter((word, i) => i === 0 || word !== '/metrics-server'),
+    metricsServerFlags,
+  );
+  if (typeof flags === 'string') return flags;
+  const [resolution = '1m0s', timeout = '10s'] = [
+    'metric-resolution',
+    'kubelet-request-timeout',
+  ].map((name) => flags.get(name));
+  const resolutionMs = parseGoDuration(resolution) ?? 0;
+  if (resolutionMs < 10_000)
+    return `metric-resolution should be a time duration at least 10s, but value ${resolution} provided`;
+  if (resolutionMs * 0.9 < (parseGoDuration(timeout) ?? 0))
+    return `metric-resolution should be larger than kubelet-request-timeout, but metric-resolution value ${resolution} kubelet-request-timeout value ${timeout} provided`;
+  if (flags.has('kubelet-certificate-authority') && flags.get('kubelet-insecure-tls') === 'true')
+    return 'cannot use both --kubelet-certificate-authority and --kubelet-insecure-tls';
+  return flags;
+}
+
 function start(process: Process): Daemon {
+  const flags = readFlags(process.args);
+  if (typeof flags === 'string') {
+    process.printError(`Error: ${flags}\npanic: ${flags}\n`);
+    return exitingDaemon(process, 2);
+  }
+  if (flags.has('version')) {
+    process.print('v0.7.2\n');
+    return exitingDaemon(process, 0);
+  }
+  reportNotSimulated(process, metricsServerFlags, flags);
   const config = inClusterConfig(process);
   if (typeof config === 'string') {
     klog(process, 'E', 'server.go:85', `"unable to start" err="${config}"`);
     process.end(1);
     return {};
   }
-  const flags = parseFlags(process.args);
   const { server, credential } = config;
   const client = new ApiClient(process, { server, credential, userAgent });
   new MetricsServer(client, credential, flags).start();

@@ -7,8 +7,12 @@
  */
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
-import { ApiClient, InformerFactory, klog, parseFlags } from '../../k8s/client/index.ts';
+import { ApiClient, InformerFactory, klog } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
+import { parseCommandLine } from '../../k8s/client/command-line.ts';
+import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { networkPoliciesFlags } from './flags.ts';
 import { buildPolicyChains, isPolicyChain, rootChain } from './rules.ts';
 
 export const networkPolicies: Program = { name: 'netpol', start };
@@ -17,6 +21,14 @@ const watched = ['Pod', 'Namespace', 'NetworkPolicy'] as const;
 const jump = { comment: 'NetworkPolicies', target: { type: 'jump', chain: rootChain } } as const;
 
 function start(process: Process): Daemon {
+  // Go's flag package accepts one dash or two.
+  const args = process.args.map((word) => word.replace(/^-(?=[a-z])/, '--'));
+  const flags = parseCommandLine(args, networkPoliciesFlags);
+  if (typeof flags === 'string') {
+    process.printError(`${flags.replace('unknown flag: -', 'flag provided but not defined: ')}\n`);
+    return exitingDaemon(process, 2);
+  }
+  reportNotSimulated(process, networkPoliciesFlags, flags);
   const config = inClusterConfig(process);
   if (typeof config === 'string') {
     klog(process, 'E', 'main.go:77', config);
@@ -27,7 +39,7 @@ function start(process: Process): Daemon {
   const informers = new InformerFactory(
     new ApiClient(process, { server, credential, userAgent: 'kube-network-policies' }),
   );
-  const node = parseFlags(process.args).get('hostname-override') ?? process.machine.name;
+  const node = flags.get('hostname-override') ?? process.machine.name;
   const { tables } = stackOf(process).filter;
   let isWaiting = false;
   const changed = () => {

@@ -16,6 +16,9 @@ import {
   endOnSignal,
   normalizePath,
 } from '../../host/index.ts';
+import { bindTcp } from '../../host/bind.ts';
+import { errnoMessage } from '../../host/errno.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { isIp } from '../../host/net/address.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
 import { exitingDaemon } from '../../k8s/client/start-up.ts';
@@ -26,6 +29,7 @@ import {
 } from '../../k8s/client/wire.ts';
 import { Backend, type CheckEvent, type Server, logLine } from './backend.ts';
 import { type Proxy, backendOf, readConfiguration } from './configuration.ts';
+import { haproxyDirectives } from './settings.ts';
 
 export const haproxy: Program = {
   name: 'haproxy',
@@ -56,7 +60,10 @@ function configurationOf(process: Process): readonly Proxy[] | undefined {
       : readConfiguration(path, text, (host) =>
           isIp(host) ? host : addressInHosts(process, host),
         );
-  if (typeof read !== 'string') return read;
+  if (typeof read !== 'string') {
+    reportNotSimulated(process, haproxyDirectives, read.settings);
+    return read.proxies;
+  }
   logLine(process, 'ALERT', `config : ${read}`);
   if (text !== undefined)
     logLine(process, 'ALERT', 'config : Fatal errors found in configuration.');
@@ -73,8 +80,8 @@ class Haproxy implements Daemon {
   }
 
   /**
-   * Applies a configuration to new connections; old ones continue. Returns false if a port is in
-   * use.
+   * Applies a configuration to new connections; old ones continue. Returns false if it cannot
+   * bind an address.
    */
   serve(proxies: readonly Proxy[]): boolean {
     const { process } = this;
@@ -84,15 +91,12 @@ class Haproxy implements Daemon {
     // traffic.
     for (const proxy of proxies.toReversed()) {
       const backend = this.backends.get(backendOf(proxies, proxy) as Proxy) as Backend;
-      for (const port of proxy.ports) {
-        if (this.listeners.some((one) => one.port === port)) continue;
-        const listener = process.net.listen(
-          process,
-          port,
-          (client) => new Session(backend, client),
-        );
-        if (listener === undefined) {
-          const problem = `cannot bind socket (Address already in use) for [0.0.0.0:${port}]`;
+      for (const local of proxy.binds) {
+        const listener = bindTcp(process, local, (client) => new Session(backend, client));
+        if (listener === 'EADDRINUSE' && this.listeners.some((one) => one.port === local.port))
+          continue;
+        if (typeof listener === 'string') {
+          const problem = `cannot bind socket (${errnoMessage(listener)}) for [${local.ip}:${local.port}]`;
           logLine(process, 'ALERT', `Binding for frontend ${proxy.name}: ${problem}`);
           return false;
         }
