@@ -220,7 +220,8 @@ users: [{ name: default, user: { tokenFile: /var/run/secrets/kubernetes.io/servi
     files.write('/var/lib/kube-proxy/kubeconfig.conf', kubeconfig);
     files.write(
       '/var/lib/kube-proxy/config.conf',
-      'clusterCIDR: 10.244.0.0/16\nclientConnection: { kubeconfig: /var/lib/kube-proxy/kubeconfig.conf }\n',
+      'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n' +
+        'clusterCIDR: 10.244.0.0/16\nclientConnection: { kubeconfig: /var/lib/kube-proxy/kubeconfig.conf }\n',
     );
     c.daemon(machine, kubeProxy, [
       '--config=/var/lib/kube-proxy/config.conf',
@@ -240,6 +241,7 @@ users: [{ name: default, user: { tokenFile: /var/run/secrets/kubernetes.io/servi
   const files = c.net.machines[1]!.files;
   files.makeDirectory('/etc/coredns');
   files.write('/etc/coredns/Corefile', corefile);
+  files.write('/etc/resolv.conf', 'nameserver 192.168.56.1\n');
   const dns = c.pod(1, 'coredns');
   const dnsLog = c.daemon(1, coredns, ['-conf', '/etc/coredns/Corefile'], dns);
   c.service('kube-system', 'kube-dns', '10.96.0.10', [{ name: 'dns', port: 53, protocol: 'UDP' }]);
@@ -367,7 +369,7 @@ it('CoreDNS says what it is doing, and when it is gone names are too', () => {
   expect(dnsLog.join('')).toBe('.:53\nCoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f166\n');
   c.daemons.get('coredns 1')!.kill('SIGTERM');
   c.net.shard.runUntil(c.net.shard.now + 6_000);
-  expect(dnsLog.at(-1)).toBe('[INFO] plugin/health: Going into lameduck mode for 5s\n');
+  expect(dnsLog).toContain('[INFO] plugin/health: Going into lameduck mode for 5s\n');
   expect(c.run(1, client, 'nslookup web', 30_000)).toBe(
     ';; connection timed out; no servers could be reached\n\n(exit 1)',
   );

@@ -205,7 +205,7 @@ const dataOf = ({ type, data }: DnsRecord): string =>
   ['SRV', 'PTR', 'CNAME', 'NS'].includes(type) ? `${data.replace(/\.$/, '')}.` : data;
 
 const recordLines = ({ records }: Pick<DnsAnswer, 'records'>): string =>
-  records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${dataOf(one)}\n`).join('');
+  records.map((one) => `${one.name}.\t${one.ttl}\tIN\t${one.type}\t${dataOf(one)}\n`).join('');
 
 function longAnswer(
   words: string,

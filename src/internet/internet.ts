@@ -111,8 +111,7 @@ export function replyFromInternet(packet: Packet, gateway: string): ExternalRepl
   if (kind === 'ECHO-REQUEST')
     return { ms, reply: { kind: 'ECHO-REPLY', note: 'echo reply', seq } };
   if (protocol === 'udp') {
-    // CoreDNS sends HINFO queries to detect forwarding loops; they get no reply.
-    if (dport !== 53 || !isDnsQuery(payload) || payload.recordType === 'HINFO') return undefined;
+    if (dport !== 53 || !isDnsQuery(payload)) return undefined;
     const answer = dnsAnswer(payload);
     return { ms, reply: { kind: 'DATAGRAM', note: `DNS ${answer.code}`, payload: answer } };
   }

@@ -94,6 +94,8 @@ export const reasonInEnglish = createReasonTranslator({
   'the static Pod has its mirror': () => 'the static Pod has its mirror Pod',
   'its static Pod is gone': () => 'its static Pod is gone',
   'which Node is mine?': () => 'it looks up its own Node',
+  'publish node address': () =>
+    'it publishes the address through which the node’s Pods are reached',
   'where my VTEP is': () => 'it publishes the node’s VXLAN endpoint (VTEP)',
   'Pods can talk now': () => 'the Pod network is ready',
   // Services

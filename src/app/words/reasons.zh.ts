@@ -84,6 +84,7 @@ export const reasonInChinese = createReasonTranslator({
   'the static Pod has its mirror': () => '静态 Pod 有了镜像 Pod',
   'its static Pod is gone': () => '对应的静态 Pod 已不存在',
   'which Node is mine?': () => '查找本机对应的 Node',
+  'publish node address': () => '发布本节点的地址，其他节点通过它访问这里的 Pod',
   'where my VTEP is': () => '发布本节点的 VXLAN 端点（VTEP）',
   'Pods can talk now': () => 'Pod 网络已就绪',
   // Services

@@ -259,9 +259,10 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
 
   private deliverTcp(packet: Packet): void {
     const known = packet.to === 0 ? undefined : this.stack.connection(packet.to);
-    if (known !== undefined && known.namespace === this && known.remote.port === packet.sport) {
+    const isOwn = known?.namespace === this && known.remote.port === packet.sport;
+    // A reply that has bypassed NAT comes from another address than the client has called.
+    if (isOwn && (packet.kind !== 'SYN-ACK' || known.remote.ip === packet.src))
       return known.receive(packet);
-    }
     if (packet.kind === 'SYN') return this.accept(packet);
     // When both sides close at once, each side's last ACK finds no connection.
     if (packet.kind !== 'RST' && packet.kind !== 'ACK') this.reset(packet);

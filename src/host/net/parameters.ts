@@ -1,8 +1,9 @@
 /**
  * The kernel parameters as a process sees them. Those below `net.` belong to its network namespace.
  *
- * Simplified (Linux): Of the parameters below `net.`, only `ip_forward`, `icmp_echo_ignore_all`,
- * `ping_group_range` and `ip_unprivileged_port_start` have an effect. The others keep their values.
+ * Simplified (Linux): Of the parameters below `net.`, only `ip_forward`, `bridge-nf-call-iptables`,
+ * `icmp_echo_ignore_all`, `ping_group_range` and `ip_unprivileged_port_start` have an effect. The
+ * others only keep their values.
  */
 import { defaultParameter, parameterPath, setParameter } from '../kernel-facts/sysctl.ts';
 import type { Machine } from '../machine.ts';

@@ -28,6 +28,8 @@ export interface PacketPathStack extends LinkLayer {
   readonly version: number;
   /** net.ipv4.ip_forward. */
   readonly forwards: boolean;
+  /** net.bridge.bridge-nf-call-iptables. */
+  readonly filtersBridged: boolean;
   /** Returns the Pod namespace with this address on the machine's bridge. */
   podAt(ip: string): RoutedNamespace | undefined;
   machineAt(ip: string): FabricMachine | undefined;
@@ -199,7 +201,8 @@ export class PacketPath {
     const isBridged = !host.isLocal(nextHop);
     this.hop(packet, 'bridge', 'cni0', isBridged ? 'to a port (br_netfilter)' : 'to the host');
     this.capture(packet, 'host', 'cni0', 'In');
-    this.input(packet, 'cni0', isBridged);
+    if (isBridged && !this.stack.filtersBridged) this.toPod(packet, 'cni0', true);
+    else this.input(packet, 'cni0', isBridged);
   }
 
   /** Handles a packet that arrives on a device of the host. */

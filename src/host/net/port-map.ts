@@ -50,8 +50,7 @@ export function unmapPorts(tables: Iptables, sandboxId: string): void {
 }
 
 function ensureTop(tables: Iptables): void {
-  if (tables.chain('nat', top) !== undefined) return;
-  tables.setChain('nat', top, []);
+  if (tables.chain('nat', top) === undefined) tables.setChain('nat', top, []);
   tables.setChain('nat', 'CNI-HOSTPORT-SETMARK', [
     {
       comment: 'CNI portfwd masquerade mark',

@@ -1,5 +1,5 @@
 import { assert, type Site, type TimerHandle } from '../../kernel/index.ts';
-import { forwardingPath } from '../kernel-facts/forwarding.ts';
+import { bridgeFilterPath, forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
 import { Bmc } from './bmc.ts';
@@ -33,6 +33,7 @@ export class NetStack {
   version = 1;
   /** Whether IP forwarding is on. Pods need it to reach other machines. */
   forwards = true;
+  filtersBridged = true;
   /** Called after a command has changed the machine's devices, routes or rules. */
   readonly editListeners = new Set<() => void>();
   private readonly connections = new Map<number, TcpConnection>();
@@ -63,6 +64,7 @@ export class NetStack {
     this.host.setUpHost(self, fabric);
     machine.onHalt(() => this.halt());
     machine.files.watch((path) => {
+      if (path === bridgeFilterPath) this.filtersBridged = machine.files.read(path)?.trim() !== '0';
       if (path !== forwardingPath) return;
       this.forwards = machine.files.read(path)?.trim() !== '0';
       this.changed();

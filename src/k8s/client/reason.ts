@@ -83,6 +83,7 @@ export interface ReasonArguments {
   'its static Pod is gone': [];
   'which Node is mine?': [];
   'where my VTEP is': [];
+  'publish node address': [];
   'Pods can talk now': [];
   // Services
   'the Service {} is gone': [service: string];

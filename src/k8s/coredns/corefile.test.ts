@@ -3,7 +3,7 @@ import { parseCorefile } from './corefile.ts';
 
 it('reads blocks, zones, plugins and their options', () => {
   const text = `# comment
-example.org:1053 in-addr.arpa {
+example.org:1053 in-addr.arpa:1053 {
   kubernetes cluster.local {   # here too
     ttl 7
   }

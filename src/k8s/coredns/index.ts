@@ -5,17 +5,35 @@
  * Simplified (DNS): The `reload` plugin of CoreDNS checks the Corefile at a fixed interval, without
  * jitter.
  */
-import type { Daemon, Datagram, Process, Program, Signal, UdpSocket } from '../../host/index.ts';
-import { isDnsQuery } from '../../host/net/dns.ts';
-import { httpResponse } from '../../host/net/http.ts';
+import type {
+  Daemon,
+  Datagram,
+  Listener,
+  Process,
+  Program,
+  Signal,
+  UdpSocket,
+} from '../../host/index.ts';
+import { listenAddress, splitHostPort } from '../../host/bind.ts';
+import { type DnsAnswer, isDnsQuery } from '../../host/net/dns.ts';
+import { type HttpRequest, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
+import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { Actor } from '../../kernel/index.ts';
 import { ApiClient, InformerFactory } from '../client/index.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';
 import { ClusterCache } from './cluster-cache.ts';
-import { parseCorefile, type ServerBlock } from './corefile.ts';
+import {
+  type Directive,
+  matchZone,
+  optionOf,
+  parseCorefile,
+  type ServerBlock,
+} from './corefile.ts';
 import { corednsChart, type corednsMachine } from './coredns-chart.ts';
 import { DnsServer, describeAnswer } from './server.ts';
+import { corednsOptions, corednsPlugins } from './settings.ts';
+import { checkPlugins, fqdn } from './validation.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 export const coredns: Program = {
@@ -24,7 +42,9 @@ export const coredns: Program = {
     const at = process.args[process.args.indexOf('-conf') + 1] ?? 'Corefile';
     const text = process.files.read(at);
     const blocks =
-      text === undefined ? `open ${at}: no such file or directory` : parseCorefile(text);
+      text === undefined
+        ? `open ${at}: no such file or directory`
+        : loadCorefile(process, at, text);
     if (typeof blocks === 'string') return failed(process, blocks);
     const config = inClusterConfig(process);
     if (typeof config === 'string') return failed(process, `plugin/kubernetes: ${config}`);
@@ -33,6 +53,22 @@ export const coredns: Program = {
     return new Coredns(process, { at, text: text ?? '', blocks }, client);
   },
 };
+
+/** Parses and checks a Corefile, and reports what is not simulated. Returns a message on error. */
+function loadCorefile(
+  process: Process,
+  path: string,
+  text: string,
+): readonly ServerBlock[] | string {
+  const blocks = parseCorefile(text, path, process.env);
+  if (typeof blocks === 'string') return blocks;
+  const options = checkPlugins(blocks, path, process.files);
+  if (typeof options === 'string') return options;
+  const plugins = blocks.flatMap((block) => block.plugins.map(({ name }) => [name, ''] as const));
+  reportNotSimulated(process, corednsPlugins, plugins);
+  reportNotSimulated(process, corednsOptions, options);
+  return blocks.filter(({ zones }) => zones.length > 0);
+}
 
 function failed(process: Process, why: string): Daemon {
   process.print(`${why}\n`);
@@ -58,6 +94,7 @@ class Coredns implements Daemon {
   private lastText: string;
   private servers: readonly DnsServer[];
   private sockets: UdpSocket[] = [];
+  private readonly listeners: (Listener | undefined)[] = [];
   private lastServer = 0;
   private readonly cluster: ClusterCache;
   private readonly actor: Actor<typeof corednsMachine>;
@@ -69,7 +106,7 @@ class Coredns implements Daemon {
     const informers = new InformerFactory(client);
     this.cluster = new ClusterCache(informers);
     this.servers = this.serversFor(configuration.blocks);
-    this.serveHealth();
+    this.serveStatus();
     this.actor = new Actor(
       process.site,
       corednsChart,
@@ -83,7 +120,7 @@ class Coredns implements Daemon {
 
   receive(event: CorednsEvent): void {
     if (event.type === 'reload') this.checkForChanges();
-    else this.servers.find(({ number }) => number === event.server)?.timeout(event.id);
+    else this.servers.find(({ number }) => number === event.server)?.forwarder.timeout(event.id);
   }
 
   private serversFor(blocks: readonly ServerBlock[]): readonly DnsServer[] {
@@ -130,11 +167,21 @@ class Coredns implements Daemon {
   private listen(): void {
     const { blocks } = this.configuration;
     for (const port of new Set(blocks.map((block) => block.port))) {
-      const socket = this.process.net.openUdp(this.process, port, (datagram) =>
-        this.serverFor(port, datagram)?.receive(datagram, (to, answer) =>
-          socket?.send(to, answer, describeAnswer(answer)),
-        ),
-      );
+      const socket = this.process.net.openUdp(this.process, port, (datagram) => {
+        const { from, payload } = datagram;
+        const send = (to: Datagram['from'], answer: DnsAnswer) =>
+          socket?.send(to, answer, describeAnswer(answer));
+        const server = this.serverFor(port, datagram);
+        if (server !== undefined) server.receive(datagram, send);
+        else if (isDnsQuery(payload))
+          send(from, {
+            ...payload,
+            type: 'dns-answer',
+            code: 'REFUSED',
+            isAuthoritative: false,
+            records: [],
+          });
+      });
       if (socket === undefined) {
         this.process.print(`listen udp :${port}: bind: address already in use\n`);
         continue;
@@ -143,7 +190,7 @@ class Coredns implements Daemon {
       for (const zone of blocks
         .filter((block) => block.port === port)
         .flatMap(({ zones }) => zones)) {
-        this.process.print(`${zone}:${port}\n`);
+        this.process.print(`${fqdn(zone)}:${port}\n`);
       }
     }
     for (const server of this.servers) server.sendLoopProbe();
@@ -152,25 +199,21 @@ class Coredns implements Daemon {
   /** Returns the server of the block with the longest zone that matches the name. */
   private serverFor(port: number, { payload }: Datagram): DnsServer | undefined {
     const name = isDnsQuery(payload) ? payload.name.toLowerCase() : '';
-    let [best, length] = [undefined as DnsServer | undefined, -1];
-    this.configuration.blocks.forEach((block, i) => {
-      if (block.port !== port) return;
-      for (const zone of block.zones) {
-        const isIn = zone === '.' || name === zone || name.endsWith(`.${zone}`);
-        const matchLength = zone === '.' ? 0 : zone.length;
-        if (isIn && matchLength > length) [best, length] = [this.servers[i], matchLength];
-      }
-    });
-    return best;
+    const blocks = this.configuration.blocks.filter((block) => block.port === port);
+    const zone =
+      matchZone(
+        blocks.flatMap(({ zones }) => zones),
+        name,
+      ) ?? '';
+    const block = blocks.find(({ zones }) => zones.includes(zone));
+    return block && this.servers[this.configuration.blocks.indexOf(block)];
   }
 
   /**
    * Schedules the `reload` plugin's next check of the Corefile. Upstream: plugin/reload/reload.go.
    */
   private scheduleReloadCheck(): void {
-    const reload = this.configuration.blocks
-      .flatMap(({ plugins }) => plugins)
-      .find(({ name }) => name === 'reload');
+    const reload = this.plugin('reload');
     if (reload === undefined) return;
     this.process.after(parseGoDuration(reload.args[0] ?? '30s') ?? 30_000, { type: 'reload' });
   }
@@ -185,46 +228,57 @@ class Coredns implements Daemon {
   private reload(at: string, text: string): void {
     this.lastText = text;
     this.process.print('[INFO] Reloading\n');
-    const blocks = parseCorefile(text);
+    const blocks = loadCorefile(this.process, at, text);
     if (typeof blocks === 'string') {
       this.process.print(`[ERROR] Restart failed: ${blocks}\n`);
       this.process.print(`[ERROR] plugin/reload: Corefile changed but reload failed: ${blocks}\n`);
       return;
     }
     for (const socket of this.sockets.splice(0)) socket.close();
-    for (const server of this.servers) server.close();
+    for (const server of this.servers) server.forwarder.close();
     this.configuration = { at, text, blocks };
     this.servers = this.serversFor(blocks);
+    this.serveStatus();
     this.listen();
     this.process.print('[INFO] Reloading complete\n');
   }
 
-  private serveHealth(): void {
-    if (this.has('health')) {
-      serveHttp(this.process, 8080, ({ path }) =>
-        path === '/health' ? httpResponse(200, 'OK') : httpResponse(404, '404 page not found\n'),
+  /** Opens the HTTP ports of the plugins `health`, `ready` and `prometheus`. */
+  private serveStatus(): void {
+    const isReady = () => this.cluster.hasSynced || this.plugin('kubernetes') === undefined;
+    const endpoints = [
+      ['health', ':8080', '/health', () => httpResponse(200, 'OK')],
+      [
+        'ready',
+        ':8181',
+        '/ready',
+        () => (isReady() ? httpResponse(200, 'OK') : httpResponse(503, 'kubernetes')),
+      ],
+      ['prometheus', 'localhost:9153', '/metrics', () => httpResponse(200, noMetrics)],
+    ] as const;
+    for (const listener of this.listeners.splice(0)) listener?.close();
+    for (const [name, defaultAddress, ownPath, respond] of endpoints) {
+      const plugin = this.plugin(name);
+      if (plugin === undefined) continue;
+      const [host, port] = splitHostPort(plugin.args[0] ?? defaultAddress);
+      const handle = ({ path }: HttpRequest) =>
+        path === ownPath ? respond() : httpResponse(404, '404 page not found\n');
+      this.listeners.push(
+        serveHttp(this.process, Number(port), handle, listenAddress(this.process, host)),
       );
-    }
-    if (this.has('ready')) {
-      serveHttp(this.process, 8181, ({ path }) => {
-        if (path !== '/ready') return httpResponse(404, '404 page not found\n');
-        return this.cluster.hasSynced ? httpResponse(200, 'OK') : httpResponse(503, 'kubernetes');
-      });
     }
   }
 
-  private has(name: string): boolean {
-    return this.configuration.blocks.some(({ plugins }) =>
-      plugins.some((plugin) => plugin.name === name),
-    );
+  /** Returns the first directive of a plugin in any server block. */
+  private plugin(name: string): Directive | undefined {
+    return this.configuration.blocks
+      .flatMap(({ plugins }) => plugins)
+      .find((plugin) => plugin.name === name);
   }
 
   private get lameduckMs(): number {
-    for (const { plugins } of this.configuration.blocks) {
-      const health = plugins.find(({ name }) => name === 'health');
-      const option = health?.block.find(({ name }) => name === 'lameduck');
-      if (option !== undefined) return Number((option.args[0] ?? '0').replace(/s$/, '')) * 1000;
-    }
-    return 0;
+    return parseGoDuration(optionOf(this.plugin('health'), 'lameduck')?.args[0] ?? '0') ?? 0;
   }
 }
+
+const noMetrics = '# Kubarium does not simulate the metrics of CoreDNS.\n';

@@ -1,6 +1,7 @@
 /** The `log` plugin: one line per response, in its common format. Upstream: plugin/log/log.go. */
 import type { Endpoint } from '../../host/index.ts';
 import type { DnsAnswer, DnsQuery, DnsRecord } from '../../host/net/dns.ts';
+import { type Directive, appliesTo } from './corefile.ts';
 
 const headBytes = 12;
 /** The minimum duration of a query: an in-memory lookup. */
@@ -22,6 +23,16 @@ function recordBytes({ name, type, data }: DnsRecord): number {
           ? 6 + nameBytes(data.split(' ').at(-1) ?? '')
           : nameBytes(data);
   return nameBytes(name) + 10 + content;
+}
+
+/** Whether a `log` directive selects a response, by its names and its `class` options. */
+export function isLogged({ args, block }: Directive, { name, code, records }: DnsAnswer): boolean {
+  const classes = block.flatMap((option) => option.args);
+  const isDenial = code === 'NXDOMAIN' || (code === 'NOERROR' && records.length === 0);
+  const own = isDenial ? 'denial' : code === 'NOERROR' ? 'success' : 'error';
+  const names = args.filter((word) => !/[{ ]/.test(word));
+  const isSelected = classes.length === 0 || classes.includes('all') || classes.includes(own);
+  return isSelected && appliesTo(names, name.toLowerCase());
 }
 
 /** `[INFO] 10.244.1.4:40321 - 7 "A IN web.default.svc.cluster.local. udp 50 false 512" NOERROR …`. */

@@ -1,18 +1,20 @@
 /**
- * CoreDNS's plugin chain for one server block: cache, rewrite, hosts, kubernetes, forward and
- * loadbalance. Upstream: coredns plugin/{cache,rewrite,hosts,kubernetes,forward}.
+ * CoreDNS's plugin chain for one server block: cache, rewrite, template, hosts, kubernetes, forward
+ * and loadbalance. Upstream: coredns plugin.cfg, plugin/{cache,kubernetes,loop}.
  *
- * Simplified (DNS): CoreDNS answers only over UDP. It has no DNSSEC and no prefetching, and its
- * `prometheus` plugin does nothing.
+ * Simplified (DNS): CoreDNS answers only over UDP. Its `prometheus` plugin has no metrics.
  */
-import type { Datagram, Process, UdpSocket } from '../../host/index.ts';
+import type { Datagram, Process } from '../../host/index.ts';
 import type { DnsAnswer, DnsQuery, DnsRecord, ResponseCode } from '../../host/net/dns.ts';
-import { isDnsAnswer, isDnsQuery } from '../../host/net/dns.ts';
+import { isDnsQuery } from '../../host/net/dns.ts';
 import type { ClusterCache } from './cluster-cache.ts';
-import { type Directive, type ServerBlock, zoneName } from './corefile.ts';
-import { fromHosts, rewriteName } from './overrides.ts';
-import { formatQueryLog } from './query-log.ts';
+import { type Directive, type ServerBlock, appliesTo, fallsThrough, zoneName } from './corefile.ts';
+import { Forwarder } from './forward.ts';
+import { fromHosts } from './hosts.ts';
+import { formatQueryLog, isLogged } from './query-log.ts';
 import { lookUpClusterName, lookUpAddress, type ZoneOptions } from './records.ts';
+import { type RewriteRule, applyRewrites, parseRewrite } from './rewrite.ts';
+import { type DnsTemplate, fromTemplates, parseTemplatePlugin } from './template.ts';
 
 interface Cached {
   readonly code: ResponseCode;
@@ -21,28 +23,18 @@ interface Cached {
   readonly until: number;
 }
 
-interface Forwarded {
-  readonly query: DnsQuery;
-  readonly answer: (answer: DnsAnswer) => void;
-  tries: number;
-}
-
-/** The forward plugin's read timeout, and its total number of attempts. */
-const forwardMs = 2_000;
-const forwardTries = 2;
-
 export class DnsServer {
   /** Unique among all the servers that this process has created. */
   readonly number: number;
+  readonly forwarder: Forwarder;
   private readonly process: Process;
   private readonly cluster: ClusterCache;
   private readonly block: ServerBlock;
   private readonly zones: readonly string[];
   private readonly options: ZoneOptions;
   private readonly cached = new Map<string, Cached>();
-  private readonly waiting = new Map<number, Forwarded>();
-  private upstream: UdpSocket | undefined;
-  private lastId = 0;
+  private readonly rewrites: readonly RewriteRule[];
+  private readonly templates: readonly DnsTemplate[];
   private loopName = '';
   private loopsSeen = 0;
 
@@ -51,10 +43,14 @@ export class DnsServer {
     this.process = process;
     this.cluster = cluster;
     this.block = block;
+    this.forwarder = new Forwarder(process, this.plugins('forward'), number);
+    this.rewrites = this.plugins('rewrite').map((plugin) => parseRewrite(plugin));
+    this.templates = this.plugins('template').map((plugin) => parseTemplatePlugin(plugin));
     const kubernetes = this.plugin('kubernetes');
     const option = (name: string) => kubernetes?.block.find((of) => of.name === name)?.args[0];
     const pods = option('pods');
-    this.zones = (kubernetes?.args ?? []).map(zoneName);
+    this.zones =
+      kubernetes?.args.length === 0 ? block.zones : (kubernetes?.args ?? []).map(zoneName);
     this.options = {
       ttl: Number(option('ttl') ?? 5),
       pods: pods === 'insecure' || pods === 'verified' ? pods : 'disabled',
@@ -66,14 +62,12 @@ export class DnsServer {
     if (this.plugin('loop') === undefined || this.plugin('forward') === undefined) return;
     const { random } = this.process.site;
     this.loopName = `${random.next()}${random.next()}.${random.next()}${random.next()}`;
+    const [zone = '.'] = this.block.zones;
+    if (zone !== '.') this.loopName += `.${zone}`;
     const query = { type: 'dns-query', id: 0, name: this.loopName, recordType: 'HINFO' } as const;
-    this.forward(query, () => undefined);
-  }
-
-  /** Stops this server when a new configuration replaces it. */
-  close(): void {
-    this.upstream?.close();
-    this.waiting.clear();
+    this.forwarder.forward(query, (result) => {
+      if ('failure' in result) this.fail(query, result.failure, result.reason);
+    });
   }
 
   /** Answers a query, either at once or after the upstream server has responded. */
@@ -87,40 +81,45 @@ export class DnsServer {
       const records = cached.records.map((record) => ({ ...record, ttl: record.ttl - age }));
       return done(this.answer(query, cached.code, records));
     }
-    const asked = rewriteName(this.block.plugins, name);
-    const zone = this.zones.find((of) => of !== '.' && (asked === of || asked.endsWith(`.${of}`)));
-    const keep = (given: DnsAnswer) => {
-      const records =
-        asked === name
-          ? given.records
-          : given.records.map((record) =>
-              record.name === asked ? { ...record, name: query.name } : record,
-            );
-      const answer = { ...given, name: query.name, records };
-      this.cacheAnswer(key, answer, zone);
-      done(answer);
-    };
-    const question = asked === name ? query : { ...query, name: asked };
-    const hosts = fromHosts(this.plugin('hosts'), this.process.files, question);
-    if (hosts !== undefined) return keep(this.answer(question, hosts.code, hosts.records));
-    const answer = zone === undefined ? undefined : this.fromCluster(question, asked, zone);
-    if (answer !== undefined) keep(answer);
-    else this.forward(question, keep);
+    const keep = (answer: DnsAnswer) => done(this.cacheAnswer(key, answer));
+    if (this.rewrites.length === 0) return this.lookUp(query, keep);
+    const { name: rewritten, revert } = applyRewrites(this.rewrites, name);
+    this.lookUp(rewritten === name ? query : { ...query, name: rewritten }, (answer) =>
+      keep({ ...answer, name: query.name, records: answer.records.map(revert) }),
+    );
   }
 
-  /** Retries or fails a forwarded query that has timed out. */
-  timeout(id: number): void {
-    const asked = this.waiting.get(id);
-    if (asked === undefined) return;
-    if (asked.tries < forwardTries) return this.sendUpstream(id, asked);
-    this.waiting.delete(id);
-    const { name, recordType } = asked.query;
-    const server = this.nameServer() ?? '';
-    this.error(
-      `2 ${name}. ${recordType}: read udp ${this.process.net.ip ?? ''}:` +
-        `${this.upstream?.local.port ?? 0}->${server}:53: i/o timeout`,
+  /** Runs the plugins after `rewrite`, until one of them answers. */
+  private lookUp(query: DnsQuery, done: (answer: DnsAnswer) => void): void {
+    const name = query.name.toLowerCase();
+    const hosts = this.plugin('hosts');
+    const own =
+      (this.templates.length > 0
+        ? fromTemplates(this.templates, this.block.zones, query)
+        : undefined) ??
+      (hosts && fromHosts(hosts, this.process.files, query));
+    if (typeof own === 'string') return done(this.fail(query, 'SERVFAIL', own));
+    if (own !== undefined) return done(this.answer(query, own.code, own.records));
+    const zone = this.zones.find((of) => of !== '.' && (name === of || name.endsWith(`.${of}`)));
+    const answer = zone === undefined ? undefined : this.fromCluster(query, name, zone);
+    if (answer !== undefined) return done(answer);
+    const isForwarded = this.forwarder.forward(query, (result) =>
+      done('failure' in result ? this.fail(query, result.failure, result.reason) : result),
     );
-    asked.answer(this.answer(asked.query, 'SERVFAIL', []));
+    if (!isForwarded) done(this.fail(query, 'SERVFAIL', 'no next plugin found'));
+  }
+
+  /** Returns an error response, which the `errors` plugin logs. */
+  private fail(query: DnsQuery, code: 'SERVFAIL' | 'REFUSED', reason: string): DnsAnswer {
+    if (this.plugin('errors') !== undefined) {
+      const subject = `${code === 'SERVFAIL' ? 2 : 5} ${query.name}. ${query.recordType}`;
+      this.process.print(`[ERROR] plugin/errors: ${subject}: ${reason}\n`);
+    }
+    return this.answer(query, code, []);
+  }
+
+  private plugins(name: string): Directive[] {
+    return this.block.plugins.filter((plugin) => plugin.name === name);
   }
 
   private plugin(name: string): Directive | undefined {
@@ -134,7 +133,7 @@ export class DnsServer {
       return;
     const { now } = this.process.site;
     this.resolve(payload, (answer) => {
-      if (this.plugin('log') !== undefined) {
+      if (this.plugins('log').some((plugin) => isLogged(plugin, answer))) {
         this.process.print(formatQueryLog(from, payload, answer, this.process.site.now - now));
       }
       send(from, this.shuffleRecords(answer));
@@ -164,7 +163,8 @@ export class DnsServer {
       ? this.fromAddress(name)
       : lookUpClusterName(this.cluster, name, query.recordType, zone, this.options);
     if (found !== undefined) return this.answer(query, 'NOERROR', found);
-    return this.fallsThrough(zone) ? undefined : this.answer(query, 'NXDOMAIN', []);
+    if (fallsThrough(this.plugin('kubernetes'), name)) return undefined;
+    return this.answer(query, 'NXDOMAIN', []);
   }
 
   private fromAddress(name: string): readonly DnsRecord[] | undefined {
@@ -174,77 +174,33 @@ export class DnsServer {
     return lookUpAddress(this.cluster, ip, zone, name, this.options.ttl);
   }
 
-  private fallsThrough(zone: string): boolean {
-    const rule = this.plugin('kubernetes')?.block.find(({ name }) => name === 'fallthrough');
-    return rule !== undefined && (rule.args.length === 0 || rule.args.map(zoneName).includes(zone));
-  }
-
-  private forward(query: DnsQuery, answer: (answer: DnsAnswer) => void): void {
-    if (this.plugin('forward') === undefined) return answer(this.answer(query, 'REFUSED', []));
-    if (this.nameServer() === undefined) return answer(this.answer(query, 'SERVFAIL', []));
-    this.lastId += 1;
-    const asked = { query, answer, tries: 0 };
-    this.waiting.set(this.lastId, asked);
-    this.sendUpstream(this.lastId, asked);
-  }
-
-  private sendUpstream(id: number, asked: Forwarded): void {
-    asked.tries += 1;
-    this.upstream ??= this.process.net.openUdp(this.process, 0, ({ payload }) =>
-      this.onUpstreamResponse(payload),
-    );
-    const server = this.nameServer();
-    if (server !== undefined) {
-      this.upstream?.send(
-        { ip: server, port: 53 },
-        { ...asked.query, id },
-        `DNS ${asked.query.name}`,
-      );
-    }
-    this.process.after(forwardMs, { type: 'forward', server: this.number, id });
-  }
-
-  private onUpstreamResponse(payload: unknown): void {
-    if (!isDnsAnswer(payload)) return;
-    const asked = this.waiting.get(payload.id);
-    if (asked === undefined) return;
-    this.waiting.delete(payload.id);
-    asked.answer({ ...payload, id: asked.query.id });
-  }
-
-  /** Returns the upstream server from `forward . /etc/resolv.conf` or `forward . ADDRESS`. */
-  private nameServer(): string | undefined {
-    const to = this.plugin('forward')?.args[1] ?? '';
-    if (!to.startsWith('/')) return to.replace(/:\d+$/, '');
-    return /^nameserver\s+(\S+)/m.exec(this.process.files.read(to) ?? '')?.[1];
-  }
-
   private answer(query: DnsQuery, code: ResponseCode, records: readonly DnsRecord[]): DnsAnswer {
     const { id, name, recordType } = query;
     const isAuthoritative = code === 'NOERROR' || code === 'NXDOMAIN';
     return { type: 'dns-answer', id, name, recordType, code, isAuthoritative, records };
   }
 
-  private cacheAnswer(key: string, answer: DnsAnswer, zone: string | undefined): void {
+  /** The `cache` plugin: stores an answer, and returns it with the TTL that it has in the cache. */
+  private cacheAnswer(key: string, answer: DnsAnswer): DnsAnswer {
     const cache = this.plugin('cache');
-    if (cache === undefined || answer.code === 'SERVFAIL' || answer.code === 'REFUSED') return;
+    if (cache === undefined || answer.code === 'SERVFAIL' || answer.code === 'REFUSED')
+      return answer;
+    const asked = answer.name.toLowerCase();
     const kind = answer.code === 'NOERROR' && answer.records.length > 0 ? 'success' : 'denial';
     const isDisabled = cache.block.some(
-      ({ name, args }) =>
-        name === 'disable' &&
-        args[0] === kind &&
-        args
-          .slice(1)
-          .map(zoneName)
-          .includes(zone ?? ''),
+      ({ name, args }) => name === 'disable' && args[0] === kind && appliesTo(args.slice(1), asked),
     );
-    if (isDisabled) return;
-    const most = Number(cache.args[0] ?? 3_600);
-    const ttl = Math.min(most, ...answer.records.map((record) => record.ttl), this.options.ttl);
+    const hasTtl = /^\d+$/.test(cache.args[0] ?? '');
+    if (isDisabled || !appliesTo(cache.args.slice(Number(hasTtl)), asked)) return answer;
+    const most = hasTtl ? Number(cache.args[0]) : 3_600;
+    const own =
+      kind === 'success' ? answer.records.map((record) => record.ttl) : [this.options.ttl];
+    const ttl = Math.min(most, ...own);
     const { now } = this.process.site;
-    const { code, records } = answer;
+    const records = answer.records.map((record) => ({ ...record, ttl }));
     if (this.cached.size > 10_000) this.cached.clear();
-    this.cached.set(key, { code, records, at: now, until: now + ttl * 1000 });
+    this.cached.set(key, { code: answer.code, records, at: now, until: now + ttl * 1000 });
+    return { ...answer, records };
   }
 
   /** The `loadbalance` plugin: shuffles the addresses in every answer. */
@@ -258,12 +214,6 @@ export class DnsServer {
       [shuffled[i], shuffled[j]] = [shuffled[j] as DnsRecord, shuffled[i] as DnsRecord];
     }
     return { ...answer, records: shuffled };
-  }
-
-  private error(text: string): void {
-    if (this.plugin('errors') !== undefined) {
-      this.process.print(`[ERROR] plugin/errors: ${text}\n`);
-    }
   }
 }
 

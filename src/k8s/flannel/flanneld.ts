@@ -1,5 +1,5 @@
 /**
- * flanneld with the kube subnet manager and the VXLAN backend. Its Node's podCIDR is its subnet,
+ * flanneld with the kube subnet manager and the vxlan or host-gw backend. Its Node's podCIDR is its subnet,
  * its Node's annotations are its lease, and the other Nodes' annotations become its routes.
  * Upstream: flannel main.go, pkg/subnet/kube/kube.go.
  *
@@ -7,9 +7,10 @@
  * iptables, not nftables.
  */
 import type { Node, Pod } from '../../api/types.gen.ts';
-import type { Daemon, Process } from '../../host/index.ts';
+import type { Daemon, Endpoint, Process } from '../../host/index.ts';
+import { bridgeFilterPath } from '../../host/kernel-facts/forwarding.ts';
 import { isInCidr } from '../../host/net/address.ts';
-import { httpResponse } from '../../host/net/http.ts';
+import { type HttpRequest, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import { Actor } from '../../kernel/index.ts';
@@ -26,21 +27,30 @@ import {
   resources,
 } from '../client/index.ts';
 import { klog } from '../client/klog.ts';
+import { type Backend, annotationsOf, leaseOf } from './backend.ts';
 import { flanneldChart, type FlannelEffect, type flanneldMachine } from './flanneld-chart.ts';
-import { setUpMasquerade } from './masquerade.ts';
-import { annotationsOf, leaseOf, VxlanNetwork } from './vxlan.ts';
+import { HostGatewayBackend } from './host-gw.ts';
+import { setUpForwarding, setUpMasquerade } from './masquerade.ts';
+import type { NetConf } from './net-conf.ts';
+import { VxlanBackend } from './vxlan.ts';
 
-export interface FlannelOptions {
+export interface FlannelOptions extends NetConf {
   readonly client: ClientConfig;
-  /** net-conf.json's Network. */
-  readonly network: string;
-  readonly healthPort: number;
+  /** The port is 0 if there is no health server. */
+  readonly health: Endpoint;
   readonly subnetFile: string;
   readonly isMasquerading: boolean;
+  readonly isRandomFully: boolean;
+  readonly hasForwardRules: boolean;
+  /** The period at which the real flanneld restores its iptables rules. */
+  readonly resyncMs: number;
+  /** Whether to set the Node's condition NetworkUnavailable. */
+  readonly setsCondition: boolean;
 }
 
-/** This file exists only if the kernel module br_netfilter is loaded. */
-const bridgeFilter = '/proc/sys/net/bridge/bridge-nf-call-iptables';
+/** The part of the machine's network that flanneld checks after a command has changed it. */
+type RepairEvent = { readonly type: 'backend' | 'rules' };
+
 const noLease = 'Error registering network: failed to acquire lease: ';
 
 export class Flanneld implements Daemon {
@@ -48,9 +58,11 @@ export class Flanneld implements Daemon {
   private readonly options: FlannelOptions;
   private readonly client: ApiClient;
   private readonly nodes: Informer<Node>;
-  private readonly vxlan: VxlanNetwork;
+  private readonly backend: Backend;
   private readonly actor: Actor<typeof flanneldMachine>;
+  private readonly dueRepairs = new Set<RepairEvent['type']>();
   private nodeName = '';
+  private subnet = '';
 
   constructor(process: Process, options: FlannelOptions) {
     this.process = process;
@@ -64,7 +76,11 @@ export class Flanneld implements Daemon {
       burst: 10,
     });
     this.nodes = new InformerFactory(this.client).of('Node');
-    this.vxlan = new VxlanNetwork(stackOf(process));
+    const stack = stackOf(process);
+    this.backend =
+      options.backendType === 'host-gw'
+        ? new HostGatewayBackend(stack.host)
+        : new VxlanBackend(stack, options.isDirectRouting);
     this.actor = new Actor(
       process.site,
       flanneldChart,
@@ -72,7 +88,7 @@ export class Flanneld implements Daemon {
       {},
       (e) => this.perform(e),
     );
-    if (options.healthPort > 0) this.serveHealth();
+    if (options.health.port > 0) this.serveHealth();
     this.actor.send({ type: 'begin' });
   }
 
@@ -84,7 +100,24 @@ export class Flanneld implements Daemon {
 
   ended(): void {
     this.actor.stop();
+    stackOf(this.process).editListeners.delete(this.scheduleRepairs);
   }
+
+  receive({ type }: RepairEvent): void {
+    this.dueRepairs.delete(type);
+    if (type === 'rules') return this.setUpRules();
+    for (const [location, line] of this.backend.repair(this.subnet)) this.log('I', location, line);
+  }
+
+  /** The real flanneld checks periodically. This one needs no timer until something changes. */
+  private readonly scheduleRepairs = (): void => {
+    for (const type of ['backend', 'rules'] as const) {
+      if (this.dueRepairs.has(type)) continue;
+      this.dueRepairs.add(type);
+      const ms = type === 'rules' ? this.options.resyncMs : this.backend.repairDelayMs;
+      this.process.after(ms, { type } satisfies RepairEvent);
+    }
+  };
 
   private get isReady(): boolean {
     return this.actor.value === 'running';
@@ -138,8 +171,10 @@ export class Flanneld implements Daemon {
   private setNodeName(name: string): void {
     this.nodeName = name;
     this.log('I', 'main.go:255', `Created subnet manager: Kubernetes Subnet Manager - ${name}`);
-    if (this.process.machine.files.read(bridgeFilter) === undefined) {
-      const why = `Failed to check br_netfilter: stat ${bridgeFilter}: no such file or directory`;
+    this.log('I', 'main.go:540', `Found network config - Backend type: ${this.backend.type}`);
+    // The file exists only if the kernel module br_netfilter is loaded.
+    if (this.process.machine.files.read(bridgeFilterPath) === undefined) {
+      const why = `Failed to check br_netfilter: stat ${bridgeFilterPath}: no such file or directory`;
       this.actor.send({ type: 'refused', why });
       return;
     }
@@ -149,7 +184,8 @@ export class Flanneld implements Daemon {
   private rangeProblem(range: string | undefined): string | undefined {
     const { nodeName, options } = this;
     if (range === undefined) return `node "${nodeName}" pod cidr not assigned`;
-    if (isInCidr(range.replace(/\/.*/, ''), options.network)) return undefined;
+    if (options.network !== '' && isInCidr(range.replace(/\/.*/, ''), options.network))
+      return undefined;
     return `subnet "${options.network}" specified in the flannel net config doesn't contain "${range}" PodCIDR of the "${nodeName}" node`;
   }
 
@@ -165,13 +201,16 @@ export class Flanneld implements Daemon {
       return;
     }
     const { self } = stackOf(this.process);
-    const annotations = annotationsOf(self.ip, this.vxlan.ensureDevice());
+    const annotations = annotationsOf(this.backend, self.ip);
     const old = node.metadata.annotations ?? {};
     if (Object.keys(annotations).every((name) => old[name] === annotations[name])) {
       this.actor.send({ type: 'leased' });
       return;
     }
-    this.patchStatus({ metadata: { annotations } }, ['where my VTEP is'], (response) => {
+    const because: Reason = [
+      this.backend.type === 'vxlan' ? 'where my VTEP is' : 'publish node address',
+    ];
+    this.patchStatus({ metadata: { annotations } }, because, (response) => {
       if (!isOk(response)) {
         this.log(
           'I',
@@ -185,23 +224,30 @@ export class Flanneld implements Daemon {
 
   private setUp(): void {
     const subnet = this.nodes.store.get(this.nodeName)?.spec?.podCIDR ?? '';
-    const { network, subnetFile, isMasquerading } = this.options;
-    this.vxlan.ensureDevice();
-    this.vxlan.ensureAddress(subnet);
-    if (isMasquerading) {
-      setUpMasquerade(stackOf(this.process).filter.tables, network, subnet);
-      this.log('I', 'iptables.go:111', 'Setting up masking rules');
-    }
-    this.log('I', 'iptables.go:212', 'Changing default FORWARD chain policy to ACCEPT');
+    const { network, subnetFile, isMasquerading, hasForwardRules, setsCondition } = this.options;
+    this.subnet = subnet;
+    this.backend.configure(subnet);
+    this.setUpRules();
+    stackOf(this.process).editListeners.add(this.scheduleRepairs);
+    if (isMasquerading) this.log('I', 'iptables.go:111', 'Setting up masking rules');
+    if (hasForwardRules)
+      this.log('I', 'iptables.go:212', 'Changing default FORWARD chain policy to ACCEPT');
     this.writeSubnetFile(subnetFile, network, subnet, isMasquerading);
     const put = (node: Node) => this.syncRemoteNode(node);
     this.nodes.on({
       added: put,
       updated: put,
-      deleted: ({ metadata }) => this.vxlan.remove(metadata.name ?? ''),
+      deleted: ({ metadata }) => this.backend.remove(metadata.name ?? ''),
     });
-    this.setNetworkAvailable();
+    if (setsCondition) this.setNetworkAvailable();
     this.log('I', 'main.go:488', 'Running backend.');
+  }
+
+  private setUpRules(): void {
+    const { options, subnet } = this;
+    const { tables } = stackOf(this.process).filter;
+    if (options.isMasquerading) setUpMasquerade(tables, options, subnet);
+    if (options.hasForwardRules) setUpForwarding(tables, options.network);
   }
 
   private writeSubnetFile(path: string, network: string, subnet: string, isMasq: boolean): void {
@@ -212,16 +258,16 @@ export class Flanneld implements Daemon {
     files.write(
       path,
       `FLANNEL_NETWORK=${network}\nFLANNEL_SUBNET=${gateway}\n` +
-        `FLANNEL_MTU=${this.vxlan.mtu}\nFLANNEL_IPMASQ=${String(isMasq)}\n`,
+        `FLANNEL_MTU=${this.backend.mtu}\nFLANNEL_IPMASQ=${String(isMasq)}\n`,
     );
     this.log('I', 'main.go:481', `Wrote subnet file to ${path}`);
   }
 
   private syncRemoteNode(node: Node): void {
     const name = node.metadata.name ?? '';
-    const lease = leaseOf(node);
+    const lease = leaseOf(node, this.backend);
     if (name === this.nodeName || lease === undefined) return;
-    this.vxlan.put(name, lease);
+    this.backend.put(name, lease);
   }
 
   private setNetworkAvailable(): void {
@@ -267,13 +313,14 @@ export class Flanneld implements Daemon {
   }
 
   private serveHealth(): void {
-    const { healthPort } = this.options;
-    this.log('I', 'main.go:554', `Start healthz server on 0.0.0.0:${healthPort}`);
-    serveHttp(this.process, healthPort, ({ path }) => {
+    const { ip, port } = this.options.health;
+    this.log('I', 'main.go:554', `Start healthz server on ${ip}:${port}`);
+    const respond = ({ path }: HttpRequest) => {
       if (path === '/healthz') return httpResponse(200, 'flanneld is running');
       if (path !== '/readyz') return httpResponse(404, '404 page not found\n');
       return this.isReady ? httpResponse(200, 'OK') : httpResponse(503, 'Not ready');
-    });
+    };
+    serveHttp(this.process, port, respond, ip);
   }
 
   private log(severity: 'I' | 'E', place: string, message: string): void {
@@ -291,6 +338,6 @@ const messageOf = ({ body, status }: ApiResponse): string => {
 const logLocationOf = (why: string): string =>
   why.startsWith(noLease)
     ? 'main.go:384'
-    : why.includes(bridgeFilter)
+    : why.includes(bridgeFilterPath)
       ? 'main.go:278'
       : 'main.go:251';

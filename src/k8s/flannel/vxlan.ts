@@ -2,101 +2,65 @@
  * flannel's VXLAN backend: one device, and a route, an ARP entry and an FDB entry for every other
  * node, so that the kernel never has to send an ARP request. Upstream:
  * pkg/backend/vxlan/vxlan_network.go, device.go.
- *
- * Simplified (Pod network): flannel always sends traffic between nodes through VXLAN: there is no
- * direct routing.
  */
-import type { Node } from '../../api/types.gen.ts';
 import { randomMac } from '../../host/net/bridge.ts';
+import type { Device } from '../../host/net/device.ts';
 import type { NetStack } from '../../host/net/stack.ts';
+import { type Backend, type SubnetLease, isSameLease } from './backend.ts';
+import { routeDirectly } from './host-gw.ts';
 
-/** A node's subnet and VXLAN endpoint, which it publishes in its annotations. */
-export interface SubnetLease {
-  /** `10.244.1.0/24`. */
-  readonly subnet: string;
-  readonly publicIP: string;
-  readonly vtepMac: string;
-}
-
-const prefix = 'flannel.alpha.coreos.com/';
-export const vni = 1;
-export const deviceName = `flannel.${vni}`;
+const vni = 1;
+const deviceName = `flannel.${vni}`;
 /** The outer headers: Ethernet, IP, UDP, VXLAN. */
 const overhead = 50;
 
-export const annotationsOf = (publicIP: string, vtepMac: string): Record<string, string> => ({
-  [`${prefix}backend-data`]: `{"VNI":${vni},"VtepMAC":"${vtepMac}"}`,
-  [`${prefix}backend-type`]: 'vxlan',
-  [`${prefix}kube-subnet-manager`]: 'true',
-  [`${prefix}public-ip`]: publicIP,
-});
-
-/** Reads the lease from a Node's annotations. Returns undefined if they are incomplete. */
-export function leaseOf({ metadata, spec }: Node): SubnetLease | undefined {
-  const annotations = metadata.annotations ?? {};
-  if (annotations[`${prefix}kube-subnet-manager`] !== 'true') return undefined;
-  if (annotations[`${prefix}backend-type`] !== 'vxlan') return undefined;
-  const vtepMac = /"VtepMAC":"([0-9a-f:]+)"/.exec(annotations[`${prefix}backend-data`] ?? '')?.[1];
-  const publicIP = annotations[`${prefix}public-ip`];
-  const subnet = spec?.podCIDR;
-  if (vtepMac === undefined || publicIP === undefined || subnet === undefined) return undefined;
-  return { subnet, publicIP, vtepMac };
-}
-
-export class VxlanNetwork {
+export class VxlanBackend implements Backend {
+  readonly type = 'vxlan';
+  readonly repairDelayMs = 10;
   private readonly stack: NetStack;
+  /** Whether nodes in the same subnet, which here are all of them, get a route without VXLAN. */
+  private readonly isDirectRouting: boolean;
   private readonly leases = new Map<string, SubnetLease>();
+  private mac: string | undefined;
 
-  constructor(stack: NetStack) {
+  constructor(stack: NetStack, isDirectRouting: boolean) {
     this.stack = stack;
+    this.isDirectRouting = isDirectRouting;
   }
 
   get mtu(): number {
     return (this.stack.host.devices.get('eth0')?.mtu ?? 1_500) - overhead;
   }
 
-  /**
-   * Creates the device if needed, and returns its MAC address, which survives flanneld restarts.
-   */
-  ensureDevice(): string {
-    const { host, self, site } = this.stack;
-    const old = host.devices.get(deviceName);
-    if (old !== undefined) return old.mac;
-    return host.addDevice({
-      name: deviceName,
-      kind: 'vxlan',
-      mtu: this.mtu,
-      mac: randomMac(site.random.next(), site.random.next()),
-      vxlan: { id: vni, local: self.ip, port: 8472, device: 'eth0' },
-    }).mac;
+  register(): string {
+    return `{"VNI":${vni},"VtepMAC":"${this.ensureDevice().mac}"}`;
   }
 
-  /** Assigns the first address of the node's subnet to the device, and removes older addresses. */
-  ensureAddress(subnet: string): void {
+  /** Gives the device the first address of the node's subnet, and removes older addresses. */
+  configure(subnet: string): void {
     const { host } = this.stack;
+    const device = this.ensureDevice();
     const address = networkAddress(subnet);
-    const old = host.devices.get(deviceName)?.addresses.filter(({ ip }) => ip !== address) ?? [];
+    const old = device.addresses.filter(({ ip }) => ip !== address);
     for (const { ip } of old) host.removeAddress(deviceName, ip);
     host.addAddress(deviceName, address, 32);
+    host.setDeviceUp(device, true);
   }
 
-  /** Adds or updates the route, ARP entry and FDB entry for a node. */
   put(name: string, lease: SubnetLease): void {
-    const old = this.leases.get(name);
-    if (
-      old !== undefined &&
-      old.subnet === lease.subnet &&
-      old.publicIP === lease.publicIP &&
-      old.vtepMac === lease.vtepMac
-    )
-      return;
-    if (old !== undefined) this.remove(name);
+    if (isSameLease(this.leases.get(name), lease)) return;
+    const mac = vtepMacOf(lease);
+    if (mac === undefined) return;
+    this.remove(name);
     this.leases.set(name, lease);
     const { host } = this.stack;
-    const { subnet, publicIP, vtepMac: mac } = lease;
+    if (this.isDirectRouting) return routeDirectly(host, lease);
+    const { subnet, publicIP } = lease;
     const via = networkAddress(subnet);
     host.setNeighbour({ ip: via, mac, device: deviceName, isPermanent: true });
     host.setFdb({ mac, device: deviceName, remote: publicIP, isPermanent: true });
+    // Another backend may have left a route.
+    host.removeRoute(subnet, 'eth0');
     host.addRoute({ destination: subnet, via, device: deviceName, isOnLink: true });
   }
 
@@ -107,8 +71,38 @@ export class VxlanNetwork {
     const { host } = this.stack;
     host.removeRoute(lease.subnet);
     host.unlearn(networkAddress(lease.subnet), deviceName);
-    host.removeFdb(lease.vtepMac, deviceName);
+    host.removeFdb(vtepMacOf(lease) ?? '', deviceName);
+  }
+
+  /** Creates the device again. As upstream, the routes come back only when flanneld restarts. */
+  repair(subnet: string): (readonly [string, string])[] {
+    if (this.stack.host.devices.has(deviceName)) return [];
+    this.configure(subnet);
+    return [
+      ['vxlan_network.go:143', `Interface ${deviceName} deleted`],
+      ['vxlan_network.go:102', 'vxlan device missing, attempting to recreate...'],
+      ['vxlan_network.go:238', `VXLAN device ${deviceName} recreated successfully`],
+    ];
+  }
+
+  /** Returns the device, which survives restarts of flanneld. A new one keeps the published MAC. */
+  private ensureDevice(): Device {
+    const { host, self, site } = this.stack;
+    const device =
+      host.devices.get(deviceName) ??
+      host.addDevice({
+        name: deviceName,
+        kind: 'vxlan',
+        mtu: this.mtu,
+        mac: this.mac ?? randomMac(site.random.next(), site.random.next()),
+        vxlan: { id: vni, local: self.ip, port: 8472, device: 'eth0' },
+      });
+    this.mac = device.mac;
+    return device;
   }
 }
+
+const vtepMacOf = ({ data }: SubnetLease): string | undefined =>
+  /"VtepMAC":"([0-9a-f:]+)"/.exec(data)?.[1];
 
 const networkAddress = (subnet: string): string => subnet.slice(0, subnet.indexOf('/'));

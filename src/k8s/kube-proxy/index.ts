@@ -1,10 +1,20 @@
 /**
- * kube-proxy: implements Service addresses on its node with iptables rules. The real one also has
- * ipvs and nftables modes; this one supports only iptables and IPv4. Upstream: cmd/kube-proxy/app.
+ * kube-proxy: implements Service addresses on its node with iptables rules. Upstream:
+ * cmd/kube-proxy/app.
+ *
+ * Simplified (Services): kube-proxy runs in `iptables` mode, also when `ipvs` or `nftables` is
+ * configured. It has no metrics.
  */
-import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
+import {
+  type Daemon,
+  type Endpoint,
+  type Process,
+  type Program,
+  endOnSignal,
+  isCapable,
+} from '../../host/index.ts';
 import { goTime } from '../../host/go-time.ts';
-import { httpResponse } from '../../host/net/http.ts';
+import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import { ApiClient, InformerFactory, releaseOf } from '../client/index.ts';
@@ -24,7 +34,9 @@ export const kubeProxy: Program = {
     const flags = parseStartupFlags(process, proxyFlags, true);
     if (!isFlags(flags)) return flags;
     const config = readConfig(process, flags);
-    return typeof config === 'string' ? commandFailed(process, config) : runProxy(process, config);
+    if (typeof config === 'string') return commandFailed(process, config);
+    if (isCapable(process.identity, 'NET_ADMIN')) return runProxy(process, config);
+    return commandFailed(process, 'iptables is not available on this host');
   },
 };
 
@@ -34,36 +46,57 @@ function runProxy(process: Process, config: ProxyConfig): Daemon {
     server,
     credential,
     userAgent: 'kube-proxy/v1.33.1 (linux/amd64) kubernetes/8adc0f0',
-    qps: 5,
-    burst: 10,
+    qps: config.qps,
+    burst: config.burst,
   });
   const informers = new InformerFactory(client);
   const proxier = new Proxier(stackOf(process), informers, config, new ServiceHealth(process));
+  if (config.mode !== 'iptables') {
+    process.printError(
+      `Kubarium runs kube-proxy in iptables mode instead of ${config.mode}. ` +
+        'Services work as usual, and iptables-save on a node shows their rules.\n',
+    );
+  }
   klog(process, 'I', 'server_linux.go:145', '"Using iptables Proxier"');
   klog(process, 'I', 'server.go:483', `"Version info" version="${releaseOf(process)}"`);
   informers.whenSynced(() =>
     klog(process, 'I', 'shared_informer.go:357', '"Caches are synced" controller="service config"'),
   );
   informers.start();
-  serveHttp(process, config.healthPort, ({ path }) => {
-    if (!path.startsWith('/healthz') && !path.startsWith('/livez')) {
-      return httpResponse(404, '404 page not found\n');
-    }
-    const now = JSON.stringify(goTime(process));
-    // Only a cluster autoscaler makes a node ineligible, and there is none.
-    const more = path.startsWith('/healthz') ? ', "nodeEligible": true' : '';
-    const body = `{"lastUpdated": ${now},"currentTime": ${now}${more}}`;
-    return httpResponse(proxier.isHealthy ? 200 : 503, body);
-  });
-  serveHttp(
-    process,
-    config.metricsPort,
-    ({ path }) =>
-      path === '/proxyMode'
-        ? httpResponse(200, 'iptables')
-        : httpResponse(404, '404 page not found\n'),
-    '127.0.0.1',
-  );
+  serve(process, 'Healthz', config.health, ({ path }) => healthResponse(process, proxier, path));
+  serve(process, 'Metrics', config.metrics, ({ path }) => metricsResponse(path));
   // kube-proxy has no signal handler, so Go's runtime exits with code 2.
   return { signal: endOnSignal(process, 2), ended: () => proxier.stop() };
+}
+
+// oxlint-disable-next-line max-params -- the server's name, address and handler
+function serve(
+  process: Process,
+  name: string,
+  { ip, port }: Endpoint,
+  handle: (request: HttpRequest) => HttpResponse,
+): void {
+  const isOwn = ip === '0.0.0.0' || process.net.isLocal(ip);
+  if (isOwn && serveHttp(process, port, handle, ip) !== undefined) return;
+  const reason = isOwn ? 'address already in use' : 'cannot assign requested address';
+  const error = `listen tcp ${ip}:${port}: bind: ${reason}`;
+  klog(process, 'E', 'server.go:419', `"${name} server failed" err="${error}"`);
+}
+
+function healthResponse(process: Process, proxier: Proxier, path: string): HttpResponse {
+  if (!path.startsWith('/healthz') && !path.startsWith('/livez'))
+    return httpResponse(404, '404 page not found\n');
+  const now = JSON.stringify(goTime(process));
+  // Only a cluster autoscaler makes a node ineligible, and there is none.
+  const more = path.startsWith('/healthz') ? ', "nodeEligible": true' : '';
+  const body = `{"lastUpdated": ${now},"currentTime": ${now}${more}}`;
+  return httpResponse(proxier.isHealthy ? 200 : 503, body);
+}
+
+function metricsResponse(path: string): HttpResponse {
+  if (path === '/proxyMode') return httpResponse(200, 'iptables');
+  if (path === '/healthz') return httpResponse(200, 'ok');
+  return /^\/(metrics|configz)/.test(path)
+    ? httpResponse(200, `# Kubarium does not simulate ${path} of kube-proxy.\n`)
+    : httpResponse(404, '404 page not found\n');
 }

@@ -3,6 +3,7 @@
  * rules, and deletes stale UDP flows from conntrack. Upstream: pkg/proxy/iptables/proxier.go,
  * pkg/proxy/conntrack/cleanup.go.
  */
+import { isInCidr } from '../../host/net/address.ts';
 import type { NetStack } from '../../host/net/stack.ts';
 import type { IptablesRule, TableName } from '../../host/net/rule.ts';
 import { Actor } from '../../kernel/index.ts';
@@ -10,13 +11,13 @@ import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import type { InformerFactory } from '../client/index.ts';
 import { isServiceChain } from './chain-names.ts';
 import type { ServiceHealth } from './service-health.ts';
-import { proxyJumpRules, buildProxyRules, type RuleSet } from './rules.ts';
+import { proxyJumpRules, buildProxyRules, type RuleOptions, type RuleSet } from './rules.ts';
 import { proxiedPorts, type ProxiedPort } from './service-ports.ts';
 import { syncChart, type syncMachine } from './sync-chart.ts';
 
-export interface ProxierOptions {
+export interface ProxierOptions extends RuleOptions {
   readonly nodeName: string;
-  readonly clusterCidr: string | undefined;
+  readonly nodePortRanges: readonly string[];
 }
 
 /** How long `iptables-restore` takes for a small cluster, in ms. */
@@ -70,7 +71,7 @@ export class Proxier {
 
   private syncProxyRules(): void {
     const ports = proxiedPorts(this.services.list(), this.slices.list(), this.options.nodeName);
-    const rules = buildProxyRules(ports, this.options);
+    const rules = buildProxyRules(ports, { ...this.options, nodePortIps: this.nodePortIps() });
     this.restore(rules);
     this.deleteStaleFlows(ports);
     this.ports = ports;
@@ -83,6 +84,16 @@ export class Proxier {
       chains: rules.nat.size + rules.filter.size,
       endpoints: this.endpointCount(),
     });
+  }
+
+  /** Returns the node's addresses in `nodePortAddresses`, or undefined if that allows all. */
+  private nodePortIps(): readonly string[] | undefined {
+    const { nodePortRanges: ranges } = this.options;
+    if (ranges.length === 0 || ranges.includes('0.0.0.0/0')) return undefined;
+    if (ranges.includes('primary')) return [this.stack.self.ip];
+    return [...this.stack.host.devices.values()]
+      .flatMap(({ addresses }) => addresses.map(({ ip }) => ip))
+      .filter((ip) => ranges.some((range) => isInCidr(ip, range)));
   }
 
   private endpointCount(): number {

@@ -3,8 +3,7 @@
  * writes the same rules as text for iptables-restore. Upstream: pkg/proxy/iptables/proxier.go,
  * syncProxyRules.
  *
- * Simplified (Services): Services support only IPv4, and no SCTP. A node port always listens on all
- * addresses of a node.
+ * Simplified (Services): Services support only IPv4, and no SCTP.
  */
 import type { IptablesRule, RuleTarget } from '../../host/net/rule.ts';
 import { jump } from '../../host/net/rule.ts';
@@ -32,6 +31,11 @@ export interface RuleSet {
 export interface RuleOptions {
   /** The address range of all Pods (`--cluster-cidr`). If undefined, no source counts as a Pod. */
   readonly clusterCidr: string | undefined;
+  readonly isMasqueradingAll?: boolean;
+  /** The node's addresses on which node ports are open. By default they are open on all. */
+  readonly nodePortIps?: readonly string[] | undefined;
+  /** If false, node ports are closed on 127.0.0.1. */
+  readonly hasLocalhostNodePorts?: boolean;
 }
 
 /** The mark on packets that must be masqueraded (`--iptables-masquerade-bit` 14). */
@@ -63,9 +67,11 @@ class RuleWriter implements RuleSet {
     ['KUBE-MARK-MASQ', [{ target: { type: 'MARK', bits: masqueradeMark, mask: masqueradeMark } }]],
   ]);
   private readonly clusterCidr: string | undefined;
+  private readonly options: RuleOptions;
 
-  constructor({ clusterCidr }: RuleOptions) {
-    this.clusterCidr = clusterCidr;
+  constructor(options: RuleOptions) {
+    this.options = options;
+    this.clusterCidr = options.clusterCidr;
   }
 
   port(port: ProxiedPort): void {
@@ -81,11 +87,15 @@ class RuleWriter implements RuleSet {
   }
 
   finish(): void {
-    this.add('nat', 'KUBE-SERVICES', {
-      comment: 'kubernetes service nodeports; NOTE: this must be the last rule in this chain',
-      isToLocal: true,
-      target: jump('KUBE-NODEPORTS'),
-    });
+    const { nodePortIps, hasLocalhostNodePorts = true } = this.options;
+    const matches = nodePortIps
+      ?.filter((ip) => hasLocalhostNodePorts || !ip.startsWith('127.'))
+      .map((destination) => ({ destination })) ?? [
+      { isToLocal: true, ...(hasLocalhostNodePorts ? {} : { notDestination: '127.0.0.0/8' }) },
+    ];
+    const comment = 'kubernetes service nodeports; NOTE: this must be the last rule in this chain';
+    for (const match of matches)
+      this.add('nat', 'KUBE-SERVICES', { comment, ...match, target: jump('KUBE-NODEPORTS') });
     this.filter.set('KUBE-FORWARD', forward);
   }
 
@@ -148,11 +158,10 @@ class RuleWriter implements RuleSet {
 
   /** Masquerades traffic from outside the Pod range, so that responses return through this node. */
   private masqueradeOutsiders(chains: PortChains): void {
-    if (this.clusterCidr === undefined) return;
-    const match = {
-      ...chains.match(chains.port.clusterIP, chains.port.port),
-      notSource: this.clusterCidr,
-    };
+    const { clusterCidr, isMasqueradingAll = false } = this.options;
+    const all = chains.match(chains.port.clusterIP, chains.port.port);
+    const match = isMasqueradingAll ? all : clusterCidr && { ...all, notSource: clusterCidr };
+    if (!match) return;
     this.add('nat', chains.internal, chains.rule('cluster IP', match, markMasq));
   }
 

@@ -32,6 +32,8 @@ apache2-utils 2.4.68-1~deb12u1 218.7 448|libapr1 1.7.2-3+deb12u1 102.1 288|libap
 psmisc 23.6-1 258.7 909|publicsuffix 20230209.2326-1 126.4 339|redis-tools 5:7.0.15-1~deb12u7 991.9 5837
 telnet 0.17+2.4-2+deb12u3 41.9 54|traceroute 1:2.1.2-1 51.5 155|vim 2:9.0.1378-2+deb12u2 1567.8 3650
 vim-common 2:9.0.1378-2+deb12u2 124.8 245|vim-runtime 2:9.0.1378-2+deb12u2 7026.8 36406
+iptables 1.8.9-2 360.2 2408|libip4tc2 1.8.9-2 19.0 66|libip6tc2 1.8.9-2 19.4 66|libnftnl11 1.2.4-2 61.6 233
+libnetfilter-conntrack3 1.0.9-3 40.7 139|libnfnetlink0 1.0.2-2 15.1 51
 libpcap0.8 1.10.3-1 156.7 368|tcpdump 4.99.3-1 466.9 1332
 wget 1.21.3-1+deb12u1 937.3 3521|xxd 2:9.0.1378-2+deb12u2 84.1 135`;
 
@@ -56,6 +58,8 @@ net-tools: ifconfig netstat route arp : net-tools
 iproute2: ip ss bridge tc : libelf1 libbpf1 libbsd0 libmnl0 libkrb5support0 libk5crypto3 libkeyutils1
   libssl3 libkrb5-3 libgssapi-krb5-2 libtirpc-common libtirpc3 libxtables12 libcap2-bin iproute2
   krb5-locales libatm1 libpam-cap : iproute2-doc python3:any krb5-doc krb5-user
+iptables: iptables iptables-restore iptables-save : netbase libip4tc2 libip6tc2 libxtables12 libmnl0
+  libnfnetlink0 libnetfilter-conntrack3 libnftnl11 iptables : firewalld kmod
 vim: vim vi : vim-common libgpm2 libsodium23 vim-runtime vim xxd : gpm ctags vim-doc vim-scripts
 nano: nano : libncursesw6 nano libgpm2 : gpm hunspell
 less: less : less

@@ -1,0 +1,58 @@
+/**
+ * flannel's host-gw backend: a route to every other node's subnet, with that node as the gateway.
+ * Nothing is encapsulated. Upstream: pkg/backend/hostgw, pkg/backend/route_network.go.
+ */
+import type { Links } from '../../host/net/links.ts';
+import { type Backend, type SubnetLease, isSameLease } from './backend.ts';
+
+/** Replaces the route to a node's subnet by one through that node. */
+export function routeDirectly(host: Links, { subnet, publicIP }: SubnetLease): void {
+  host.removeRoute(subnet);
+  host.addRoute({ destination: subnet, via: publicIP, device: 'eth0' });
+}
+
+export class HostGatewayBackend implements Backend {
+  readonly type = 'host-gw';
+  readonly repairDelayMs = 10_000;
+  private readonly host: Links;
+  private readonly leases = new Map<string, SubnetLease>();
+
+  constructor(host: Links) {
+    this.host = host;
+  }
+
+  get mtu(): number {
+    return this.host.devices.get('eth0')?.mtu ?? 1_500;
+  }
+
+  register(): string {
+    return 'null';
+  }
+
+  configure(): void {
+    // The bridge plugin adds the route to this node's own subnet.
+  }
+
+  put(name: string, lease: SubnetLease): void {
+    if (isSameLease(this.leases.get(name), lease)) return;
+    this.remove(name);
+    this.leases.set(name, lease);
+    routeDirectly(this.host, lease);
+  }
+
+  remove(name: string): void {
+    const lease = this.leases.get(name);
+    if (lease !== undefined) this.host.removeRoute(lease.subnet);
+    this.leases.delete(name);
+  }
+
+  repair(): (readonly [string, string])[] {
+    const present = new Set(this.host.routes.map(({ destination }) => destination));
+    const missing = [...this.leases.values()].filter(({ subnet }) => !present.has(subnet));
+    for (const lease of missing) routeDirectly(this.host, lease);
+    return missing.map(({ subnet, publicIP }) => [
+      'route_network.go:254',
+      `Route recovered ${subnet} : ${publicIP}`,
+    ]);
+  }
+}
