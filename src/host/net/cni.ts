@@ -190,7 +190,7 @@ function bridgeConf(conf: ConfList, plugin: PluginFile, files: Files): BridgeCon
     if (subnet === undefined) return 'no IP ranges specified';
     return { network, subnet, clusterCidr: undefined, mtu: plugin.mtu ?? 1_500 };
   }
-  if (plugin.type !== 'flannel') return refusal(plugin.type ?? '');
+  if (plugin.type !== 'flannel') return refusal(`${plugin.type ?? ''} as the first plugin`);
   const at = plugin.subnetFile ?? subnetFile;
   const text = files.read(at);
   if (text === undefined) {
