@@ -30,3 +30,12 @@ export const systemUuidOf = ({
   readonly name: string;
   readonly mac: string;
 }): string => uuidFrom(hexIdFrom(`${name}/${mac}`));
+
+/** Returns the contents of /etc/machine-id. */
+export const machineIdOf = ({
+  name,
+  mac,
+}: {
+  readonly name: string;
+  readonly mac: string;
+}): string => hexIdFrom(`${name}/${mac}`);

@@ -10,6 +10,7 @@ import { programWithOptions, refuseNotSimulated } from './options.ts';
 import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
 import { listUnitFiles, listUnits, showProperties } from './unit-lists.ts';
 import { matchesUnit } from './systemd-text.ts';
+import { isUnsimulatedService, unsimulatedMessage } from './unsimulated.ts';
 
 /** The verbs that shut the machine down. */
 const shutdownVerbs: Readonly<Record<string, ShutdownMode>> = {
@@ -256,6 +257,10 @@ function unknownUnit(
   full: string,
   report: (text: string) => void,
 ): number {
+  if (isUnsimulatedService(process.files, full)) {
+    process.printError(`${unsimulatedMessage(full)}\n`);
+    return 1;
+  }
   switch (verb) {
     case 'status':
       process.printError(`Unit ${full} could not be found.\n`);

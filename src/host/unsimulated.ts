@@ -3,6 +3,7 @@
  * and does not have to look for a typo.
  */
 import type { Files } from './files.ts';
+import type { Program } from './program.ts';
 
 /** The busybox applets in Docker's image and in Alpine. */
 const applets = (): string =>
@@ -32,15 +33,58 @@ const serverTools = (): string =>
   ssh-add ssh-agent ssh-copy-id ssh-keyscan strace systemd-analyze systemd-cgls systemd-cgtop systemd-run tmux
   tracepath unxz vmstat w xz zstd`;
 
+/** The programs of a server that only one family of distributions has. */
+const ubuntuTools = (): string =>
+  `aa-enabled aa-exec aa-teardown add-shell addgroup apt-config debconf deluser do-release-upgrade dpkg-divert
+  dpkg-reconfigure ebtables growpart landscape-sysinfo netcat pidstat rsyslogd
+  update-ca-certificates update-initramfs`;
+const redHatTools = (): string =>
+  `alternatives audit2allow auditctl ausearch authselect chcon chronyd dracut getsebool grub2-mkconfig nmcli
+  nmtui restorecon semodule setsebool update-ca-trust xfs_growfs xfs_info`;
+
+/** The programs of the base packages of both families: util-linux, systemd, kmod, LVM, iptables. */
+const baseTools = (): string =>
+  `blockdev busctl cal capsh cfdisk chattr chsh col depmod e2fsck fsck fstrim getcap getfacl hwclock info init
+  insmod ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft iptables-restore lastlog
+  localectl loginctl losetup lvcreate lvdisplay lvextend lvm mkfs.ext4 mkfs.xfs modinfo newgrp partprobe ping6
+  pvcreate pvs pwdx resize2fs runlevel setcap setfacl sfdisk sg slabtop systemd-cat systemd-delta
+  systemd-detect-virt systemd-escape systemd-machine-id-setup tload tune2fs udevadm uuidgen vgcreate vgs view
+  wall wipefs`;
+
 /** Whether the real machine, or the real container with these files, would have the program. */
 export function isUnsimulated(files: Files, name: string, isContainer: boolean): boolean {
   const isThere = (path: string) => files.stat(path) !== undefined;
   // An image without a shell has only its own program.
   if (!isThere('/bin/sh')) return false;
   const ofImage = isThere('/bin/ash') ? applets() : essentials();
-  return (isContainer ? ofImage : `${essentials()} ${serverTools()}`).split(/\s+/).includes(name);
+  const ofFamily = isThere('/etc/redhat-release') ? redHatTools() : ubuntuTools();
+  return (isContainer ? ofImage : `${essentials()} ${serverTools()} ${baseTools()} ${ofFamily}`)
+    .split(/\s+/)
+    .includes(name);
 }
 
 /** Returns the message for such a program. */
 export const unsimulatedMessage = (name: string): string =>
   `The real system has ${name}; Kubarium does not simulate it.`;
+
+/** Returns a stand-in for an executable file whose program is not simulated. */
+export const unsimulatedProgram = (name: string): Program => ({
+  name,
+  *main(process) {
+    process.printError(`${unsimulatedMessage(name)}\n`);
+    return 127;
+  },
+});
+
+/** Whether the real machine with these files would have the service. */
+export function isUnsimulatedService(files: Files, unit: string): boolean {
+  const ofFamily =
+    files.stat('/etc/redhat-release') === undefined
+      ? /^(apparmor|cloud-init|cron|multipathd|snapd|systemd-(networkd|resolved|timesyncd)|unattended-upgrades)$/
+      : /^(NetworkManager|auditd|chronyd|crond|kdump)$/;
+  const name = unit.replace(/\.service$/, '');
+  return (
+    /^(dbus|rsyslog|systemd-(journald|logind|modules-load|sysctl|udevd))$/.test(name) ||
+    ofFamily.test(name)
+  );
+}

@@ -2,6 +2,7 @@ import type { FileTable, Program, Signal } from '../host/index.ts';
 import { type Image, parseReference } from '../host/runtime/index.ts';
 import { fnv1a, fnvOffsetBasis } from '../kernel/fnv.ts';
 import { type UserLand, userLandContents } from './user-lands.ts';
+import { bundledPrograms } from './bundled-programs.ts';
 
 /** The programs that all images share. The caller provides them; they are defined elsewhere. */
 export interface ImagePrograms {
@@ -95,7 +96,7 @@ class TaggedImage implements Image {
   }
 
   get files(): FileTable {
-    return (this.cachedFiles ??= sharedFiles(this.userLand.files, this.field('files')));
+    return (this.cachedFiles ??= sharedFiles(this.baseFiles, this.field('files')));
   }
 
   get links(): Readonly<Record<string, string>> {
@@ -119,6 +120,14 @@ class TaggedImage implements Image {
       ...programsOf(this.userLand.commands, this.shared),
       ...this.field('programs'),
     });
+  }
+
+  private get baseFiles(): FileTable {
+    const { repository, tag, userLand } = this;
+    const bundled = repository.startsWith('docker.io/')
+      ? bundledPrograms(repository, tag)
+      : undefined;
+    return sharedFiles(userLand.files, bundled);
   }
 
   private get userLand() {

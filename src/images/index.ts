@@ -56,6 +56,7 @@ import { kuardImage, kubiaServers } from './book-servers.ts';
 import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { crash, goStress, sick, slowStart, stress } from './teaching.ts';
 import { wordpress } from './wordpress.ts';
+import { kicbaseEchoServer } from './kicbase-echo.ts';
 
 export { type Component, componentImage } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
@@ -107,6 +108,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   serveHostnameImage,
   httpEcho,
   echoServerImage,
+  kicbaseEchoServer,
   whoamiImage,
   helloAppImage,
   helloAppNew,

@@ -111,6 +111,26 @@ const bootcamp = (version: number): Program => ({
   },
 });
 
+/** The file that the tutorial has learners print. It describes the server, but does not drive it. */
+const bootcampSource = (
+  version: number,
+): string => `// Kubarium's version of this file. Changing it has no effect.
+var http = require('http');
+var host = process.env.HOSTNAME;
+var startedAt = Date();
+var requests = 0;
+
+http.createServer(function (request, response) {
+  requests += 1;
+  response.writeHead(200, { 'Content-Type': 'text/plain' });
+  response.end('Hello Kubernetes bootcamp! | Running on: ' + host + ' | v=${version}\\n');
+  console.log('Running On:', host, '| Total Requests:', requests,
+    '| App Uptime:', process.uptime(), 'seconds | Log Time:', Date());
+}).listen(8080, function () {
+  console.log('Kubernetes Bootcamp App Started At:', startedAt, '| Running On: ', host, '\\n');
+});
+`;
+
 const bootcampImage = (repository: string, versions: readonly number[]) =>
   defineImage({
     repository,
@@ -123,7 +143,12 @@ const bootcampImage = (repository: string, versions: readonly number[]) =>
     tags: Object.fromEntries(
       versions.map((version) => [
         `v${version}`,
-        { programs: { '/usr/local/bin/node': bootcamp(version) } },
+        {
+          programs: { '/usr/local/bin/node': bootcamp(version) },
+          get files() {
+            return { '/server.js': bootcampSource(version) };
+          },
+        },
       ]),
     ),
   });

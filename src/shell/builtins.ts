@@ -20,6 +20,7 @@ import { readUntil } from './read-line.ts';
 import { trap } from './trap.ts';
 import { variableBuiltins } from './variables.ts';
 import { isUnsimulatedSignal } from '../host/program.ts';
+import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
 
 export type Builtin = (args: readonly string[], shell: Interpreter) => Coroutine<number>;
 
@@ -39,6 +40,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
     shell.printError(
       shell.isBash ? `cd: ${wanted}: ${problem}` : `cd: can't cd to ${wanted}: ${problem}`,
     );
+    if (entry === undefined) noteUnsimulatedFile(process, at);
     return 1;
   }
   state.set('OLDPWD', process.cwd);

@@ -151,7 +151,9 @@ export function* runExternal(
   if (typeof found === 'string') {
     const isUnknown = found === 'not found' && shell.isBash && !name.includes('/');
     shell.printError(`${name}: ${isUnknown ? 'command not found' : found}`, streams.stderr);
-    const advice = found === 'not found' ? adviceForMissing(shell.process, name) : undefined;
+    const isMissing = found === 'not found' || found === 'No such file or directory';
+    const bare = name.replace(/^(\/usr)?\/s?bin\//, '');
+    const advice = isMissing ? adviceForMissing(shell.process, bare) : undefined;
     if (advice !== undefined) streams.stderr.write(`${advice}\n`);
     return /not found$|^No such file/.test(found) ? 127 : 126;
   }

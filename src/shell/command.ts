@@ -24,6 +24,7 @@ import {
 import { errnoMessage } from './streams.ts';
 import { programWithOptions } from '../host/options.ts';
 import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
+import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
 
 export type { ParsedArgs };
 
@@ -215,6 +216,7 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (entry?.type === 'file') return entry.text;
   const problem = errnoMessage(entry === undefined ? 'ENOENT' : 'EISDIR');
   failWith(process, `${entry === undefined ? openErrorPrefix(process, path) : path}: ${problem}`);
+  if (entry === undefined) noteUnsimulatedFile(process, path);
   return undefined;
 }
 

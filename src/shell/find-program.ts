@@ -7,6 +7,7 @@ import {
   defaultPath,
 } from '../host/index.ts';
 import type { ShellState } from './state.ts';
+import { unsimulatedProgram } from '../host/unsimulated.ts';
 
 export interface FoundProgram {
   readonly program: Program;
@@ -18,6 +19,16 @@ export interface FoundProgram {
 /** The parts of a process that a command search uses. */
 type SearchContext = Pick<Process, 'cwd' | 'files' | 'machine' | 'programs'>;
 
+/**
+ * Returns where to look for a command with an absolute path. The real machines link /bin and /sbin
+ * into /usr, and have some commands in /usr/sbin that are in /usr/bin here.
+ */
+function placesOf({ programs }: SearchContext, path: string): readonly string[] {
+  const name = programs === undefined ? /^(?:\/usr)?\/s?bin\/([^/]+)$/.exec(path)?.[1] : undefined;
+  if (name === undefined || path.startsWith('/usr/bin/')) return [path];
+  return [path, `/usr/bin/${name}`, ...(path.startsWith('/sbin/') ? [`/usr/sbin/${name}`] : [])];
+}
+
 /** Looks a command up in PATH, as execvp does. Returns an error message on failure. */
 export function findProgram(
   process: SearchContext,
@@ -26,7 +37,7 @@ export function findProgram(
 ): FoundProgram | string {
   const path = state.variables.get('PATH') ?? defaultPath;
   const candidates = name.includes('/')
-    ? [normalizePath(name, process.cwd)]
+    ? placesOf(process, normalizePath(name, process.cwd))
     : path.split(':').map((directory) => normalizePath(`${directory}/${name}`));
   for (const at of candidates) {
     const own = process.programs?.[at];
@@ -49,7 +60,8 @@ export function findProgram(
         ? 'cannot execute: required file not found'
         : 'not found';
     }
-    if (program === undefined) return 'this program is not simulated in Kubarium';
+    if (program === undefined)
+      return { program: unsimulatedProgram(programName ?? name), path: at };
     return {
       program,
       path: at,

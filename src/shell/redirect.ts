@@ -8,6 +8,7 @@ import type { ShellState } from './state.ts';
 import { errnoMessage, fileSink, inboxOf, nullSink, type Streams } from './streams.ts';
 import type { Redirection } from './syntax.ts';
 import { openTcp, TcpFile } from './tcp-file.ts';
+import { unsimulatedFileNote } from '../host/unsimulated-files.ts';
 
 /** The part of the interpreter that redirections use. */
 interface Shell {
@@ -116,5 +117,7 @@ function* openTarget(
   const sink = isProtected
     ? 'cannot overwrite existing file'
     : fileSink(process, text, operator.includes('>>'), { stdout, stderr });
-  return typeof sink === 'string' ? [`${text}: ${sink}`] : sink;
+  if (typeof sink !== 'string') return sink;
+  const note = sink === errnoMessage('ENOENT') ? unsimulatedFileNote(process, text) : undefined;
+  return [`${text}: ${sink}${note === undefined ? '' : `\n${note}`}`];
 }

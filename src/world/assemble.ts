@@ -54,6 +54,7 @@ import { busybox } from '../shell/commands/wrappers.ts';
 import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
 import { clientPrograms, serverPrograms, versionedPrograms } from '../programs/index.ts';
 import { addons } from '../addons/index.ts';
+import { installSystemFiles } from '../host/system-files.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -183,6 +184,7 @@ function install(
 }
 
 function installLoadBalancer(machine: Machine): void {
+  installSystemFiles(machine);
   for (const unit of ['haproxy', 'ssh']) setUnitEnabled(machine.files, `${unit}.service`, true);
   installSystemd(machine, []);
 }
@@ -204,6 +206,7 @@ function installNode(
   const finished = finishedClusterOf(definition);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;
   setFilePermissions(machine);
+  installSystemFiles(machine);
   // On a bare machine, a systemd unit does this.
   if (definition.setup !== 'bare') machine.onBoot(startUfw);
   const systemUnits = definition.system === 'rocky' ? ['firewalld', 'sshd'] : ['ssh', 'ufw'];

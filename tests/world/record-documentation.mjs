@@ -50,12 +50,19 @@ service/networking/external-lb.yaml service/networking/ingress-resource-backend.
 service/networking/ingress-wildcard-host.yaml service/networking/networkpolicy-multiport-egress.yaml
 service/networking/name-virtual-host-ingress-no-third-host.yaml admin/logging/two-files-counter-pod*
 pods/probe/pod-with-* application/job/job-tmpl.yaml pods/security/hello-apparmor.yaml
-application/mysql/mysql-statefulset.yaml
+application/mysql/mysql-statefulset.yaml admin/sched/* secret/b* secret/do* secret/optional* secret/serviceaccount-* secret/ssh*
+access/certificate-signing-request/*
+concepts/policy/limit-range/* storage/* application/job/indexed-job-vol.yaml service/networking/dual-stack-*
+service/networking/namespaced-params.yaml pods/pod-without-scheduling-gates.yaml pods/storage/projected-*
+security/podsecurity-* admin/logging/fluentd-sidecar-config.yaml
 `
   .trim()
   .split(/\s+/);
 /** The original namespaces of the objects that the recording moved. */
 const elsewhere = {
+  'admin/sched/my-scheduler.yaml': 'kube-system',
+  'secret/bootstrap-token-secret-base64.yaml': 'kube-system',
+  'secret/bootstrap-token-secret-literal.yaml': 'kube-system',
   'controllers/daemonset.yaml': 'kube-system',
   'controllers/fluentd-daemonset.yaml': 'kube-system',
   'controllers/fluentd-daemonset-update.yaml': 'kube-system',
@@ -92,7 +99,8 @@ for (const { src, i, in: object } of rows.map((row) => JSON.parse(row))) {
   if (path === undefined || object === undefined || !isWanted(path)) continue;
   // The recording put objects without a namespace into `golden`.
   if (object.metadata?.namespace === 'golden') delete object.metadata.namespace;
-  if (elsewhere[path] !== undefined) object.metadata.namespace = elsewhere[path];
+  if (elsewhere[path] !== undefined && !object.kind.startsWith('Cluster'))
+    object.metadata.namespace = elsewhere[path];
   (found[path] ??= [])[i] = object;
 }
 // Keep a file only if all its documents were recorded.
@@ -101,6 +109,10 @@ for (const [path, list] of Object.entries(found)) {
 }
 const lines = Object.keys(found)
   .sort()
-  .map((path) => `${JSON.stringify(path)}:${JSON.stringify(found[path])}`);
+  .map((path) => `${JSON.stringify(path)}:${JSON.stringify(found[path])}`)
+  // The recording has a version of the scheduler's configuration that 1.33 no longer reads.
+  .map((line) =>
+    line.replace('kubescheduler.config.k8s.io/v1beta2', 'kubescheduler.config.k8s.io/v1'),
+  );
 writeFileSync(here('../../src/internet/documentation.json'), `{\n${lines.join(',\n')}\n}\n`);
 console.log(`${lines.length} files, ${lines.join().length} bytes`);

@@ -1,6 +1,6 @@
 /**
  * The manifest of local-path-provisioner, written after github.com/rancher/local-path-provisioner
- * deploy/local-path-storage.yaml, v0.0.31. It omits the settings for helper Pods.
+ * deploy/local-path-storage.yaml, v0.0.31. Of the settings for helper Pods, it has only `teardown`.
  */
 const name = 'local-path-provisioner';
 const namespace = 'local-path-storage';
@@ -80,6 +80,10 @@ data:
             }
             ]
     }
+  teardown: |-
+    #!/bin/sh
+    set -eu
+    rm -rf "$VOL_DIR"
 `;
 
 export const localPathManifest = [

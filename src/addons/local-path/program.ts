@@ -4,8 +4,8 @@
  * Upstream: github.com/rancher/local-path-provisioner (provisioner.go), and the library
  * kubernetes-sigs/sig-storage-lib-external-provisioner (controller.go).
  *
- * Simplified (Volumes): The local-path-provisioner add-on runs no helper Pods. The kubelet creates
- * a volume's directory, and the directory stays after the volume is deleted.
+ * Simplified (Volumes): The local-path-provisioner add-on runs a helper Pod only to delete a volume,
+ * and ignores `setup` and `helperPod.yaml` in its ConfigMap. The kubelet creates the directory.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import { keyOf } from '../../api/object.ts';
@@ -32,12 +32,19 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { describeNotSimulated } from '../../lib/settings.ts';
 import { type NodePaths, directoryOn, readNodePaths } from './node-paths.ts';
 import { localPathAnnotations, localPathFlags, localPathParameters } from './settings.ts';
+import {
+  type HelperSettings,
+  defaultTeardown,
+  helperPodFor,
+  helperPodPrefix,
+} from './helper-pod.ts';
 
 export const localPathProvisioner: Program = { name: 'local-path-provisioner', start };
 
 const driver = 'rancher.io/local-path';
 const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
 const nodeAnnotation = 'volume.kubernetes.io/selected-node';
+const volumeNodeAnnotation = 'local.path.provisioner/selected-node';
 const provisionedByAnnotation = 'pv.kubernetes.io/provisioned-by';
 
 function start(process: Process): Daemon {
@@ -87,18 +94,30 @@ function start(process: Process): Daemon {
     burst: 10,
   });
   const informers = new InformerFactory(client);
-  new ControllerRunner({ client, informers }, provisioner(currentPaths)).start();
+  new ControllerRunner(
+    { client, informers },
+    provisioner(currentPaths, {
+      namespace: process.env['POD_NAMESPACE'] ?? 'local-path-storage',
+      teardown: process.files.read('/etc/config/teardown') ?? defaultTeardown,
+    }),
+  ).start();
   informers.start();
   klog(process, 'I', 'controller.go:824', `"Starting provisioner controller ${driver}"`);
   return { signal: endOnSignal(process) };
 }
 
-const provisioner = (paths: () => NodePaths) =>
+const provisioner = (paths: () => NodePaths, helper: HelperSettings) =>
   defineController({
     name: driver,
-    watches: { PersistentVolumeClaim: enqueueSelf, PersistentVolume: enqueueSelf },
-    reads: ['StorageClass'],
-    reconcile: (view, key) => (key.includes('/') ? provision(view, key, paths) : remove(view, key)),
+    watches: {
+      PersistentVolumeClaim: enqueueSelf,
+      PersistentVolume: enqueueSelf,
+      Pod: ({ metadata: { name } }) =>
+        name.startsWith(helperPodPrefix) ? [name.slice(helperPodPrefix.length)] : [],
+    },
+    reads: ['StorageClass', 'Node'],
+    reconcile: (view, key) =>
+      key.includes('/') ? provision(view, key, paths) : remove(view, key, helper),
   });
 
 function provision(view: ReconcileView, key: string, paths: () => NodePaths): ReconcileResult {
@@ -206,7 +225,7 @@ function volumeFor(
     metadata: {
       name: location.name,
       annotations: {
-        'local.path.provisioner/selected-node': location.node,
+        [volumeNodeAnnotation]: location.node,
         [provisionedByAnnotation]: driver,
       },
     },
@@ -230,22 +249,36 @@ function volumeFor(
   };
 }
 
-function remove(view: ReconcileView, name: string): ReconcileResult {
+/** Deletes a released volume after a helper Pod has removed its directory, and then that Pod. */
+function remove(view: ReconcileView, name: string, helper: HelperSettings): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
-  if (volume?.metadata.annotations?.[provisionedByAnnotation] !== driver) return nothingToDo;
-  if (volume.status?.phase !== 'Released' || volume.metadata.deletionTimestamp !== undefined) {
-    return nothingToDo;
-  }
+  const podKey = `${helper.namespace}/${helperPodPrefix}${name}`;
+  const pod = view.get('Pod', podKey);
+  const because = ['the claim of {} is gone, and its policy is Delete', name] as const;
+  const deleting = (kind: 'Pod' | 'PersistentVolume', key: string): ReconcileResult => ({
+    writes: [{ verb: 'delete', kind, key, accepts: [404], because }],
+  });
+  if (volume === undefined)
+    return pod === undefined || pod.metadata.deletionTimestamp
+      ? nothingToDo
+      : deleting('Pod', podKey);
+  const { annotations, deletionTimestamp } = volume.metadata;
+  if (annotations?.[provisionedByAnnotation] !== driver) return nothingToDo;
+  if (volume.status?.phase !== 'Released' || deletionTimestamp !== undefined) return nothingToDo;
   if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') return nothingToDo;
+  const node = annotations[volumeNodeAnnotation] ?? '';
+  if (pod?.status?.phase === 'Succeeded' || view.get('Node', node) === undefined)
+    return deleting('PersistentVolume', name);
+  if (pod === undefined) {
+    const body = helperPodFor(volume, node, helper);
+    return {
+      writes: [{ verb: 'create', kind: 'Pod', key: podKey, body, accepts: [409], because }],
+    };
+  }
+  if (pod.status?.phase !== 'Failed') return nothingToDo;
+  const message = `failed to delete volume ${name}: the helper pod ${pod.metadata.name} failed`;
   return {
-    writes: [
-      {
-        verb: 'delete',
-        kind: 'PersistentVolume',
-        key: name,
-        accepts: [404],
-        because: ['the claim of {} is gone, and its policy is Delete', name],
-      },
-    ],
+    writes: [],
+    events: [{ about: volume, draft: { type: 'Warning', reason: 'VolumeFailedDelete', message } }],
   };
 }

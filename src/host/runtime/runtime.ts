@@ -47,6 +47,7 @@ export interface PodRecords {
 }
 
 const noRecords: PodRecords = { sandboxes: [], containers: [] };
+const socketPath = '/run/containerd/containerd.sock';
 const defaultBandwidth = 25_000_000;
 /** The error for every call while `containerd` is not running. */
 export const unavailable = failure(
@@ -103,6 +104,8 @@ export class ContainerRuntime {
     this.process = process;
     this.release = process.program.release ?? containerdRelease;
     this.hasSocket = true;
+    this.machine.files.makeDirectory('/run/containerd');
+    this.machine.files.write(socketPath, '', 0o660);
     this.config = config;
     this.unseen.clear();
     for (const container of this.containers.values()) container.recover();
@@ -113,6 +116,7 @@ export class ContainerRuntime {
         if (this.process === process) this.process = undefined;
         // A killed containerd leaves its socket behind.
         this.hasSocket = this.isUp || (this.machine.isOn && process.endedBy !== undefined);
+        if (!this.hasSocket) this.machine.files.remove(socketPath);
         for (const abort of this.pulls) abort();
         for (const listener of this.upListeners) listener(false);
       },

@@ -8,7 +8,7 @@ import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import type { Machine } from '../../host/index.ts';
-import { hexIdFrom, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
+import { hexIdFrom, machineIdOf, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
 import { type ContainerRuntime, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import type { Namespace } from '../../host/net/namespace.ts';
 import type { KubeletConfig } from './config.ts';
@@ -125,7 +125,7 @@ export function nodeStatus(inputs: NodeStatusInputs, old: NodeStatus | undefined
       kernelVersion: kernelRelease(machine.files),
       kubeProxyVersion: '',
       kubeletVersion: config.version,
-      machineID: machineIdOf(machine),
+      machineID: machineIdOf(machine.description),
       operatingSystem: 'linux',
       osImage:
         /^PRETTY_NAME="(.*)"/m.exec(machine.files.read('/etc/os-release') ?? '')?.[1] ?? 'Unknown',
@@ -188,11 +188,6 @@ function conditionsOf(
       ? make('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status')
       : make('Ready', 'False', 'KubeletNotReady', problem),
   ];
-}
-
-/** Returns the machine ID, which is the same after every boot. */
-function machineIdOf({ name, description: { mac } }: Machine): string {
-  return hexIdFrom(`${name}/${mac}`);
 }
 
 /** Returns the boot ID, which changes with every boot. */

@@ -8,6 +8,7 @@ import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
+import { noteUnsimulatedFile } from '../../host/unsimulated-files.ts';
 
 /** Formats a mode like `drwxr-xr-x`. */
 export const formatMode = (entry: FileEntry): string => {
@@ -194,6 +195,7 @@ export const ls = command(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,
         );
+        noteUnsimulatedFile(process, path);
         status = isGnu(process) ? 2 : 1;
       } else if (entry.type !== 'directory' || has('d')) single.push(path);
       else directories.push(path);

@@ -119,8 +119,8 @@ function urlError(process: Process, url: string): CommandError {
   const host = /^https?:\/\/([^/:?#]*)/.exec(url)?.[1] ?? '';
   if (hosts.test(host)) {
     return cmdError(
-      `unable to read URL "${url}", server reported 404 Not Found, status code=404 ` +
-        "(the web is simulated: it has most of the documentation's examples and a few add-ons)",
+      `unable to read URL "${url}": Kubarium has no copy of it. ` +
+        "Its web has most of the documentation's examples and a few add-ons",
     );
   }
   const server = /^nameserver\s+(\S+)/m.exec(process.files.read('/etc/resolv.conf') ?? '')?.[1];

@@ -5,6 +5,7 @@
  */
 import { executable, type Process, sleep } from '../../../host/index.ts';
 import { command, notSimulatedError } from '../../command.ts';
+import { isKnownPackage } from './known-packages.ts';
 
 /** Packages of Alpine 3.21, as `name version: commands`. */
 const table = `
@@ -70,6 +71,8 @@ export const apk = command(
       log(`fetch ${mirror}/${part}/x86_64/APKINDEX.tar.gz\n`);
     }
     const unknown = names.filter((name) => !packages.has(name));
+    const real = unknown.find(isKnownPackage);
+    if (real !== undefined) throw notSimulatedError(`the package ${real}`);
     if (unknown.length > 0) {
       process.printError('ERROR: unable to select packages:\n');
       for (const name of unknown)

@@ -12,7 +12,6 @@ import { aptOnMachine } from './machine/apt.ts';
 import {
   formatAptList,
   toolPackages,
-  unsimulatedPackages,
   type Package,
   packages,
   readAnswer,
@@ -21,6 +20,7 @@ import {
 import { aptOptions, assumesYes, refuseUnsimulated } from './apt-options.ts';
 import { command, notSimulatedError } from '../../command.ts';
 import { withDashes } from '../../../lib/getopt.ts';
+import { isKnownPackage } from './known-packages.ts';
 
 const lists = '/var/lib/apt/lists';
 const errnoTexts: Readonly<Record<string, string>> = {
@@ -171,7 +171,7 @@ function* install(
   }
   printReadingLists(process);
   const unknown = names.filter((name) => !hasLists(process) || !toolPackages.has(name));
-  const other = unknown.find((name) => hasLists(process) && unsimulatedPackages.test(name));
+  const other = unknown.find((name) => hasLists(process) && isKnownPackage(name));
   if (other !== undefined) {
     process.printError(`kubarium: the commands of ${other} are not simulated\n`);
     return 100;

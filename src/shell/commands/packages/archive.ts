@@ -39,10 +39,6 @@ export const toolPackages: ReadonlyMap<string, ToolPackage> = new Map(
     }),
 );
 
-/** Matches real packages whose commands are not simulated. */
-export const unsimulatedPackages =
-  /^(lsof|strace|git|python3?|gcc|make|build-essential|htop|tree|sudo|gnupg|gpg|apt-transport-https|openssh-(client|server)|lsb-release|locales|nodejs|npm|iperf3?|nmap|dnsmasq|nginx|apache2|stress(-ng)?|mysql-client|default-mysql-client|mariadb-client|postgresql-client|amqp-tools|nfs-common|nfs-kernel-server|unzip|zip|screen|tmux|zsh|file|bc|rsync|socat|ipvsadm|ipset|chrony|ebtables|ethtool)$/;
-
 /** Formats a size in kB as apt does. */
 export const formatAptSize = (kilobytes: number): string =>
   kilobytes < 100

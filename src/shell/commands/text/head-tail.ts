@@ -16,6 +16,7 @@ import { endlessDevice } from '../../devices.ts';
 import { appendLarge } from '../../large-writes.ts';
 import { parseCount } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';
+import { noteUnsimulatedFile } from '../../../host/unsimulated-files.ts';
 
 /** The maximum number of bytes read from an endless device. */
 const maxBytes = 128 * 1024 * 1024;
@@ -177,6 +178,7 @@ function* follow(process: Process, words: ParsedArgs): Coroutine<number> {
         `can't open '${path}'`,
       );
       failWith(process, `${what}: No such file or directory`);
+      noteUnsimulatedFile(process, path);
       continue;
     }
     const pieces = unit === 'bytes' ? [...text] : splitLines(text).map((line) => `${line}\n`);

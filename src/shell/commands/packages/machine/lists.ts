@@ -1,7 +1,8 @@
 /** A package version that a repository offers. */
 import { executable, type Process } from '../../../../host/index.ts';
 import { kubernetesVersion } from '../../../../k8s/client/index.ts';
-import { toolPackages, unsimulatedPackages, packages } from '../archive.ts';
+import { toolPackages, packages } from '../archive.ts';
+import { isKnownPackage } from '../known-packages.ts';
 
 export interface PackageOffer {
   readonly name: string;
@@ -93,11 +94,7 @@ export const notSimulatedNotice = ({ name, version }: PackageOffer): string =>
  * install such tools in the same command as a node's packages, so they must not fail it.
  */
 export function skippedToolNotice(name: string): string | undefined {
-  const serverTools =
-    /^(bridge-utils|haproxy|keepalived|kernel-(devel|headers).*|libseccomp2?|linux-headers-.*|lrzsz|nfs-utils|ntp(date)?|open-iscsi|sysstat)$/;
-  return unsimulatedPackages.test(name) || serverTools.test(name)
-    ? `kubarium: ${name} is not simulated, and is left out\n`
-    : undefined;
+  return isKnownPackage(name) ? `kubarium: ${name} is not simulated, and is left out\n` : undefined;
 }
 
 /**

@@ -1,0 +1,65 @@
+/** Files and directories that the real system has but Kubarium does not simulate. */
+import { normalizePath } from './files.ts';
+import type { Process } from './process.ts';
+import { unsimulatedMessage } from './unsimulated.ts';
+
+/** A path that ends with a slash stands for a directory and everything in it. */
+const ofEveryLinux = (): string =>
+  `/etc/shadow /etc/mtab /etc/localtime /dev/pts/ /dev/tty /proc/net/ /proc/sys/kernel/ /proc/sys/vm/
+  /proc/sys/fs/ /proc/mounts /proc/filesystems /proc/stat /proc/diskstats /proc/partitions /proc/interrupts
+  /proc/vmstat /proc/cgroups /proc/cmdline /proc/pressure/ /sys/devices/ /sys/block/ /sys/kernel/ /sys/class/`;
+
+const ofDistributions = (): string =>
+  '/etc/profile /etc/profile.d/ /etc/shells /etc/issue /etc/motd /etc/nsswitch.conf /usr/share/';
+
+const ofServers = (): string =>
+  `/boot/ /dev/sda /dev/sda1 /dev/disk/ /etc/environment /etc/services /etc/protocols /etc/crontab /etc/cron.d/
+  /etc/cron.daily/ /etc/login.defs /etc/logrotate.conf /etc/logrotate.d/ /etc/pam.d/ /etc/rsyslog.conf
+  /etc/security/ /etc/skel/ /etc/ssh/ /etc/ssl/ /etc/sysctl.conf /etc/systemd/journald.conf /etc/udev/
+  /etc/systemd/system.conf /etc/modprobe.d/ /lib/modules/ /usr/lib/modules/ /var/log/journal/ /var/log/wtmp
+  /var/log/lastlog`;
+
+const ofUbuntuServers = (): string =>
+  `/etc/apparmor.d/ /etc/apt/sources.list /etc/apt/sources.list.d/ubuntu.sources /etc/apt/apt.conf.d/
+  /etc/bash.bashrc /etc/cloud/ /etc/hosts.allow /etc/hosts.deny /etc/modules /etc/netplan/
+  /etc/systemd/resolved.conf /run/systemd/resolve/ /var/lib/dpkg/ /var/log/apt/ /var/log/cloud-init.log
+  /var/log/dmesg /var/log/dpkg.log /var/log/kern.log`;
+
+const ofRedHatServers = (): string =>
+  `/etc/bashrc /etc/chrony.conf /etc/NetworkManager/ /etc/pki/tls/ /etc/pki/ca-trust/ /var/log/audit/
+  /var/log/cron /var/log/dnf.log`;
+
+function pathsOn({ files, container }: Process): string {
+  const has = (path: string): boolean => files.stat(path) !== undefined;
+  if (container !== undefined) {
+    if (!has('/bin/sh')) return '';
+    const ofPackages = has('/sbin/apk')
+      ? '/etc/apk/ /etc/ssl/'
+      : '/etc/apt/ /etc/bash.bashrc /var/lib/dpkg/';
+    return `${ofEveryLinux()} ${has('/etc/os-release') ? `${ofDistributions()} ${ofPackages}` : ''}`;
+  }
+  const ofSystem = has('/etc/redhat-release') ? ofRedHatServers() : ofUbuntuServers();
+  const ofRuntime = has('/usr/bin/containerd') ? '/var/lib/containerd/ /run/containerd/' : '';
+  return `${ofEveryLinux()} ${ofDistributions()} ${ofServers()} ${ofSystem} ${ofRuntime}`;
+}
+
+/** Returns a note if a missing path exists on the real system. */
+export function unsimulatedFileNote(process: Process, path: string): string | undefined {
+  const at = normalizePath(path, process.cwd);
+  const found = pathsOn(process)
+    .split(/\s+/)
+    .find((real) => real === at || (real.endsWith('/') && `${at}/`.startsWith(real)));
+  if (found === undefined) return undefined;
+  const real = normalizePath(found);
+  if (process.files.stat(real) === undefined) return unsimulatedMessage(real);
+  // In any other directory that exists here, a missing file is probably a typing mistake.
+  return /^\/(proc|sys|run)\//.test(real)
+    ? `Kubarium simulates only a part of ${real}.`
+    : undefined;
+}
+
+/** Prints that note, after a command's own error. */
+export function noteUnsimulatedFile(process: Process, path: string): void {
+  const note = unsimulatedFileNote(process, path);
+  if (note !== undefined) process.printError(`${note}\n`);
+}

@@ -1,0 +1,62 @@
+/**
+ * The programs that well-known images have besides their server. They exist as files, and report
+ * that they are not simulated when they run. Those that are common commands, such as openssl, work.
+ */
+import { type FileTable, executable } from '../host/index.ts';
+
+/** Returns lines of a directory and the programs in it. */
+function programLines(name: string, isAlpine: boolean, isSlim: boolean): string {
+  const openssl = isAlpine ? '' : '/usr/bin openssl';
+  switch (name) {
+    case 'httpd':
+      return `/usr/local/apache2/bin ab apachectl apxs checkgid dbmmanage fcgistarter htcacheclean htdbm
+        /usr/local/apache2/bin htdigest htpasswd httxt2dbm logresolve rotatelogs suexec
+        ${openssl}`;
+    case 'nginx':
+      return `/usr/sbin nginx-debug
+        /usr/bin njs envsubst
+        ${openssl}`;
+    case 'redis':
+      return '/usr/local/bin redis-benchmark redis-check-aof redis-check-rdb redis-sentinel gosu';
+    case 'mysql':
+      return `/usr/bin mysqldump mysqlpump mysqlsh mysql_config mysql_tzinfo_to_sql my_print_defaults
+        /usr/bin microdnf rpm openssl xz zstd
+        /usr/local/bin gosu`;
+    case 'mariadb':
+      return `/usr/bin mariadb-dump mariadb-backup mariadb-check mariadb-import mariadb-install-db
+        /usr/bin mariadb-secure-installation mariadb-show mariadb-upgrade openssl
+        /usr/local/bin gosu healthcheck.sh`;
+    case 'postgres':
+      return `/usr/local/bin createdb createuser dropdb dropuser initdb pg_basebackup pg_config pg_controldata
+        /usr/local/bin pg_ctl pg_dump pg_dumpall pg_resetwal pg_restore pg_rewind pg_upgrade pgbench
+        /usr/local/bin reindexdb vacuumdb gosu
+        ${openssl}`;
+    case 'python':
+      return `/usr/local/bin pip pip3 pydoc pydoc3 idle3 python3-config
+        ${isAlpine || isSlim ? '' : '/usr/bin gcc g++ make git hg svn patch file unzip xz wget ps'}
+        ${openssl}`;
+    case 'mongo':
+      return '/usr/bin mongodump mongoexport mongofiles mongoimport mongorestore mongostat mongotop';
+    case 'rabbitmq':
+      return '/usr/local/bin rabbitmqctl rabbitmq-diagnostics rabbitmq-plugins rabbitmq-queues';
+    case 'nicolaka/netshoot':
+      return `/usr/bin calicoctl ctop dhcping file fortio fping git grpcurl http iftop ip6tables iperf ipset
+        /usr/bin iptraf-ng ltrace ncat ngrep nping nsenter perl python3 scapy snmpwalk speedtest-cli swaks
+        /usr/bin tcptraceroute termshark tracepath trip websocat`;
+    default:
+      return '';
+  }
+}
+
+/** Returns the files of the bundled programs of an image on Docker Hub. */
+export function bundledPrograms(repository: string, tag: string): FileTable | undefined {
+  const name = repository.replace(/^docker\.io\/(library\/)?/, '');
+  const lines = programLines(name, tag.includes('alpine'), tag.includes('slim'));
+  if (lines === '') return undefined;
+  return Object.fromEntries(
+    lines.split('\n').flatMap((line) => {
+      const [directory, ...programs] = line.trim().split(' ');
+      return programs.map((program) => [`${directory}/${program}`, executable(program)]);
+    }),
+  );
+}

@@ -1,0 +1,43 @@
+/** The echo server of minikube's tutorial. It answers with the request that it received. */
+import type { Program } from '../host/index.ts';
+import { httpResponse } from '../host/net/http.ts';
+import { defineImage } from './define-image.ts';
+import { serveHttp } from './http-server.ts';
+
+const capitalizeWords = (name: string): string =>
+  name.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase());
+
+const program: Program = {
+  name: 'echo-server',
+  start: (process) => {
+    const port = process.env['PORT'] || '8080';
+    process.print(`Echo server listening on port ${port}.\n`);
+    serveHttp(process, `:${port}`, ({ method, path, headers, body = '' }, { remote }) => {
+      process.print(`${remote.ip}:${remote.port} | ${method} ${path}\n`);
+      const { host = '', ...others } = headers;
+      const lines = Object.entries(others).map(
+        ([name, value]) => `${capitalizeWords(name)}: ${value}\n`,
+      );
+      const page =
+        `Request served by ${process.env['HOSTNAME'] ?? ''}\n\nHTTP/1.1 ${method} ${path}\n\n` +
+        `Host: ${host}\n${lines.sort().join('')}${body === '' ? '' : `\n${body}`}`;
+      return httpResponse(200, page, { 'Content-Type': 'text/plain' });
+    });
+    return {
+      signal: (signal) => {
+        if (signal === 'SIGTERM') process.end(2, signal);
+        return signal === 'SIGTERM';
+      },
+    };
+  },
+};
+
+export const kicbaseEchoServer = defineImage({
+  repository: 'kicbase/echo-server',
+  entrypoint: ['/bin/echo-server'],
+  env: { PORT: '8080' },
+  sizeBytes: 2_370_000,
+  ports: [8080],
+  programs: { '/bin/echo-server': program },
+  tags: { '1.0': {}, latest: {} },
+});
