@@ -15,6 +15,7 @@ import {
   type HttpResponse,
   httpResponse,
   isHttpRequest,
+  responseFor,
 } from '../../../host/net/http.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse, Method, OpenStream, ServerMessage } from '../../../k8s/client/index.ts';
@@ -254,7 +255,15 @@ const plain = (status: number, text: string): HttpResponse =>
  * Builds the HTTP response. JSON is indented for curl, wget and browsers (apiserver:
  * isPrettyPrint).
  */
-function responseOf({ status, headers, body }: ApiResponse, request: HttpRequest): HttpResponse {
+function responseOf(response: ApiResponse, request: HttpRequest): HttpResponse {
+  const { status, body } = response;
+  // Go capitalizes the names, so that they also replace the defaults below.
+  const headers = Object.fromEntries(
+    Object.entries(response.headers ?? {}).map(([name, value]) => [
+      name.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase()),
+      value,
+    ]),
+  );
   if (typeof body === 'string') {
     return httpResponse(status, body, { 'Content-Type': 'text/plain', ...headers });
   }
@@ -265,6 +274,6 @@ function responseOf({ status, headers, body }: ApiResponse, request: HttpRequest
 }
 
 function send({ connection, request }: IncomingRequest, response: HttpResponse): void {
-  connection.send(response, `${response.status} ${response.reason}`);
+  connection.send(responseFor(request, response), `${response.status} ${response.reason}`);
   if (request.headers['connection'] === 'close') connection.close();
 }
