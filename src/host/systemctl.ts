@@ -297,10 +297,14 @@ function* startService(process: Process, systemd: Systemd, service: Service): Co
   const own = service.process;
   const isAwaited = service.unit.isOneshot && own?.isRunning;
   if (isAwaited) yield* select([own.exit]);
+  const isStarting = service.unit.isNotifying && own?.isRunning;
+  // A daemon that refuses its configuration exits in its second event, before any time passes.
+  for (let events = 0; isStarting && own.isRunning && events < 2; events++) yield* sleep(0);
   if (isAwaited ? own.exitCode === 0 : service.isActiveExited || own?.isRunning) return 0;
-  const why = isAwaited
-    ? 'the control process exited with error code'
-    : 'of unavailable resources or another system error';
+  const why =
+    isAwaited || isStarting
+      ? 'the control process exited with error code'
+      : 'of unavailable resources or another system error';
   const { fullName } = service;
   process.printError(
     `Job for ${fullName} failed because ${why}.\n` +

@@ -37,6 +37,8 @@ export interface Unit {
   readonly canReload?: boolean;
   /** `Type=oneshot`: `systemctl start` waits until the process exits. */
   readonly isOneshot?: boolean;
+  /** `Type=notify`: `systemctl start` fails if the process exits before it is ready. */
+  readonly isNotifying?: boolean;
   /** Whether it stays active after a clean exit. Stopping it then runs its ExecStop. */
   readonly remainsAfterExit?: boolean;
   readonly stopArgs?: readonly string[];
@@ -75,6 +77,7 @@ export function loadUnit(files: Files, name: string): Unit | undefined {
     environmentFiles: all('Service.EnvironmentFile'),
     canReload: last('Service.ExecReload') !== undefined,
     isOneshot: last('Service.Type') === 'oneshot',
+    isNotifying: last('Service.Type') === 'notify',
     remainsAfterExit: /^(yes|true|on|1)$/.test(last('Service.RemainAfterExit') ?? ''),
     stopArgs: unitWords(last('Service.ExecStop') ?? ''),
     restart: (last('Service.Restart') ?? 'no') as RestartPolicy,

@@ -148,7 +148,7 @@ function lines(reader: Reader): Partial<Command> {
   else reader.skip(/[ \t]*\n/);
   const text = reader.skip(/(?:\\[\s\S]|[^\n\\])*/);
   if (text === '') throw reader.fail("expected \\ after `a', `c' or `i'");
-  return { text: text.replaceAll(/\\([\s\S])/g, '$1') };
+  return { text: text.replaceAll(/\\([\s\S])/g, (_, c: string) => ({ n: '\n', t: '\t' })[c] ?? c) };
 }
 
 const word = (reader: Reader): Partial<Command> => {
