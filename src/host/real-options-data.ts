@@ -1,4 +1,4 @@
-/** The options of the real commands, from their `--help` and manual pages on Debian 12. */
+/** The options of the real commands, from their `--help` and manual pages on Debian 12, with a few of later releases. */
 
 export interface RealCommand {
   /** All options, with their dashes. */
@@ -184,6 +184,7 @@ host: letters=46ACNRTUVWacdlmprstvw
 hostname: status=255 hint=usage busybox= letters=AFIVabdfhisy alias all-fqdns all-ip-addresses boot
   domain file fqdn ip-address long nis short yp
 hostnamectl: hint=none letters=HMh host json machine no-ask-password pretty static transient version
+httpd: hint=usage busybox= letters=cdefhimpruv
 id: busybox= letters=GZagnruz context group groups name real user version zero
 install: busybox= letters=CDSTZbcdgmopstv backup compare context debug directory group mode
   no-target-directory owner preserve-context preserve-timestamps strip strip-program suffix
@@ -244,6 +245,7 @@ mount: busybox= letters=BFLMNORTUVacfhilmnortvw all bind fake fork fstab interna
   test-opts types uuid verbose version
 mv: busybox= letters=STZbfintuv backup context debug force interactive no-clobber no-copy
   no-target-directory strip-trailing-slashes suffix target-directory update verbose version
+nc: hint=usage busybox=efo letters=46bCcDdFhIiklMmNnOPpqrSsTtUuVvWwXxZz
 netstat: status=3 hint=usage busybox= letters=46CFMNSUVWZaceghilnoprstuvwx all cache context
   continuous extend fib groups inet interfaces listening masquerade numeric numeric-hosts
   numeric-ports numeric-users programs raw route sctp statistics symbolic tcp timers udp udplite

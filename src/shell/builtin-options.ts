@@ -13,7 +13,7 @@ function lettersOf(name: string): readonly [simulated: string, others: string] |
     'bg fg': ['', ''],
     cd: ['LP', 'e@'],
     command: ['vV', 'p'],
-    'declare local typeset': ['aAfFgilprux', 'Int'],
+    'declare local typeset': ['aAfFgilnprux', 'It'],
     dirs: ['', 'clpv'],
     disown: ['', 'ahr'],
     exec: ['', 'acl'],

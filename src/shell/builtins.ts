@@ -52,7 +52,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
 const byName = ([a]: [string, string], [b]: [string, string]) => (a < b ? -1 : 1);
 
 function* read(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const options = parseArgs(args, { valued: 'padntNu' });
+  const options = parseArgs(args, 'padntNu');
   const { state, streams, process } = shell;
   const prompt = options.value('p');
   if (prompt !== undefined && process.tty !== undefined) streams.stderr.write(prompt);
@@ -156,7 +156,7 @@ function describeCommand(
 }
 
 function* type(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const { operands, has } = parseArgs(args, {});
+  const { operands, has } = parseArgs(args);
   const isShort = has('v') || has('p') || has('P');
   let status = 0;
   for (const name of operands) {

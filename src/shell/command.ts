@@ -35,43 +35,20 @@ export interface CommandOptions extends OptionSpec {
   readonly seconds?: string;
 }
 
-/** The options that `parseArgs` must know to tell values from operands. */
-interface ValuedLetters {
-  /** Letters that take a value: `n` for `-n 5` and `-n5`. */
-  readonly valued?: string;
-  /** Long option → letter. */
-  readonly long?: Readonly<Record<string, string>>;
-  readonly stopsAtOperand?: boolean;
-}
-
-/** The earlier form of `CommandOptions`, which does not have to list all options. */
-interface LetterOptions extends ValuedLetters, Pick<CommandOptions, 'counts' | 'seconds'> {
-  readonly flags?: string;
-  readonly unsupported?: string;
-  readonly usageStatus?: number;
-}
-
-/** Splits arguments into options and operands. The caller must check the options in `given`. */
-export function parseArgs(
-  args: readonly string[],
-  { valued = '', long = {}, stopsAtOperand: isPrefix = false }: ValuedLetters,
-): ParsedArgs {
+/**
+ * Splits a builtin's arguments into letters and operands. `builtin-options.ts` has checked them.
+ * @param valued the letters that take a value: `n` for `-n 5` and `-n5`.
+ */
+export function parseArgs(args: readonly string[], valued = ''): ParsedArgs {
   const values = new Map<string, string>();
   const operands: string[] = [];
   for (let i = 1; i < args.length; i++) {
     const arg = args[i] as string;
-    if (arg === '--' || (isPrefix && !arg.startsWith('-'))) {
-      pushAll(operands, args.slice(arg === '--' ? i + 1 : i));
+    if (arg === '--') {
+      pushAll(operands, args.slice(i + 1));
       break;
     }
-    if (arg.startsWith('--')) {
-      const [name = '', value] = arg.slice(2).split(/=(.*)/s);
-      const letter = Object.hasOwn(long, name) ? (long[name] as string) : name;
-      values.set(
-        letter,
-        letter.length === 1 && valued.includes(letter) ? (value ?? args[++i] ?? '') : (value ?? ''),
-      );
-    } else if (/^-[^-]/.test(arg)) {
+    if (/^-./.test(arg)) {
       for (let j = 1; j < arg.length; j++) {
         const letter = arg[j] as string;
         if (!valued.includes(letter)) values.set(letter, '');
@@ -94,12 +71,11 @@ export function parseArgs(
 /** Defines a command from its name, its options and its main function. */
 export function command(
   name: string,
-  options: CommandOptions | LetterOptions,
+  options: CommandOptions,
   run: (process: Process, words: ParsedArgs) => Coroutine<number>,
 ): Program {
   function* main(process: Process, words: ParsedArgs): Coroutine<number> {
     try {
-      if (!('simulated' in options)) checkLetters(process, words, options);
       checkNumbers(process, words, options);
       return yield* run(process, words);
     } catch (problem) {
@@ -108,9 +84,7 @@ export function command(
       return reportError(process, problem);
     }
   }
-  return 'simulated' in options
-    ? programWithOptions(name, options, main)
-    : { name, main: (process) => main(process, parseArgs(process.args, options)) };
+  return programWithOptions(name, options, main);
 }
 
 /** Creates the error for a value or a subcommand that only the real command has. */
@@ -126,32 +100,10 @@ export const usageError = (process: Process, message: string, status = 1): Usage
     status,
   );
 
-/** Throws if an option is unknown or not simulated, so that it is not silently ignored. */
-function checkLetters(process: Process, { given }: ParsedArgs, options: LetterOptions): void {
-  const {
-    flags,
-    valued = '',
-    unsupported: lacks = '',
-    long = {},
-    usageStatus: status = 1,
-  } = options;
-  if (flags === undefined) return;
-  for (const option of given) {
-    if (Object.values(long).includes(option)) continue;
-    if (option === 'version')
-      throw new UsageError('--version is not simulated in Kubarium', status);
-    if (option.length > 1) throw usageError(process, `unrecognized option '--${option}'`, status);
-    if (lacks.includes(option))
-      throw new UsageError(`-${option} is not simulated in Kubarium`, status);
-    if (!(flags + valued).includes(option))
-      throw usageError(process, `invalid option -- '${option}'`, status);
-  }
-}
-
 function checkNumbers(
   process: Process,
   words: ParsedArgs,
-  { counts = '', seconds = '' }: Pick<CommandOptions, 'counts' | 'seconds'>,
+  { counts = '', seconds = '' }: CommandOptions,
 ): void {
   for (const letter of counts + seconds) {
     const value = words.value(letter);

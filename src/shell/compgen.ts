@@ -25,7 +25,7 @@ export function compgen(
     operands: [start = ''],
     given,
     value,
-  } = parseArgs(args, { valued: 'APSW' });
+  } = parseArgs(args, 'APSW');
   const folder = start.replace(/[^/]*$/, '');
   const paths = () =>
     (files.list(normalizePath(folder || '.', cwd)) ?? []).map((name) => folder + name);

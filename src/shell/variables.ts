@@ -105,7 +105,7 @@ function* letBuiltin(args: readonly string[], shell: Shell): Coroutine<number> {
 
 /** Reads lines into an array. */
 function* mapfile(args: readonly string[], shell: Shell): Coroutine<number> {
-  const { operands, has, value } = parseArgs(args, { valued: 'dns' });
+  const { operands, has, value } = parseArgs(args, 'dns');
   const name = operands[0] ?? 'MAPFILE';
   const delimiter = (value('d') ?? '\n')[0] ?? '\0';
   const skipped = Number(value('s') ?? 0);

@@ -40,7 +40,7 @@ export class EtcdctlCall {
   readonly process: Process;
   readonly args: string[] = [];
   readonly flags = new Map<string, string>();
-  private flagError: string | undefined;
+  flagError: string | undefined;
 
   constructor(process: Process) {
     this.process = process;

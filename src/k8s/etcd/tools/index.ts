@@ -57,6 +57,10 @@ function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
         Object.hasOwn(known, one),
       );
       if (verb === undefined) {
+        if (call.args.length === 0 && call.flagError !== undefined) {
+          process.printError(`Error: ${call.flagError}\n`);
+          return 1;
+        }
         const names = Object.keys(known)
           .toSorted()
           .map((one) => `\t${one}\n`)

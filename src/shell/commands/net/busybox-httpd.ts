@@ -8,13 +8,22 @@ import { errnoMessage } from '../../../host/errno.ts';
 import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
-import { failWith, parseArgs } from '../../command.ts';
+import { failWith } from '../../command.ts';
 import { isPort } from './nc.ts';
+import { readOptions } from '../../../host/options.ts';
+
+const options = { simulated: 'f h= p= v' };
 
 export const busyboxHttpd: Program = {
   name: 'httpd',
+  options,
   start: (process) => {
-    const { has, value } = parseArgs(process.args, { valued: 'chpru' });
+    const words = readOptions(process, options);
+    if (typeof words === 'number') {
+      process.end(words);
+      return {};
+    }
+    const { has, value } = words;
     const home = normalizePath(value('h') ?? '.', process.cwd);
     const [host, portText] = splitHostPort(value('p') ?? '80');
     const port = Number(portText);
@@ -26,8 +35,6 @@ export const busyboxHttpd: Program = {
     if (process.files.stat(home)?.type !== 'directory')
       return refuse(`can't change directory to '${value('h') ?? ''}': No such file or directory`);
     if (!isPort(port) || ip === undefined) return refuse(`bad address '${value('p') ?? ''}'`);
-    const option = ['c', 'i', 'r', 'e', 'd', 'm', 'u'].find(has);
-    if (option !== undefined) return refuse(`-${option} is not simulated in Kubarium`);
     // The port is opened before the server goes to the background, so that errors are reported.
     const probe = bindTcp(process, { ip, port }, () => ({ received: () => undefined }));
     if (typeof probe === 'string') return refuse(`bind: ${errnoMessage(probe)}`);

@@ -31,13 +31,16 @@ type ConnectionEvent =
 export const isPort = (port: number): boolean =>
   Number.isInteger(port) && port > 0 && port < 65_536;
 
+/** Simplified (Network tools): `nc -N` and `-q` do not close the connection at the end of the input. */
 export const nc: Program = command(
   'nc',
-  { valued: 'pws', counts: 'p', seconds: 'w' },
+  { simulated: 'k l p= s= v w= z', noEffect: '4 n N q=', counts: 'p', seconds: 'w' },
   function* (process, words) {
-    if (words.has('u'))
-      return failWith(process, '-u is not simulated in Kubarium; for DNS there is nslookup');
-    if (words.has('l')) return yield* listen(process, words);
+    if (words.has('l')) {
+      let status = yield* listen(process, words);
+      while (status === 0 && words.has('k')) status = yield* listen(process, words);
+      return status;
+    }
     const [host, portText] = words.operands;
     const [port = 0, last = port] = (portText ?? '').split('-').map(Number);
     if (host === undefined || !isPort(port) || !isPort(last)) {
