@@ -54,7 +54,7 @@ export class EtcdctlCall {
       if (token.kind === 'argument') this.args.push(token.text);
       else if (token.kind === 'flag') this.flags.set(token.name, token.text);
       else if (token.kind === 'terminator') continue;
-      else if (/^--[a-z-]+(=|$)/.test(token.arg)) this.flagError ??= token.message;
+      else if (/^(--[a-z-]+(=|$)|-\W$)/.test(token.arg)) this.flagError ??= token.message;
       // An argument such as `-1` is a key or a value.
       else this.args.push(token.arg);
     }
