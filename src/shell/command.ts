@@ -1,5 +1,5 @@
 /** Helpers for writing commands: option parsing, error reporting and line-by-line input. */
-import { LimitError } from '../kernel/limits.ts';
+import { LimitError, checkLimit } from '../kernel/limits.ts';
 import {
   isAllowed,
   type Process,
@@ -227,9 +227,12 @@ export function* forEachLine(
   return status;
 }
 
+const maxLines = 5_000_000;
+
 export const splitLines = (text: string, end = '\n'): string[] => {
-  const lines = text.split(end);
+  const lines = text.split(end, maxLines + 2);
   if (lines.at(-1) === '') lines.pop();
+  checkLimit(lines.length, maxLines, 'lines in one text');
   return lines;
 };
 

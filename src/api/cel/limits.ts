@@ -1,6 +1,6 @@
 /** Limits the depth of a CEL expression, and the work of its comprehensions. */
 import type { ASTNode } from '@marcbachmann/cel-js';
-import { checkLimit, StepBudget } from '../../kernel/limits.ts';
+import { checkLimit, StepBudget, checkListLength, checkTextLength } from '../../kernel/limits.ts';
 
 /** cel-go's maxRecursionDepth. */
 const maxDepth = 250;
@@ -28,8 +28,22 @@ export function checkOperatorDepth(expression: string, parse: () => ASTNode): vo
 /** The library's expansion of a macro such as `all` or `map`. */
 interface MacroNode {
   readonly meta: {
-    readonly alternate?: { readonly args: { condition?: (result: unknown) => unknown } };
+    readonly alternate?: {
+      readonly args: {
+        condition?: (result: unknown) => unknown;
+        result: (result: unknown) => unknown;
+      };
+    };
   };
+}
+
+/** Returns the result of `map`. Throws if an item is too long, since each `map` can double it. */
+function checkItems(result: unknown): unknown {
+  for (const item of Array.isArray(result) ? (result as unknown[]) : []) {
+    if (typeof item === 'string') checkTextLength(item.length);
+    else if (Array.isArray(item)) checkListLength(item.length);
+  }
+  return result;
 }
 
 /** Makes an expression's comprehensions count their iterations. Returns a function that runs it. */
@@ -38,7 +52,8 @@ export function limitIterations(ast: ASTNode): <Result>(evaluate: () => Result) 
   visitNodes(ast, (node) => {
     const loop = (node as unknown as MacroNode).meta.alternate?.args;
     if (loop === undefined) return;
-    const { condition = () => true } = loop;
+    const { condition = () => true, result: finish } = loop;
+    loop.result = (result) => finish(checkItems(result));
     loop.condition = (result) => {
       budget.spend();
       return condition(result);

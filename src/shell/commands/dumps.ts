@@ -1,4 +1,5 @@
 /** od, hexdump, xxd and strings. */
+import { checkLimit } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -24,6 +25,7 @@ function* bytesFrom(
     if (piece === undefined) return undefined;
     text += piece;
   }
+  checkLimit(Math.min(text.length, limit), 4 * 1024 * 1024, 'bytes in one dump');
   return bytesOf(text).subarray(0, limit);
 }
 

@@ -1,5 +1,5 @@
 /** Commands that create and remove files and directories, and basename, dirname and base64. */
-import { checkLimit } from '../../kernel/limits.ts';
+import { checkLimit, checkTextLength } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
@@ -167,6 +167,7 @@ const base64Options = { simulated: 'd,D,decode i,ignore-garbage w,wrap=', counts
 const base64 = command('base64', base64Options, function* (process, { operands, has, value }) {
   const text = yield* readOperand(process, operands[0] ?? '-');
   if (text === undefined) return 1;
+  checkTextLength(text.length);
   if (!has('d')) {
     const width = Number(value('w') ?? 76);
     const encoded = encodeBase64(text);

@@ -141,11 +141,18 @@ export const fold = command(
 
 const counts: readonly (readonly [string, (text: string) => number])[] = [
   ['l', (text) => newlinesIn(text)],
-  ['w', (text) => text.match(/\S+/g)?.length ?? 0],
-  ['m', (text) => [...text].length],
+  ['w', (text) => matchesIn(text, /\S+/g)],
+  ['m', (text) => text.length - matchesIn(text, /[\u{10000}-\u{10ffff}]/gu)],
   ['c', fileSize],
   ['L', (text) => splitLines(text).reduce((most, line) => Math.max(most, line.length), 0)],
 ];
+
+/** Counts without a list of the matches, which for a large file would exhaust the memory. */
+function matchesIn(text: string, pattern: RegExp): number {
+  let count = 0;
+  while (pattern.test(text)) count += 1;
+  return count;
+}
 
 function newlinesIn(text: string): number {
   let count = 0;

@@ -76,6 +76,8 @@ function plain(letter: string): string {
     : (escapes[rest] ?? rest);
 }
 
+const partLength = 1_000_000;
+
 export const tr = command(
   'tr',
   { simulated: 'c,C,complement d,delete s,squeeze-repeats', stopsAtOperand: true },
@@ -95,9 +97,16 @@ export const tr = command(
     const squeezed = new Set(second === undefined ? from : to);
     const translates = !deletes && second !== undefined;
     let last = '';
+    let pending = '';
     for (;;) {
-      const chunk = yield* take(process.stdin);
-      if (chunk === undefined || chunk === '') return 0;
+      pending ||= (yield* take(process.stdin)) ?? '';
+      if (pending === '') return 0;
+      // A large file arrives at once. Take it in parts, and keep surrogate pairs whole.
+      const length = /[\ud800-\udbff]/.test(pending[partLength - 1] ?? '')
+        ? partLength + 1
+        : partLength;
+      const chunk = pending.slice(0, length);
+      pending = pending.slice(length);
       if (countSteps(process, chunk.length / 1000)) yield* throttle(process);
       let text = '';
       for (const letter of chunk) {
