@@ -15,9 +15,21 @@ export interface SandboxedPage {
 }
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+const POLICY_TAG = `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
 
-/** Elements that would run code, fetch something or redirect. */
-const FORBIDDEN = 'script, base, link, iframe, frame, object, embed, source, meta[http-equiv]';
+/**
+ * Elements that would run code, fetch something or redirect; that hide links from the rewriting, in a
+ * shadow root or another document; or that set a link's address later, as SVG animations can.
+ */
+const FORBIDDEN =
+  'script, base, link, iframe, frame, frameset, fencedframe, object, embed, source, meta[http-equiv], ' +
+  'template, set[attributeName$=href i], animate[attributeName$=href i]';
+
+/** Attributes that send a request somewhere. */
+const FORBIDDEN_ATTRIBUTES = /^(target|ping|download|action|formaction|formtarget|attributionsrc)$/;
+
+/** How often the document is parsed again before it is shown as plain text. */
+const PASSES_MAX = 4;
 
 const linkAddress = (number: number): string => `about:blank#${number}`;
 
@@ -34,16 +46,48 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
   if (form === 'image') showImage(page, text);
   else inlineParts(page, parts);
   const hasScripts = page.querySelector('script') !== null;
-  for (const each of page.querySelectorAll(FORBIDDEN)) each.remove();
-  const links = [...page.querySelectorAll('[href]')].flatMap(linkRewriter(url));
-  const policy = page.createElement('meta');
-  policy.httpEquiv = 'Content-Security-Policy';
-  policy.content = POLICY;
-  page.head.prepend(policy);
   const doctype = page.doctype === null && form === 'html' ? '' : '<!DOCTYPE html>';
-  const html = doctype + page.documentElement.outerHTML;
-  return { html, title: page.title, links, hasScripts };
+  const links: string[] = [];
+  const { title } = page;
+  // The frame parses the text again, and misnested markup can then become other elements. So the
+  // text is accepted only once parsing it gives nothing to remove or rewrite.
+  for (let [pass, parsed] = [0, page]; pass < PASSES_MAX; pass++) {
+    disarm(parsed, url, links);
+    const html = doctype + POLICY_TAG + parsed.documentElement.outerHTML;
+    parsed = new DOMParser().parseFromString(html, 'text/html');
+    parsed.head.firstElementChild?.remove();
+    if (!disarm(parsed, url, links)) return { html, title, links, hasScripts };
+  }
+  const source = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return { html: `${POLICY_TAG}<pre>${source}</pre>`, title, links, hasScripts };
 }
+
+/** Removes or rewrites whatever could leave the frame. Returns whether there was anything. */
+function disarm(page: Document, base: string, links: string[]): boolean {
+  const forbidden = selectAll(page, FORBIDDEN);
+  for (const each of forbidden) Element.prototype.remove.call(each);
+  let isChanged = forbidden.length > 0;
+  for (const element of selectAll(page, '*')) {
+    // A form's fields hide its properties: `<input name=attributes>`.
+    const names = Element.prototype.getAttributeNames.call(element);
+    for (const name of names) {
+      const isLink = /(^|:)href$/.test(name);
+      if (!isLink && !FORBIDDEN_ATTRIBUTES.test(name)) continue;
+      const old = Element.prototype.getAttribute.call(element, name) ?? '';
+      const inert = isLink ? inertAddress(element, old.trim(), base, links) : undefined;
+      if (inert === old) continue;
+      isChanged = true;
+      Element.prototype.removeAttribute.call(element, name);
+      if (inert !== undefined) Element.prototype.setAttribute.call(element, 'href', inert);
+    }
+  }
+  return isChanged;
+}
+
+/** An element's name can hide a document's methods: `<img name=querySelectorAll>`. */
+const selectAll = (page: Document, selector: string): readonly Element[] => [
+  ...Document.prototype.querySelectorAll.call(page, selector),
+];
 
 function showText(page: Document, text: string): void {
   const shown = page.createElement('pre');
@@ -85,18 +129,20 @@ function showPlaceholder(image: HTMLImageElement, reference: string): void {
   image.style.outline = '1px dashed #888';
 }
 
-/** Returns a function that gives each link its inert address. In-page anchors keep working. */
-function linkRewriter(base: string): (element: Element) => string[] {
-  let count = 0;
-  return (element) => {
-    const reference = element.getAttribute('href')?.trim() ?? '';
-    for (const name of ['target', 'ping', 'download']) element.removeAttribute(name);
-    const to = reference.startsWith('#') ? undefined : absolute(reference, base);
-    if (to !== undefined) element.setAttribute('href', linkAddress(count++));
-    else if (reference.startsWith('#')) element.setAttribute('href', `about:srcdoc${reference}`);
-    else element.removeAttribute('href');
-    return to === undefined ? [] : [to];
-  };
+/** Returns the inert address for an `href`, and adds its target to `links`. Anchors keep working. */
+function inertAddress(
+  element: Element,
+  reference: string,
+  base: string,
+  links: string[],
+): string | undefined {
+  if (/^about:(blank#\d+$|srcdoc#)/.test(reference)) return reference;
+  // SVG's `use` and `image` are no links. They may name a part of this page, or hold their data.
+  const isDrawing = element instanceof SVGElement && !(element instanceof SVGAElement);
+  if (isDrawing) return /^(#|data:image\/)/.test(reference) ? reference : undefined;
+  if (reference.startsWith('#')) return `about:srcdoc${reference}`;
+  const to = absolute(reference, base);
+  return to === undefined ? undefined : linkAddress(links.push(to) - 1);
 }
 
 function absolute(reference: string, base: string): string | undefined {
