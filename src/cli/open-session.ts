@@ -3,7 +3,7 @@ import { describeDifference, englishDifferences } from '../lib/session-differenc
 import type { SessionFile } from '../session/session-file.ts';
 import { restoreSession } from '../worker/sessions/migrate-session.ts';
 import { descriptions } from './descriptions.ts';
-import { readSessionFile } from './open-world.ts';
+import { announceLongReplay, readSessionFile } from './open-world.ts';
 
 export async function openSession(file: string): Promise<SessionFile> {
   const { session, differences } = restoreSession(await readSessionFile(file), descriptions);

@@ -13,7 +13,12 @@ import {
   worldByName,
 } from '../world/index.ts';
 import { openingOf } from '../session/session-clock.ts';
-import { isSessionProblem, parseSession, type SessionFile } from '../session/session-file.ts';
+import {
+  isSessionProblem,
+  parseSession,
+  type SessionFile,
+  unknownWorld,
+} from '../session/session-file.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
@@ -28,6 +33,8 @@ export function worldOf(args: ParsedArguments): { definition: WorldDefinition; s
   const name = isRig ? 'rig' : (requested ?? defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
+    const { error, detail } = unknownWorld(name);
+    if (error === 'too-large') throw new UsageError(`the world "${name}" is too large: ${detail}`);
     throw new UsageError(
       `unknown world "${name}"; available: ${suggestWorldNames(name).join(', ')}`,
     );
@@ -75,6 +82,7 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
       'other-version': 'has an unsupported version',
       'unknown-world': 'uses an unknown world',
       'too-large': 'is too large',
+      cancelled: 'was not opened',
     };
     throw new UsageError(`${file} ${what[error]}: ${detail}`, 1);
   }
@@ -86,6 +94,17 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
     );
   }
   return session;
+}
+
+/** Says on standard error that a replay will take long, since it prints nothing until its end. */
+export function announceLongReplay(file: string, { until, inputs, record }: SessionFile): void {
+  const days = Math.floor(
+    Math.max(until, inputs.at(-1)?.at ?? 0, record?.mark.at ?? 0) / 86_400_000,
+  );
+  if (days < 2) return;
+  process.stderr.write(
+    `kubarium: ${file} lasts ${days} simulated days, so its replay can take long. Ctrl-C stops it.\n`,
+  );
 }
 
 /** Saves a session. If its file cannot be written, saves it in the temporary folder and throws. */

@@ -104,6 +104,8 @@ export class Process {
   exitCode: number | undefined;
   /** The signal that ended it, if one did. */
   endedBy: Signal | undefined;
+  /** The time at which its coroutine's current wait ends, if it has a timeout. */
+  timeoutAt: number | undefined;
   /** Whether it is an interactive shell. Each child is then a separate job for Ctrl-C. */
   hasJobControl = false;
   daemon: Daemon | undefined;
@@ -303,6 +305,7 @@ export class Process {
   private readonly handleRequest: CoroutineRequestHandler = (raw) => {
     const request = raw as HostRequest;
     this.round += 1;
+    this.timeoutAt = undefined;
     if (request.op === 'sleep') {
       this.armTimeout(request.ms);
       return blocked;
@@ -316,7 +319,8 @@ export class Process {
   };
 
   private armTimeout(ms: number): void {
-    this.site.after(clampDelay(ms), this.address, { type: 'timeout', round: this.round });
+    const event: ProcessEvent = { type: 'timeout', round: this.round };
+    this.timeoutAt = this.site.after(clampDelay(ms), this.address, event).at;
   }
 
   /** Resumes in a new event, so that coroutines never run nested in each other. */

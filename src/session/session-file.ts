@@ -1,5 +1,6 @@
 /** The session format, used for saves, share links, undo and bug reports. */
 
+import { depthProblem, exceededLimit, type SessionLimit, sizeProblem } from './session-limits.ts';
 import type { ApiObject } from '../api/object.ts';
 import { parseLenientJson } from '../api/lenient-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
@@ -7,7 +8,7 @@ import { isObject } from '../lib/json.ts';
 import { shiftToCurrentOpening } from './session-clock.ts';
 import { recordProblem } from './record-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
-import { versionedWorldNames } from '../world/definition.ts';
+import { versionedWorldNames, isWorldTooLarge, maxWorkers } from '../world/definition.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
@@ -100,21 +101,22 @@ export interface SavedBranch {
 
 /** The reason why a session cannot be opened. It is returned, not thrown. */
 export interface SessionProblem {
-  readonly error: 'damaged' | 'other-version' | 'unknown-world' | 'too-large';
+  readonly error: 'damaged' | 'other-version' | 'unknown-world' | 'too-large' | 'cancelled';
   readonly detail: string;
   /** For a world at an unknown version: its name at each version that exists. */
   readonly available?: readonly string[];
+  /** The limit that a session or a world exceeds. */
+  readonly limit?: SessionLimit;
   /** The position of a syntax error, counted from 1. */
   readonly place?: { readonly line: number; readonly column: number };
 }
-
-/** The maximum number of inputs in a session. */
-const maxInputs = 100_000;
 
 /** Validates an untrusted session from a file, a link or a store. */
 export function readSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value)) return damaged('not a JSON object');
   if (value['format'] !== 'kubarium-session') return damaged('not a Kubarium session');
+  const tooDeep = depthProblem(value);
+  if (tooDeep !== undefined) return tooDeep;
   // Accept the version as a string too; some tools write it that way.
   if (String(value['version']) !== '1') {
     const detail = `expected version 1, found ${String(value['version'])}`;
@@ -122,10 +124,10 @@ export function readSession(value: unknown): SessionFile | SessionProblem {
   }
   const problem = problemOf(value);
   if (problem !== undefined) return damaged(problem);
-  if ((value['inputs'] as unknown[]).length > maxInputs) {
-    return { error: 'too-large', detail: `more than ${maxInputs} inputs` };
-  }
-  return shiftToCurrentOpening({ ...value, version: 1 } as unknown as SessionFile);
+  const given = { ...value, version: 1 } as unknown as SessionFile;
+  if (isWorldTooLarge(given.world)) return unknownWorld(given.world);
+  const session = shiftToCurrentOpening(given);
+  return sizeProblem(given) ?? sizeProblem(session) ?? session;
 }
 
 /** Parses and validates a session from JSON text. */
@@ -162,6 +164,7 @@ function branchesProblem(branches: unknown): string | undefined {
   if (!Array.isArray(branches)) return '"branches" must be a list';
   for (const branch of branches) {
     if (!isObject(branch) || typeof branch['id'] !== 'string') return 'a branch has no id';
+    if (!Number.isFinite(branch['until'])) return '"until" of a branch must be a number';
     const { inputs, moves } = branch;
     const inside =
       inputsProblem(inputs) ??
@@ -204,8 +207,11 @@ function inputsProblem(inputs: unknown): string | undefined {
 }
 
 /** Returns the refusal for a name that `worldByName` does not know. */
-export const unknownWorld = (name: string): SessionProblem => ({
-  error: 'unknown-world',
-  detail: `unknown world ${name}`,
-  available: versionedWorldNames(name),
-});
+export const unknownWorld = (name: string): SessionProblem =>
+  isWorldTooLarge(name)
+    ? exceededLimit(maxWorkers, 'workers')
+    : {
+        error: 'unknown-world',
+        detail: `unknown world ${name}`,
+        available: versionedWorldNames(name),
+      };

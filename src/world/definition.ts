@@ -116,9 +116,19 @@ function define(name: string): WorldDefinition | undefined {
   if (name === 'bare-rocky')
     return { ...cluster(name, 2), setup: 'bare', system: 'rocky', openAt: 30_000 };
   if (name === 'rig') return { ...cluster(name, 0), setup: 'rig' };
-  const size = /^nodes-([1-9]\d{0,3})$/.exec(name);
-  return size === null ? undefined : cluster(name, Number(size[1]));
+  const workers = workersIn(name);
+  return workers === 0 || workers > maxWorkers ? undefined : cluster(name, workers);
 }
+
+/** The Pod network has 256 subnets, and the control plane takes one. */
+export const maxWorkers = 255;
+
+/** Returns the N of `nodes-N`, or 0 for another name. */
+const workersIn = (name: string): number => Number(/^nodes-([1-9]\d*)$/.exec(name)?.[1] ?? 0);
+
+/** Whether a name is `nodes-N`, at any version, with more than `maxWorkers`. */
+export const isWorldTooLarge = (name: string): boolean =>
+  workersIn(name.split('@')[0] ?? '') > maxWorkers;
 
 /** The names shown in menus and error messages. */
 const worldNames = [

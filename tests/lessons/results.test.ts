@@ -39,7 +39,12 @@ it("lists each learner's solved steps, and reports those that a replay does not 
     expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +2 of 4 +2026-03-01 09:30 /m);
     expect(printed).toContain(`same history as ${files[0]}`);
     printed = '';
-    expect(await printResults(files.slice(0, 1), 'lessons', true)).toBe(1);
+    const century = join(folder, 'century.json');
+    writeFileSync(century, JSON.stringify({ ...handedIn, until: 3.15e12 }));
+    expect(await printResults([century, ...files.slice(0, 1)], 'lessons', true)).toBe(1);
+    expect(errorLog).toHaveBeenCalledWith(
+      `${century} is too large: the limit is 10 years of simulated time`,
+    );
     expect(printed).toContain(' 1 of 4 ');
     expect(errorLog).toHaveBeenCalledWith(
       `${files[0]} claims steps that its replay does not solve: kill-the-program`,

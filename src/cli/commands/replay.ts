@@ -2,6 +2,8 @@
  * `kubarium replay`: replays a saved session. It prints the history's hash, the console's text, or
  * the output of a command that runs afterwards.
  */
+import { runScriptToEnd } from '../run-to-end.ts';
+import { sizeProblem } from '../../session/session-limits.ts';
 import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
 import { openSession } from '../open-session.ts';
@@ -21,6 +23,8 @@ export async function run(args: ParsedArguments): Promise<number> {
     throw new UsageError(`usage: kubarium ${usages.replay.usage}`);
   const session = await openSession(file);
   const until = numberFlag(args, 'until', session.until);
+  const tooLong = sizeProblem({ ...session, until });
+  if (tooLong !== undefined) throw new UsageError(`--until is too large: ${tooLong.detail}`);
   const workers = numberFlag(args, 'workers', 0);
   const machines = worldByName(session.world)?.machines.length ?? 0;
   if (!Number.isInteger(workers) || workers > machines) {
@@ -59,9 +63,6 @@ function replayed(session: SessionFile, until: number, sink?: TraceSink): World 
   return world;
 }
 
-/** Simulated ms between checks of whether the command has ended. */
-const sliceMs = 100;
-
 interface InspectOptions {
   readonly command: string | undefined;
   readonly isConsoleShown: boolean;
@@ -91,6 +92,6 @@ function replayAndInspect(session: SessionFile, until: number, options: InspectO
       code = result;
     },
   });
-  while (code === undefined) world.runUntil(world.now + sliceMs);
-  return code;
+  runScriptToEnd(world, () => code !== undefined);
+  return code ?? 1;
 }

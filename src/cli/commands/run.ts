@@ -1,4 +1,5 @@
 /** `kubarium run`: runs a script on the console of a fresh world, as fast as possible. */
+import { runScriptToEnd } from '../run-to-end.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
@@ -11,9 +12,6 @@ import { readText } from '../files.ts';
 import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { ScriptRunner } from '../script-runner.ts';
-
-/** Simulated ms between checks of whether the script has ended. */
-const sliceMs = 100;
 
 export async function run(args: ParsedArguments): Promise<number> {
   if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
@@ -37,8 +35,9 @@ export async function run(args: ParsedArguments): Promise<number> {
     },
   });
   try {
-    while (code === undefined) world.runUntil(world.now + sliceMs);
+    runScriptToEnd(world, () => code !== undefined);
   } catch (problem) {
+    if (problem instanceof UsageError) throw problem;
     return await reportCrash(problem, sessionOf(opening, inputs, world.now));
   }
   const file = textFlag(args, 'save');
@@ -46,5 +45,5 @@ export async function run(args: ParsedArguments): Promise<number> {
     const played = sessionOf(opening, inputs, Math.max(endedAt, world.now));
     await saveSession(file, await withRecord(played, descriptions));
   }
-  return code;
+  return code ?? 1;
 }

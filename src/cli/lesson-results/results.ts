@@ -5,8 +5,8 @@ import { readLesson } from '../../lesson/read/index.ts';
 import { resultOf } from '../../lesson/result.ts';
 import { UsageError } from '../command.ts';
 import { readerOf } from '../lesson/folder.ts';
-import { readSessionFile } from '../open-world.ts';
-import { verifySolvedSteps } from './verify.ts';
+import { announceLongReplay, readSessionFile } from '../open-world.ts';
+import { verifySolvedSteps, withinTimeLimit } from './verify.ts';
 import { formatTable, sanitize } from './table.ts';
 
 /**
@@ -38,7 +38,12 @@ export async function printResults(
       }
       const { edition = 1 } = result;
       const steps = lesson ? stepsOfEdition(lesson, edition) : result.reached;
-      const reached = isVerified && lesson ? verifySolvedSteps(session, lesson) : result.reached;
+      let { reached } = result;
+      if (isVerified && lesson) {
+        announceLongReplay(file, session);
+        const verify = () => verifySolvedSteps(session, lesson);
+        reached = files.length > 1 ? withinTimeLimit(file, verify) : verify();
+      }
       const missing = steps.filter((step) => !reached.includes(step));
       const invented = result.reached.filter(
         (step) => !reached.includes(step) && lesson?.steps.some((each) => each.id === step),
@@ -68,8 +73,11 @@ export async function printResults(
         notes.join('; '),
       ]);
     } catch (problem) {
-      if (!(problem instanceof UsageError)) throw problem;
-      problems.push(problem.message);
+      // Whatever goes wrong with one file, the others still get their rows.
+      const isExpected = problem instanceof UsageError;
+      problems.push(
+        isExpected ? problem.message : `${file} cannot be replayed: ${sanitize(String(problem))}`,
+      );
     }
   }
   if (rows.length > 1) process.stdout.write(formatTable(rows));
