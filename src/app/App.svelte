@@ -140,8 +140,7 @@
       tab = 'console';
       dock.openEditor({ path: file.name, text });
     };
-    const { readManifest, readSession } = await import('./session/files.ts');
-    await (/\.ya?ml$/.test(file.name) ? readManifest : readSession)(file, openText);
+    await (await import('./session/files.ts')).readDroppedFile(file, openText);
   }
 </script>
 

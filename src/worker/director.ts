@@ -44,6 +44,7 @@ import { chunkLoad, throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { updateRecord } from './sessions/update-record.ts';
 import { BranchMigration } from './sessions/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
+import { maxPlayedMs } from '../session/session-limits.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
@@ -88,7 +89,6 @@ export class SessionDirector extends Queries implements Director {
     const requested = requestedTimeline(opening);
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
-    const { openAt } = definition;
     const { environment, timeline: before } = this;
     const { lesson } = opening;
     this.timeline = requested.timeline;
@@ -108,11 +108,11 @@ export class SessionDirector extends Queries implements Director {
     const { inputs } = current;
     if (saved === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
-      current.until = Math.max(openAt, this.checkpoints.earliest ?? 0);
+      current.until = Math.max(definition.openAt, this.checkpoints.earliest ?? 0);
       if (lesson !== undefined) inputs.push(...setupInputs(lesson, current.until));
     }
     const isFar = replayTimeLimit(() => environment.now(), inputs);
-    await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, openAt), isFar);
+    await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt), isFar);
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // A session that was left in the past opens paused there.
     if (saved?.at === undefined) this.play();
@@ -240,8 +240,8 @@ export class SessionDirector extends Queries implements Director {
     return diffIn(standby, inputs, manifest);
   }
 
-  async export(): Promise<SessionFile> {
-    const engine = this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
+  async export(isQuick = false): Promise<SessionFile> {
+    const engine = isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
     if (engine) await updateRecord(engine, this.timeline.current, () => this.markOf(engine));
     return this.timeline.session(this.engine?.now);
   }
@@ -255,6 +255,7 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async stats(): Promise<Readonly<Record<string, number>>> {
+    await this.advancing;
     const { engine, lastSeek: seekMs, checkpoints: kept } = this;
     return { now: engine?.now ?? 0, ...engine?.stats, checkpoints: kept.count, seekMs };
   }
@@ -434,7 +435,7 @@ export class SessionDirector extends Queries implements Director {
     const isHurried = !isReading(engine.lesson?.view, engine.now);
     pacer.elapse(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
     const end = engine.now + pacer.allowance;
-    let until = Math.min(end, engine.now + passed * pacer.factor);
+    let until = Math.min(end, engine.now + passed * pacer.factor, maxPlayedMs);
     const limits = this.limits(budgetMs, pacer.isExplaining);
     for (;;) {
       const pending = engine.advance(until, limits);

@@ -9,6 +9,7 @@ import type { Descriptions } from '../api/open-api.ts';
 import descriptionsJson from '../api/schema/descriptions.json';
 import './install-kubectl.ts';
 import { SessionDirector } from './director.ts';
+import { inputMonitor } from './engine.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import { retryWithBackoff } from './deferred/retry.ts';
 import { withChunkLoading } from './deferred/with-chunk-loading.ts';
@@ -61,6 +62,8 @@ async function startShard(): Promise<ShardHandle> {
 }
 
 function startDirector(): Director {
+  // If this worker stops answering, the page knows how far it came. Comlink ignores a number.
+  inputMonitor.beforeInput = (at) => postMessage(at);
   const director = new SessionDirector({
     now: () => performance.now(),
     every(ms, callback) {

@@ -29,6 +29,9 @@ export interface AdvanceLimits {
   isOver(): boolean;
 }
 
+/** Hears of each input before it runs, in every engine of this thread. */
+export const inputMonitor: { beforeInput?: (at: Ms) => void } = {};
+
 /** Limits that never stop an advance. */
 export const unlimited: AdvanceLimits = { stopsAtInterest: false, isOver: () => false };
 
@@ -290,7 +293,10 @@ export class InlineEngine implements Engine {
       if (next.at > until || next.at > shard.queue.nextAt) break;
       entered.push(next);
       if (isMove(next)) this.recorder.move(next);
-      else world.enter(next);
+      else {
+        inputMonitor.beforeInput?.(next.at);
+        world.enter(next);
+      }
     }
     return shard.queue.nextAt <= until && shard.step(Infinity);
   }

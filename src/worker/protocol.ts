@@ -51,6 +51,7 @@ export type { Fault, Input, TimedInput } from '../world/inputs/input.ts';
 export { remoteDirector } from './director-calls.ts';
 /** Parses a lesson's fault text (`power-off worker-1`) into a fault. */
 export { parseFault } from '../world/inputs/parse-fault.ts';
+export { depthProblem } from '../session/session-limits.ts';
 export { parseInterruption } from '../session/interruption.ts';
 export { cleanPastedText } from '../api/pasted-text.ts';
 
@@ -457,10 +458,11 @@ export interface Director {
   diff(manifest: string): Promise<DiffView>;
   /** JSON Schema of all kinds of this world, for the editor. */
   schema(): Promise<unknown>;
-  export(): Promise<SessionFile>;
+  /** @param isQuick whether to leave the session's record as it is, and answer at once. */
+  export(isQuick?: boolean): Promise<SessionFile>;
   /** Returns undefined if no replay is running. */
   replayProgress(): Promise<ReplayProgress | undefined>;
-  /** Returns performance counters, for the benchmark. */
+  /** Returns performance counters. It waits for the shards, so an answer shows that all are alive. */
   stats(): Promise<Readonly<Record<string, number>>>;
 }
 

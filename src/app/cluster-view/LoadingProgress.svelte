@@ -52,17 +52,21 @@
 </div>
 {#if progress && !isStarting}
   {@const text = i18n.current.replayed(formatClock(progress.now, 1), formatClock(progress.until))}
-  <div
-    class="way number"
-    role="progressbar"
-    aria-label={i18n.current.seeking}
-    aria-valuemin="0"
-    aria-valuemax={Math.round(progress.until)}
-    aria-valuenow={Math.round(progress.now)}
-    aria-valuetext={text}
-  >
-    {text}
-    <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
+  <div class="way number">
+    <div
+      role="progressbar"
+      aria-label={i18n.current.seeking}
+      aria-valuemin="0"
+      aria-valuemax={Math.round(progress.until)}
+      aria-valuenow={Math.round(progress.now)}
+      aria-valuetext={text}
+    >
+      {text}
+      <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
+    </div>
+    {#if world.stall.canCancel && progress}
+      <button class="button" onclick={world.stall.cancelOpening}>{i18n.current.cancel}</button>
+    {/if}
   </div>
 {:else if world.version === 0 && !isStarting}
   <div class="opening">{i18n.current.loading}</div>
@@ -103,6 +107,9 @@
     margin: 2px 0 0;
     color: var(--quiet);
     font-size: var(--type-small);
+  }
+  button {
+    margin-top: 8px;
   }
   .rail {
     height: 3px;

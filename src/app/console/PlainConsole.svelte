@@ -22,7 +22,8 @@
   const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
 
   function read(transcript: string): void {
-    const all = transcript.replaceAll(ESCAPES, '').split('\n');
+    // Lines that were sent are shown before the shell echoes them.
+    const all = (transcript + shell.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
     const first = Math.max(0, all.length - LINES_MAX);
     lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
     void tick().then(() => log?.scrollTo({ top: log.scrollHeight }));
@@ -30,7 +31,10 @@
 
   onMount(() => {
     shell.view = {
-      redraw: () => (value = shell.editor.line.text),
+      redraw: () => {
+        value = shell.editor.line.text;
+        if (shell.sent.length > 0) read(world.transcript);
+      },
       clear: () => (lines = lines.slice(-1)),
       note: (text) => {
         const id = (lines.at(-1)?.id ?? 0) + 0.5;
@@ -40,7 +44,8 @@
       columns: 60,
     };
     let later: ReturnType<typeof setTimeout> | undefined;
-    const unsubscribe = world.onTerminal(() => {
+    const unsubscribe = world.onTerminal((_, isWhole) => {
+      if (!isWhole) shell.sent = [];
       later ??= setTimeout(() => {
         later = undefined;
         read(world.transcript);

@@ -67,6 +67,7 @@ class Console {
   #prompts: number | undefined;
 
   constructor() {
+    world.stall.onRestart = () => (this.sent = []);
     world.onTerminal(({ text, prompts }, isWhole) => {
       const hasPrompted = prompts !== this.#prompts && world.isAtPrompt;
       if (world.isAtPrompt) this.#prompts = prompts;
@@ -126,9 +127,15 @@ class Console {
     if (action.do === 'complete') void this.complete();
     const { terminal } = world;
     if (action.do === 'interrupt' || action.do === 'end-of-file') {
-      this.sent = [];
       this.view?.redraw();
-      void world.act({ type: action.do, terminal });
+      const type = action.do;
+      const send = async (): Promise<void> => {
+        await world.act({ type, terminal });
+        // Until the worker answers, the line that it is busy with stays visible.
+        this.sent = [];
+        this.view?.redraw();
+      };
+      void (action.do === 'interrupt' ? world.stall.interrupt(send) : send());
     }
   }
 

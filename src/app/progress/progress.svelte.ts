@@ -83,7 +83,11 @@ export const progress = {
    * Merges a file into the progress; nothing is lost. Returns false if it is not a progress file.
    */
   import(file: unknown): boolean {
-    if (!isObject(file) || file['format'] !== FORMAT || String(file['version']) !== '1') {
+    if (
+      !isObject(file) ||
+      file['format'] !== FORMAT ||
+      ![1, '1'].includes(file['version'] as number)
+    ) {
       return false;
     }
     const { name, steps } = parseProgress(file);

@@ -1,6 +1,6 @@
 /** Validates a session that was read from a file, a link or the browser's store. */
 import { isObject } from '../../lib/json.ts';
-import type { SessionProblem, SessionFile } from '../../worker/protocol.ts';
+import { depthProblem, type SessionProblem, type SessionFile } from '../../worker/protocol.ts';
 
 export const isRefusal = (result: SessionFile | SessionProblem): result is SessionProblem =>
   'error' in result;
@@ -13,6 +13,8 @@ export function checkSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value) || value['format'] !== 'kubarium-session') {
     return { error: 'damaged', detail: 'it does not say that it is a Kubarium session' };
   }
+  const tooDeep = depthProblem(value);
+  if (tooDeep !== undefined) return tooDeep;
   // Some tools write the version as a string.
   if (String(value['version']) !== '1') {
     return { error: 'other-version', detail: `version ${String(value['version'])}` };

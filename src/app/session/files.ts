@@ -8,16 +8,38 @@ import { world } from '../state/world.svelte.ts';
 /** The size limit. A session file is a few kilobytes; manifests can be larger. */
 const FILE_MAX = 32 * 1024 * 1024;
 
+/** Opens a session file. */
+export async function readSession(file: File): Promise<void> {
+  const text = await readFileText(file);
+  if (text !== undefined) await openSessionText(text);
+}
+
 /**
- * Opens a session file.
- * @param asManifest called instead if the file is a Kubernetes object.
+ * Opens a file that was dropped on the page. Its content decides: a session is replayed, whatever
+ * its name, and any other text goes to the editor.
  */
-export async function readSession(file: File, asManifest?: (text: string) => void): Promise<void> {
+export async function readDroppedFile(file: File, edit: (text: string) => void): Promise<void> {
+  if (await isBinary(file)) return world.notify(i18n.current.fileNotText(file.name), 'bad');
   const text = await readFileText(file);
   if (text === undefined) return;
-  if (asManifest !== undefined && /"apiVersion"\s*:/.test(text.slice(0, 10_000))) {
-    return asManifest(cleanPastedText(text));
-  }
+  const isSession = /^\s*(```\w*\s*)?\{[^]*"format"\s*:\s*"kubarium-/.test(text);
+  // Other JSON that is no Kubernetes object is probably a damaged session.
+  const isOtherJson = /\.json$/i.test(file.name) && !/"apiVersion"\s*:/.test(text);
+  if (isSession || isOtherJson) await openSessionText(text);
+  else edit(cleanPastedText(text));
+}
+
+/** Whether a file starts with control characters that no text has, not even in UTF-16. */
+async function isBinary(file: File): Promise<boolean> {
+  const bytes = new Uint8Array(await file.slice(0, 2048).arrayBuffer());
+  const hasByteOrderMark = (bytes[0] ?? 0) >= 0xfe && (bytes[1] ?? 0) >= 0xfe;
+  return (
+    !hasByteOrderMark &&
+    bytes.some((_, at) => at > 1 && bytes.subarray(at - 2, at + 1).every((byte) => byte < 9))
+  );
+}
+
+async function openSessionText(text: string): Promise<void> {
   const { parseLenientJson: savedJson } = await import('../../worker/saved.ts');
   const found = savedJson(text);
   const session =
@@ -35,12 +57,6 @@ async function openSession(session: SessionFile): Promise<void> {
   world.notice ??= { text: i18n.current.sessionImported, kind: 'good' };
   if ('result' in session)
     await (await import('../progress/certificate.ts')).verifyCertificate(session);
-}
-
-/** Reads a manifest or a script that was dropped on the page. */
-export async function readManifest(file: File, opened: (text: string) => void): Promise<void> {
-  const text = await readFileText(file);
-  if (text !== undefined) opened(cleanPastedText(text));
 }
 
 /**

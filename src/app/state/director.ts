@@ -7,35 +7,51 @@ import {
   remoteDirector,
 } from '../../worker/protocol.ts';
 import { connectServed, isServed, type ConnectionListener } from './served.ts';
+import { Watchdog, type WorkerHandle } from './watchdog.ts';
 
-/**
- * Resolves once the worker's script has loaded. Calls to a worker that failed would hang forever.
- */
-function startWorker(onChunk: ConnectionListener, isRetry = false): Promise<Worker> {
-  return new Promise((resolve) => {
-    // The built worker is a classic script, because a module cannot load its chunks synchronously.
-    const worker = import.meta.env.DEV
-      ? new Worker(new URL('../../worker/director.worker.ts', import.meta.url), { type: 'module' })
-      : new Worker(new URL('../../worker/director.worker.ts', import.meta.url));
-    worker.onerror = () => (isRetry ? onChunk(false) : resolve(startWorker(onChunk, true)));
-    worker.onmessage = ({ data }) => {
-      // Comlink's messages are objects; the worker's load status is a boolean.
-      if (typeof data !== 'boolean') return;
-      worker.onerror = null;
-      resolve(worker);
-      onChunk(data);
-    };
-  });
+/** Starts a worker. Calls wait until its script has loaded; to one that failed, they would hang. */
+function startWorker(onChunk: ConnectionListener, onInput: (at: number) => void): WorkerHandle {
+  let worker: Worker;
+  const load = (isRetry: boolean) =>
+    // Wrapped in an object, because a promise would mistake Comlink's proxy for a thenable.
+    new Promise<{ remote: Director }>((resolve) => {
+      // The built worker is a classic script, because a module cannot load its chunks synchronously.
+      worker = import.meta.env.DEV
+        ? new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
+            type: 'module',
+          })
+        : new Worker(new URL('../../worker/director.worker.ts', import.meta.url));
+      const remote = wrap<Director>(worker) as unknown as Director;
+      worker.onerror = () => (isRetry ? onChunk(false) : resolve(load(true)));
+      worker.onmessage = ({ data }) => {
+        // Comlink's messages are objects; the worker's load status is a boolean.
+        if (typeof data === 'number') onInput(data);
+        if (typeof data !== 'boolean') return;
+        worker.onerror = null;
+        resolve({ remote });
+        onChunk(data);
+      };
+    });
+  const loaded = load(false);
+  return {
+    async call(method, args) {
+      const ask = (await loaded).remote[method] as (...given: unknown[]) => Promise<unknown>;
+      return ask(...args);
+    },
+    terminate: () => worker.terminate(),
+  };
 }
 
 /**
  * Connects to the director.
  * @param onConnection called when the connection to a served world is lost or restored.
  * @param onChunk called when part of the program fails to load, and when it has loaded.
+ * @param onWatchdog receives the worker's watchdog, if the simulation runs in this page.
  */
 export async function connect(
   onConnection: ConnectionListener,
   onChunk: ConnectionListener,
+  onWatchdog: (watchdog: Watchdog) => void,
 ): Promise<Director> {
   if (isServed()) return connectServed(onConnection);
   if (import.meta.env.DEV) {
@@ -45,17 +61,13 @@ export async function connect(
       return fixtureDirector(name);
     }
   }
-  // Wrapped in an object, because a promise would mistake Comlink's proxy for a thenable.
-  const connection = startWorker(onChunk).then((worker) => ({
-    remote: wrap<Director>(worker) as unknown as Director,
-  }));
+  const watchdog = new Watchdog((onInput) => startWorker(onChunk, onInput));
+  onWatchdog(watchdog);
   return {
-    ...remoteDirector(async (call, args) => {
-      const { remote } = await connection;
-      const ask = remote[call] as (...given: readonly unknown[]) => Promise<unknown>;
-      return ask(...args);
-    }),
-    subscribe: async (listener: UpdateListener, crashed: (crash: CrashReport) => void) =>
-      (await connection).remote.subscribe(proxy(listener), proxy(crashed)),
+    ...remoteDirector((method, args) => watchdog.call(method, args)),
+    async subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void) {
+      await watchdog.call('subscribe', [proxy(listener), proxy(crashed)]);
+      watchdog.watch();
+    },
   };
 }

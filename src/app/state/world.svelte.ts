@@ -36,6 +36,8 @@ import {
   SessionKeeper,
 } from '../session/session-keeper.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
+import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
+import { StallRecovery } from './stall-recovery.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
 import { beforeNextDraw } from '../cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
@@ -45,8 +47,6 @@ import { refusalText } from '../words/refusals.ts';
 
 type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 
-/** A time within this many simulated ms of the end counts as the present. */
-const PRESENT_MS = 50;
 const DEFAULT_WORLD = 'three-nodes';
 
 class World {
@@ -96,6 +96,7 @@ class World {
     () => isEmbedded() || this.notify(i18n.current.saveFailed, 'bad', this.exportAction),
   );
   readonly #keeper = new SessionKeeper();
+  readonly stall = new StallRecovery(this, this.#keeper, () => this.#saveSoon());
   /** Whether playback was paused because the user was away. */
   #isAutoPaused = false;
   /** Whether the page is in presentation mode. */
@@ -118,7 +119,11 @@ class World {
   /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
     const onChunk = (isUp: boolean) => (this.notice = noticeAfterLoad(isUp, this.notice));
-    this.director = director ?? (await connect((isUp) => this.#onConnection(isUp), onChunk));
+    const onConnection = (isUp: boolean) =>
+      isUp
+        ? this.notify(i18n.current.servedBack, 'good')
+        : this.notify(i18n.current.servedLost, 'bad');
+    this.director = director ?? (await connect(onConnection, onChunk, this.stall.attach));
     // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
       (update, playback) => beforeNextDraw(update.reset, () => this.#onUpdate(update, playback)),
@@ -147,11 +152,6 @@ class World {
         this.notify(i18n.current.unwatched, 'good');
       },
     });
-  }
-
-  #onConnection(isUp: boolean): void {
-    if (isUp) this.notify(i18n.current.servedBack, 'good');
-    else this.notify(i18n.current.servedLost, 'bad');
   }
 
   /** Shows a notice if a call fails, as when a served world refuses it or disconnects. */
@@ -185,7 +185,8 @@ class World {
     // Keep the damaged session, and save further work under a new key.
     await this.#keeper.startNew();
     const run = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
-    this.notify(i18n.current.saveDamaged, 'bad', { text: i18n.current.download, run });
+    const text = refusal.error === 'cancelled' ? i18n.current.cancelled : i18n.current.saveDamaged;
+    this.notify(text, 'bad', { text: i18n.current.download, run });
     return false;
   }
 
@@ -232,6 +233,7 @@ class World {
     const session = isAnew ? undefined : checkSession(saved ?? stored);
     const isStored = session !== undefined && !isRefusal(session);
     const refusal = isStored ? await this.#open({ session, lesson }) : undefined;
+    if (refusal?.error === 'cancelled') await this.#keeper.startNew(id);
     if (!isStored || refusal !== undefined) {
       await this.#open({ lesson, world: lesson.world.name, seed: lesson.world.seed });
     }
@@ -386,16 +388,10 @@ class World {
   /** Saves the playback position and, if the page may be about to close, a snapshot. */
   #savePosition(isLeaving = document.hidden): void {
     if (!this.isOpen) return;
-    const { playback, breakpoints, terminal, transcript, isAtPrompt } = this;
-    const { isPlaying, until, pace } = playback;
-    // While playing, the page lags a little. While paused, even a small distance is deliberate.
-    const isPresent = until - this.now <= (isPlaying ? PRESENT_MS : 1);
-    const now = isPresent ? until : this.now;
-    // An automatic pause is not saved, so playback resumes on return.
-    const isPaused = !isPlaying && !this.#isAutoPaused;
+    const { playback, terminal, transcript, isAtPrompt } = this;
     const text = { terminal, text: transcript, isAtPrompt };
     const picture = isLeaving ? viewSnapshotOf(this.model, playback, text, this.lesson) : undefined;
-    this.#keeper.savePosition({ now, until, isPaused, pace, breakpoints }, picture);
+    this.#keeper.savePosition(positionOf(this, this.#isAutoPaused), picture);
   }
 
   play = (): void => this.#report(this.director?.play());

@@ -220,6 +220,22 @@ export const en = {
   saveFailed:
     'This browser does not allow the page to save. Export the session to a file to keep it.',
   tooLarge: (detail: string) => `That is too large: ${detail}`,
+  tooManyYears: (most: string) =>
+    `This session is too long. The limit is ${most} years of simulated time.`,
+  tooManyInputs: (most: string) => `This session is too large. The limit is ${most} inputs.`,
+  tooManyBranches: (most: string) => `This session is too large. The limit is ${most} branches.`,
+  tooManyLevels: (most: string) =>
+    `This session is nested too deeply. The limit is ${most} levels.`,
+  tooManyWorkers: (most: string) =>
+    `This cluster is too large. The limit is ${most} workers: nodes-${most}.`,
+  cancelled: 'You cancelled the replay. The session is unchanged.',
+  stalled:
+    'The simulation is not responding. Wait, or press Ctrl-C to stop it and undo the last action.',
+  stopStalled: 'Stop',
+  restarted:
+    'Stopped. The cluster is back to just before that action. Press ↑ in the console to see your last command.',
+  fileNotText: (name: string) =>
+    `${name} is not a text file. Drop a manifest, a script or a session file.`,
   unknownWorld: (name: string) => `There is no cluster setup called “${name}”.`,
   availableWorlds: (names: readonly string[]) => ` Available versions: ${names.join(', ')}.`,
   sessionImported: 'Session opened. The previous one is in the Session menu.',

@@ -3,6 +3,14 @@ import type { SessionProblem } from '../../worker/protocol.ts';
 import type { PageMessages } from './en.ts';
 import { i18n } from './index.svelte.ts';
 
+const LIMIT_MESSAGES = {
+  years: 'tooManyYears',
+  inputs: 'tooManyInputs',
+  branches: 'tooManyBranches',
+  levels: 'tooManyLevels',
+  workers: 'tooManyWorkers',
+} as const;
+
 export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
   const messages: PageMessages = i18n.current;
   if (refusal.error === 'unknown-world') {
@@ -12,7 +20,10 @@ export function refusalText(refusal: SessionProblem, from: 'link' | 'file', worl
       (available.length > 0 ? messages.availableWorlds(available) : '')
     );
   }
-  if (refusal.error === 'too-large') return messages.tooLarge(refusal.detail);
+  const { limit } = refusal;
+  if (limit !== undefined)
+    return messages[LIMIT_MESSAGES[limit.unit]](limit.most.toLocaleString('en'));
+  if (refusal.error === 'cancelled') return messages.cancelled;
   if (refusal.error === 'other-version')
     return from === 'link' ? messages.linkVersion : messages.fileVersion;
   const { place } = refusal;

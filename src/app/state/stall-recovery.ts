@@ -1,0 +1,80 @@
+/** Shows that the worker does not answer, keeps the stored session safe, and restarts the worker. */
+import type { SessionKeeper } from '../session/session-keeper.ts';
+import type { Notice } from '../ui/notice.ts';
+import { i18n } from '../words/index.svelte.ts';
+import type { Watchdog } from './watchdog.ts';
+
+/** The part of the page's state that a recovery changes. */
+interface PageState {
+  notice: Notice | undefined;
+  isOpening: boolean;
+  readonly lessonId: string | undefined;
+}
+
+export class StallRecovery {
+  /** Called when a restart begins, which drops the lines that were sent. */
+  onRestart: () => void = () => undefined;
+  readonly #page: PageState;
+  readonly #keeper: SessionKeeper;
+  readonly #saveSoon: () => void;
+  #watchdog: Watchdog | undefined;
+  #notice: Notice | undefined;
+  /** Whether a Ctrl-C has not reached the worker yet. */
+  #isInterrupting = false;
+
+  constructor(page: PageState, keeper: SessionKeeper, saveSoon: () => void) {
+    this.#page = page;
+    this.#keeper = keeper;
+    this.#saveSoon = saveSoon;
+  }
+
+  attach = (watchdog: Watchdog): void => {
+    this.#watchdog = watchdog;
+    watchdog.onChange = () => this.#onChange(watchdog);
+  };
+
+  /** Whether a stored session is being replayed that `cancelOpening` can give up. */
+  get canCancel(): boolean {
+    return this.#watchdog?.isOpening === true;
+  }
+
+  cancelOpening = (): void => this.#watchdog?.cancelOpening();
+
+  /** Handles Ctrl-C: calls `send`, and restarts the worker if it turns out not to answer. */
+  async interrupt(send: () => Promise<void>): Promise<void> {
+    if (this.#watchdog?.isStalled === true) return this.#restart(this.#watchdog);
+    // While a session opens, every input waits, and a slow download can look like a stall.
+    this.#isInterrupting = this.#watchdog?.isOpening === false;
+    await send();
+    this.#isInterrupting = false;
+  }
+
+  #onChange(watchdog: Watchdog): void {
+    if (!watchdog.isStalled) {
+      if (this.#page.notice === this.#notice) this.#page.notice = undefined;
+      if (!watchdog.isOpening) this.#saveSoon();
+      return;
+    }
+    if (this.#isInterrupting) return void this.#restart(watchdog);
+    const { session } = watchdog.fallback;
+    // A new session has nothing to undo while it starts.
+    if (session === undefined) return;
+    const action = { text: i18n.current.stopStalled, run: () => void this.#restart(watchdog) };
+    this.#page.notice = this.#notice = { text: i18n.current.stalled, kind: 'bad', action };
+    // A reload must not run into the same freeze.
+    if (!watchdog.isOpening) this.#keeper.save(session).catch(() => undefined);
+  }
+
+  async #restart(watchdog: Watchdog): Promise<void> {
+    const page = this.#page;
+    this.#isInterrupting = false;
+    // Later inputs of a stored session are dropped too, so keep the stored one as it is.
+    if (watchdog.isOpening) void this.#keeper.startNew(page.lessonId);
+    page.notice = undefined;
+    page.isOpening = true;
+    this.onRestart();
+    await watchdog.restart();
+    page.notice = { text: i18n.current.restarted, kind: 'good', closesOnInput: true };
+    this.#saveSoon();
+  }
+}
