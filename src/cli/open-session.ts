@@ -6,7 +6,9 @@ import { descriptions } from './descriptions.ts';
 import { announceLongReplay, readSessionFile } from './open-world.ts';
 
 export async function openSession(file: string): Promise<SessionFile> {
-  const { session, differences } = restoreSession(await readSessionFile(file), descriptions);
+  const saved = await readSessionFile(file);
+  announceLongReplay(file, saved);
+  const { session, differences } = restoreSession(saved, descriptions);
   if (differences.length === 0) return session;
   // The sentences quote the file, which may contain a terminal's control characters.
   const lines = differences.map((one) =>

@@ -41,6 +41,7 @@ export class Watchdog {
   /** The session that was open when another one was requested. */
   #left: OpenRequest | undefined;
   #lastInputAt = 0;
+  #replacing: Promise<unknown> | undefined;
 
   constructor(start: StartWorker) {
     this.#start = start;
@@ -68,6 +69,9 @@ export class Watchdog {
 
   /** Forwards a call to the worker. */
   call(method: keyof Director, args: readonly unknown[]): Promise<unknown> {
+    // A new worker has no session yet: it would drop an input, and export an empty one.
+    if (this.#replacing && method !== 'replayProgress')
+      return this.#replacing.then(() => this.call(method, args));
     if (SETTINGS.includes(method)) this.#settings.set(method, args);
     if (method === 'open') return this.#open(args[0] as OpenRequest);
     // Calls are answered in order, so this is the session from just before the input.
@@ -135,7 +139,9 @@ export class Watchdog {
     this.#missed = -Infinity;
     const calls = [...this.#settings].map(([method, args]) => this.#worker.call(method, args));
     void Promise.all(calls).then(() => (this.#missed = undefined));
-    if (request !== undefined) await this.#open(request);
+    const replacing = (this.#replacing = request && this.#open(request));
+    await replacing;
+    if (this.#replacing === replacing) this.#replacing = undefined;
     for (const settle of pending) settle(isCancelled);
   }
 
