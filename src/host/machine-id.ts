@@ -1,16 +1,7 @@
 /** Deterministic machine ids, derived from a machine's properties. */
-import { fnv1a, fnvOffsetBasis } from '../kernel/fnv.ts';
+import { hexIdFrom } from '../kernel/fnv.ts';
 
-/** Hashes a text to 32 hexadecimal digits. */
-export function hexIdFrom(text: string): string {
-  let id = '';
-  for (let round = 0; round < 4; round++) {
-    let hash = fnv1a(text, fnvOffsetBasis ^ Math.imul(round + 1, 0x9e3779b1));
-    hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-    id += ((hash ^ (hash >>> 13)) >>> 0).toString(16).padStart(8, '0');
-  }
-  return id;
-}
+export { hexIdFrom };
 
 /** Formats 32 hexadecimal digits as a version 4 UUID. */
 export const uuidFrom = (id: string): string =>

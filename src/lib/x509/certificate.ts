@@ -20,6 +20,8 @@ export interface CertificateSubject {
 export interface Certificate extends CertificateSubject {
   /** The holder's public key. */
   readonly key?: string;
+  /** Whether an earlier release's openssl made up `key`, so that it belongs to no private key. */
+  readonly isUnpaired?: boolean;
   /** The issuer's public key. */
   readonly issuerKey?: string;
   readonly issuer?: string;
@@ -34,6 +36,8 @@ export interface Certificate extends CertificateSubject {
 export const encodeCertificate = (certificate: Certificate): string =>
   encodePem('CERTIFICATE', encodeFields(certificate));
 
+const isOpensslKey = (key = ''): boolean => /^[\da-f]{32}$/.test(key);
+
 /** Returns the content of a certificate or a request. */
 export function encodeFields(certificate: Certificate): string {
   const { commonName, organizations, key, issuer, issuerKey, notBefore, notAfter } = certificate;
@@ -41,6 +45,7 @@ export function encodeFields(certificate: Certificate): string {
   const lines = [
     `CN=${commonName}`,
     ...organizations.map((name) => `O=${name}`),
+    ...(isOpensslKey(key) ? ['paired='] : []),
     ...Object.entries(facts).flatMap(([name, value]) =>
       value === undefined ? [] : [`${name}=${value}`],
     ),
@@ -78,6 +83,7 @@ export function decodeFields(base64: string): Certificate | undefined {
     organizations: values('O'),
     ...(written === undefined ? {} : { written }),
     ...(key === undefined ? {} : { key }),
+    ...(isOpensslKey(key) && !lines.includes('paired=') && { isUnpaired: true }),
     ...(issuer === undefined ? {} : { issuer }),
     ...(issuerKey === undefined ? {} : { issuerKey }),
     ...(notBefore === undefined ? {} : { notBefore: Number(notBefore) }),

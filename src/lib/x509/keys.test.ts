@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { decodeCertificate, encodeCertificate } from './certificate.ts';
 import { decodeRealRequest } from './der.ts';
 import { encodePrivateKey, keyPairProblem, publicKeyOfPrivateKey } from './keys.ts';
+import { encodePem } from './pem.ts';
 
 const pem = (type: string, body: string) =>
   `-----BEGIN ${type}-----\n${body}\n-----END ${type}-----\n`;
@@ -57,6 +58,18 @@ it.each([
     encodeCertificate(ann),
     encodePrivateKey('a'),
     undefined,
+  ],
+  [
+    'a stored certificate whose key was made up',
+    encodePem('CERTIFICATE', `subject\nCN=a\nkey=${'0'.repeat(32)}\n`),
+    encodePrivateKey('a'),
+    undefined,
+  ],
+  [
+    'a new certificate for another key of openssl',
+    encodeCertificate({ ...ann, key: '0'.repeat(32) }),
+    encodePrivateKey('a'),
+    mismatch,
   ],
 ])('checks %s', (_, certificate, key, problem) => {
   expect(keyPairProblem(certificate, key)).toBe(problem);

@@ -6,6 +6,7 @@
  * key usages of a certificate are not checked.
  */
 import { bytesOf } from '../../kernel/bytes.ts';
+import { hexIdFrom } from '../../kernel/fnv.ts';
 import { decodeBase64 } from '../base64.ts';
 import { hexDigest } from '../sha256.ts';
 import { type Certificate, decodeCertificate, publicKeyOf } from './certificate.ts';
@@ -37,7 +38,11 @@ export function publicKeyOfPrivateKey(text: string): string | undefined {
   // A real key starts with a DER sequence, which is `M` in base64.
   const real = block.body.startsWith('M') ? decodeRealPrivateKey(block.body) : undefined;
   const privateKey = decodeBase64(block.body);
-  return real ?? (privateKey === undefined ? undefined : derivePublicKey(privateKey));
+  if (real !== undefined || privateKey === undefined) return real;
+  // This hash of openssl's keys must not change: stored sessions have typed the fingerprints.
+  return block.type === 'PRIVATE KEY'
+    ? hexIdFrom(encodePem(block.type, privateKey))
+    : derivePublicKey(privateKey);
 }
 
 /** Returns the public keys of all keys and certificates in a file. */
@@ -52,8 +57,8 @@ export function publicKeysIn(text: string): string[] {
 }
 
 /** Whether a certificate, or its request, comes from an earlier release that did not record keys. */
-const hasUnknownKey = ({ key, notAfter }: Certificate): boolean =>
-  key === undefined ? notAfter !== undefined : /^[\da-f]{32}$/.test(key);
+const hasUnknownKey = ({ key, notAfter, isUnpaired = false }: Certificate): boolean =>
+  key === undefined ? notAfter !== undefined : isUnpaired;
 
 /** Whether a file holds the certificate's private key. */
 export function isKeyOf(certificate: Certificate, text: string): boolean {

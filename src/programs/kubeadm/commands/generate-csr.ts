@@ -19,11 +19,12 @@ export function generateRequests(call: KubeadmCall): void {
   const { cluster, machine } = initContextOf(call);
   const isThere = (...paths: string[]) => paths.some((path) => call.read(path) !== undefined);
   call.println(`generating keys and CSRs in ${cluster.certificatesDir}`);
+  let key = '';
   for (const { file, subject, serves } of certificates.filter(({ authority }) => authority)) {
     const path = `${cluster.certificatesDir}/${file}`;
     if (isThere(`${path}.key`, `${path}.csr`))
       throw new KubeadmError(`file already exists: key or CSR ${path}`);
-    const key = privateKey(call);
+    key = privateKey(call);
     const { names = [], ips = [] } = serves?.(cluster, machine) ?? {};
     const request = { ...subject(machine), key: derivePublicKey(key), names: [...names, ...ips] };
     call.write(`${path}.key`, encodePrivateKey(key));
@@ -35,7 +36,7 @@ export function generateRequests(call: KubeadmCall): void {
   for (const spec of kubeconfigs) {
     const path = `${folder}/${spec.name}.conf`;
     if (isThere(path)) throw new KubeadmError(`file already exists: kube config: ${path}`);
-    const issued = { privateKey: privateKey(call) };
+    const issued = { privateKey: `${spec.name} ${key}` };
     // The signer adds both certificates.
     call.write(
       path,
