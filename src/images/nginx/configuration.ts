@@ -1,6 +1,8 @@
 /** Validates a configuration as nginx does, and groups its servers by address. */
 import type { Files } from '../../host/index.ts';
+import { settingType } from '../../lib/settings.ts';
 import { directiveTable } from './directives-data.ts';
+import { nginxVariables, variablesOfDirectives } from './settings.ts';
 import { sslKeyPairError } from './ssl-key-pair.ts';
 import { type Directive, absolutePath, readConfiguration, NginxConfigError } from './syntax.ts';
 import { parseListenAddress, validateConfiguration } from './validation.ts';
@@ -37,6 +39,8 @@ export interface Upstream {
   readonly servers: readonly UpstreamServer[];
   /** The text whose hash selects the server, with variables. */
   readonly hashKey: string | undefined;
+  /** `ip_hash`: the first three bytes of the client's address select the server. */
+  readonly hashesNetwork: boolean;
 }
 
 export interface NginxConfig {
@@ -64,7 +68,7 @@ export const directiveArgs = (
 export const blocksOf = (directives: readonly Directive[], name: string): readonly Directive[] =>
   directives.filter((directive) => directive.name === name && directive.block !== undefined);
 
-/** @param moreDirectives more lines for the table of directives. */
+/** @param moreDirectives the table of an extension's directives, whose variables are not checked. */
 export function loadNginxConfig(
   files: Files,
   path: string,
@@ -72,7 +76,9 @@ export function loadNginxConfig(
 ): NginxConfig | NginxConfigError {
   const main = readConfiguration(files, path);
   if (main instanceof NginxConfigError) return main;
-  const problem = validateConfiguration(main, directiveTable + moreDirectives);
+  const problem =
+    validateConfiguration(main, directiveTable + moreDirectives) ??
+    (moreDirectives === '' ? unknownVariable(main) : undefined);
   if (problem !== undefined) return new NginxConfigError(problem);
   const http: ConfigScope = { directives: blocksOf(main, 'http')[0]?.block ?? [] };
   const listens = blocksOf(http.directives, 'server').flatMap(({ block = [] }) =>
@@ -84,6 +90,13 @@ export function loadNginxConfig(
     ({ args, block = [] }) => [args[0] ?? '', upstreamOf(block)] as const,
   );
   return { main, http, ports: portsOf(listens), upstreams: new Map(upstreams) };
+}
+
+function unknownVariable(main: readonly Directive[]): string | undefined {
+  const [name] =
+    variablesOfDirectives(main).find(([one]) => settingType(nginxVariables, one) === undefined) ??
+    [];
+  return name && `unknown "${name}" variable`;
 }
 
 function duplicateDefault(listens: readonly Listening[]): string | undefined {
@@ -120,9 +133,8 @@ const upstreamOf = (block: readonly Directive[]): Upstream => ({
       weight: Number(parameterOf(args, 'weight')) || 1,
       isBackup: args.includes('backup'),
     })),
-  hashKey: block.some(({ name }) => name === 'ip_hash')
-    ? '$remote_network'
-    : block.find(({ name }) => name === 'hash')?.args[0],
+  hashKey: block.find(({ name }) => name === 'hash')?.args[0],
+  hashesNetwork: block.some(({ name }) => name === 'ip_hash'),
 });
 
 /** Parses `app:8080`. The port defaults to the scheme's. */

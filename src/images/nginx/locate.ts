@@ -31,7 +31,7 @@ export interface MatchedLocation {
   readonly directive: Directive;
   readonly scope: ConfigScope;
   /** The capture groups of a regex location. */
-  readonly captures: readonly string[];
+  readonly captures: RegExpExecArray | undefined;
 }
 
 interface Candidate {
@@ -65,7 +65,7 @@ export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | 
   for (const one of all) {
     if (!one.sign.startsWith('~')) continue;
     const found = compilePattern(one.path, one.sign === '~*').exec(uri);
-    if (found !== null) return toMatch(one, scope, found.slice(1));
+    if (found !== null) return toMatch(one, scope, found);
   }
   return best;
 }
@@ -79,7 +79,7 @@ export function namedLocation(scope: ConfigScope, name: string): MatchedLocation
 const toMatch = (
   { directive }: Candidate,
   outer: ConfigScope,
-  captures: readonly string[] = [],
+  captures?: RegExpExecArray,
 ): MatchedLocation => ({
   directive,
   scope: { directives: directive.block ?? [], outer },

@@ -14,7 +14,12 @@ import { type NginxConfig, loadNginxConfig, directiveArgs } from './configuratio
 import { entrypointLines } from './entry-point.ts';
 import { upstreamHostsOf } from './proxy.ts';
 import type { NginxExtension, NginxRuntime } from './request.ts';
-import { nginxDirectives, settingsOfDirectives } from './settings.ts';
+import {
+  nginxDirectives,
+  nginxVariables,
+  settingsOfDirectives,
+  variablesOfDirectives,
+} from './settings.ts';
 import { NginxListener } from './server.ts';
 import { NginxConfigError } from './syntax.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
@@ -77,12 +82,17 @@ function testConfiguration(
     process.end(1);
     return {};
   }
-  reportNotSimulated(process, nginxDirectives, settingsOfDirectives(configuration.main));
+  reportConfiguration(process, configuration);
   process.printError(`nginx: the configuration file ${path} syntax is ok\n${file} is successful\n`);
   if (process.args.includes('-T'))
     process.print(`# configuration file ${path}:\n${process.files.read(path) ?? ''}\n`);
   process.end(0);
   return {};
+}
+
+function reportConfiguration(process: Process, { main }: NginxConfig): void {
+  reportNotSimulated(process, nginxDirectives, settingsOfDirectives(main));
+  reportNotSimulated(process, nginxVariables, variablesOfDirectives(main));
 }
 
 const signals: Readonly<Record<string, Signal>> = {
@@ -233,8 +243,7 @@ class Master implements NginxRuntime {
   /** Makes a configuration the current one. Returns an error message if it cannot bind a socket. */
   private apply(configuration: NginxConfig): string | undefined {
     const problem = this.server?.applyConfiguration(configuration);
-    if (problem === undefined)
-      reportNotSimulated(this.process, nginxDirectives, settingsOfDirectives(configuration.main));
+    if (problem === undefined) reportConfiguration(this.process, configuration);
     return problem;
   }
 

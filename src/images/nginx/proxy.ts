@@ -11,6 +11,7 @@ import {
   expandNginxVariables,
   type NginxRequest,
   type RequestTask,
+  setCaptures,
   waitFor,
 } from './request.ts';
 import { orderServers } from './upstream.ts';
@@ -226,7 +227,7 @@ function rewriteLocation(context: NginxRequest, location: string, to: string): s
     const found = from.startsWith('~')
       ? compilePattern(from.replace(/^~\*?/, ''), from[1] === '*').exec(location)
       : undefined;
-    found?.forEach((text, i) => context.variables.set(String(i), text ?? ''));
+    setCaptures(context, found);
     const start = expandNginxVariables(context, from);
     const rest = found ? '' : location.startsWith(start) ? location.slice(start.length) : undefined;
     if (rest !== undefined)

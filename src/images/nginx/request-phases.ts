@@ -12,6 +12,7 @@ import {
   expandNginxVariables,
   type NginxRequest,
   type RequestTask,
+  setCaptures,
 } from './request.ts';
 
 /** Undefined means that the connection is closed without a response. */
@@ -51,7 +52,7 @@ function enter(context: NginxRequest, location: MatchedLocation | undefined): vo
   context.scope = context.location;
   if (location === undefined) return;
   context.prefix = location.directive.args.at(-1) ?? '';
-  location.captures.forEach((text, i) => context.variables.set(String(i + 1), text ?? ''));
+  setCaptures(context, location.captures);
   const { method } = context.request;
   const [limit] = blocksOf(location.scope.directives, 'limit_except');
   // Allowing GET also allows HEAD.

@@ -6,6 +6,7 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import { commonLogTime, slashTime } from '../log-times.ts';
 import {
   blocksOf,
+  directiveArgs,
   type NginxConfig,
   type ListenPort,
   type ConfigScope,
@@ -133,8 +134,6 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
   server_addr: ({ connection }) => connection.local.ip,
   remote_addr: ({ clientIp }) => clientIp,
   realip_remote_addr: ({ connection }) => connection.remote.ip,
-  // Not a variable of nginx: the part of the address that `ip_hash` uses.
-  remote_network: ({ clientIp }) => clientIp.replace(/\d+$/, ''),
   remote_port: ({ connection }) => String(connection.remote.port),
   binary_remote_addr: ({ clientIp }) => clientIp,
   remote_user: (context) => basicCredentials(context)?.user ?? '',
@@ -162,7 +161,9 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
     variables.set('request_id', id);
     return id;
   },
-  gzip_ratio: () => '',
+  content_length: ({ request }) => (request.body === '' ? '' : String(byteLength(request.body))),
+  content_type: ({ request }) => request.headers['content-type'] ?? '',
+  document_root: ({ scope }) => directiveArgs(scope, 'root')?.[0] ?? '/etc/nginx/html',
   pipe: () => '.',
 };
 
@@ -197,6 +198,15 @@ function mapped(context: NginxRequest, name: string): string | undefined {
 function valueIn(pairs: readonly string[], name: string): string {
   const pair = pairs.find((one) => one.startsWith(`${name}=`));
   return pair?.slice(name.length + 1) ?? '';
+}
+
+/** Stores the groups of a match as `$1`, `$2` and so on, and the named ones under their names. */
+export function setCaptures(
+  { variables }: NginxRequest,
+  found: RegExpExecArray | null | undefined,
+): void {
+  found?.forEach((text, i) => variables.set(String(i), text ?? ''));
+  for (const [name, text] of Object.entries(found?.groups ?? {})) variables.set(name, text ?? '');
 }
 
 /** Replaces the variables in a text with their values. */

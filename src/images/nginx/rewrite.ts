@@ -1,6 +1,6 @@
 /** Runs `return`, `rewrite`, `set` and `if` in the order in which they are written. */
 import type { Directive } from './syntax.ts';
-import { expandNginxVariables, variableValue, type NginxRequest } from './request.ts';
+import { expandNginxVariables, setCaptures, variableValue, type NginxRequest } from './request.ts';
 import { compilePattern } from './values.ts';
 
 export type RewriteResult =
@@ -42,7 +42,7 @@ function rewrite(
 ): RewriteResult {
   const found = compilePattern(pattern).exec(context.uri);
   if (found === null) return undefined;
-  found.forEach((text, i) => context.variables.set(String(i), text ?? ''));
+  setCaptures(context, found);
   setUri(context, expandNginxVariables(context, to));
   const { uri, args } = context;
   if (flag !== 'permanent' && flag !== 'redirect' && !/^https?:/.test(uri))
@@ -88,6 +88,6 @@ function evaluateCondition(context: NginxRequest, words: readonly string[]): boo
   if (sign === '=' || sign === '!=')
     return (value === expandNginxVariables(context, right)) === (sign === '=');
   const found = compilePattern(right, sign.endsWith('*')).exec(value);
-  found?.forEach((text, i) => context.variables.set(String(i), text ?? ''));
+  setCaptures(context, found);
   return (found !== null) !== sign.startsWith('!');
 }

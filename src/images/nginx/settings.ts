@@ -43,3 +43,45 @@ export const settingsOfDirectives = (main: readonly Directive[]): GivenSetting[]
       .filter((word, i) => i > 0 || word.startsWith('unix:'))
       .map((word): GivenSetting => [`${name}.${word.split(/[=:]/)[0]}`, '']),
   ]);
+
+export const nginxVariables: SettingsDeclaration = {
+  program: 'nginx',
+  kind: 'setting',
+  source: 'variables',
+  prefix: '$',
+  simulated: `text arg_* args binary_remote_addr body_bytes_sent bytes_sent connection connection_requests
+text content_length content_type cookie_* document_root document_uri host hostname http_* https is_args
+text msec nginx_version pid pipe proxy_add_x_forwarded_for proxy_host query_string realip_remote_addr
+text remote_addr remote_port remote_user request request_body request_filename request_id request_length
+text request_method request_time request_uri scheme server_addr server_name server_port server_protocol
+text status time_iso8601 time_local upstream_addr upstream_http_* upstream_response_length
+text upstream_response_time upstream_status uri`,
+  notSimulated:
+    () => `text ancient_browser connection_time connections_* date_gmt date_local fastcgi_*
+text geoip_* gzip_ratio http2 http3 invalid_referer limit_conn_status limit_rate limit_req_status
+text modern_browser msie otel_* proxy_add_via proxy_port proxy_protocol_* realip_remote_port
+text realpath_root request_body_file request_completion secure_link secure_link_expires sent_http_*
+text sent_trailer_* slice_range ssl_* tcpinfo_* uid_got uid_reset uid_set upstream_bytes_*
+text upstream_cache_* upstream_connect_time upstream_cookie_* upstream_header_time upstream_trailer_*`,
+};
+
+/** The directives whose arguments can have variables. */
+const usesVariables =
+  /^(set|return|rewrite|if|map|root|alias|try_files|log_format|add_header|proxy_pass|proxy_set_header)$/;
+
+/** Lists the variables that a configuration reads, but does not define itself. */
+export function variablesOfDirectives(main: readonly Directive[]): GivenSetting[] {
+  const all = allDirectives(main);
+  const namesIn = (words: readonly string[], pattern: RegExp) =>
+    [...words.join(' ').matchAll(pattern)].map(([, name = '']) => name.toLowerCase());
+  const variable = /\$\{?([a-z_]\w*)/gi;
+  const defined = all.flatMap(({ name, args }) => [
+    ...namesIn(/^(\w+_)?set$/.test(name) ? args.slice(0, 1) : [], variable),
+    ...namesIn(/^(map|geo|split_clients)$/.test(name) ? args.slice(-1) : [], variable),
+    ...namesIn(args, /\(\?P?<(\w+)>/g),
+  ]);
+  return all
+    .flatMap(({ name, args }) => (usesVariables.test(name) ? namesIn(args, variable) : []))
+    .filter((name) => !defined.includes(name))
+    .map((name) => [name, '']);
+}

@@ -11,10 +11,11 @@ import { type NginxRequest, expandNginxVariables } from './request.ts';
 /** Returns the servers to try: the chosen one, the others in turn, then the backup servers. */
 export function orderServers(context: NginxRequest, upstream: Upstream): UpstreamServer[] {
   const active = upstream.servers.filter(({ isBackup }) => isBackup !== true);
-  const first =
-    upstream.hashKey === undefined
-      ? nextByWeight(context, active)
-      : fnv1a(expandNginxVariables(context, upstream.hashKey)) % active.length;
+  const { hashKey, hashesNetwork } = upstream;
+  const key = hashesNetwork
+    ? context.clientIp.replace(/\d+$/, '')
+    : hashKey && expandNginxVariables(context, hashKey);
+  const first = key === undefined ? nextByWeight(context, active) : fnv1a(key) % active.length;
   return [...rotate(active, first), ...upstream.servers.filter(({ isBackup }) => isBackup)];
 }
 

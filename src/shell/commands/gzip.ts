@@ -78,7 +78,8 @@ function compress(text: string, { given }: ParsedArgs): string {
   return textOf(gzipSync(bytesOf(text), { mtime: 0, level }));
 }
 
-function decompress(text: string): string | undefined {
+/** Returns undefined if the text is not a gzip stream. */
+export function decompress(text: string): string | undefined {
   try {
     return textOf(gunzipSync(bytesOf(text)));
   } catch {

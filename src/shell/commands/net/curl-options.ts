@@ -45,19 +45,20 @@ export interface CurlOptions {
   readonly headerFile: string | undefined;
   /** The cookie engine, which `-c` and a file name for `-b` turn on. */
   readonly cookies: CookieJar | undefined;
+  readonly decompresses: boolean;
   readonly cookieFile: string | undefined;
   /** `--resolve host:port:address`: addresses by host and port. */
   readonly addresses: ReadonlyMap<string, string>;
 }
 
 export const curlSpec: OptionSpec = {
-  simulated: `cacert= cert,E= connect-timeout= cookie,b= cookie-jar,c=
+  simulated: `cacert= cert,E= connect-timeout= cookie,b= cookie-jar,c= compressed
     data,d= data-binary= data-raw= data-urlencode=
     dump-header,D= fail,f fail-with-body get,G head,I header,H= help,h include,i insecure,k json= key= location,L
     max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
     retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
     user-agent,A= verbose,v write-out,w=`,
-  noEffect: `compressed globoff,g http1.0,0 http1.1 ipv4,4 no-buffer,N no-keepalive noproxy= progress-bar,#
+  noEffect: `globoff,g http1.0,0 http1.1 ipv4,4 no-buffer,N no-keepalive noproxy= progress-bar,#
     proto= tlsv1.2 tlsv1.3`,
 };
 
@@ -139,6 +140,7 @@ function optionsOf(process: Process, values: ReadonlyMap<string, readonly string
   const headers: Record<string, string> = {
     'user-agent': last('user-agent') ?? 'curl/7.88.1',
     accept: '*/*',
+    ...(values.has('compressed') ? { 'accept-encoding': 'deflate, gzip, br, zstd' } : {}),
     ...(body === undefined ? {} : { 'content-type': 'application/x-www-form-urlencoded' }),
     ...(values.has('json')
       ? { accept: 'application/json', 'content-type': 'application/json' }
@@ -163,6 +165,7 @@ function optionsOf(process: Process, values: ReadonlyMap<string, readonly string
     method: last('request'),
     cookies: keepsCookies ? new CookieJar(process, cookieFiles) : undefined,
     cookieFile,
+    decompresses: values.has('compressed'),
 
     showsErrors: !values.has('silent') || values.has('show-error'),
     showsHeaders: values.has('include') || values.has('head'),

@@ -9,6 +9,7 @@ import { type HttpResponse, isHttpResponse } from '../../../host/net/http.ts';
 import { isPublic } from '../../../host/net/address.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { decompress } from '../gzip.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { type CurlOptions, parseCurlOptions, curlSpec } from './curl-options.ts';
 import { formatProgressMeter } from './curl-progress.ts';
@@ -296,7 +297,9 @@ function writeResponse(
       ? undefined
       : fileSink(process, headerFile.replace(/^-$/, '/dev/stdout'), false);
   if (typeof sink === 'object') sink.write(head);
-  const text = (options.showsHeaders ? head : '') + (options.isHead ? '' : response.body);
+  const isPacked = options.decompresses && response.headers['Content-Encoding'] === 'gzip';
+  const body = (isPacked ? decompress(response.body) : undefined) ?? response.body;
+  const text = (options.showsHeaders ? head : '') + (options.isHead ? '' : body);
   const name = options.isRemoteName
     ? address.path.replace(/\?.*/, '').split('/').at(-1)
     : options.output;
