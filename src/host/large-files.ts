@@ -17,6 +17,9 @@ const notes = /\[Kubarium does not store the contents of these (\d{1,18}) (spars
 export const largeFileText = (bytes: number, isSparse = false): string =>
   `${start}${bytes} ${isSparse ? 'sparse ' : ''}bytes]\n`;
 
+/** Returns the contents that a file has before its first note. */
+export const storedPrefix = (text: string): string => text.split(start, 1)[0] ?? '';
+
 /** Returns how many bytes the notes in a text stand for, beyond their own length. */
 function omittedBytes(text: string, countsSparse: boolean): number {
   let sum = 0;

@@ -9,7 +9,7 @@ spec: {attachRequired: true, podInfoOnMount: false, volumeLifecycleModes: [Persi
 ---
 apiVersion: storage.k8s.io/v1
 kind: CSINode
-metadata: {name: worker-1, annotations: {storage.alpha.kubernetes.io/migrated-plugins: "kubernetes.io/aws-ebs"}}
+metadata: {name: with-drivers, annotations: {storage.alpha.kubernetes.io/migrated-plugins: "kubernetes.io/aws-ebs"}}
 spec:
   drivers:
   - {name: disk.example.com, nodeID: n1, topologyKeys: [zone, rack], allocatable: {count: 5}}
@@ -236,7 +236,7 @@ const plural = block(String.raw`
 kubectl get csidrivers
 kubectl describe csidriver disk.example.com
 kubectl get csinodes
-kubectl describe csinode worker-1
+kubectl describe csinode with-drivers
 kubectl get volumeattachments
 kubectl describe volumeattachment attached
 kubectl get volumeattributesclasses.v1beta1.storage.k8s.io

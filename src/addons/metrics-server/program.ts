@@ -141,6 +141,7 @@ class MetricsServer {
     this.kubelet(ip).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
       if (isOk(response)) this.samples.store(name, String(response.body));
       else {
+        this.samples.drop(name);
         klog(
           this.client.process,
           'E',

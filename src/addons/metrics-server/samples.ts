@@ -40,6 +40,12 @@ export class MetricsStorage {
     this.last.set(node, parse(text));
   }
 
+  /** Removes the data of a node that could not be scraped. */
+  drop(node: string): void {
+    this.last.delete(node);
+    this.before.delete(node);
+  }
+
   /** Removes the data of all nodes but these. */
   retainNodes(nodes: ReadonlySet<string>): void {
     for (const readings of [this.last, this.before]) {

@@ -12,6 +12,7 @@ import {
   generateNameConflict,
   invalidObject,
 } from '../../api/status.ts';
+import { hexIdFrom, uuidFrom } from '../../host/machine-id.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { runAdmission, runValidation } from './admission/index.ts';
@@ -100,7 +101,11 @@ function newMetadata(
   const metadata: Record<string, unknown> = { name: generated ?? '' };
   if (base) metadata['generateName'] = base;
   if (resource.kind.namespaced) metadata['namespace'] = context.route.namespace;
-  metadata['uid'] = site.random.uuid();
+  // Every cluster creates CSINodes while it boots. A random draw would change all later names.
+  metadata['uid'] =
+    resource.kind.kind === 'CSINode'
+      ? uuidFrom(hexIdFrom(`${generated}@${site.now}`))
+      : site.random.uuid();
   metadata['creationTimestamp'] = formatTime(site.clock);
   for (const key in given) {
     if (!serverMetadataFields.has(key)) metadata[key] = given[key as keyof ObjectMeta];

@@ -1,10 +1,12 @@
 /** The kubelet. */
 import { goQuote } from '../../lib/go/text.ts';
+import { parseSettingList } from '../../lib/settings.ts';
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
 import { DaemonTimers } from './daemon-timers.ts';
 import { bootstrapKubeconfig } from './bootstrap.ts';
+import { kubeletFlags } from './flags.ts';
 import { runTask } from './task.ts';
 import { Kubelet } from './kubelet.ts';
 import { type KubeletStart, readKubeletConfig, type StartError } from './start-up.ts';
@@ -26,6 +28,7 @@ export const kubeletProgram = (
   name: 'kubelet',
   start: (process) => {
     if (process.args.includes('--version')) return printVersion(process);
+    if (process.args.some((word) => word === '--help' || word === '-h')) return printFlags(process);
     const config = read(process);
     if ('error' in config) return exitWithError(process, config);
     return 'anonymous' in config
@@ -81,6 +84,20 @@ const bootstrapping =
 
 function printVersion(process: Process): Daemon {
   process.print(`Kubernetes ${releaseOf(process)}\n`);
+  process.after(0, {});
+  return { receive: () => process.end(0) };
+}
+
+function printFlags(process: Process): Daemon {
+  const list = (flags: string) =>
+    [...parseSettingList(flags).keys()]
+      .toSorted()
+      .map((name) => `      --${name}\n`)
+      .join('');
+  process.print(
+    `Usage:\n  kubelet [flags]\n\nFlags:\n${list(kubeletFlags.simulated)}\n` +
+      `Flags that Kubarium does not simulate:\n${list(kubeletFlags.notSimulated())}`,
+  );
   process.after(0, {});
   return { receive: () => process.end(0) };
 }

@@ -136,37 +136,37 @@ test('a crashing container is restarted with a growing backoff', () => {
     8.1s pod crash: Running 10.244.1.2 c=running ready r1
     11.1s pod crash: Running 10.244.1.2 c=Error 1 r1
     11.1s Warning BackOff Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    26.0s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r1
-    26.0s Normal Pulled x2 Container image "kubarium/crash:1.0" already present on machine
-    26.1s Normal Created x3 Created container: c
-    26.1s Normal Started x3 Started container c
-    27.1s pod crash: Running 10.244.1.2 c=running ready r2
-    30.1s pod crash: Running 10.244.1.2 c=Error 1 r2
-    30.1s Warning BackOff x2 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    44.4s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r2
-    44.4s Warning BackOff x3 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    58.0s Normal Pulled x3 Container image "kubarium/crash:1.0" already present on machine
-    58.1s Normal Created x4 Created container: c
-    58.1s Normal Started x4 Started container c
-    59.1s pod crash: Running 10.244.1.2 c=running ready r3
-    62.1s pod crash: Running 10.244.1.2 c=Error 1 r3
-    62.1s Warning BackOff x4 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    72.3s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r3
-    72.3s Warning BackOff x5 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    83.4s Warning BackOff x6 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    96.3s Warning BackOff x7 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    109.2s Normal Created x5 Created container: c
-    109.2s Normal Pulled x4 Container image "kubarium/crash:1.0" already present on machine
-    109.3s Normal Started x5 Started container c
-    110.1s pod crash: Running 10.244.1.2 c=running ready r4
-    113.1s pod crash: Running 10.244.1.2 c=Error 1 r4
-    113.1s Warning BackOff x8 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    123.6s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r4
-    123.6s Warning BackOff x9 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    135.2s Warning BackOff x10 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    146.4s Warning BackOff x11 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    156.5s Warning BackOff x12 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
-    169.0s Warning BackOff x13 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)"
+    21.5s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r1
+    21.5s Normal Created x3 Created container: c
+    21.5s Normal Pulled x2 Container image "kubarium/crash:1.0" already present on machine
+    21.6s Normal Started x3 Started container c
+    22.1s pod crash: Running 10.244.1.2 c=running ready r2
+    25.1s pod crash: Running 10.244.1.2 c=Error 1 r2
+    25.1s Warning BackOff x2 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    38.7s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r2
+    38.7s Warning BackOff x3 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    53.6s Normal Pulled x3 Container image "kubarium/crash:1.0" already present on machine
+    53.7s Normal Created x4 Created container: c
+    53.7s Normal Started x4 Started container c
+    54.1s pod crash: Running 10.244.1.2 c=running ready r3
+    57.1s pod crash: Running 10.244.1.2 c=Error 1 r3
+    57.1s Warning BackOff x4 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    71.1s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r3
+    71.1s Warning BackOff x5 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    82.7s Warning BackOff x6 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    96.7s Warning BackOff x7 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    110.1s Normal Created x5 Created container: c
+    110.1s Normal Pulled x4 Container image "kubarium/crash:1.0" already present on machine
+    110.2s Normal Started x5 Started container c
+    111.1s pod crash: Running 10.244.1.2 c=running ready r4
+    114.1s pod crash: Running 10.244.1.2 c=Error 1 r4
+    114.1s Warning BackOff x8 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    126.5s pod crash: Running 10.244.1.2 c=CrashLoopBackOff r4
+    126.5s Warning BackOff x9 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    140.9s Warning BackOff x10 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    152.6s Warning BackOff x11 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    164.5s Warning BackOff x12 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)
+    175.3s Warning BackOff x13 Back-off restarting failed container c in pod crash_default(b262dff8-53bb-442c-91f6-9c21873a81e0)"
   `);
 });
 
@@ -185,11 +185,15 @@ test('a missing image ends in ImagePullBackOff', () => {
     3.1s Warning Failed Error: ImagePullBackOff
     13.8s pod typo: Pending 10.244.1.2 c=ImagePullBackOff
     13.8s Normal Pulling x2 Pulling image "nginx:1.161"
-    14.4s Warning Failed x2 Failed to pull image "nginx:1.161": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.161": failed to resolve reference "docker.io/library/nginx:1.161": docker.io/library/nginx:1.161: not found
-    14.4s Warning Failed x2 Error: ErrImagePull
-    28.1s pod typo: Pending 10.244.1.2 c=ErrImagePull
-    28.1s Normal BackOff x2 Back-off pulling image "nginx:1.161"
-    28.1s Warning Failed x2 Error: ImagePullBackOff"
+    14.3s Warning Failed x2 Failed to pull image "nginx:1.161": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.161": failed to resolve reference "docker.io/library/nginx:1.161": docker.io/library/nginx:1.161: not found
+    14.3s Warning Failed x2 Error: ErrImagePull
+    25.3s pod typo: Pending 10.244.1.2 c=ErrImagePull
+    25.3s Normal BackOff x2 Back-off pulling image "nginx:1.161"
+    25.3s Warning Failed x2 Error: ImagePullBackOff
+    39.9s pod typo: Pending 10.244.1.2 c=ImagePullBackOff
+    39.9s Normal Pulling x3 Pulling image "nginx:1.161"
+    40.4s Warning Failed x3 Failed to pull image "nginx:1.161": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.161": failed to resolve reference "docker.io/library/nginx:1.161": docker.io/library/nginx:1.161: not found
+    40.4s Warning Failed x3 Error: ErrImagePull"
   `);
 });
 
@@ -285,10 +289,10 @@ test('a liveness probe that fails restarts the container', () => {
     53.4s Warning Unhealthy x7 Liveness probe failed: HTTP probe failed with statuscode: 500
     56.4s Warning Unhealthy x8 Liveness probe failed: HTTP probe failed with statuscode: 500
     59.4s Normal Created x4 Created container: c
-    59.4s Normal Started x4 Started container c
     59.4s Warning Unhealthy x9 Liveness probe failed: HTTP probe failed with statuscode: 500
     59.4s Normal Killing x3 Container c failed liveness probe, will be restarted
     59.4s Normal Pulled x3 Container image "registry.k8s.io/e2e-test-images/agnhost:2.40" already present on machine
+    59.5s Normal Started x4 Started container c
     60.1s pod liveness: Running 10.244.1.2 c=running ready r3"
   `);
 });

@@ -11,6 +11,7 @@ import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
+import { ensureCsiNode } from './csi-node.ts';
 import { events } from './events.ts';
 import { formatRequestError } from './request-error.ts';
 import { NodeLease } from './node-lease.ts';
@@ -35,6 +36,7 @@ export class NodeStatusReporter {
   private lastReportAt = -Infinity;
   private retryMs = 100;
   private isUpdating = false;
+  private hasCsiNode = false;
   private pressures: readonly string[] = [];
   private wasReady: boolean | undefined;
 
@@ -135,6 +137,8 @@ export class NodeStatusReporter {
       this.isUpdating = false;
       if (isOk(response)) {
         this.node = response.body as unknown as Node;
+        if (!this.hasCsiNode)
+          ensureCsiNode(this.client, this.node, (exists) => (this.hasCsiNode = exists));
         return this.reportStatus();
       }
       const { kubelet } = this;

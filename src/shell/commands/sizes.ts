@@ -1,6 +1,6 @@
 /** fallocate, truncate, split and stat. */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
-import { fileSize, largeFileText, maxStoredBytes } from '../../host/large-files.ts';
+import { fileSize, largeFileText, maxStoredBytes, storedPrefix } from '../../host/large-files.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -70,10 +70,9 @@ function resize(
 ): number {
   const at = normalizePath(path, process.cwd);
   const before = process.files.read(at) ?? '';
-  const old = bytesOf(before);
   const size = sizeFor(fileSize(before));
   const allocated = isSparse ? Math.min(size, fileSize(before, false)) : size;
-  const kept = fileSize(before) === old.length ? old.subarray(0, size) : old.subarray(0, 0);
+  const kept = bytesOf(storedPrefix(before)).subarray(0, size);
   let text = textOf(kept);
   if (size <= maxStoredBytes) text += '\0'.repeat(size - kept.length);
   else {

@@ -97,6 +97,12 @@ export const describeCertificateRequest: Describer = function* (w, subject) {
   if (parsed.organizations.length > 0) {
     w.write(0, `\tOrganization:\t${parsed.organizations.join('\n\t\t')}\n`);
   }
+  const { names = [] } = parsed;
+  if (names.length > 0) w.write(0, 'Subject Alternative Names:\n');
+  for (const title of ['DNS Names', 'IP Addresses']) {
+    const own = names.filter((name) => /^[\d.]+$|:/.test(name) === title.startsWith('IP'));
+    if (own.length > 0) w.write(0, `\t${title}:\t${own.join('\n\t\t')}\n`);
+  }
   writeEvents(w, events);
 };
 
