@@ -46,6 +46,11 @@
   let diagnostic = $state.raw<Diagnostic | undefined>();
   let answer = $state.raw<ApplyAnswer | undefined>();
   let isApplying = $state(false);
+  /** Whether the file is a script or notes. Notepad saves a manifest as `web.yaml.txt`. */
+  const isOtherText = $derived(
+    /\.(sh|bash|py|js|sql|conf|toml|ini|env|properties|html|md|txt)$/i.test(files.path) &&
+      !/\.(ya?ml|json)\.txt$/i.test(files.path),
+  );
   let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
   let compared = $state(0);
   let isNaming = $state(false);
@@ -134,7 +139,8 @@
 
   $effect(() => {
     // `vi` also opens files such as /etc/fstab.
-    const isManifest = files.edited === undefined || /\.(ya?ml|json)$/i.test(files.edited.path);
+    const isManifest =
+      files.edited === undefined ? !isOtherText : /\.(ya?ml|json)$/i.test(files.edited.path);
     if (isReady && text !== undefined) {
       editor?.open(key, text, files.isReadOnly, isManifest ? 'yaml' : 'plaintext');
     }
@@ -303,13 +309,13 @@
           >{messages.current.save}</button
         >
       {/if}
-      <button
-        class="button strong apply"
-        title={messages.current.applyHint}
-        disabled={files.isReadOnly || text === undefined}
-        aria-busy={isApplying}
-        onclick={() => void apply()}><Icon name="play" />{i18n.current.apply}</button
-      >
+      {#if !isOtherText}<button
+          class="button strong apply"
+          title={messages.current.applyHint}
+          disabled={files.isReadOnly || text === undefined}
+          aria-busy={isApplying}
+          onclick={() => void apply()}><Icon name="play" />{i18n.current.apply}</button
+        >{/if}
       <button
         class="button resize"
         aria-label={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}

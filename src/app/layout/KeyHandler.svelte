@@ -36,6 +36,10 @@
   const wantsConsole = (target: Element): boolean =>
     isFree() && !keys.takesText(target) && (isByMouse || target.closest('select') === null);
 
+  /** While the simulation does not answer, Ctrl-C stops it wherever the focus is, unless it copies. */
+  const isStopKey = ({ ctrlKey, key }: KeyboardEvent): boolean =>
+    ctrlKey && key === 'c' && world.stall.isStalled && getSelection()?.isCollapsed !== false;
+
   function press(event: KeyboardEvent): void {
     const target = event.target as Element;
     const isInClusterView = settings.hasSingleKeys && keys.isInClusterTree(target);
@@ -49,6 +53,7 @@
     if (event.key === 'Escape') return onescape();
     const isForField = keys.takesText(target) && !shell.hasBorrowedFocus;
     if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
+    else if (isStopKey(event)) shell.handleInput('\x03');
     else if (keys.isUndo(event) && !isForField) void world.undo();
     else if (isInClusterView) {
       const name = keys.singleKey(event);

@@ -33,6 +33,10 @@ export class StallRecovery {
     watchdog.onChange = () => this.#onChange(watchdog);
   };
 
+  get isStalled(): boolean {
+    return this.#watchdog?.isStalled === true;
+  }
+
   /** Whether a stored session is being replayed that `cancelOpening` can give up. */
   get canCancel(): boolean {
     return this.#watchdog?.isOpening === true;
