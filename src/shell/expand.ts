@@ -350,9 +350,12 @@ function applyPattern(
     const [start, end] = [operator === '/#' ? '^' : '', operator === '/%' ? '$' : ''];
     const flags = operator === '//' ? 'g' : '';
     // The replacement is literal: `$&` is not special.
-    return value.replace(linearRegExp(`${start}(?:${source})${end}`, flags), () =>
-      unquotePattern(to),
-    );
+    const replacement = unquotePattern(to);
+    let added = 0;
+    return value.replace(linearRegExp(`${start}(?:${source})${end}`, flags), () => {
+      added = checkTextLength(added + replacement.length);
+      return replacement;
+    });
   }
   const whole = patternToRegExp(pattern, patternOptions).source.slice(1, -1);
   const short = whole.replaceAll('[\\s\\S]*', '[\\s\\S]*?');

@@ -1,3 +1,4 @@
+import { withinRequestLimits } from './request-limits.ts';
 import { parameterPath } from '../kernel-facts/sysctl.ts';
 import type { Process } from '../process.ts';
 import type {
@@ -303,7 +304,8 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       if (packet.kind === 'DATAGRAM') this.stack.path.error(this, packet, 'port');
       return;
     }
-    socket.received({ from: { ip: packet.src, port: packet.sport }, payload: packet.payload });
+    const from = { ip: packet.src, port: packet.sport };
+    withinRequestLimits(socket.owner, () => socket.received({ from, payload: packet.payload }));
   }
 
   private answerEcho(packet: Packet): void {

@@ -1,4 +1,4 @@
-import { LimitError } from '../../kernel/limits.ts';
+import { withinRequestLimits } from './request-limits.ts';
 import type { ChartPort, ChartState, Site, TimerHandle } from '../../kernel/index.ts';
 import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
@@ -245,13 +245,8 @@ export class TcpConnection implements Connection, TcpStatus {
     if (packet.seq !== this.received + 1) return;
     this.received = packet.seq;
     if (packet.kind === 'FIN') return this.step({ type: 'fin' });
-    try {
-      this.handler?.received(packet.payload, this);
-    } catch (problem) {
-      if (!(problem instanceof LimitError)) throw problem;
-      this.owner.printError(`${this.owner.program.name}: a request ${problem.message}\n`);
+    if (!withinRequestLimits(this.owner, () => this.handler?.received(packet.payload, this)))
       this.close();
-    }
   }
 
   private acknowledge(ack: number): void {

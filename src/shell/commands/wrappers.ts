@@ -232,7 +232,10 @@ const xargs = command(
     const separator = words.has('0') ? '\0' : words.value('d')?.replace('\\n', '\n');
     const items =
       separator !== undefined
-        ? input.replace(new RegExp(`${separator}$`), '').split(separator)
+        ? (input.endsWith(separator)
+            ? input.slice(0, input.length - separator.length)
+            : input
+          ).split(separator)
         : replace === undefined && !words.has('L')
           ? unquotedWords(input)
           : splitLines(input);

@@ -1,7 +1,12 @@
 /** Operations on jq values: ordering, arithmetic, paths and errors. */
 import { maxDepth } from '../../../lib/depth.ts';
 import { checkWhole } from './limits.ts';
-import { checkListLength, checkTextLength, checkLimit } from '../../../kernel/limits.ts';
+import {
+  checkListLength,
+  checkTextLength,
+  checkLimit,
+  StepBudget,
+} from '../../../kernel/limits.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 
@@ -36,14 +41,20 @@ const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object'];
 const rankOf = (value: Json) =>
   ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 
-export function compare(a: Json, b: Json, depth = 0): number {
+const maxComparisons = 25_000_000;
+
+export const compare = (a: Json, b: Json): number =>
+  compareAt(a, b, 0, new StepBudget(maxComparisons));
+
+function compareAt(a: Json, b: Json, depth: number, budget: StepBudget): number {
+  budget.spend();
   checkLimit(depth, maxDepth, 'levels of nesting');
   if (a === b) return 0;
   if (typeof a === 'number' && typeof b === 'number') return a - b;
   if (typeof a === 'string' && typeof b === 'string') return compareText(a, b);
   if (isList(a) && isList(b)) {
     for (let i = 0; i < Math.min(a.length, b.length); i++) {
-      const order = compare(a[i] as Json, b[i] as Json, depth + 1);
+      const order = compareAt(a[i] as Json, b[i] as Json, depth + 1, budget);
       if (order !== 0) return order;
     }
     return a.length - b.length;
@@ -55,10 +66,11 @@ export function compare(a: Json, b: Json, depth = 0): number {
     ];
     return (
       compare(x, y) ||
-      compare(
+      compareAt(
         x.map((key) => a[key] as Json),
         y.map((key) => b[key] as Json),
         depth + 1,
+        budget,
       )
     );
   }
@@ -83,8 +95,6 @@ function merge(a: JsonObject, b: JsonObject): JsonObject {
   }
   return result as JsonObject;
 }
-
-const maxComparisons = 25_000_000;
 
 const repeated = (text: string, times: number): string =>
   checkTextLength(text.length * times) === 0 ? '' : text.repeat(times);
