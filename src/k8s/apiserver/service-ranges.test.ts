@@ -149,8 +149,8 @@ describe('addresses of Services', () => {
   });
 
   it('uses the next ServiceCIDR when one is full', () => {
-    const rig = startRig({ apiserverArgs: ['--service-cluster-ip-range=10.7.0.0/30'] });
-    make(rig, 'a');
+    const rig = startRig({ apiserverArgs: ['--service-cluster-ip-range=10.7.0.0/29'] });
+    for (const name of 'acdef') make(rig, name);
     expect(refusal(rig, services, { metadata: { name: 'b' }, spec: port })).toContain(
       'range is full',
     );
