@@ -10,7 +10,13 @@ import { writeEvents } from './events.ts';
 import { type DescribeWriter, rfc1123 } from './writer.ts';
 
 export const describeAutoscaler: Describer = function* (w, subject) {
-  const { metadata, spec, status } = subject.object as unknown as HorizontalPodAutoscaler;
+  const { context, resource, namespace } = subject;
+  // kubectl describes version 2, whichever version was named.
+  const object =
+    resource.version === 'v2'
+      ? subject.object
+      : yield* context.get({ ...resource, version: 'v2' }, namespace, subject.name);
+  const { metadata, spec, status } = object as unknown as HorizontalPodAutoscaler;
   const events = yield* eventsOf(subject);
   const { kind, name } = spec.scaleTargetRef;
   writeHead(w, metadata);
