@@ -39,7 +39,7 @@ export class StallRecovery {
 
   /** Whether a stored session is being replayed that `cancelOpening` can give up. */
   get canCancel(): boolean {
-    return this.#watchdog?.isOpening === true;
+    return this.#watchdog?.canCancel === true;
   }
 
   cancelOpening = (): void => this.#watchdog?.cancelOpening();

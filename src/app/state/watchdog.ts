@@ -57,6 +57,11 @@ export class Watchdog {
     return this.#opening !== undefined;
   }
 
+  /** Whether `cancelOpening` applies. The replay after a restart has nothing to return to. */
+  get canCancel(): boolean {
+    return this.isOpening && this.#replacing === undefined;
+  }
+
   /** The session without the input that the worker got stuck on, and without later ones. */
   get fallback(): OpenRequest {
     const request = this.#opening ?? this.#opened;
