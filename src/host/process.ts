@@ -27,6 +27,7 @@ import type { Tty } from './terminal.ts';
 export interface OutputSink {
   /** Returns false if the reader is gone (EPIPE). */
   write(text: string): boolean;
+  readonly isPipe?: boolean | undefined;
   /** Called when the writer exits. */
   end(): void;
   /** The absolute path of the regular file that it writes to, if any. */

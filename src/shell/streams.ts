@@ -25,6 +25,7 @@ export function makePipe(): Pipe {
   return {
     inbox,
     sink: {
+      isPipe: true,
       write(text) {
         if (isBroken) return false;
         if (text !== '') inbox.push(text);
@@ -59,6 +60,7 @@ export const nullSink: OutputSink = { write: () => true, end: () => undefined };
 export const sharedSink = (sink: OutputSink): OutputSink => ({
   write: (text) => sink.write(text),
   file: sink.file,
+  isPipe: sink.isPipe,
   end: () => undefined,
 });
 

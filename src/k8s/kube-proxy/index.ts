@@ -53,7 +53,7 @@ function runProxy(process: Process, config: ProxyConfig): Daemon {
   const proxier = new Proxier(stackOf(process), informers, config, new ServiceHealth(process));
   if (config.mode !== 'iptables') {
     process.printError(
-      `Kubarium runs kube-proxy in iptables mode instead of ${config.mode}. ` +
+      `Kubarium uses the iptables Proxier instead of ${config.mode}. ` +
         'Services work as usual, and iptables-save on a node shows their rules.\n',
     );
   }

@@ -141,7 +141,8 @@ export const ls = command(
   function* (process, { operands, has, value }) {
     const isLong = has('l') || has('n');
     const ignored = patternToRegExp(value('I') ?? '');
-    const { files, cwd, tty } = process;
+    const { files, cwd } = process;
+    const tty = process.stdout.isPipe === true ? undefined : process.tty;
     const order = (rows: Row[]): Row[] => {
       if (has('t')) rows.sort((a, b) => b.writtenAt - a.writtenAt);
       if (has('S')) rows.sort((a, b) => b.bytes - a.bytes);
