@@ -43,17 +43,27 @@ function commandItem(declaration: FoundDeclaration): string {
   return names.length === 0 ? '' : `- **${declaration.program}** \`${names.join(' ')}\`\n`;
 }
 
+/** kubectl declares only the flags that it refuses. */
+function refusedItem({ program, simulated }: FoundDeclaration): string {
+  const flags = [...parseSettingList(simulated)].map(([name, { values }]) =>
+    values?.[0] === 'true' ? `--${name}=false` : `--${name}`,
+  );
+  return `- **${program}** refuses only \`${flags.join(' ')}\`\n`;
+}
+
 export function settingsSections(): string[] {
   const key = ({ program }: FoundDeclaration) => program.toLowerCase().replace(/^the images? /, '');
   const sorted = declarations.toSorted((a, b) => Number(key(a) > key(b)) - Number(key(a) < key(b)));
   const isCommand = ({ name }: FoundDeclaration) => name === 'commandSettings';
+  const isKubectl = ({ name }: FoundDeclaration) => name === 'restrictedFlags';
   return [
     settingsIntroduction,
     sorted
-      .filter((one) => !isCommand(one))
+      .filter((one) => !isCommand(one) && !isKubectl(one))
       .map(settingsItem)
       .join(''),
     commandsIntroduction,
-    sorted.filter(isCommand).map(commandItem).join(''),
+    sorted.filter(isCommand).map(commandItem).join('') +
+      sorted.filter(isKubectl).map(refusedItem).join(''),
   ];
 }

@@ -37,7 +37,12 @@ const sections: Readonly<Record<string, readonly string[]>> = {
     'kubeadm',
     'HAProxy',
   ],
-  kubectl: ['kubectl exec, attach and cp', 'kubectl port-forward and proxy', 'kubectl --record'],
+  kubectl: [
+    'kubectl exec, attach and cp',
+    'kubectl port-forward and proxy',
+    'kubectl --record',
+    'kubeconfig files',
+  ],
   'Machines and commands': [
     'The internet and the browser',
     'Linux',

@@ -14,6 +14,7 @@ import {
 } from '../../k8s/client/index.ts';
 import { ConnectionError } from './errors.ts';
 import type { ClientSettings } from './kubeconfig.ts';
+import { notSimulatedError } from './settings.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
 import { isIp } from '../../host/net/address.ts';
 
@@ -90,6 +91,8 @@ export class ServerConnection {
 
   private connect(): ApiClient {
     if (this.client !== undefined) return this.client;
+    if (this.settings.notSimulated !== undefined)
+      throw notSimulatedError(this.settings.notSimulated);
     const address = parseServer(this.settings.server);
     const ip = address === undefined ? undefined : resolveHost(this.process, address.ip);
     if (address === undefined || ip === undefined) {

@@ -10,10 +10,12 @@ import type { Context } from './context.ts';
 import { selectorText } from './describe/workloads.ts';
 import { type Resource, resourcePath } from './discovery.ts';
 import { cmdError } from './errors.ts';
-import { CommandError } from '../../lib/command-error.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 import { pods } from './generate.ts';
+import { usageError } from './pairs.ts';
 import { fieldAt } from './pod-spec.ts';
-import { itemsOf, metadataOf } from './targets.ts';
+import { type Info, itemsOf, metadataOf } from './targets.ts';
+import { watchUntil } from './watch-until.ts';
 
 const defaultKey = 'kubectl.kubernetes.io/default-container';
 
@@ -48,29 +50,49 @@ export const hasContainer = ({ spec }: Pod, container: string): boolean =>
     ...(spec?.ephemeralContainers ?? []),
   ].some(({ name }) => name === container);
 
+/** Returns `--pod-running-timeout`: how long to wait for a workload to have a Pod. */
+export function podRunningTimeoutMs(
+  flags: { readonly 'pod-running-timeout': string },
+  command: string,
+): number {
+  const ms = parseGoDuration(flags['pod-running-timeout']) ?? 0;
+  if (ms > 0) return ms;
+  const problem = '--pod-running-timeout must be higher than zero';
+  throw command === 'logs' ? cmdError(problem) : usageError(problem, command);
+}
+
 /** Resolves `web`, `pod/web` or `deploy/web` to a Pod. */
-export function* findPod(context: Context, word: string): Coroutine<Pod> {
+export function* findPod(context: Context, word: string, timeoutMs: number): Coroutine<Pod> {
   const slash = word.indexOf('/');
   if (slash < 0) return (yield* context.get(pods, context.namespace, word)) as unknown as Pod;
   const resource = yield* context.resource(word.slice(0, slash));
   const object = yield* context.get(resource, context.namespace, word.slice(slash + 1));
-  return yield* podForObject(context, resource, object);
+  return yield* podForObject(context, { resource, object }, timeoutMs);
 }
 
-/** Returns the object if it is a Pod, or else the best of the Pods that it selects. */
+/**
+ * Returns the object if it is a Pod, or else the best of the Pods that it selects. If there is
+ * none, waits for the first.
+ */
 export function* podForObject(
   context: Context,
-  resource: Resource,
-  object: JsonObject,
+  { resource, object }: Pick<Info, 'resource' | 'object'>,
+  timeoutMs: number,
 ): Coroutine<Pod> {
   if (resource.kind === 'Pod' && resource.group === '') return object as unknown as Pod;
-  const candidates = (yield* podsForObject(context, resource, object, 'attach to')).toSorted(
-    byLogging,
-  );
-  const [best] = candidates;
-  if (best === undefined) {
-    throw new CommandError('error: timed out waiting for the condition');
-  }
+  let [best] = (yield* podsForObject(context, resource, object, 'attach to')).toSorted(byLogging);
+  if (best !== undefined) return best;
+  const target = {
+    resource: pods,
+    namespace: metadataOf(object).namespace ?? '',
+    name: { labelSelector: podSelectorOf(resource, object, 'attach to') },
+  };
+  const isFound = (pod: JsonObject | undefined) => {
+    best = pod as unknown as Pod | undefined;
+    return best !== undefined;
+  };
+  yield* watchUntil(context, target, isFound, context.process.site.now + timeoutMs);
+  if (best === undefined) throw cmdError('timed out waiting for the condition');
   return best;
 }
 
@@ -84,14 +106,11 @@ const kindsWithSelector = new Set([
   'StatefulSet',
 ]);
 
-/** Lists the Pods that an object selects. */
-// oxlint-disable-next-line max-params -- `purpose` is for the error message
-export function* podsForObject(
-  context: Context,
-  { kind, version }: Resource,
-  object: JsonObject,
-  purpose: 'attach to' | 'get the logs from',
-): Coroutine<readonly Pod[]> {
+/** The action that an error message names. */
+type Purpose = 'attach to' | 'get the logs from';
+
+/** Returns the label selector of an object's Pods. Throws if it has none. */
+function podSelectorOf({ kind, version }: Resource, object: JsonObject, purpose: Purpose): string {
   const selector = fieldAt(object, ['spec', 'selector']);
   if (selector === undefined || !kindsWithSelector.has(kind)) {
     const type = `*${version}.${kind}`;
@@ -103,9 +122,20 @@ export function* podsForObject(
     );
   }
   const isPlain = kind === 'Service' || kind === 'ReplicationController';
-  const labelSelector = isPlain
+  return isPlain
     ? formatLabels(selector as Readonly<Record<string, string>>)
     : selectorText(selector);
+}
+
+/** Lists the Pods that an object selects. */
+// oxlint-disable-next-line max-params -- `purpose` is for the error message
+export function* podsForObject(
+  context: Context,
+  resource: Resource,
+  object: JsonObject,
+  purpose: Purpose,
+): Coroutine<readonly Pod[]> {
+  const labelSelector = podSelectorOf(resource, object, purpose);
   const list = yield* context.request({
     path: resourcePath(pods, metadataOf(object).namespace),
     query: { labelSelector },

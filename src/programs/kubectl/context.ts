@@ -1,7 +1,7 @@
 /** The context of a kubectl command: its process, flags, server connection and output. */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Process } from '../../host/index.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import {
   type ApiRequest,
   type ApiResponse,
@@ -23,6 +23,7 @@ import { describeRequest, ConnectionError, responseError, cmdError } from './err
 import { type ClientSettings, clientSettings, configPaths, homeOf } from './kubeconfig.ts';
 import { withChangeCause } from './record.ts';
 import { logRequest, logResponse, logStart } from './verbose.ts';
+import { checkSameVersion } from './client-version.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
@@ -69,6 +70,7 @@ export class Context {
   private isFresh = false;
   private readonly logged = new Set<string>();
   private hasLoggedStart = false;
+  private hasMatchedVersion = false;
   private readonly warned = new Set<string>();
 
   constructor(process: Process, flags: GlobalFlags, fetchUrl: FetchUrl) {
@@ -147,6 +149,7 @@ export class Context {
 
   /** Like `request`, but the body may be text. */
   *rawRequest(options: RequestOptions): Coroutine<Json> {
+    yield* this.matchServerVersion();
     const request = this.requestOf(options);
     const since = this.logRequestStart(request);
     const response = yield* this.connection.call(request, timeoutOf(this.flags));
@@ -164,6 +167,7 @@ export class Context {
 
   /** Opens a streaming response. */
   *stream(options: RequestOptions): Coroutine<Stream> {
+    yield* this.matchServerVersion();
     const request = this.requestOf(options);
     const since = this.logRequestStart(request);
     const stream = yield* this.connection.open(request, timeoutOf(this.flags));
@@ -173,6 +177,13 @@ export class Context {
       throw responseError(stream.response, describeRequest(request.method, request.path));
     }
     return stream;
+  }
+
+  /** With `--match-server-version`, throws before the first request if the versions differ. */
+  private *matchServerVersion(): Coroutine {
+    if (!this.flags['match-server-version'] || this.hasMatchedVersion) return;
+    this.hasMatchedVersion = true;
+    checkSameVersion(this.process, yield* this.request({ path: '/version' }));
   }
 
   /** Logs a request, after the startup lines if it is the first. Returns the start time. */
@@ -245,7 +256,9 @@ export class Context {
 
   private get cachePath(): string {
     const host = this.connection.host.replace(/[^\w.]/g, '_');
-    return `${homeOf(this.process)}/.kube/cache/discovery/${host}/servergroups.json`;
+    const { process, flags } = this;
+    const folder = flags['cache-dir'].replace(/^\$HOME/, homeOf(process));
+    return normalizePath(`${folder}/discovery/${host}/servergroups.json`, process.cwd);
   }
 
   private cached(): readonly Resource[] | undefined {

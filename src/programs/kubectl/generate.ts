@@ -8,6 +8,7 @@ import { type Resource, resourcePath } from './discovery.ts';
 import { ServerError, bareMessage, cmdError } from './errors.ts';
 import { ResultPrinter, dryRunStrategy } from './printers/output.ts';
 import { withLastApplied, withoutNulls } from './three-way.ts';
+import { checkValidate, fieldValidation } from './validate-flag.ts';
 
 /** Describes a built-in resource without discovery. */
 export function builtInResource(
@@ -82,6 +83,8 @@ export function* createAndPrint(context: Context, options: CreateOptions): Corou
   const { resource, help } = options;
   const flags = options.flags as AnyFlags;
   const dryRun = dryRunStrategy(context, String(flags['dry-run'] ?? 'none'));
+  const validate = flags['validate'] as string | undefined;
+  if (validate !== undefined) checkValidate(validate);
   const reporter = new ResultPrinter(context, flags, help, { isTyped: dryRun === 'client' });
   let object = flags['save-config'] === true ? withLastApplied(options.object) : options.object;
   if (dryRun !== 'client') {
@@ -93,7 +96,8 @@ export function* createAndPrint(context: Context, options: CreateOptions): Corou
         dryRun: dryRun === 'server' ? 'All' : undefined,
         fieldManager: String(flags['field-manager'] || options.fieldManager || 'kubectl-create'),
         fieldValidation:
-          options.fieldValidation ?? (flags['validate'] === undefined ? undefined : 'Strict'),
+          options.fieldValidation ??
+          (validate === undefined ? undefined : fieldValidation(validate)),
       },
     });
   }

@@ -2,7 +2,7 @@
  * Loads kubeconfig files: their search path, merging, flag overrides, and the in-cluster fallback.
  * Follows client-go tools/clientcmd.
  */
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isList, isObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
 import { type Credential, type VerifyOptions } from '../../k8s/client/index.ts';
 import { loadTls } from './client-tls.ts';
@@ -38,6 +38,8 @@ export interface ClientSettings {
   /** Whether a flag set the namespace. If so, manifests must not name another. */
   readonly isNamespaceGiven: boolean;
   readonly impersonate: Readonly<Record<string, string>>;
+  /** A setting that is not simulated. Commands that need no connection still work. */
+  readonly notSimulated?: string | undefined;
 }
 
 export const emptyConfig: Kubeconfig = {
@@ -179,7 +181,7 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
         : `no server found for cluster ${JSON.stringify(clusterName)}`,
     );
   }
-  checkFlags(flags, userName);
+  checkTimeout(flags['request-timeout']);
   const inCluster =
     cluster === undefined && flags.server === '' ? inClusterSettings(process) : undefined;
   const namespace = flags.namespace === '' ? textOf(context?.['namespace']) : flags.namespace;
@@ -191,7 +193,9 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
     cluster: entry(config.clusters, clusterName),
     user: entry(config.users, userName),
   });
-  const token = flags.token || textOf(user?.['token']);
+  const authInfo = entry(config.users, userName);
+  const token = tokenOf(process, flags, authInfo);
+  const hasCredential = certificate !== undefined || token !== '';
   return {
     server,
     trust: inCluster === undefined ? trust : undefined,
@@ -199,30 +203,56 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
     credential: certificate ?? (token === '' ? inCluster?.credential : { type: 'token', token }),
     namespace: namespace || inCluster?.namespace || 'default',
     isNamespaceGiven: flags.namespace !== '',
-    impersonate: impersonation(flags),
+    impersonate: impersonation(flags, authInfo),
+    notSimulated: findNotSimulated(server, cluster, hasCredential ? undefined : user),
   };
 }
 
-/** Validates the connection flags as client-go does. */
-function checkFlags(flags: GlobalFlags, userName: string): void {
-  const timeout = flags['request-timeout'];
+function checkTimeout(timeout: string): void {
   if (!/^\d+$/.test(timeout) && parseGoDuration(timeout) === undefined) {
     throw cmdError(
       'Invalid timeout value. Timeout must be a single integer in seconds, or an integer ' +
         'followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     );
   }
-  if (flags.token !== '' && flags.username !== '') {
+}
+
+/** Returns the bearer token: the flag, or else the content of `tokenFile`, or else `token`. */
+function tokenOf(
+  { files }: Process,
+  flags: GlobalFlags,
+  { name, value, origin = '/' }: NamedEntry,
+): string {
+  const token = flags.token || textOf(value['token']);
+  if (
+    token !== '' &&
+    (flags.username || flags.password || value['username'] || value['password'])
+  ) {
     throw cmdError(
-      `more than one authentication method found for ${userName}; ` +
+      `more than one authentication method found for ${name}; ` +
         'found [token basicAuth], only one is allowed',
     );
   }
-  if (flags.as === '' && (flags['as-group'].length > 0 || flags['as-uid'] !== '')) {
-    throw cmdError(
-      `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
-    );
-  }
+  const file = textOf(value['tokenFile']);
+  if (file === '' || flags.token !== '') return token;
+  const path = normalizePath(file, normalizePath('..', origin));
+  const isDenied = files.isUnreadable(path);
+  const text = isDenied ? undefined : files.read(path);
+  if (text !== undefined || token !== '') return text?.trim() ?? token;
+  throw cmdError(`open ${path}: ${isDenied ? 'permission denied' : 'no such file or directory'}`);
+}
+
+/** Names the first connection setting that is not simulated. */
+function findNotSimulated(
+  server: string,
+  cluster: JsonObject = {},
+  user: JsonObject = {},
+): string | undefined {
+  if (/^https?:\/\/[^/]*\/./.test(server)) return 'a server URL with a path';
+  const field = cluster['proxy-url']
+    ? 'proxy-url'
+    : ['exec', 'auth-provider'].find((name) => user[name]);
+  return field && `the kubeconfig field "${field}"`;
 }
 
 function serverOf(text: string): string {
@@ -243,12 +273,30 @@ function inClusterSettings(process: Process) {
   };
 }
 
-function impersonation(flags: GlobalFlags): Readonly<Record<string, string>> {
-  return {
-    ...(flags.as === '' ? {} : { 'impersonate-user': flags.as }),
-    ...(flags['as-group'].length === 0
-      ? {}
-      : { 'impersonate-group': flags['as-group'].join('\n') }),
-    ...(flags['as-uid'] === '' ? {} : { 'impersonate-uid': flags['as-uid'] }),
-  };
+const textsOf = (value: Json | undefined): readonly string[] =>
+  isList(value) ? value.map(textOf) : [];
+
+/** Returns the impersonation headers. Each flag overrides its field in the kubeconfig. */
+function impersonation(
+  flags: GlobalFlags,
+  { name, value }: NamedEntry,
+): Readonly<Record<string, string>> {
+  const extra = value['as-user-extra'];
+  const groups = flags['as-group'].length > 0 ? flags['as-group'] : textsOf(value['as-groups']);
+  const user = flags.as || textOf(value['as']);
+  const headers = [
+    ['impersonate-user', user] as const,
+    ['impersonate-group', groups.join('\n')] as const,
+    ['impersonate-uid', flags['as-uid'] || textOf(value['as-uid'])] as const,
+    ...Object.entries(isObject(extra) ? extra : {}).map(
+      ([key, values]) =>
+        [
+          `impersonate-extra-${encodeURIComponent(key).toLowerCase()}`,
+          textsOf(values).join('\n'),
+        ] as const,
+    ),
+  ].filter(([, text]) => text !== '');
+  if (user === '' && headers.length > 0)
+    throw cmdError(`requesting uid, groups or user-extra for ${name} without impersonating a user`);
+  return Object.fromEntries(headers);
 }

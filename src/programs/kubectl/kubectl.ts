@@ -16,6 +16,7 @@ import { parseFlags } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { runPlugin } from './plugins.ts';
 import { changeCause, recordFlag, recordWarning } from './record.ts';
+import { refuseNotSimulated } from './settings.ts';
 import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
 import { ParseError } from '../../lib/parse-error.ts';
@@ -88,6 +89,8 @@ function* run(process: Process, words: readonly string[], fetchUrl: FetchUrl): C
     return groupHelp(process, command, path);
   }
   const context = new Context(process, globalValues(parsed.flags, command), fetchUrl);
+  refuseNotSimulated('kubectl', context.flags);
+  refuseNotSimulated(path, parsed.flags);
   if (parsed.flags.changed.has('record')) process.printError(recordWarning);
   if (parsed.flags['record'] === true) context.changeCause = changeCause(path, parsed);
   try {

@@ -16,7 +16,7 @@ import { sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import { type Resource, resourcePath, resourceAndKind } from './discovery.ts';
-import { ServerError, bareMessage, isConflict } from './errors.ts';
+import { ServerError, bareMessage, cmdError, isConflict, isNotFound } from './errors.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { type Info, metadataOf } from './targets.ts';
 
@@ -85,6 +85,10 @@ export interface ApplyOptions {
   readonly modified: JsonObject;
   /** `--force`: deletes and recreates an object that cannot be patched. */
   readonly force: boolean;
+  /** The body of that DELETE request. */
+  readonly deletion: JsonObject;
+  /** How long to wait until the object is gone. */
+  readonly timeoutMs: number;
 }
 
 const maxRetries = 5;
@@ -123,33 +127,50 @@ export function* applyPatch(
 
 function patchError(error: ServerError, info: Info, patch: JsonObject): ServerError {
   if (error.status.reason === 'Invalid' && error.status.details !== undefined) return error;
-  const { resource, namespace, name, source } = info;
-  const quoted = JSON.stringify(source);
+  const why = `error when patching ${JSON.stringify(info.source)}: ${bareMessage(error)}`;
   return new ServerError({
     ...error.status,
-    message:
-      `error when applying patch:\n${compactJson(patch)}\nto:\n` +
-      `${resourceAndKind(resource)}\n` +
-      `Name: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}\n` +
-      `for: ${quoted}: error when patching ${quoted}: ${bareMessage(error)}`,
+    message: patchErrorHead(info, compactJson(patch)) + why,
   });
 }
 
-function* replaceByForce(context: Context, info: Info, { modified, query }: ApplyOptions) {
-  const path = resourcePath(info.resource, info.namespace, info.name);
-  yield* context.request({
-    method: 'DELETE',
-    path,
-    body: { propagationPolicy: 'Background', gracePeriodSeconds: 0 },
-  });
-  for (;;) {
+const patchErrorHead = ({ resource, namespace, name, source }: Info, patch: string): string =>
+  `error when applying patch:\n${patch}\nto:\n${resourceAndKind(resource)}\n` +
+  `Name: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}\n` +
+  `for: ${JSON.stringify(source)}: `;
+
+/** Polls every second until an object is gone. Returns false if `timeoutMs` passes first. */
+export function* pollUntilGone(
+  context: Context,
+  info: Info,
+  timeoutMs: number,
+): Coroutine<boolean> {
+  for (let leftMs = timeoutMs; ; leftMs -= 1000) {
     try {
-      yield* context.request({ path });
+      yield* context.get(info.resource, info.namespace, info.name);
     } catch (error) {
-      if (error instanceof ServerError && error.status.reason === 'NotFound') break;
+      if (isNotFound(error)) return true;
       throw error;
     }
-    yield* sleep(1000);
+    if (leftMs > 0) yield* sleep(Math.min(leftMs, 1000));
+    if (leftMs <= 1000) return false;
   }
-  return yield* context.create(info, withoutNulls(modified), query);
+}
+
+/** Deletes the object and creates it again. If the new one is rejected, restores the old one. */
+function* replaceByForce(context: Context, info: Info, options: ApplyOptions) {
+  const path = resourcePath(info.resource, info.namespace, info.name);
+  yield* context.request({ method: 'DELETE', path, body: options.deletion });
+  // As in the real kubectl, the default timeout of 0 does not wait: a running Pod is only deleted.
+  if (!(yield* pollUntilGone(context, info, options.timeoutMs))) {
+    throw cmdError(
+      `${patchErrorHead(info, `${compactJson(options.modified)}\n`)}context deadline exceeded`,
+    );
+  }
+  try {
+    return yield* context.create(info, withoutNulls(options.modified), options.query);
+  } catch (error) {
+    if (error instanceof ServerError) yield* context.create(info, options.current, options.query);
+    throw error;
+  }
 }

@@ -15,7 +15,8 @@ import { itemsOf } from './targets.ts';
 export interface WatchTarget {
   readonly resource: Resource;
   readonly namespace: string;
-  readonly name: string;
+  /** Its name, or a selector: then any object that matches is passed on. */
+  readonly name: string | { readonly labelSelector: string };
 }
 
 /**
@@ -30,11 +31,11 @@ export function* watchUntil(
 ): Coroutine<boolean> {
   const { resource, namespace, name } = target;
   const path = resourcePath(resource, namespace);
-  const fieldSelector = `metadata.name=${name}`;
+  const selectors = typeof name === 'string' ? { fieldSelector: `metadata.name=${name}` } : name;
   for (;;) {
     const list = yield* context.request({
       path,
-      query: { fieldSelector, limit: '500', resourceVersion: '0' },
+      query: { ...selectors, limit: '500', resourceVersion: '0' },
     });
     const [object] = itemsOf(list);
     if (isDone(object)) return true;
@@ -43,7 +44,7 @@ export function* watchUntil(
       context,
       {
         path,
-        query: { fieldSelector, resourceVersion, allowWatchBookmarks: 'true', watch: 'true' },
+        query: { ...selectors, resourceVersion, allowWatchBookmarks: 'true', watch: 'true' },
       },
       isDone,
       untilMs,

@@ -19,7 +19,7 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
     throw cmdError('--sort-by accepts only name or kind');
   }
   const wanted = new Set(flags.verbs);
-  const all = (yield* context.discover()).filter(
+  const all = (yield* flags.cached ? context.resources() : context.discover()).filter(
     (resource) =>
       resource.verbs.length > 0 &&
       (!flags.changed.has('api-group') || resource.group === flags['api-group']) &&

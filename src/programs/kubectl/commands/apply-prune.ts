@@ -8,6 +8,7 @@ import {
   resourcePath,
   resourceOfKind,
 } from '../discovery.ts';
+import { deleteOptions } from '../delete-options.ts';
 import { cmdError } from '../errors.ts';
 import { dryRunStrategy } from '../printers/output.ts';
 import { type Info, listPages, itemsOf, metadataOf } from '../targets.ts';
@@ -66,42 +67,56 @@ export function* prunableKinds(
   });
 }
 
-/** Deletes previously applied objects that are no longer in the manifests. */
-export function* prune(
+/** The objects in the manifests, and the kinds among which others are pruned. */
+interface PruneScope {
+  readonly applied: readonly Info[];
+  readonly prunable: readonly Resource[];
+}
+
+/** Calls `visit` for each previously applied object that is no longer in the manifests. */
+export function* visitPruned(
   context: Context,
-  flags: ApplyFlags,
-  { applied, prunable }: { applied: readonly Info[]; prunable: readonly Resource[] },
+  { applied, prunable, selector }: PruneScope & { readonly selector: string },
+  visit: (info: Info) => Coroutine | void,
 ): Coroutine {
   const kept = new Set(applied.map(({ object }) => metadataOf(object).uid));
   const namespaces = [...new Set(applied.map(({ namespace }) => namespace))].filter(
     (n) => n !== '',
   );
-  const dryRun = dryRunStrategy(context, flags['dry-run']);
   for (const resource of prunable) {
     for (const namespace of resource.isNamespaced ? namespaces : ['']) {
       const pages = yield* listPages(context, {
         type: 'list',
         resource,
         namespace,
-        labelSelector: flags.selector,
+        labelSelector: selector,
         fieldSelector: '',
       });
       for (const object of pages.flatMap(itemsOf)) {
-        const { uid, name: itemName, annotations = {} } = metadataOf(object);
+        const { uid, name, annotations = {} } = metadataOf(object);
         if (kept.has(uid) || annotations[lastAppliedKey] === undefined) continue;
-        if (dryRun !== 'client') {
-          yield* context.request({
-            method: 'DELETE',
-            path: resourcePath(resource, namespace, itemName),
-            query: { dryRun: dryRun === 'server' ? 'All' : undefined },
-            body: { propagationPolicy: 'Background' },
-            because: ['{} {} is in the files no more', groupVersion(resource), itemName],
-          });
-        }
-        const suffix =
-          dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
-        context.print(`${kindName(resource)}/${itemName} pruned${suffix}\n`);
+        const visiting = visit({ resource, namespace, name, object, source: '' });
+        if (visiting !== undefined) yield* visiting;
       }
     }
   }
+}
+
+/** Deletes previously applied objects that are no longer in the manifests. */
+export function* prune(context: Context, flags: ApplyFlags, scope: PruneScope): Coroutine {
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
+  const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
+  function* remove({ resource, namespace, name }: Info): Coroutine {
+    if (dryRun !== 'client') {
+      yield* context.request({
+        method: 'DELETE',
+        path: resourcePath(resource, namespace, name),
+        query: { dryRun: dryRun === 'server' ? 'All' : undefined },
+        body: deleteOptions(flags.cascade, flags['grace-period']),
+        because: ['{} {} is in the files no more', groupVersion(resource), name],
+      });
+    }
+    context.print(`${kindName(resource)}/${name} pruned${suffix}\n`);
+  }
+  yield* visitPruned(context, { ...scope, selector: flags.selector }, remove);
 }

@@ -2,9 +2,11 @@
  * `kubectl apply`, client-side and server-side. Follows kubectl pkg/cmd/apply/apply.go, patcher.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
+import { checkCascade, deleteOptions } from '../delete-options.ts';
 import { groupVersion, resourcePath, resourceAndKind } from '../discovery.ts';
 import {
   ServerError,
@@ -100,6 +102,7 @@ function formatProblem(context: Context, flags: ApplyFlags): CommandError | unde
 }
 
 function check(flags: ApplyFlags, dryRun: DryRun): void {
+  checkCascade(flags.cascade);
   checkValidate(flags.validate);
   const isServerSide = flags['server-side'];
   if (flags['force-conflicts'] && !isServerSide) {
@@ -123,6 +126,7 @@ function check(flags: ApplyFlags, dryRun: DryRun): void {
         'resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
   }
+  if (flags.prune && flags.force) throw cmdError('--force cannot be used with --prune');
 }
 
 function printApplied(reporter: ResultPrinter, applied: readonly Info[]): void {
@@ -187,6 +191,8 @@ function* applyOne(run: ApplyRun, info: Info): Coroutine<Info> {
     current,
     modified,
     force: run.flags.force,
+    deletion: deleteOptions(run.flags.cascade, run.flags['grace-period']),
+    timeoutMs: parseGoDuration(run.flags.timeout) ?? 0,
   });
   warnIfDeleting(run, { ...info, object });
   return printResult(run, { ...info, object }, 'configured');

@@ -34,6 +34,7 @@ export const autoscale = command(autoscaleHelp, function* (context, { args }, fl
     args,
     filenames: flags.filename,
     isRecursive: flags.recursive,
+    kustomize: flags.kustomize,
   });
   throwIfErrors(errors);
   for (const { resource, name } of infos) {

@@ -15,10 +15,11 @@ const { children } = certificateHelp;
 interface CertificateFlags {
   readonly filename: readonly string[];
   readonly recursive: boolean;
+  readonly kustomize: string;
 }
 
 function* requests(context: Context, args: readonly string[], flags: CertificateFlags) {
-  if (args.length === 0 && flags.filename.length === 0) {
+  if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
     throw cmdError('one or more CSRs must be specified as <name> or -f <filename>');
   }
   const { infos, errors } = yield* fetchAll(
@@ -27,6 +28,7 @@ function* requests(context: Context, args: readonly string[], flags: Certificate
       args: args.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`)),
       filenames: flags.filename,
       isRecursive: flags.recursive,
+      kustomize: flags.kustomize,
     },
     { latest: true },
   );
@@ -34,7 +36,11 @@ function* requests(context: Context, args: readonly string[], flags: Certificate
   return infos;
 }
 
-function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Coroutine<JsonObject> {
+function* decide(
+  context: Context,
+  info: Info,
+  { type, force }: { readonly type: 'Approved' | 'Denied'; readonly force: boolean },
+): Coroutine<JsonObject> {
   const status = (info.object['status'] ?? {}) as { conditions?: readonly { type: string }[] };
   const { conditions = [] } = status;
   const verb = type === 'Approved' ? 'approve' : 'deny';
@@ -42,7 +48,8 @@ function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Cor
   if (conditions.some((condition) => condition.type === other)) {
     throw cmdError(`certificate signing request ${JSON.stringify(info.name)} is already ${other}`);
   }
-  if (conditions.some((condition) => condition.type === type)) return info.object;
+  const isDecided = conditions.some((condition) => condition.type === type);
+  if (isDecided && !force) return info.object;
   const now = formatTime(context.nowMs);
   const condition = {
     type,
@@ -55,21 +62,31 @@ function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Cor
   return yield* context.request({
     method: 'PUT',
     path: resourcePath(info.resource, '', info.name, 'approval'),
-    body: { ...info.object, status: { ...status, conditions: [...conditions, condition] } },
+    body: isDecided
+      ? info.object
+      : { ...info.object, status: { ...status, conditions: [...conditions, condition] } },
   });
 }
 
 const approve = command(children.approve, function* (context, { args }, flags) {
   const reporter = new ResultPrinter(context, flags, children.approve);
   for (const info of yield* requests(context, args, flags)) {
-    reporter.report(info.resource, yield* decide(context, info, 'Approved'), 'approved');
+    reporter.report(
+      info.resource,
+      yield* decide(context, info, { type: 'Approved', force: flags.force }),
+      'approved',
+    );
   }
 });
 
 const deny = command(children.deny, function* (context, { args }, flags) {
   const reporter = new ResultPrinter(context, flags, children.deny);
   for (const info of yield* requests(context, args, flags)) {
-    reporter.report(info.resource, yield* decide(context, info, 'Denied'), 'denied');
+    reporter.report(
+      info.resource,
+      yield* decide(context, info, { type: 'Denied', force: flags.force }),
+      'denied',
+    );
   }
 });
 

@@ -15,6 +15,10 @@ export const loadLenient = ({ process, flags }: Context): Kubeconfig =>
 export const defaultFileName = ({ process, flags: { kubeconfig } }: Context): string =>
   shownPath(process, kubeconfig, defaultFile(process, kubeconfig));
 
+/** Prints a subcommand's help. Some answer wrong arguments with only this, and exit with 0. */
+export const printHelp = (context: Context, help: Help): void =>
+  context.print(helpText({ help }, `kubectl config ${help.name}`));
+
 /** Prints the help, and returns an error about the arguments. */
 export function helpError(
   context: Context,
@@ -22,6 +26,6 @@ export function helpError(
   args: readonly string[],
   message = `Unexpected args: [${args.join(' ')}]`,
 ): CommandError {
-  context.print(helpText({ help }, `kubectl config ${help.name}`));
+  printHelp(context, help);
   return cmdError(message);
 }

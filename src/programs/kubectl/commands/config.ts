@@ -20,7 +20,7 @@ import { printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { configSet, configUnset } from './config-property.ts';
 import { setCluster, setContext, setCredentials } from './config-set.ts';
-import { helpError, loadLenient, defaultFileName } from './config-shared.ts';
+import { helpError, loadLenient, defaultFileName, printHelp } from './config-shared.ts';
 
 const { children } = configHelp;
 
@@ -33,6 +33,8 @@ const view = command(children.view, function* (context, { args }, flags) {
     children.view,
     true,
   );
+  if (!flags.merge && context.flags.kubeconfig === '')
+    throw cmdError('if merge==false a precise file must be specified');
   let config = withAbsolutePaths(loadLenient(context));
   if (flags.minify) config = minified(config, context);
   if (flags.flatten) config = flattened(config, context);
@@ -212,14 +214,14 @@ function remove(context: Context, list: ListName, name: string, what: string): v
 // oxlint-disable-next-line require-yield -- files only
 const deleteContext = command(children['delete-context'], function* (context, { args }) {
   const [name] = args;
-  if (name === undefined || args.length > 1) helpError(context, children['delete-context'], args);
+  if (name === undefined || args.length > 1) printHelp(context, children['delete-context']);
   else remove(context, 'contexts', name, 'context');
 });
 
 // oxlint-disable-next-line require-yield -- files only
 const deleteCluster = command(children['delete-cluster'], function* (context, { args }) {
   const [name] = args;
-  if (name === undefined || args.length > 1) helpError(context, children['delete-cluster'], args);
+  if (name === undefined || args.length > 1) printHelp(context, children['delete-cluster']);
   else remove(context, 'clusters', name, 'cluster');
 });
 

@@ -5,6 +5,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { take } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
+import { checkCascade, deleteOptions } from '../delete-options.ts';
 import { kindName, resourcePath } from '../discovery.ts';
 import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
@@ -83,11 +84,7 @@ function check(flags: DeleteFlags): void {
   if (flags.output !== '' && flags.output !== 'name') {
     throw cmdError(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
   }
-  if (!['background', 'orphan', 'foreground', 'true', 'false'].includes(flags.cascade)) {
-    throw cmdError(
-      `invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`,
-    );
-  }
+  checkCascade(flags.cascade);
 }
 
 /** Resolves sources to objects. Only lists need a request; named objects are not fetched. */
@@ -162,14 +159,6 @@ function warnIfClusterScoped({ context, flags }: DeleteRun, infos: readonly Info
   }
 }
 
-const policies: Readonly<Record<string, string>> = {
-  background: 'Background',
-  true: 'Background',
-  orphan: 'Orphan',
-  false: 'Orphan',
-  foreground: 'Foreground',
-};
-
 function* deleteOne(
   { context, flags, grace, dryRun }: DeleteRun,
   info: Info,
@@ -182,10 +171,7 @@ function* deleteOne(
         method: 'DELETE',
         path: resourcePath(resource, namespace, name),
         query: { dryRun: dryRun === 'server' ? 'All' : undefined },
-        body: {
-          propagationPolicy: policies[flags.cascade] ?? 'Background',
-          ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
-        },
+        body: deleteOptions(flags.cascade, grace),
       });
       uid = uidOf(answer);
     } catch (error) {

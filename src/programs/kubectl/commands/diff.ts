@@ -16,6 +16,8 @@ import { yamlText } from '../../../lib/yaml/print.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { patchToApply, patchType, withoutNulls } from '../three-way.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
+import { notSimulatedError } from '../settings.ts';
+import { prunableKinds, visitPruned } from './apply-prune.ts';
 
 type DiffFlags = FlagsOf<(typeof diffHelp)['flags']>;
 
@@ -34,17 +36,36 @@ export const diff = command(diffHelp, function* (context, { args }, flags) {
     throw new CommandError('error: must specify one of -f and -k', 2);
   }
   let hasDifference = false;
+  const compare = (info: Info, versions: Versions) => {
+    const text = diffText(context, info, versions);
+    hasDifference ||= text !== '';
+    context.print(text);
+  };
   try {
+    if (context.process.env['KUBECTL_EXTERNAL_DIFF'])
+      throw notSimulatedError('KUBECTL_EXTERNAL_DIFF');
+    const { selector } = flags;
     const { infos, errors } = yield* fetchAll(context, {
       args,
       filenames: flags.filename,
       isRecursive: flags.recursive,
       kustomize: flags.kustomize,
+      selector,
     });
-    for (const info of infos)
-      hasDifference = (yield* diffOne(context, info, flags)) || hasDifference;
+    const applied: Info[] = [];
+    for (const info of infos) {
+      const live = yield* liveObject(context, info);
+      compare(info, maskForDiff([live, yield* mergedWith(context, info, live, flags)], flags));
+      applied.push({ ...info, object: live ?? info.object });
+    }
     const [problem] = errors;
     if (problem !== undefined) throw problem;
+    if (flags.prune) {
+      const prunable = yield* prunableKinds(context, flags['prune-allowlist']);
+      yield* visitPruned(context, { applied, prunable, selector }, (info) =>
+        compare(info, [info.object]),
+      );
+    }
   } catch (error) {
     // Exit code 1 means differences, so failures use a higher code.
     if (!(error instanceof CommandError)) throw error;
@@ -56,28 +77,34 @@ export const diff = command(diffHelp, function* (context, { args }, flags) {
   if (hasDifference) throw silentExit(1);
 });
 
-function* diffOne(context: Context, info: Info, flags: DiffFlags): Coroutine<boolean> {
-  let live: JsonObject | undefined;
+function* liveObject(context: Context, info: Info): Coroutine<JsonObject | undefined> {
   try {
-    live = yield* context.get(info.resource, info.namespace, info.name);
+    return yield* context.get(info.resource, info.namespace, info.name);
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (isNotFound(error)) return undefined;
+    throw error;
   }
-  const merged = yield* mergedWith(context, info, live, flags);
-  const { resource, namespace, name } = info;
+}
+
+/** The live object and the result of applying. Undefined where there is no object. */
+type Versions = readonly (JsonObject | undefined)[];
+
+/** Returns the output of `diff` for one object, which is empty if nothing changes. */
+function diffText(
+  { nowMs }: Context,
+  { resource, namespace, name }: Info,
+  versions: Versions,
+): string {
   const file = [resource.group, resource.version, resource.kind, namespace, name]
     .filter((part) => part !== '')
     .join('.');
-  const clean = (object: JsonObject | undefined) =>
-    object === undefined ? '' : yamlText(maskForDiff(object, flags));
-  const [before, after] = [clean(live), clean(merged)];
-  if (before === after) return false;
-  const id = String(1_000_000_000 + (context.nowMs % 3_000_000_000));
-  const time = `${formatMicroTime(context.nowMs).slice(0, 26).replace('T', ' ')}000 +0000`;
+  const [before = '', after = ''] = versions.map((object) => object && yamlText(object));
+  if (before === after) return '';
+  const id = String(1_000_000_000 + (nowMs % 3_000_000_000));
+  const time = `${formatMicroTime(nowMs).slice(0, 26).replace('T', ' ')}000 +0000`;
   const [from, to] = [`/tmp/LIVE-${id}/${file}`, `/tmp/MERGED-${id}/${file}`];
-  context.print(`diff -u -N ${from} ${to}\n--- ${from}\t${time}\n+++ ${to}\t${time}\n`);
-  context.print(unifiedDiff(before, after));
-  return true;
+  const head = `diff -u -N ${from} ${to}\n--- ${from}\t${time}\n+++ ${to}\t${time}\n`;
+  return head + unifiedDiff(before, after);
 }
 
 /** Returns the result of applying the file as a server-side dry run. */
@@ -116,10 +143,18 @@ function* mergedWith(
   });
 }
 
-/** Removes managed fields and masks a Secret's values. */
-function maskForDiff(object: JsonObject, flags: DiffFlags): JsonObject {
-  const clean = flags['show-managed-fields'] ? object : withoutManagedFields(object);
-  const data = clean['data'] as JsonObject | undefined;
-  if (clean['kind'] !== 'Secret' || data === undefined) return clean;
-  return { ...clean, data: Object.fromEntries(Object.keys(data).map((key) => [key, '***'])) };
+/** Removes managed fields, and masks a Secret's values so that only their changes show. */
+function maskForDiff(versions: Versions, flags: DiffFlags): Versions {
+  const [before, after] = versions.map((object) => object?.['data'] as JsonObject | undefined);
+  const isChanged = (key: string) =>
+    before?.[key] !== undefined && after?.[key] !== undefined && before[key] !== after[key];
+  return versions.map((object, at) => {
+    if (object === undefined) return undefined;
+    const clean = flags['show-managed-fields'] ? object : withoutManagedFields(object);
+    const data = clean['data'] as JsonObject | undefined;
+    if (clean['kind'] !== 'Secret' || data === undefined) return clean;
+    const changed = at === 0 ? '*** (before)' : '*** (after)';
+    const masked = Object.keys(data).map((key) => [key, isChanged(key) ? changed : '***'] as const);
+    return { ...clean, data: Object.fromEntries(masked) };
+  });
 }

@@ -1,7 +1,7 @@
 /** `kubectl exec` and `kubectl attach`. Follows kubectl pkg/cmd/exec and pkg/cmd/attach. */
 import type { Pod } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
-import { defaultContainer, findPod, podForObject } from '../containers.ts';
+import { defaultContainer, findPod, podForObject, podRunningTimeoutMs } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { attachToContainer } from '../attach.ts';
@@ -14,10 +14,11 @@ import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 export const exec = command(execHelp, function* (context, words, flags) {
   const { target, typed } = split(words, flags.filename.length > 0);
+  const timeoutMs = podRunningTimeoutMs(flags, 'exec');
   const pod =
     target === undefined
-      ? yield* podOfFile(context, flags.filename)
-      : yield* findPod(context, target);
+      ? yield* podOfFile(context, flags.filename, timeoutMs)
+      : yield* findPod(context, target, timeoutMs);
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
     throw cmdError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
@@ -53,12 +54,12 @@ function split({ args, dash }: PositionalArgs, hasFile: boolean) {
   return { target, typed: after };
 }
 
-function* podOfFile(context: Context, filenames: readonly string[]) {
+function* podOfFile(context: Context, filenames: readonly string[], timeoutMs: number) {
   const { infos, errors } = yield* fetchAll(context, { args: [], filenames }, { latest: true });
   const [info] = infos;
   if (errors[0] !== undefined) throw errors[0];
   if (info === undefined) throw cmdError('pod, type/name or --filename must be specified');
-  return yield* podForObject(context, info.resource, info.object);
+  return yield* podForObject(context, info, timeoutMs);
 }
 
 function containerOf(
@@ -84,7 +85,11 @@ export const attach = command(attachHelp, function* (context, { args }, flags) {
     throw cmdError(
       `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: ${args.join(' ')}`,
     );
-  const pod = yield* findPod(context, args.length === 2 ? args.join('/') : target);
+  const pod = yield* findPod(
+    context,
+    args.length === 2 ? args.join('/') : target,
+    podRunningTimeoutMs(flags, 'attach'),
+  );
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
     throw cmdError(`cannot attach a container in a completed pod; current phase is ${phase}`);

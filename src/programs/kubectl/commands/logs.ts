@@ -7,7 +7,13 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { ServerMessage } from '../../../k8s/client/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Stream } from '../connection.ts';
-import { defaultContainer, hasContainer, podForObject, podsForObject } from '../containers.ts';
+import {
+  defaultContainer,
+  hasContainer,
+  podForObject,
+  podRunningTimeoutMs,
+  podsForObject,
+} from '../containers.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
 import { bareMessage, cmdError, isNotFound } from '../errors.ts';
@@ -104,6 +110,7 @@ function queryOf(flags: LogsFlags): Readonly<Record<string, string | undefined>>
   return {
     follow: flags.follow ? 'true' : undefined,
     previous: flags.previous ? 'true' : undefined,
+    insecureSkipTLSVerifyBackend: flags['insecure-skip-tls-verify-backend'] ? 'true' : undefined,
     timestamps: flags.timestamps ? 'true' : undefined,
     sinceSeconds: since > 0 ? String(Math.ceil(since / 1000)) : undefined,
     sinceTime: flags['since-time'] || undefined,
@@ -139,6 +146,7 @@ function* findPods(
   args: readonly string[],
   flags: LogsFlags,
 ): Coroutine<readonly Pod[]> {
+  const timeoutMs = podRunningTimeoutMs(flags, 'logs');
   const [word] = args;
   if (word === undefined) {
     const { infos, errors } = yield* fetchAll(context, {
@@ -156,8 +164,8 @@ function* findPods(
   const object = yield* getNamed(context, resource, word.slice(slash + 1));
   if (resource.kind === 'Pod') return [object as unknown as Pod];
   const all = yield* podsForObject(context, resource, object, 'get the logs from');
-  if (flags['all-pods']) return all;
-  const pod = yield* podForObject(context, resource, object);
+  if (flags['all-pods'] && all.length > 0) return all;
+  const pod = yield* podForObject(context, { resource, object }, timeoutMs);
   if (all.length > 1) {
     context.printError(`Found ${all.length} pods, using ${kindName(pods)}/${pod.metadata.name}\n`);
   }

@@ -6,7 +6,8 @@ import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { resourcePath } from '../discovery.ts';
+import { checkCascade, deleteOptions } from '../delete-options.ts';
+import { kindName, resourcePath } from '../discovery.ts';
 import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { patchHelp } from '../help/patch.gen.ts';
@@ -14,8 +15,7 @@ import { replaceHelp } from '../help/replace.gen.ts';
 import { checkLocalPatch, type PatchText, readPatch } from '../patch-text.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
-import { definitionOf, withLastApplied } from '../three-way.ts';
-import { watchUntil } from '../watch-until.ts';
+import { definitionOf, pollUntilGone, withLastApplied } from '../three-way.ts';
 import { addSourceToError } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
@@ -164,6 +164,10 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
   });
   const reporter = new ResultPrinter(context, flags, replaceHelp);
   const problems: CommandError[] = [...errors];
+  if (flags.force) {
+    throwIfErrors(errors);
+    yield* deleteForReplace(context, infos, flags);
+  }
   for (const info of infos) {
     try {
       const object = yield* replaceOne(context, info, flags);
@@ -179,6 +183,7 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
 });
 
 function checkReplace(flags: ReplaceFlags): void {
+  checkCascade(flags.cascade);
   if (flags['grace-period'] >= 0 && !flags.force)
     throw cmdError('--grace-period must have --force specified');
   if ((parseGoDuration(flags.timeout) ?? 0) !== 0 && !flags.force) {
@@ -213,18 +218,32 @@ function* replaceOne(context: Context, info: Info, flags: ReplaceFlags): Corouti
       body: withMetadata(object, { resourceVersion: version }),
     });
   }
-  try {
-    yield* context.request({
-      method: 'DELETE',
-      path,
-      body: { propagationPolicy: 'Background', gracePeriodSeconds: 0 },
-    });
-    context.print(
-      `${info.resource.kind.toLowerCase()}${info.resource.group === '' ? '' : `.${info.resource.group}`} "${info.name}" deleted\n`,
-    );
-    yield* watchUntil(context, info, (now) => now === undefined);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
   return yield* context.create(info, object, query);
+}
+
+/** Deletes all objects, and waits until they are gone. */
+function* deleteForReplace(
+  context: Context,
+  infos: readonly Info[],
+  flags: ReplaceFlags,
+): Coroutine {
+  // Unlike `delete --force`, this never skips the grace period: 0 counts as one second.
+  const body = deleteOptions(flags.cascade, flags['grace-period'] || 1);
+  for (const { resource, namespace, name } of infos) {
+    try {
+      yield* context.request({
+        method: 'DELETE',
+        path: resourcePath(resource, namespace, name),
+        body,
+      });
+      const kind = kindName(resource);
+      context.print(flags.output === 'name' ? `${kind}/${name}\n` : `${kind} "${name}" deleted\n`);
+    } catch (error) {
+      if (!isNotFound(error)) throw error;
+    }
+  }
+  const timeoutMs = parseGoDuration(flags.timeout) || 300_000;
+  for (const info of infos)
+    if (!(yield* pollUntilGone(context, info, timeoutMs)))
+      throw cmdError('context deadline exceeded');
 }

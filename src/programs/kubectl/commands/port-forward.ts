@@ -14,7 +14,7 @@ import { ResponseReader, textOfPayload } from '../../../host/net/http-text.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { OpenStream, ServerMessage } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
-import { podForObject } from '../containers.ts';
+import { podForObject, podRunningTimeoutMs } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { ServerError, cmdError } from '../errors.ts';
 import {
@@ -34,7 +34,11 @@ export const portForward = command(portForwardHelp, function* (context, { args }
   if (words.length === 0) {
     throw usageError('TYPE/NAME and list of ports are required for port-forward', 'port-forward');
   }
-  const { pod, service } = yield* targetOf(context, target);
+  const { pod, service } = yield* targetOf(
+    context,
+    target,
+    podRunningTimeoutMs(flags, 'port-forward'),
+  );
   const texts =
     service === undefined
       ? resolvePodPorts(words, pod)
@@ -54,11 +58,12 @@ export const portForward = command(portForwardHelp, function* (context, { args }
 function* targetOf(
   context: Context,
   word: string,
+  timeoutMs: number,
 ): Coroutine<{ readonly pod: Pod; readonly service: Service | undefined }> {
   const slash = word.indexOf('/');
   const resource = slash < 0 ? pods : yield* context.resource(word.slice(0, slash));
   const object: JsonObject = yield* context.get(resource, context.namespace, word.slice(slash + 1));
-  const pod = yield* podForObject(context, resource, object);
+  const pod = yield* podForObject(context, { resource, object }, timeoutMs);
   const isService = resource.kind === 'Service' && resource.group === '';
   return { pod, service: isService ? (object as unknown as Service) : undefined };
 }

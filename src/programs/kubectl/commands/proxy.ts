@@ -53,12 +53,6 @@ interface ProxyOptions {
 }
 
 export const proxy = command(proxyHelp, function* (context, _words, flags) {
-  if (flags['unix-socket'] !== '') {
-    if (flags.port !== 8001) {
-      throw cmdError('cannot set --unix-socket and --port at the same time');
-    }
-    throw cmdError(`listen unix ${flags['unix-socket']}: bind: operation not supported`);
-  }
   const slashed = (prefix: string) => (prefix.endsWith('/') ? prefix : `${prefix}/`);
   if (flags['disable-filter']) {
     context.log(

@@ -5,6 +5,7 @@ import type { Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
+import { checkCascade, deleteOptions } from '../delete-options.ts';
 import { resourcePath } from '../discovery.ts';
 import { bareMessage, cmdError, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
@@ -25,6 +26,7 @@ import { requireFlags, usageError } from '../pairs.ts';
 import { dryRunStrategy } from '../printers/output.ts';
 import { attachToContainer } from '../attach.ts';
 import { withMetadata } from '../targets.ts';
+import { withLastApplied } from '../three-way.ts';
 import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
@@ -34,6 +36,7 @@ type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
 
 export const run = command(runHelp, function* (context, words, flags) {
   requireFlags(flags, 'image');
+  checkCascade(flags.cascade);
   const dryRun = dryRunStrategy(context, flags['dry-run']);
   const name = validateArgs(words, flags, dryRun !== 'none');
   // The real kubectl runs discovery before it creates the Pod.
@@ -45,7 +48,6 @@ export const run = command(runHelp, function* (context, words, flags) {
     if (flags.output === 'yaml') context.print('---\n---\n');
   }
   const isAttached = flags.attach || (flags.stdin && !flags.changed.has('attach'));
-  const quiet = { ...flags, 'save-config': flags['save-config'] };
   if (isAttached && dryRun === 'none' && flags.output === '') {
     yield* runAttached(context, { name, pod, flags });
     return;
@@ -54,7 +56,7 @@ export const run = command(runHelp, function* (context, words, flags) {
     resource: pods,
     object: pod,
     help: runHelp,
-    flags: quiet,
+    flags,
     fieldManager: 'kubectl-run',
     // kubectl decodes the overrides as a Pod, which already drops unknown fields.
     ...(flags.overrides === '' ? {} : { fieldValidation: 'Ignore' }),
@@ -204,8 +206,8 @@ function* runAttached(context: Context, { name, pod, flags }: AttachedRun): Coro
   yield* context.request({
     method: 'POST',
     path: resourcePath(pods, namespace),
-    body: pod,
-    query: { fieldManager: 'kubectl-run' },
+    body: flags['save-config'] ? withLastApplied(pod) : pod,
+    query: { fieldManager: flags['field-manager'] },
   });
   const isStarted = (object: JsonObject | undefined): boolean => {
     if (object === undefined) throw cmdError(`pods ${JSON.stringify(name)} not found`);
@@ -237,7 +239,7 @@ function* runAttached(context: Context, { name, pod, flags }: AttachedRun): Coro
       yield* context.request({
         method: 'DELETE',
         path: resourcePath(pods, namespace, name),
-        body: { propagationPolicy: 'Background' },
+        body: deleteOptions(flags.cascade),
       });
       if (!flags.quiet) context.print(`pod "${name}" deleted\n`);
     }

@@ -9,7 +9,7 @@ import { ServerError, bareMessage, cmdError, prefixedError, throwIfErrors } from
 import { CommandError } from '../../../lib/command-error.ts';
 import { fieldAt, podSpecPath, withField } from '../pod-spec.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
-import { type Info, fetchInfos, findSources, mixedForms } from '../targets.ts';
+import { type Info, fetchInfos, findSources, mixedForms, withMetadata } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 
 /** The flags that all `set` subcommands have. */
@@ -22,6 +22,8 @@ export interface SetFlags {
   readonly local: boolean;
   readonly 'dry-run': string;
   readonly 'field-manager': string;
+  /** Only `set selector` has it. The update fails unless the object has this version. */
+  readonly 'resource-version'?: string;
 }
 
 /** The definition of one `set` operation. */
@@ -31,8 +33,8 @@ export interface SetOperation {
   readonly flags: SetFlags;
   /** The operation printed for a changed object: `image updated`. */
   readonly done: string;
-  /** The subject of an error message: `image update to pod template`. */
-  readonly what: string;
+  /** The subject of an error message: `image update to pod template`. Without it, errors have no prefix. */
+  readonly what?: string;
   /** Returns the changed object, or throws if the change does not apply. */
   readonly change: (object: JsonObject, info: Info) => JsonObject;
 }
@@ -61,8 +63,9 @@ export function* runSet(context: Context, change: SetOperation): Coroutine {
     try {
       const object = flags.local ? withZeroValues(info.object) : info.object;
       const after = change.change(object, info);
+      const resourceVersion = flags['resource-version'];
       const patch = patchBetween(info.resource, object, after);
-      if (Object.keys(patch).length === 0) continue;
+      if (Object.keys(patch).length === 0 && !resourceVersion) continue;
       if (flags.local || dryRun === 'client') {
         reporter.report(info.resource, after, change.done);
         continue;
@@ -70,7 +73,7 @@ export function* runSet(context: Context, change: SetOperation): Coroutine {
       const response = yield* context.request({
         method: 'PATCH',
         path: resourcePath(info.resource, info.namespace, info.name),
-        body: patch,
+        body: resourceVersion ? withMetadata(patch, { resourceVersion }) : patch,
         contentType: patchType(info.resource),
         query: {
           dryRun: dryRun === 'server' ? 'All' : undefined,
@@ -80,7 +83,7 @@ export function* runSet(context: Context, change: SetOperation): Coroutine {
       reporter.report(info.resource, response, change.done);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      if (error instanceof ServerError) {
+      if (error instanceof ServerError && change.what !== undefined) {
         problems.push(cmdError(`failed to patch ${change.what}: ${bareMessage(error)}`));
       } else problems.push(error);
     }

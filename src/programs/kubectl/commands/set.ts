@@ -114,7 +114,6 @@ const selector = command(children.selector, function* (context, { args }, flags)
     resources: args.slice(0, -1),
     flags,
     done: 'selector updated',
-    what: 'selector update',
     change: (object) => {
       if (object['kind'] !== 'Service')
         throw cmdError('setting a selector is only supported for Services');

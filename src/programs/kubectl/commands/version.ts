@@ -1,22 +1,11 @@
 /** `kubectl version`. Follows kubectl pkg/cmd/version/version.go. */
 import type { JsonObject } from '../../../lib/json.ts';
-import { buildInfoOf } from '../../../k8s/client/index.ts';
+import { clientVersionOf } from '../client-version.ts';
 import { command } from '../command.ts';
 import { cmdError } from '../errors.ts';
 import { versionHelp } from '../help/version.gen.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
-const newest = {
-  major: '1',
-  minor: '33',
-  gitVersion: 'v1.33.1',
-  gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
-  gitTreeState: 'clean',
-  buildDate: '2025-05-15T08:27:33Z',
-  goVersion: 'go1.24.2',
-  compiler: 'gc',
-  platform: 'linux/amd64',
-};
 const kustomize = 'v5.6.0';
 
 export const version = command(versionHelp, function* (context, { args }, flags) {
@@ -24,7 +13,7 @@ export const version = command(versionHelp, function* (context, { args }, flags)
   if (!['', 'json', 'yaml'].includes(flags.output)) {
     throw cmdError("--output must be 'yaml' or 'json'");
   }
-  const client = buildInfoOf(context.process, newest);
+  const client = clientVersionOf(context.process);
   const isStructured = flags.output !== '';
   const printVersions = (server: JsonObject | undefined) => {
     if (!isStructured) {

@@ -8,6 +8,7 @@ import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Files } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
 import { bareMessage, cmdError } from '../errors.ts';
+import { notSimulatedError } from '../settings.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
@@ -85,6 +86,8 @@ export function build(directory: string, place: BuildOptions): readonly JsonObje
 const localConfig = 'config.kubernetes.io/local-config';
 
 function withBuildMetadata(resource: Resource, metadata: readonly string[]): JsonObject {
+  if (metadata.includes('transformerAnnotations'))
+    throw notSimulatedError('buildMetadata: transformerAnnotations');
   const { origin } = resource;
   const annotations: Record<string, string> = {};
   for (const [key, value] of Object.entries(resource.annotations)) annotations[key] = String(value);

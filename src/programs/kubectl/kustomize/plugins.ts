@@ -5,6 +5,7 @@
  */
 import type { Json } from '../../../lib/json.ts';
 import { bareMessage, cmdError } from '../errors.ts';
+import { notSimulatedError } from '../settings.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { FieldSpec } from './field-spec.ts';
@@ -197,6 +198,8 @@ function findTransform(config: Resource): Transform | undefined {
   if (group !== '' || version !== 'builtin') {
     throw cmdError(`external plugins disabled; unable to load external plugin '${config.kind}'`);
   }
+  if (/^(HelmChartInflationGenerator|IAMPolicyGenerator|ValueAddTransformer)$/.test(config.kind))
+    throw notSimulatedError(`the plugin ${config.kind}`);
   const transform = transforms[config.kind];
   if (transform === undefined && !isGenerator(config.kind)) {
     throw cmdError(`unable to load builtin ${gvkText(config.gvk)}`);
