@@ -1,10 +1,10 @@
-/** Compares two texts as `diff -u` does, with three lines of context around each change. */
+/** Compares two texts as `diff -u` does, with lines of context around each change. */
 import { pushAll } from '../kernel/lists.ts';
 import { type Edit, editScript, splitForDiff } from './edit-script.ts';
 
 /** Returns the hunks, without the two header lines that name the files. */
-export function unifiedDiff(before: string, after: string): string {
-  return hunksOf(editScript(splitForDiff(before), splitForDiff(after)), 3)
+export function unifiedDiff(before: string, after: string, around = 3): string {
+  return hunksOf(editScript(splitForDiff(before), splitForDiff(after)), around)
     .map(hunkText)
     .join('');
 }

@@ -3,7 +3,6 @@
  * cmd/kubeadm/app/cmd.
  *
  * Simplified (kubeadm): etcd always runs on the control plane nodes: there is no external etcd.
- * Feature gates, `--rootfs` and the logging flags have no effect.
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -28,6 +27,7 @@ import { init } from './commands/init.ts';
 import { join } from './commands/join.ts';
 import { reset } from './commands/reset.ts';
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './commands/certs.ts';
+import { reportFlags } from './commands/settings.ts';
 import { createToken, deleteTokens, listTokens, randomToken } from './commands/token.ts';
 import { upgradePlan } from './commands/upgrade-plan.ts';
 import { upgradeApply, upgradeDiff, upgradeNode } from './commands/upgrade.ts';
@@ -97,7 +97,9 @@ function* dispatch(process: Process): Coroutine {
     process.print(`${helpOf(command)}\n`);
     throw new KubeadmError('error: subcommand is required');
   }
-  yield* runToEnd(run, new KubeadmCall(process, words));
+  const call = new KubeadmCall(process, words);
+  reportFlags(call);
+  yield* runToEnd(run, call);
 }
 
 export const kubeadm: Program = {

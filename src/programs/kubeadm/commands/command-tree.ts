@@ -29,7 +29,7 @@ export const isGroup = (command: Command): boolean =>
 /** Returns the root command, `kubeadm`. */
 export function commandTree(): Command {
   const summary =
-    'Make a Kubernetes cluster: "kubeadm init" on its first machine, "kubeadm join" on the others';
+    'Set up a Kubernetes cluster: run "kubeadm init" on the first machine, and "kubeadm join" on the others';
   const root: Command = { name: 'kubeadm', path: 'kubeadm', summary, flags: [], below: [] };
   const ancestors = [root];
   for (const line of outline().trim().split('\n')) {

@@ -19,10 +19,10 @@ import { nodeNameOf } from './node-name.ts';
 import { defaultTimeouts } from './node-settings.ts';
 import { printObjects, wantsObjects } from './output.ts';
 import { pullImage, runtimeProblem } from './preflight.ts';
-import { validateFeatureGates } from './validation.ts';
+import { parseFeatureGates } from './validation.ts';
 
 function imagesWanted(call: KubeadmCall): readonly string[] {
-  validateFeatureGates(call);
+  parseFeatureGates(call);
   return wrapError('could not convert cfg to an internal cfg', () => {
     const file = readConfigurationFile(call);
     call.settings = file?.init ?? {};

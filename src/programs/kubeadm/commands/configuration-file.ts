@@ -1,9 +1,6 @@
 /**
  * Parses the `--config` file: documents of kubeadm.k8s.io/v1beta4, or of v1beta3, whose extra
  * arguments differ. Unknown fields cause a warning, as upstream (util/config/strict).
- *
- * Simplified (kubeadm): The two timeouts of a v1beta3 configuration file are ignored, not
- * converted.
  */
 import { readYaml } from '../../../k8s/client/index.ts';
 import { isObject } from '../../../lib/json.ts';
@@ -11,14 +8,16 @@ import { type ClusterConfiguration, defaultCluster } from '../configuration.ts';
 import { wrapError, type KubeadmCall, KubeadmError } from './call.ts';
 import { decodeDocument } from './configuration-shapes.ts';
 import type { NodeSettings } from './node-settings.ts';
+import { reportFields } from './settings.ts';
 
 /** A bootstrap token, as `kubeadm config print init-defaults` writes it. */
 export interface TokenEntry {
-  readonly token?: string;
-  readonly ttl?: string;
-  readonly description?: string;
-  readonly usages?: readonly string[];
-  readonly groups?: readonly string[];
+  readonly token?: string | undefined;
+  readonly ttl?: string | undefined;
+  readonly expires?: string;
+  readonly description?: string | undefined;
+  readonly usages?: readonly string[] | undefined;
+  readonly groups?: readonly string[] | undefined;
 }
 
 export interface InitConfiguration extends NodeSettings {
@@ -60,7 +59,9 @@ export function readConfigurationFile(call: KubeadmCall): ConfigurationFile | un
   const path = call.stringFlag('config');
   if (path === undefined) return undefined;
   const text = wrapError(`unable to read config from "${path}" `, () => call.open(path));
-  return parseConfiguration(text, (place, warning) => call.warn(place, warning));
+  const file = parseConfiguration(text, (place, warning) => call.warn(place, warning));
+  reportFields(call, [file.cluster, file.init, file.join, file.reset, file.upgrade]);
+  return file;
 }
 
 /** Reads the `--config` file of `reset` or `upgrade`, whose fields stand in for flags. */
@@ -90,6 +91,7 @@ type Warn = (place: string, text: string) => void;
  */
 export function parseConfiguration(text: string, warn?: Warn): ConfigurationFile {
   const documents = new Map<string, Document>();
+  const oldDocuments: Document[] = [];
   for (const part of text.split(/^---[ \t]*$\n?/m)) {
     if (part.replaceAll(/#.*/g, '').trim() === '') continue;
     const document = wrapError('could not interpret GroupVersionKind; unmarshal error', () =>
@@ -100,7 +102,9 @@ export function parseConfiguration(text: string, warn?: Warn): ConfigurationFile
     const isComponentConfig = /^Kube(let|Proxy)Configuration$/.test(type.kind);
     if (isComponentConfig) documents.set(type.kind, document);
     else if (isKnown(type, warn)) documents.set(type.kind, validateDocument(document, type, warn));
+    if (type.version === 'v1beta3') oldDocuments.push(document);
   }
+  for (const document of oldDocuments) convertTimeouts(document, documents);
   const componentConfigs = {
     kubelet: documents.get('KubeletConfiguration'),
     proxy: documents.get('KubeProxyConfiguration'),
@@ -206,6 +210,27 @@ function validateDocument(
   }
   if (unknownFields.length > 0) report(`strict decoding error: ${unknownFields.join(', ')}`);
   return known as Document;
+}
+
+/** Moves the two timeouts of a v1beta3 document to their v1beta4 places. */
+function convertTimeouts(
+  { apiServer, discovery }: Document,
+  documents: Map<string, Document>,
+): void {
+  const move = (kind: string, name: string, value: unknown) => {
+    if (typeof value === 'string')
+      documents.set(
+        kind,
+        mergeDocuments(documents.get(kind) ?? {}, { timeouts: { [name]: value } }),
+      );
+  };
+  if (isObject(apiServer))
+    move(
+      'InitConfiguration',
+      'controlPlaneComponentHealthCheck',
+      apiServer['timeoutForControlPlane'],
+    );
+  if (isObject(discovery)) move('JoinConfiguration', 'discovery', discovery['timeout']);
 }
 
 /** Converts all extra arguments from v1beta3's maps to v1beta4's lists. */

@@ -11,7 +11,7 @@ function structs(): ReadonlyMap<string, string> {
     'certificateRenewal:bool dryRun:bool etcdUpgrade:bool ignorePreflightErrors:[]string imagePullPolicy imagePullSerial:bool patches:Patches skipPhases:[]string';
   const targetFields =
     'allowExperimentalUpgrades:bool allowRCUpgrades:bool kubernetesVersion printConfig:bool';
-  const component = 'extraArgs:[]Arg extraEnvs:[]Arg extraVolumes:[]HostPathMount';
+  const component = 'extraArgs:[]Arg extraEnvs:[]EnvVar extraVolumes:[]HostPathMount';
   return new Map(
     Object.entries({
       ClusterConfiguration:
@@ -38,12 +38,13 @@ function structs(): ReadonlyMap<string, string> {
       ControlPlaneComponent: component,
       DNS: 'disabled:bool imageRepository imageTag',
       Discovery: 'bootstrapToken:BootstrapTokenDiscovery file:FileDiscovery tlsBootstrapToken',
+      EnvVar: 'name value valueFrom:any',
       Etcd: 'external:any local:LocalEtcd',
       FileDiscovery: 'kubeConfigPath',
       HostPathMount: 'hostPath mountPath name pathType readOnly:bool',
       JoinControlPlane: 'certificateKey localAPIEndpoint:APIEndpoint',
       LocalEtcd:
-        'dataDir extraArgs:[]Arg extraEnvs:[]Arg imageRepository imageTag peerCertSANs:[]string serverCertSANs:[]string',
+        'dataDir extraArgs:[]Arg extraEnvs:[]EnvVar imageRepository imageTag peerCertSANs:[]string serverCertSANs:[]string',
       Networking: 'dnsDomain podSubnet serviceSubnet',
       NodeRegistrationOptions:
         'criSocket ignorePreflightErrors:[]string imagePullPolicy imagePullSerial:bool kubeletExtraArgs:[]Arg name taints:[]Taint',

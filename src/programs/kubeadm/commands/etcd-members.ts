@@ -73,11 +73,15 @@ const memberAt = (members: readonly Member[], url: string): Member | undefined =
 
 /** Lists etcd's members through its Pods. This includes members whose Node was deleted. */
 function* findMembers(call: KubeadmCall): Coroutine<readonly Member[]> {
-  const response = yield* sendRequest(call, loadKubeconfig(call, kubeconfigPath('admin')), {
-    method: 'GET',
-    path: '/api/v1/namespaces/kube-system/pods',
-    query: { labelSelector: 'component=etcd,tier=control-plane' },
-  });
+  const response = yield* sendRequest(
+    call,
+    loadKubeconfig(call, call.stringFlag('kubeconfig') ?? kubeconfigPath('admin')),
+    {
+      method: 'GET',
+      path: '/api/v1/namespaces/kube-system/pods',
+      query: { labelSelector: 'component=etcd,tier=control-plane' },
+    },
+  );
   if (response.status !== 200) {
     throw new KubeadmError(
       `could not retrieve the list of etcd endpoints: ${errorMessageOf(response)}`,

@@ -3,67 +3,67 @@ import type { FlagTable } from '../../../lib/flags.ts';
 
 /** One flag per line: `name,letter type: usage`. The default type is string. */
 const described = (): string => `
-add-dir-header boolean: Name source files in the log with their folders
-allow-experimental-api boolean: Accept versions of the file that are not released
-allow-experimental-upgrades boolean: Accept alpha and beta releases
-allow-missing-template-keys boolean: A template may name fields that are not there (default true)
-allow-release-candidate-upgrades boolean: Accept release candidates
-apiserver-advertise-address: The address at which this machine's API server is reached
-apiserver-bind-port int: The API server's port (default 6443)
-apiserver-cert-extra-sans list: More names and addresses for the API server's certificate
-cert-dir: The folder of certificates (default "/etc/kubernetes/pki")
-certificate-key: The key of the Secret kubeadm-certs: 64 hexadecimal digits
-certificate-renewal boolean: Renew the certificates of what is upgraded (default true)
-cleanup-tmp-dir boolean: Empty /etc/kubernetes/tmp, too
-client-name: The user's name
-component-configs list: Print these, too: KubeProxyConfiguration, KubeletConfiguration
-config: A configuration file
-context-lines,c int: Lines around each change (default 3)
-control-plane boolean: Join as one more control plane
-control-plane-endpoint: The name or address that all control planes share
-cri-socket: The container runtime's socket, where there are several
-description: What the token is for
-discovery-file: A kubeconfig that names the cluster and its authority
-discovery-token: The token that cluster-info is signed with
-discovery-token-ca-cert-hash list: The fingerprint of the cluster's authority: sha256:HEX
-discovery-token-unsafe-skip-ca-verification boolean: Believe any authority
-dry-run boolean: Only tell what would be done
-etcd-upgrade boolean: Upgrade etcd, too (default true)
-feature-gates: Features of kubeadm's own: NAME=true|false,...
-force,f boolean: Go on without asking
-groups list: The groups of who shows the token
-ignore-preflight-errors list: Checks that only warn: their names, or all
-image-repository: Where images come from (default "registry.k8s.io")
-kubeconfig: The file with which the cluster is asked (default "/etc/kubernetes/admin.conf")
-kubeconfig-dir: Where kubeconfigs are written (default "/etc/kubernetes")
-kubernetes-version: The control plane's version (default "stable-1")
-new-config: The file to write; without it, standard output
-node-name: The Node's name, where it is not the machine's
-old-config: The file to read
-org list: The user's groups
-output,o: Another format, such as json or yaml
-patches: A folder of files called target[suffix][+type].yaml, which change what is written
-pod-network-cidr: The addresses of Pods, of which each node gets a part
-print-config boolean: Print the configuration that is used
-print-join-command boolean: Print the whole command with which a machine joins
-print-manifest boolean: Print the objects instead of creating them
-rootfs: Another root of the file system
-service-cidr: The addresses of Services (default "10.96.0.0/12")
-service-dns-domain: The domain of Services (default "cluster.local")
-show-managed-fields boolean: Keep managedFields in JSON and YAML
+add-dir-header boolean: Add the source file's directory to log headers
+allow-experimental-api boolean: Accept unreleased versions of the configuration API
+allow-experimental-upgrades boolean: Allow upgrades to alpha and beta releases
+allow-missing-template-keys boolean: Ignore missing fields in output templates (default true)
+allow-release-candidate-upgrades boolean: Allow upgrades to release candidates
+apiserver-advertise-address: IP address that the API server on this node advertises
+apiserver-bind-port int: Port that the API server listens on (default 6443)
+apiserver-cert-extra-sans list: Extra DNS names and IP addresses (SANs) for the API server's certificate
+cert-dir: Directory for certificates and keys (default "/etc/kubernetes/pki")
+certificate-key: Key that encrypts the kubeadm-certs Secret, as 64 hexadecimal digits
+certificate-renewal boolean: Renew the certificates of the upgraded components (default true)
+cleanup-tmp-dir boolean: Also delete the contents of /etc/kubernetes/tmp
+client-name: User name, used as the common name (CN) of the client certificate
+component-configs list: Also print these kinds: KubeProxyConfiguration, KubeletConfiguration
+config: Path to a kubeadm configuration file
+context-lines,c int: Number of context lines around each change (default 3)
+control-plane boolean: Join as an additional control plane node
+control-plane-endpoint: Stable DNS name or IP address that all control plane nodes share
+cri-socket: Path to the container runtime's CRI socket; needed if several are installed
+description: Description of the token's purpose
+discovery-file: Path to a kubeconfig with the cluster's address and CA certificate
+discovery-token: Bootstrap token that verifies the cluster-info ConfigMap
+discovery-token-ca-cert-hash list: Expected hash of the cluster CA's public key, as sha256:HEX
+discovery-token-unsafe-skip-ca-verification boolean: Join without verifying the cluster CA against a hash
+dry-run boolean: Print what would be done, and change nothing
+etcd-upgrade boolean: Also upgrade etcd (default true)
+feature-gates: kubeadm's feature gates, as NAME=true|false,...
+force,f boolean: Do not ask for confirmation
+groups list: Extra groups that the token authenticates as
+ignore-preflight-errors list: Preflight checks whose errors become warnings, or "all"
+image-repository: Registry to pull control plane images from (default "registry.k8s.io")
+kubeconfig: Kubeconfig for connecting to the cluster (default "/etc/kubernetes/admin.conf")
+kubeconfig-dir: Directory to write kubeconfig files to (default "/etc/kubernetes")
+kubernetes-version: Kubernetes version of the control plane (default "stable-1")
+new-config: Path to write the converted file to (default: standard output)
+node-name: Name of the Node (default: the hostname)
+old-config: Path to the configuration file to convert
+org list: The user's groups, used as the organizations (O) of the client certificate
+output,o: Output format, such as json or yaml
+patches: Directory of patches for the generated manifests, named target[suffix][+type].yaml
+pod-network-cidr: IP range for Pods; each node is allocated a subnet of it
+print-config boolean: Print the configuration that the upgrade uses
+print-join-command boolean: Print the full 'kubeadm join' command instead of only the token
+print-manifest boolean: Print the add-on's manifests instead of applying them
+rootfs: Directory to use as the host's root filesystem
+service-cidr: IP range for Services (default "10.96.0.0/12")
+service-dns-domain: DNS domain for Services (default "cluster.local")
+show-managed-fields boolean: Keep managedFields in JSON and YAML output
 skip-certificate-key-print boolean: Do not print the certificate key
-skip-headers boolean: Log without time and place
-skip-phases list: Phases to leave out
-skip-token-print boolean: Do not print the token
-tls-bootstrap-token: The token with which the kubelet asks for its certificate
-token: A token; one to join with has the form abcdef.0123456789abcdef
-token-ttl duration: How long the token lives; 0 is for ever (default 24h0m0s)
-ttl duration: How long the token lives; 0 is for ever (default 24h0m0s)
-upload-certs boolean: Keep the authorities in the Secret kubeadm-certs for two hours
-usages list: What the token is good for (default [signing,authentication])
-v,v int: How much is logged
-validity-period duration: How long the certificate counts (default 8760h0m0s)
-yes,y boolean: Go on without asking`;
+skip-headers boolean: Omit the header of each log line
+skip-phases list: Phases to skip
+skip-token-print boolean: Do not print the bootstrap token
+tls-bootstrap-token: Token that the kubelet uses to request its client certificate
+token: Token to authenticate with; a bootstrap token has the form abcdef.0123456789abcdef
+token-ttl duration: Time until the token expires; 0 means never (default 24h0m0s)
+ttl duration: Time until the token expires; 0 means never (default 24h0m0s)
+upload-certs boolean: Upload the control plane's certificates to the kubeadm-certs Secret for two hours
+usages list: Allowed uses of the token (default [signing,authentication])
+v,v int: Log verbosity level
+validity-period duration: Validity period of the client certificate (default 8760h0m0s)
+yes,y boolean: Do not ask for confirmation`;
 
 /** The flags that every command has. */
 export const globalFlags = ['add-dir-header', 'rootfs', 'skip-headers', 'v'];

@@ -18,6 +18,7 @@ import { uploadedConfig } from '../phases/upload-config.ts';
 import { loadKubeconfig } from './call.ts';
 import { createAll, annotateCriSocket, patchNode } from './create.ts';
 import type { InitContext } from './init-context.ts';
+import { patchedDnsDeployment } from './patches.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import type { Phase } from './workflow.ts';
 
@@ -165,8 +166,13 @@ export const addonPhase: InitPhase = {
     {
       name: 'coredns',
       *run(context) {
-        const { cluster } = context;
-        if (!cluster.dns.disabled) yield* applyAddon(context, 'CoreDNS', dnsObjects(cluster));
+        const { call, cluster } = context;
+        if (cluster.dns.disabled) return;
+        const patched = patchedDnsDeployment(call, cluster);
+        const objects = dnsObjects(cluster).map((one) =>
+          one['kind'] === 'Deployment' ? (patched ?? one) : one,
+        );
+        yield* applyAddon(context, 'CoreDNS', objects);
       },
     },
     {

@@ -2,17 +2,14 @@
  * `kubeadm init`: sets up the first control plane of a cluster. Follows
  * cmd/kubeadm/app/cmd/init.go.
  */
-import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClusterConfiguration } from '../configuration.ts';
-import { bootstrappers, type BootstrapToken, defaultToken } from '../phases/bootstrap-token.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import {
   withClusterDefaults,
   type ConfigurationFile,
   mergeDocuments,
   readConfigurationFile,
-  type TokenEntry,
 } from './configuration-file.ts';
 import { certificateKeyOf, uploadCertsPhase } from './certificates-secret.ts';
 import { checkCriSocket } from './cri-socket.ts';
@@ -30,8 +27,9 @@ import { addonPhase, markPhase, tokenPhase, uploadConfigPhase, waitPhase } from 
 import { joinCommand } from './join-command.ts';
 import { nodeNameOf } from './node-name.ts';
 import { controlPlaneChecks, runChecks, pullControlPlane } from './preflight.ts';
-import { randomToken } from './token.ts';
-import { parseToken, validateInitContext, validateFeatureGates } from './validation.ts';
+import { reportFeatureGates } from './settings.ts';
+import { randomToken, tokenOf } from './token.ts';
+import { validateInitContext, parseFeatureGates } from './validation.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand } from './workflow.ts';
 
@@ -99,6 +97,7 @@ export function clusterOf(
     },
     certificatesDir: call.stringFlag('cert-dir'),
     controlPlaneEndpoint: call.stringFlag('control-plane-endpoint'),
+    featureGates: parseFeatureGates(call),
     imageRepository: call.stringFlag('image-repository'),
     kubernetesVersion: resolveVersion(
       call,
@@ -110,21 +109,9 @@ export function clusterOf(
       serviceSubnet: call.stringFlag('service-cidr'),
     },
   };
-  return withClusterDefaults(mergeDocuments(withClusterDefaults(file?.cluster), flagged));
-}
-
-function tokenOf(
-  call: KubeadmCall,
-  { token = randomToken(call.process), ttl = '24h0m0s', ...rest }: TokenEntry,
-): BootstrapToken {
-  const ttlMs = parseGoDuration(ttl);
-  return {
-    ...defaultToken(parseToken(token)),
-    ttlMs: ttlMs === 0 ? undefined : ttlMs,
-    usages: rest.usages ?? ['signing', 'authentication'],
-    groups: rest.groups ?? [bootstrappers],
-    ...(rest.description === undefined ? {} : { description: rest.description }),
-  };
+  const cluster = withClusterDefaults(mergeDocuments(withClusterDefaults(file?.cluster), flagged));
+  reportFeatureGates(call, cluster.featureGates);
+  return cluster;
 }
 
 /** Builds and validates the context from the flags and the file. */
@@ -166,7 +153,6 @@ export function* init(call: KubeadmCall): Coroutine {
   const mixed = [...call.words.flags.changed].filter((name) => !allowedWithConfig.has(name));
   if (call.hasFlag('config') && mixed.length > 0)
     throw new KubeadmError(`can not mix '--config' with arguments [${mixed.toSorted().join(' ')}]`);
-  validateFeatureGates(call);
   const context = initContextOf(call);
   if (word === undefined)
     call.println(`[init] Using Kubernetes version: ${context.cluster.kubernetesVersion}`);

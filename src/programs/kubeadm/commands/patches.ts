@@ -3,15 +3,26 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { normalizePath } from '../../../host/index.ts';
+import type { ClusterConfiguration } from '../configuration.ts';
+import { dnsObjects } from '../phases/dns.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import { parseYamlDocument } from './configuration-file.ts';
 
+const patchFolderOf = (call: KubeadmCall): string | undefined =>
+  call.stringFlag('patches') ?? call.settings.patches?.directory;
+
+/** The schemas of the targets that have merge keys, by kind. */
+const definitions: Readonly<Record<string, string>> = {
+  Pod: 'core.v1.Pod',
+  Deployment: 'apps.v1.Deployment',
+};
+
 /**
  * Applies the patches for a target to its YAML.
- * @param target a static Pod's name, or `kubeletconfiguration`.
+ * @param target a static Pod's name, `kubeletconfiguration` or `corednsdeployment`.
  */
 export function applyPatches(call: KubeadmCall, target: string, text: string): string {
-  const folder = call.stringFlag('patches') ?? call.settings.patches?.directory;
+  const folder = patchFolderOf(call);
   if (folder === undefined) return text;
   const at = normalizePath(folder, call.process.cwd);
   const names = call.process.files.list(at);
@@ -21,13 +32,14 @@ export function applyPatches(call: KubeadmCall, target: string, text: string): s
     );
   }
   let object = parseYamlDocument(text) as JsonObject;
+  const definition = definitions[String(object['kind'])];
   for (const name of names.filter((one) => one.startsWith(target) && /\.(json|yaml)$/.test(one))) {
     const type = /\+(json|merge)\./.exec(name)?.[1] ?? 'strategic-merge';
     const patch = parseYamlDocument(call.read(`${at}/${name}`) ?? '') as JsonObject;
     try {
       object =
-        type === 'strategic-merge' && object['kind'] === 'Pod'
-          ? strategicMerge('core.v1.Pod', object, patch)
+        type === 'strategic-merge' && definition !== undefined
+          ? strategicMerge(definition, object, patch)
           : ((type === 'json' ? jsonPatch : mergePatch)(object, patch) as JsonObject);
     } catch (problem) {
       if (!(problem instanceof PatchError)) throw problem;
@@ -40,4 +52,15 @@ export function applyPatches(call: KubeadmCall, target: string, text: string): s
     );
   }
   return writeSortedYaml(object);
+}
+
+/** Returns CoreDNS's Deployment with its patches, or undefined if no patch changes it. */
+export function patchedDnsDeployment(
+  call: KubeadmCall,
+  cluster: ClusterConfiguration,
+): JsonObject | undefined {
+  if (patchFolderOf(call) === undefined) return undefined;
+  const text = writeSortedYaml(dnsObjects(cluster).find(({ kind }) => kind === 'Deployment') ?? {});
+  const patched = applyPatches(call, 'corednsdeployment', text);
+  return patched === text ? undefined : (parseYamlDocument(patched) as JsonObject);
 }

@@ -311,9 +311,11 @@ export function runtimeProblem(call: KubeadmCall): string | undefined {
 }
 
 /** Pulls an image unless it is present. Returns an error message on failure. */
-export function* pullImage({ process }: KubeadmCall, image: string): Coroutine<string | undefined> {
-  const containerd = runtimeOf(process.machine);
-  if (containerd === undefined || containerd.findImage(image) !== undefined) return undefined;
+export function* pullImage(call: KubeadmCall, image: string): Coroutine<string | undefined> {
+  const containerd = runtimeOf(call.process.machine);
+  if (containerd === undefined) return undefined;
+  if (pullPolicyOf(call) !== 'Always' && containerd.findImage(image) !== undefined)
+    return undefined;
   const inbox = new Inbox<RuntimeResult<PullResult>>();
   containerd.pullImage(image, (outcome) => inbox.push(outcome));
   const outcome = (yield* select([inbox]))?.value as RuntimeResult<PullResult>;
@@ -335,7 +337,7 @@ export function* pullControlPlane(
   const problem = runtimeProblem(call);
   if (problem !== undefined)
     throw new KubeadmError(`[preflight] Some fatal errors occurred:\n${problem}${advice}`);
-  if (call.settings.nodeRegistration?.imagePullPolicy === 'Never') return;
+  if (pullPolicyOf(call) === 'Never') return;
   const images = imagesOf(cluster);
   const sandbox = runtimeOf(call.process.machine)?.sandboxImage;
   if (sandbox !== images.pause) {
@@ -359,3 +361,7 @@ export function* pullControlPlane(
   }
   failOnErrors(call, findings);
 }
+
+/** Returns the `imagePullPolicy` of the file. An UpgradeConfiguration has it for each command. */
+const pullPolicyOf = (call: KubeadmCall): string | undefined =>
+  call.settings.nodeRegistration?.imagePullPolicy ?? call.stringFlag('image-pull-policy');

@@ -9,7 +9,12 @@ import type { Process } from '../../../host/index.ts';
 import { isOk } from '../../../k8s/client/index.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { bootstrappers, tokenSecret } from '../phases/bootstrap-token.ts';
+import {
+  bootstrappers,
+  type BootstrapToken,
+  defaultToken,
+  tokenSecret,
+} from '../phases/bootstrap-token.ts';
 import {
   loadAdminKubeconfig,
   sendRequest,
@@ -17,6 +22,7 @@ import {
   errorMessageOf,
   KubeadmError,
 } from './call.ts';
+import { readConfigurationFile, type TokenEntry } from './configuration-file.ts';
 import { joinCommand } from './join-command.ts';
 import { printObjects, formatTable, wantsObjects } from './output.ts';
 import { fetchClusterConfiguration } from './stored-configuration.ts';
@@ -31,32 +37,61 @@ export function randomToken({ site }: Process): string {
   return `${some(6)}.${some(16)}`;
 }
 
-export function* createToken(call: KubeadmCall): Coroutine {
-  const token = call.words.args[2] ?? randomToken(call.process);
-  const { id, secret } = parseToken(token);
-  const ttlMs = parseGoDuration(call.stringFlag('ttl') ?? '24h');
-  const description = call.stringFlag('description');
-  const object = tokenSecret(
+/** Converts a token of the configuration file, and fills in its defaults. */
+export function tokenOf(
+  { process }: KubeadmCall,
+  { token = randomToken(process), ttl = '24h0m0s', expires, ...rest }: TokenEntry,
+): BootstrapToken {
+  const expiresAt = parseTime(expires ?? '');
+  if (expires !== undefined && expiresAt === undefined)
+    throw new KubeadmError(
+      `parsing time "${expires}" as "2006-01-02T15:04:05Z07:00": cannot parse "${expires}" as "2006"`,
+    );
+  return {
+    ...defaultToken(parseToken(token)),
+    ttlMs: parseGoDuration(ttl) || undefined,
+    expiresAt,
+    usages: rest.usages ?? ['signing', 'authentication'],
+    groups: rest.groups ?? [bootstrappers],
+    ...(rest.description === undefined ? {} : { description: rest.description }),
+  };
+}
+
+/** Returns the tokens to create: those of the `--config` file, or else one from the flags. */
+function tokensToCreate(call: KubeadmCall): readonly BootstrapToken[] {
+  const mixed = ['description', 'groups', 'ttl', 'usages'].filter((name) => call.hasFlag(name));
+  if (call.hasFlag('config') && mixed.length > 0)
+    throw new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
+  const entries = readConfigurationFile(call)?.init?.bootstrapTokens ?? [
     {
-      id,
-      secret,
-      ttlMs: ttlMs === 0 ? undefined : ttlMs,
-      ...(description === undefined ? {} : { description }),
-      usages: call.hasFlag('usages') ? call.listFlag('usages') : ['signing', 'authentication'],
-      groups: call.hasFlag('groups') ? call.listFlag('groups') : [bootstrappers],
+      ttl: call.stringFlag('ttl'),
+      description: call.stringFlag('description'),
+      usages: call.hasFlag('usages') ? call.listFlag('usages') : undefined,
+      groups: call.hasFlag('groups') ? call.listFlag('groups') : undefined,
     },
-    call.process.site.clock,
-  );
+  ];
+  return entries.map((entry, at) => ({
+    ...tokenOf(call, { ...entry, token: (at === 0 && call.words.args[2]) || entry.token }),
+    description: entry.description,
+  }));
+}
+
+export function* createToken(call: KubeadmCall): Coroutine {
+  const tokens = tokensToCreate(call);
   const config = loadAdminKubeconfig(call);
-  const response = yield* sendRequest(call, config, {
-    method: 'POST',
-    path: secretsPath,
-    headers: { 'content-type': 'application/json' },
-    body: object,
-    because: ['kubeadm token create'],
-  });
-  if (response.status === 409) throw new KubeadmError(`a token with id "${id}" already exists`);
-  if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
+  for (const one of tokens) {
+    const response = yield* sendRequest(call, config, {
+      method: 'POST',
+      path: secretsPath,
+      headers: { 'content-type': 'application/json' },
+      body: tokenSecret(one, call.process.site.clock),
+      because: ['kubeadm token create'],
+    });
+    if (response.status === 409)
+      throw new KubeadmError(`a token with id "${one.id}" already exists`);
+    if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
+  }
+  const [token = ''] = tokens.map(({ id, secret }) => `${id}.${secret}`);
   if (!call.boolFlag('print-join-command')) return call.println(token);
   const { ip, port } = config.server;
   const cluster = yield* fetchClusterConfiguration(call, config);

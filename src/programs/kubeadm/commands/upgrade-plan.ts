@@ -108,7 +108,8 @@ export function enforcePolicy(call: KubeadmCall, from: string, to: string): void
 }
 
 export function* upgradePlan(call: KubeadmCall): Coroutine {
-  if (wantsObjects(call)) throw new KubeadmError('kubarium: the plan is printed as text only');
+  if (wantsObjects(call))
+    throw new KubeadmError('--output of upgrade plan is not simulated in Kubarium');
   readOptionsFile(call);
   const config = loadAdminKubeconfig(call);
   call.println('[preflight] Running pre-flight checks.');
@@ -143,7 +144,7 @@ export function* upgradePlan(call: KubeadmCall): Coroutine {
     ...(yield* rowsOf('kube-scheduler')),
     `kube-proxy\t\t${current.slice(1)}\t${target}`,
     `CoreDNS\t\t${dns?.tag ?? ''}\t${tagOf(images.coredns)}`,
-    ...(yield* rowsOf('etcd')),
+    ...(call.isFlagOff('etcd-upgrade') ? [] : yield* rowsOf('etcd')),
   ];
   const note = `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`;
   const rule = '_'.repeat(69);

@@ -2,8 +2,7 @@
  * `kubeadm upgrade apply` on the first control plane, and `upgrade node` on all other machines.
  * Follows cmd/kubeadm/app/cmd/upgrade.
  *
- * Simplified (kubeadm): `kubeadm upgrade` knows only the releases 1.33.0 and 1.33.1. `upgrade diff`
- * always shows three lines of context.
+ * Simplified (kubeadm): `kubeadm upgrade` knows only the releases 1.33.0 and 1.33.1.
  */
 import {
   type ClientConfig,
@@ -13,6 +12,7 @@ import {
   releaseOf,
 } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { tokenRbacObjects } from '../phases/bootstrap-token.ts';
@@ -28,7 +28,7 @@ import {
 import { readOptionsFile } from './configuration-file.ts';
 import { createAll } from './create.ts';
 import { isKubeletConfigObject, tokenLines } from './init-objects.ts';
-import { applyPatches } from './patches.ts';
+import { applyPatches, patchedDnsDeployment } from './patches.ts';
 import { runChecks, pullControlPlane } from './preflight.ts';
 import {
   fetchClusterConfiguration,
@@ -81,7 +81,8 @@ function* controlPlane(context: UpgradeContext): Coroutine {
   const print = (line: string) => call.println(`[upgrade/control-plane] ${line}`);
   if (!isControlPlane) return print(`Skipping phase. ${notHere}`);
   const to = `to version "${cluster.kubernetesVersion}"`;
-  const what = call.words.args[1] === 'apply' ? `${to} (timeout: 5m0s)` : `instance ${to}`;
+  const timeout = formatGoDuration(call.timeoutMs('upgradeManifests'));
+  const what = call.words.args[1] === 'apply' ? `${to} (timeout: ${timeout})` : `instance ${to}`;
   print(`Upgrading your static Pod-hosted control plane ${what}...`);
   yield* upgradeStaticPods(context);
   print('The control plane instance for this node was successfully upgraded!');
@@ -158,11 +159,13 @@ const addon = (
         `upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
       );
     }
+    const patched = name === 'coredns' ? patchedDnsDeployment(call, cluster) : undefined;
     const response = yield* sendRequest(call, config, {
       method: 'PATCH',
       path: `/apis/apps/v1/namespaces/kube-system/${resource}/${name}`,
-      headers: { 'content-type': 'application/strategic-merge-patch+json' },
-      body: {
+      // The patched Deployment is complete, so its lists replace the old ones.
+      headers: { 'content-type': `application/${patched ? '' : 'strategic-'}merge-patch+json` },
+      body: patched ?? {
         spec: { template: { spec: { containers: [{ name, image: imagesOf(cluster)[name] }] } } },
       },
       because,
@@ -232,6 +235,7 @@ export function* upgradeNode(call: KubeadmCall): Coroutine {
 
 export function* upgradeDiff(call: KubeadmCall): Coroutine {
   readOptionsFile(call);
+  const around = Math.max(0, Number(call.stringFlag('context-lines') ?? 3));
   for (const [name, text] of newManifests(
     yield* contextOf(
       call,
@@ -242,6 +246,6 @@ export function* upgradeDiff(call: KubeadmCall): Coroutine {
     const path = manifestPath(name);
     const old = call.read(path) ?? '';
     if (old !== text)
-      call.process.print(`--- ${path}\n+++ new manifest\n${unifiedDiff(old, text)}`);
+      call.process.print(`--- ${path}\n+++ new manifest\n${unifiedDiff(old, text, around)}`);
   }
 }

@@ -1,9 +1,11 @@
 /** Validates kubeadm's configuration. Follows cmd/kubeadm/app/apis/kubeadm/validation. */
 import { isDnsSubdomain, isWildcardDnsSubdomain } from '../../../api/names.ts';
 import { isIp, parseCidr } from '../../../host/net/index.ts';
+import { settingType } from '../../../lib/settings.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
 import { type KubeadmCall, KubeadmError, aggregateErrors } from './call.ts';
 import type { InitContext } from './init-context.ts';
+import { kubeadmFeatureGates } from './settings.ts';
 
 function subnetProblem(name: string, range: string): string | undefined {
   if (range.includes(':')) throw new KubeadmError('kubarium: IPv6 is not simulated');
@@ -47,19 +49,28 @@ export function parseToken(token: string): { readonly id: string; readonly secre
   );
 }
 
-const isFeature = (name: string): boolean =>
-  /^(ControlPlaneKubeletLocalMode|NodeLocalCRISocket|PublicKeysECDSA|RootlessControlPlane|WaitForAllControlPlaneComponents)$/.test(
-    name,
-  );
+const isFeature = (name: string): boolean => settingType(kubeadmFeatureGates, name) !== undefined;
 
-/** Validates the flag `--feature-gates`. */
-export function validateFeatureGates(call: KubeadmCall): void {
-  for (const pair of call.stringFlag('feature-gates')?.split(',') ?? []) {
-    const [name = '', value] = pair.split('=');
+/** Parses the flag `--feature-gates`. Returns undefined if it is not set. */
+export function parseFeatureGates(
+  call: KubeadmCall,
+): Readonly<Record<string, boolean>> | undefined {
+  const pairs = call
+    .stringFlag('feature-gates')
+    ?.split(',')
+    .filter((pair) => pair !== '');
+  const gates = pairs?.map((pair) => {
+    const [name = '', value] = pair.split('=').map((part) => part.trim());
     if (value === undefined)
       throw new KubeadmError(`missing bool value for feature-gate key:${name}`);
     if (!isFeature(name)) throw new KubeadmError(`unrecognized feature-gate key: ${name}`);
-  }
+    if (!/^([01tTfF]|[tT]rue|TRUE|[fF]alse|FALSE)$/.test(value))
+      throw new KubeadmError(
+        `invalid value ${value} for feature-gate key: ${name}, use true|false instead`,
+      );
+    return [name, /^[1tT]/.test(value)] as const;
+  });
+  return gates && Object.fromEntries(gates);
 }
 
 const isPort = (port: number): boolean => port >= 1 && port <= 65_535;

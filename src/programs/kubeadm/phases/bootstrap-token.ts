@@ -23,7 +23,9 @@ export interface BootstrapToken {
   readonly secret: string;
   /** Undefined if the token never expires. */
   readonly ttlMs: number | undefined;
-  readonly description?: string;
+  /** A fixed time, which takes the place of `ttlMs`. */
+  readonly expiresAt?: number | undefined;
+  readonly description?: string | undefined;
   readonly usages: readonly string[];
   readonly groups: readonly string[];
 }
@@ -45,10 +47,11 @@ export const defaultToken = (token: Pick<BootstrapToken, 'id' | 'secret'>): Boot
 /** Returns a token's Secret, which the API server and two controllers read. */
 export function tokenSecret(token: BootstrapToken, nowMs: number): JsonObject {
   const { id, secret, ttlMs, description, usages, groups } = token;
+  const expiresAt = token.expiresAt ?? (ttlMs === undefined ? undefined : nowMs + ttlMs);
   const fields = {
     'auth-extra-groups': groups.join(','),
     ...(description === undefined ? {} : { description }),
-    ...(ttlMs === undefined ? {} : { expiration: formatTime(nowMs + ttlMs) }),
+    ...(expiresAt === undefined ? {} : { expiration: formatTime(expiresAt) }),
     'token-id': id,
     'token-secret': secret,
     ...Object.fromEntries(
