@@ -296,7 +296,7 @@ function impersonation(
         ] as const,
     ),
   ].filter(([, text]) => text !== '');
-  if (user === '' && headers.length > 0)
+  if (user === '' && headers.length + groups.length > 0)
     throw cmdError(`requesting uid, groups or user-extra for ${name} without impersonating a user`);
   return Object.fromEntries(headers);
 }
