@@ -118,7 +118,8 @@ export function findResource(resources: readonly Resource[], word: string): Reso
     resources.find((resource) => matches(resource) && resource.group === rest.join('.')) ??
     resources.find(
       (resource) =>
-        resource.shortNames.includes(typed) && resource.group.startsWith(rest.join('.')),
+        resource.shortNames.includes(typed) &&
+        (resource.group.startsWith(rest.join('.')) || resource.group === versioned?.[1]),
     ) ??
     resources.find((resource) => matches(resource) && resource.group.startsWith(rest.join('.')))
   );
