@@ -120,8 +120,13 @@ function define(name: string): WorldDefinition | undefined {
   return workers === 0 || workers > maxWorkers ? undefined : cluster(name, workers);
 }
 
-/** The Pod network has 256 subnets, and the control plane takes one. */
-export const maxWorkers = 255;
+/**
+ * The largest N of `nodes-N`.
+ *
+ * Simplified (Nodes): `nodes-N` has at most 300 workers. Its Pod network is a /16 with 256 subnets, so
+ * workers after the 255th get none, as in a real cluster.
+ */
+export const maxWorkers = 300;
 
 /** Returns the N of `nodes-N`, or 0 for another name. */
 const workersIn = (name: string): number => Number(/^nodes-([1-9]\d*)$/.exec(name)?.[1] ?? 0);
