@@ -3,7 +3,7 @@ import { type Image, ImageRegistry, parseReference } from '../host/runtime/index
 import { workloadImages } from './index.ts';
 
 const program = { name: 'sh' };
-const registry = new ImageRegistry(workloadImages({ sh: program, commands: {} }));
+const registry = new ImageRegistry(() => workloadImages({ sh: program, commands: {} }));
 
 function find(name: string): Image | string {
   const reference = parseReference(name);

@@ -17,6 +17,7 @@ import {
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
+import { pause } from '../images/pause.ts';
 import { redisCli } from '../images/databases/redis-cli.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
@@ -134,9 +135,11 @@ export function assemble(
     etcd: etcdProgram(etcdDisk),
     apiserver: kubeApiserver(kinds, outside.descriptions),
   };
-  const images = [...workloads, ...controlPlaneImages(servers, tools, imagePrograms)];
+  const components = controlPlaneImages(servers, tools, imagePrograms);
+  const registry = new ImageRegistry(() => [...workloads, ...components]);
+  const images = [...imagesOf(pause, imagePrograms), ...components];
   const programs = new Map([...byNameOnNodes, ...named(tools)]);
-  const store = { images, registry: new ImageRegistry(images), servers, programs };
+  const store = { images, registry, servers, programs };
   const machines = new Map<string, Machine>();
   for (const site of shard.sites.values()) {
     const machine = install(definition, site.name, shard, fabric, store, outside.answer);
@@ -145,8 +148,9 @@ export function assemble(
   return machines;
 }
 
-/** The software of a world: all images, the registry, and the etcd and API server programs. */
+/** The software of a world: the registry, and the etcd and API server programs. */
 interface Installable {
+  /** The images that a node may start with. */
   readonly images: readonly Image[];
   readonly registry: ImageRegistry;
   readonly servers: { readonly etcd: Program; readonly apiserver: Program };

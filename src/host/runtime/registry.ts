@@ -10,10 +10,16 @@ import type { ImageReference } from './reference.ts';
 export type MissingImage = 'not-found' | 'denied' | 'lacking';
 
 export class ImageRegistry {
-  private readonly byReference = new Map<string, Image>();
+  private readonly listImages: () => readonly Image[];
+  private index: ReadonlyMap<string, Image> | undefined;
 
-  constructor(images: readonly Image[]) {
-    for (const image of images) this.byReference.set(referenceOf(image), image);
+  /** @param listImages called at the first pull, so that a cluster boots without loading them. */
+  constructor(listImages: () => readonly Image[]) {
+    this.listImages = listImages;
+  }
+
+  private get byReference(): ReadonlyMap<string, Image> {
+    return (this.index ??= new Map(this.listImages().map((image) => [referenceOf(image), image])));
   }
 
   /** All images, each once, in the order given. */

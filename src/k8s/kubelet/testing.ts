@@ -114,7 +114,7 @@ export class KubeletRig {
     const [stack] = this.net.stacks;
     if (machine === undefined || stack === undefined) throw new Error('no machine');
     this.machine = machine;
-    const registry = new ImageRegistry([...workloadImages({ sh, commands }), ...extra]);
+    const registry = new ImageRegistry(() => [...workloadImages({ sh, commands }), ...extra]);
     this.runtime = new ContainerRuntime(machine, { registry, networks: new Cni(stack) });
     const pause = registry.find('registry.k8s.io/pause', { tag: '3.10' });
     if (typeof pause !== 'string') this.runtime.loadImage(pause);
