@@ -111,7 +111,8 @@ export function findResource(resources: readonly Resource[], word: string): Reso
     resources.find(
       (resource) =>
         versioned !== undefined &&
-        (matches(resource) || resource.shortNames.includes(typed)) &&
+        // As in the real kubectl, a short name loses its version.
+        matches(resource) &&
         resource.version === versioned[0] &&
         resource.group === versioned[1],
     ) ??
