@@ -18,7 +18,13 @@ import { sliceActivity } from './services.ts';
 import type { MachineFacts } from '../machine-view.ts';
 
 /** Kinds that are not narrated because they only report on other objects. */
-const unnarratedKinds = new Set(['Event', 'IPAddress', 'ControllerRevision', 'Endpoints']);
+const unnarratedKinds = new Set([
+  'CSINode',
+  'Event',
+  'IPAddress',
+  'ControllerRevision',
+  'Endpoints',
+]);
 /** Users that create the default objects of each new namespace and of a new cluster. */
 const bootstrapUsers =
   /:(service-account-controller|root-ca-cert-publisher|apiserver|kube-controller-manager)$/;
