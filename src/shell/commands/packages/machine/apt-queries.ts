@@ -1,8 +1,9 @@
 /** The read-only commands of `apt` and `apt-cache`. */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import { formatAptSize } from '../archive.ts';
 import type { AptJob } from './apt-transaction.ts';
 import type { PackageOffer } from './lists.ts';
-import { compareVersions, matchesWildcard, availableUpgrades, versionsOf } from './resolver.ts';
+import { compareVersions, availableUpgrades, versionsOf } from './resolver.ts';
 
 type Query = (job: AptJob, names: readonly string[]) => string;
 

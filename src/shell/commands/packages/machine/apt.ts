@@ -1,4 +1,5 @@
 /** `apt` and `apt-get` (2.8) on a machine: they install packages from repositories. */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import type { Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import type { ParsedArgs } from '../../../command.ts';
@@ -8,7 +9,6 @@ import { type AptJob, runAptTransaction } from './apt-transaction.ts';
 import { archiveOf, laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
 import {
   compareVersions,
-  matchesWildcard,
   planInstall,
   planRemoval,
   findOrphans,

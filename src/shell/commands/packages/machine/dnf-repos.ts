@@ -1,10 +1,10 @@
 /** dnf's repositories: the files in /etc/yum.repos.d, and their cached metadata. */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { formatDate } from '../../date-format.ts';
 import { DnfError, progressLine } from './dnf-text.ts';
 import { controlField, type PackageOffer, readPackageList } from './lists.ts';
-import { matchesWildcard } from './resolver.ts';
 import { downloadMs } from './unpack.ts';
 import type { ParsedArgs } from '../../../command.ts';
 

@@ -3,6 +3,7 @@
  *
  * Simplified (Packages): `dnf` has no groups, modules, search or history.
  */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import type { Process, Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, type ParsedArgs, notSimulatedError } from '../../../command.ts';
@@ -13,7 +14,6 @@ import { runDnfTransaction, type DnfJob } from './dnf-transaction.ts';
 import { laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
 import {
   compareVersions,
-  matchesWildcard,
   planInstall,
   planRemoval,
   findOrphans,

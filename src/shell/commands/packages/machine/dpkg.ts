@@ -1,10 +1,11 @@
 /** `dpkg` (1.22): lists installed packages and their files, and installs a .deb file. */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import { normalizePath, type Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { unpackAndConfigure } from './apt-transaction.ts';
 import { type InstalledPackage, installedPackages, statusText } from './database.ts';
 import { archiveOf, readOffer } from './lists.ts';
-import { matchesWildcard, planInstall } from './resolver.ts';
+import { planInstall } from './resolver.ts';
 import { command } from '../../../command.ts';
 
 function table(rows: readonly InstalledPackage[]): string {

@@ -3,7 +3,6 @@
  *
  * Simplified (Packages): A package depends on other packages by name only, not on their versions.
  */
-import { linearRegExp } from '../../../../kernel/regexp/linear.ts';
 import { sortPackages, type InstalledPackage } from './database.ts';
 import type { PackageOffer } from './lists.ts';
 
@@ -42,12 +41,6 @@ export function compareVersions(a: string, b: string): number {
   const [left, right] = [numbers(a), numbers(b)];
   const at = left.findIndex((number, i) => number !== right[i]);
   return at < 0 ? left.length - right.length : (left[at] ?? 0) - (right[at] ?? -1);
-}
-
-/** Whether a name or version matches a pattern with `*` and `?`. */
-export function matchesWildcard(text: string, pattern: string): boolean {
-  const source = pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&').replaceAll('?', '.');
-  return linearRegExp(`^${source.replace(/\*+/g, '.*')}$`).test(text);
 }
 
 const providesName = (one: PackageOffer, name: string): boolean =>

@@ -3,13 +3,13 @@
  *
  * Simplified (Packages): `rpm` cannot install packages. Use `dnf`.
  */
+import { matchesWildcard } from '../../../../lib/wildcard.ts';
 import { normalizePath, type Process } from '../../../../host/index.ts';
 import { command } from '../../../command.ts';
 import { installedPackages } from './database.ts';
 import { plainName } from './dnf-text.ts';
 import { keyLine, parseSigningKeys, type SigningKey } from './keys.ts';
 import { archiveOf, type PackageOffer } from './lists.ts';
-import { matchesWildcard } from './resolver.ts';
 
 const keyring = '/var/lib/rpm/pubkeys';
 
