@@ -71,9 +71,9 @@ export class RedisPersistence {
       if (snapshot === undefined) throw fail('Wrong signature trying to load DB from file');
       if (snapshot.format > this.format)
         throw fail(`Can't handle RDB format version ${snapshot.format}`);
-      server.store.replace(snapshot.entries);
+      const expired = server.store.replace(snapshot.entries);
       server.log(`Loading RDB produced by version ${snapshot.version}`);
-      server.log(`Done loading RDB, keys loaded: ${server.store.size}, keys expired: 0.`);
+      server.log(`Done loading RDB, keys loaded: ${server.store.size}, keys expired: ${expired}.`);
       server.log(`DB loaded from ${isAppending ? 'append only file' : 'disk'}: 0.001 seconds`);
     }
     const error = this.append();

@@ -36,7 +36,7 @@ type ReplicationMessage =
 export class RedisServer {
   readonly process: Process;
   readonly version: string;
-  readonly store = new RedisStore();
+  readonly store = new RedisStore(() => this.process.site.clock);
   /** The settings from the configuration and from `CONFIG SET`. */
   private readonly given: Map<string, string>;
   private readonly defaults: ReadonlyMap<string, string>;
@@ -222,7 +222,7 @@ export class RedisServer {
 
   private reply(name: string | undefined, words: readonly string[]): string {
     if (name === 'config') return this.configure(words.slice(1));
-    if (name === 'info') return this.info();
+    if (name === 'info') return this.info(words[1]?.toLowerCase());
     if (name === 'save') return this.persistence.save() ? 'OK' : '(error) ERR';
     if (name === 'bgsave') {
       this.saveInBackground();
@@ -278,7 +278,19 @@ export class RedisServer {
     return 'OK';
   }
 
-  private info(): string {
+  private info(section = 'default'): string {
+    const sections = new Map([
+      [
+        'server',
+        `# Server\nredis_version:${this.version}\nredis_mode:standalone\ntcp_port:${this.port}`,
+      ],
+      ['replication', this.replicationInfo()],
+    ]);
+    if (/^(default|all|everything)$/.test(section)) return [...sections.values()].join('\n\n');
+    return sections.get(section) ?? notSimulatedReply(`INFO ${section}`);
+  }
+
+  private replicationInfo(): string {
     const [host = '', leaderPort = ''] = this.leader ?? [];
     return this.leader === undefined
       ? `# Replication\nrole:master\nconnected_slaves:${this.replicas.size}`
