@@ -5,11 +5,12 @@
 import { type FileTable, executable } from '../host/index.ts';
 
 /** Returns lines of a directory and the programs in it. */
-function programLines(name: string, isAlpine: boolean, isSlim: boolean): string {
+function programLines(name: string, tag: string): string {
+  const [isAlpine, isSlim] = [tag.includes('alpine'), tag.includes('slim')];
   const openssl = isAlpine ? '' : '/usr/bin openssl';
   switch (name) {
     case 'httpd':
-      return `/usr/local/apache2/bin ab apachectl apxs checkgid dbmmanage fcgistarter htcacheclean htdbm
+      return `/usr/local/apache2/bin apxs checkgid dbmmanage fcgistarter htcacheclean htdbm
         /usr/local/apache2/bin htdigest htpasswd httxt2dbm logresolve rotatelogs suexec
         ${openssl}`;
     case 'nginx':
@@ -36,7 +37,12 @@ function programLines(name: string, isAlpine: boolean, isSlim: boolean): string 
         ${isAlpine || isSlim ? '' : '/usr/bin gcc g++ make git hg svn patch file unzip xz wget ps'}
         ${openssl}`;
     case 'mongo':
-      return '/usr/bin mongodump mongoexport mongofiles mongoimport mongorestore mongostat mongotop';
+      return `/usr/bin mongodump mongoexport mongofiles mongoimport mongorestore mongostat mongotop
+        /usr/bin mongos ${/^[345]/.test(tag) ? 'mongo' : ''} ${/^[34]/.test(tag) ? '' : 'mongosh'}`;
+    case 'tomcat':
+      return '/usr/local/bin java javac jar jps jstack keytool startup.sh shutdown.sh version.sh';
+    case 'node':
+      return '/usr/local/bin npm npx yarn corepack';
     case 'rabbitmq':
       return '/usr/local/bin rabbitmqctl rabbitmq-diagnostics rabbitmq-plugins rabbitmq-queues';
     case 'nicolaka/netshoot':
@@ -51,11 +57,11 @@ function programLines(name: string, isAlpine: boolean, isSlim: boolean): string 
 /** Returns the files of the bundled programs of an image on Docker Hub. */
 export function bundledPrograms(repository: string, tag: string): FileTable | undefined {
   const name = repository.replace(/^docker\.io\/(library\/)?/, '');
-  const lines = programLines(name, tag.includes('alpine'), tag.includes('slim'));
+  const lines = programLines(name, tag);
   if (lines === '') return undefined;
   return Object.fromEntries(
     lines.split('\n').flatMap((line) => {
-      const [directory, ...programs] = line.trim().split(' ');
+      const [directory, ...programs] = line.trim().split(/ +/);
       return programs.map((program) => [`${directory}/${program}`, executable(program)]);
     }),
   );

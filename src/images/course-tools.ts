@@ -1,6 +1,6 @@
 /** Images from introductory tutorials and courses that have no file of their own. */
-import { type Process, type Program, endOnSignal } from '../host/index.ts';
-import { httpResponse } from '../host/net/http.ts';
+import { normalizePath, type Process, type Program, endOnSignal } from '../host/index.ts';
+import { type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
@@ -140,20 +140,38 @@ const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((
   }),
 );
 
+const webApps = '/usr/local/tomcat/webapps';
+
+/**
+ * Serves a file of an application's directory. The image comes without any application.
+ *
+ * Simplified (Container images): Tomcat serves static files only. It runs no WAR file, servlet or
+ * JSP, and reads no configuration.
+ */
+function serveWebApp({ files }: Process, path: string): HttpResponse {
+  const [page] = [`${webApps}${normalizePath(path)}`, `${webApps}/ROOT${normalizePath(path)}`]
+    .flatMap((file) => [file, `${file}/index.html`])
+    .flatMap((file) => files.read(normalizePath(file)) ?? []);
+  const headers = { 'Content-Type': 'text/html;charset=utf-8' };
+  return page === undefined
+    ? httpResponse(404, '<h1>HTTP Status 404 \u2013 Not Found</h1>\n', headers)
+    : httpResponse(200, page, headers);
+}
+
 const catalina: Program = {
   name: 'java',
   start: (process) => {
+    if (process.args[1] !== 'run') {
+      process.printError('catalina.sh: only the command run is simulated in Kubarium\n');
+      process.end(1);
+      return {};
+    }
     const startedAt = process.site.now;
     process.printError('Using CATALINA_HOME:   /usr/local/tomcat\n');
     process.after(900, { type: 'started' });
     return {
       receive: () => {
-        // The image comes without any application.
-        serveHttp(process, 8080, () =>
-          httpResponse(404, '<h1>HTTP Status 404 \u2013 Not Found</h1>\n', {
-            'Content-Type': 'text/html;charset=utf-8',
-          }),
-        );
+        serveHttp(process, 8080, (request) => serveWebApp(process, pathOf(request)));
         process.printError(
           `INFO [main] org.apache.catalina.startup.Catalina.start Server startup in [${Math.round(process.site.now - startedAt)}] milliseconds\n`,
         );
@@ -172,6 +190,7 @@ const tomcat = defineImage({
   ports: [8080],
   userLand: 'debian-slim',
   memoryBytes: 110 * MB,
+  files: { [`${webApps}/`]: '', '/usr/local/tomcat/logs/': '' },
   programs: { '/usr/local/bin/catalina.sh': catalina },
   tags: tagged('latest 8 8.5 9 9.0 10 10.1 11'),
 });

@@ -1,13 +1,6 @@
 /** The steps that the entry point scripts of the official images share. */
 import { errnoMessage } from '../host/errno.ts';
-import {
-  executable,
-  type FileTable,
-  isCapable,
-  normalizePath,
-  type Process,
-  type Program,
-} from '../host/index.ts';
+import { isCapable, normalizePath, type Process, type Program } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
 /** Ends a server that cannot start. The message is its last output. */
@@ -59,10 +52,6 @@ export function leaveEntryPoint(process: Process, server: string, alias = server
   process.args = [server, ...process.args.slice(isNamed ? 2 : 1)];
   return true;
 }
-
-/** Returns the files of programs that an image has, but that only say that they are not simulated. */
-export const unsimulatedPrograms = (folder: string, names: string): FileTable =>
-  Object.fromEntries(names.split(' ').map((name) => [`${folder}/${name}`, executable(name)]));
 
 /** Returns a variable's value, or the contents of the file that `NAME_FILE` names. */
 export function readVariable(

@@ -2,6 +2,7 @@
 import { type Daemon, defaultPath, type Process, type Program } from '../host/index.ts';
 import { reportNotSimulated } from '../host/not-simulated.ts';
 import { byteLength } from '../kernel/bytes.ts';
+import { apacheBench } from './apache/benchmark.ts';
 import { ApacheConfiguration, syntaxError } from './apache/configuration.ts';
 import { apacheFlags } from './apache/settings.ts';
 import { describeError, type ErrorLog, openLog, startApache } from './apache/start-up.ts';
@@ -10,7 +11,7 @@ import { defineImage, type TagDefinition } from './define-image.ts';
 import { reportStartError, StartError } from './entry-point.ts';
 import type { HttpHandler } from './http-server.ts';
 import { commonLogTime, httpTime } from './log-times.ts';
-import { parseOptions, type ParsedOptions, refuseOption } from './options.ts';
+import { ownLetters, parseOptions, type ParsedOptions, refuseOption } from './options.ts';
 import { releaseTags } from './releases.ts';
 import { withAccount } from './user-lands.ts';
 
@@ -29,9 +30,17 @@ const httpdProgram = (version: string): Program => ({
   },
 });
 
+/** Returns httpd's arguments. apachectl translates its commands to them. */
+function argumentsOf({ args: [name = '', ...words] }: Process): readonly string[] {
+  const [command = ''] = words;
+  if (!name.endsWith('apachectl')) return words;
+  if (command === 'configtest') return ['-t'];
+  return /^[a-z]/.test(command) ? ['-k', command] : words;
+}
+
 function start(process: Process, version: string): Daemon {
-  const letters = [...'vVtfcCDhlLSMTXdeEk'].map((letter) => `${letter}=${letter}`).join(' ');
-  const options = parseOptions(process.args.slice(1), { flags: apacheFlags, letters });
+  const letters = ownLetters('vVtfcCDhlLSMTXdeEk');
+  const options = parseOptions(argumentsOf(process), { flags: apacheFlags, letters });
   if (options.invalid !== undefined || options.operands.length > 0)
     throw new StartError('Usage: httpd [-D name] [-d directory] [-f file]');
   if (options.has('v') || options.has('V')) {
@@ -137,7 +146,28 @@ CustomLog /proc/self/fd/1 common
 TypesConfig conf/mime.types
 `;
 
+/** One directive of each file that httpd.conf can include, so that including it gives a note. */
+const extraFiles = {
+  'httpd-autoindex': 'IndexOptions FancyIndexing HTMLTable VersionSort',
+  'httpd-dav': 'DavLockDB "/usr/local/apache2/var/DavLock"',
+  'httpd-default': 'Timeout 60',
+  'httpd-info': '<Location /server-status>\n    SetHandler server-status\n</Location>',
+  'httpd-languages': 'AddLanguage en .en',
+  'httpd-mpm': 'MaxRequestWorkers 400',
+  'httpd-multilang-errordoc': 'ErrorDocument 404 /error/HTTP_NOT_FOUND.html.var',
+  'httpd-ssl': '<VirtualHost _default_:443>\n    SSLEngine on\n</VirtualHost>',
+  'httpd-userdir': 'UserDir public_html',
+  'httpd-vhosts': '<VirtualHost *:80>\n    ServerName dummy-host.example.com\n</VirtualHost>',
+  'proxy-html': 'ProxyHTMLLinks a href',
+};
+
 const files = {
+  ...Object.fromEntries(
+    Object.entries(extraFiles).map(([name, text]) => [
+      `${prefix}/conf/extra/${name}.conf`,
+      `${text}\n`,
+    ]),
+  ),
   '/usr/local/apache2/logs/': '',
   '/usr/local/apache2/conf/httpd.conf': defaultConfiguration,
   '/usr/local/apache2/conf/mime.types': 'text/html html htm\ntext/plain txt\n',
@@ -151,6 +181,8 @@ const tag = (version: string, sizeBytes: number): TagDefinition => ({
   programs: {
     '/usr/local/bin/httpd-foreground': httpdProgram(version),
     '/usr/local/apache2/bin/httpd': httpdProgram(version),
+    '/usr/local/apache2/bin/apachectl': httpdProgram(version),
+    '/usr/local/apache2/bin/ab': apacheBench,
   },
 });
 

@@ -50,11 +50,11 @@ import {
   kubernetesBootcamp,
   updatedBootcamp,
   nodeHello,
-  whoamiImage,
 } from './sample-apps.ts';
 import { kuardImage, kubiaServers } from './book-servers.ts';
 import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { crash, goStress, sick, slowStart, stress } from './teaching.ts';
+import { whoamiImage } from './whoami.ts';
 import { wordpress } from './wordpress.ts';
 import { kicbaseEchoServer } from './kicbase-echo.ts';
 

@@ -2,10 +2,7 @@
 import type { Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
-import { serveHttp } from './http-server.ts';
-
-const capitalizeWords = (name: string): string =>
-  name.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase());
+import { canonicalHeaderName, serveHttp } from './http-server.ts';
 
 const program: Program = {
   name: 'echo-server',
@@ -16,7 +13,7 @@ const program: Program = {
       process.print(`${remote.ip}:${remote.port} | ${method} ${path}\n`);
       const { host = '', ...others } = headers;
       const lines = Object.entries(others).map(
-        ([name, value]) => `${capitalizeWords(name)}: ${value}\n`,
+        ([name, value]) => `${canonicalHeaderName(name)}: ${value}\n`,
       );
       const page =
         `Request served by ${process.env['HOSTNAME'] ?? ''}\n\nHTTP/1.1 ${method} ${path}\n\n` +

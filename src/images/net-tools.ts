@@ -1,4 +1,5 @@
 /** Images for debugging networks. */
+import { withAccount } from './user-lands.ts';
 import { defineImage } from './define-image.ts';
 import { bindNslookup } from './bind-tools.ts';
 import type { Program } from '../host/index.ts';
@@ -30,7 +31,9 @@ export const alpineCurl = defineImage({
 export const curlImage = defineImage({
   ...curlDefinition,
   repository: 'curlimages/curl',
-  user: '100',
+  user: 'curl_user',
+  files: { ...withAccount('curl_user', 100, '/home/curl_user'), '/home/curl_user/': '' },
+  owners: { '/home/curl_user': 100 },
   tags: {
     '7.85.0': {},
     '7.88.1': {},

@@ -83,12 +83,34 @@ http {
 }
 `;
 
+/** Returns the file of parameters for a gateway protocol, such as fastcgi_params. */
+const parameterFile = (protocol: string): string =>
+  [
+    'query_string',
+    'request_method',
+    'content_type',
+    'content_length',
+    'request_uri',
+    'document_uri',
+    'document_root',
+    'server_protocol',
+    'remote_addr',
+    'remote_port',
+    'server_port',
+    'server_name',
+  ]
+    .map((name) => `${protocol}_param  ${name.toUpperCase().padEnd(18)} $${name};\n`)
+    .join('');
+
 const site = (text: string, level: string) => ({
   '/var/cache/nginx/': '',
   '/usr/share/nginx/html/index.html': text,
   '/usr/share/nginx/html/50x.html': errorPage,
   '/etc/nginx/nginx.conf': mainConfiguration(level),
   '/etc/nginx/mime.types': mimeTypes,
+  '/etc/nginx/fastcgi_params': parameterFile('fastcgi'),
+  '/etc/nginx/scgi_params': parameterFile('scgi'),
+  '/etc/nginx/uwsgi_params': parameterFile('uwsgi'),
   '/etc/nginx/conf.d/default.conf': packagedSite,
 });
 const oldSite = site(oldPage, 'warn');

@@ -31,6 +31,10 @@ export interface ParsedOptions {
   has(name: string): boolean;
 }
 
+/** Returns `letters` for a program whose options have no long names. */
+export const ownLetters = (letters: string): string =>
+  [...letters].map((letter) => `${letter}=${letter}`).join(' ');
+
 export function parseOptions(words: readonly string[], syntax: OptionSyntax): ParsedOptions {
   const { flags, letters, stopsAtOperand = false } = syntax;
   const rest = [...words];

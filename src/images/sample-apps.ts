@@ -7,7 +7,7 @@ import { formatMicroTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
 import { listenOrExit, pathOf, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
-import { httpEchoFlags, whoamiFlags } from './settings.ts';
+import { httpEchoFlags } from './settings.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { slashTime } from './log-times.ts';
 import { answerHealthCheck } from '../host/net/grpc.ts';
@@ -279,46 +279,6 @@ export const echoServerImage = defineImage({
   userLand: 'debian',
   programs: { '/usr/sbin/nginx': echoServer },
   tags: { '1.4': {}, '1.9': {}, '1.10': {} },
-});
-
-const whoami: Program = {
-  name: 'whoami',
-  start: (process) => {
-    const options = readGoFlags(process, whoamiFlags);
-    if (options === undefined) return {};
-    const port = options.value('port') ?? process.env['WHOAMI_PORT_NUMBER'] ?? '80';
-    const name = options.value('name') ?? process.env['WHOAMI_NAME'];
-    process.printError(`${slashTime(process.site.clock)} Starting up on port ${port}\n`);
-    serveHttp(process, `:${port}`, (request, { remote }) =>
-      httpResponse(
-        200,
-        [
-          ...(name === undefined ? [] : [`Name: ${name}`]),
-          `Hostname: ${hostname(process)}`,
-          'IP: 127.0.0.1',
-          `IP: ${process.net.ip ?? ''}`,
-          `RemoteAddr: ${remote.ip}:${remote.port}`,
-          `${request.method} ${request.path} HTTP/1.1`,
-          `Host: ${request.headers['host'] ?? ''}`,
-          `User-Agent: ${request.headers['user-agent'] ?? ''}`,
-          'Accept: */*',
-          '',
-          '',
-        ].join('\n'),
-        plain,
-      ),
-    );
-    return {};
-  },
-};
-
-export const whoamiImage = defineImage({
-  repository: 'traefik/whoami',
-  entrypoint: ['/whoami'],
-  sizeBytes: 2.9 * MB,
-  ports: [80],
-  programs: { '/whoami': whoami },
-  tags: { 'v1.10': {}, 'v1.11': {}, latest: {} },
 });
 
 const hpaExample: Program = {

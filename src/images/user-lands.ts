@@ -57,8 +57,8 @@ const accounts = {
 };
 
 /** Returns /etc/passwd and /etc/group with one more account, for a server. */
-export const withAccount = (name: string, id: number): FileTable => ({
-  '/etc/passwd': `${accounts['/etc/passwd']}${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false\n`,
+export const withAccount = (name: string, id: number, home = '/nonexistent'): FileTable => ({
+  '/etc/passwd': `${accounts['/etc/passwd']}${name}:x:${id}:${id}:${name}:${home}:/bin/false\n`,
   '/etc/group': `${accounts['/etc/group']}${name}:x:${id}:\n`,
 });
 

@@ -9,7 +9,7 @@ import { type Connection, type Daemon, type Process, take } from '../../host/ind
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
+import { canonicalHeaderName, pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
 import { parseOptions } from '../options.ts';
 import { agnhostFlags } from '../settings.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
@@ -115,9 +115,10 @@ function header(context: RequestContext): HttpResponse {
   const names = Object.keys(headers)
     .filter((name) => name !== 'host')
     .toSorted();
-  const canonical = (name: string) => name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
   return text(
-    JSON.stringify(Object.fromEntries(names.map((name) => [canonical(name), [headers[name]]]))),
+    JSON.stringify(
+      Object.fromEntries(names.map((name) => [canonicalHeaderName(name), [headers[name]]])),
+    ),
   );
 }
 

@@ -31,3 +31,11 @@ export const apacheFlags: SettingsDeclaration = {
   simulated: 'bool v V t\ntext f c C D=FOREGROUND',
   notSimulated: () => 'bool h l L S M T X\ntext d e E k',
 };
+
+export const benchmarkFlags: SettingsDeclaration = {
+  program: 'ab',
+  kind: 'flag',
+  prefix: '-',
+  simulated: 'bool V q\nint n c s t\ntext H',
+  notSimulated: () => 'bool k w i d S l r h I\ntext b B p u T v x y z C A P X g e m Z f E',
+};

@@ -26,7 +26,7 @@ const client = (
   name,
   main: (process) => {
     function* run(): Coroutine<number> {
-      const options = readOptions(process);
+      const options = readOptions(process, version);
       if (!options.has('version')) return yield* main(process, options);
       process.print(`${name}  Ver ${version} for Linux on x86_64\n`);
       return 0;
@@ -35,7 +35,7 @@ const client = (
   },
 });
 
-function readOptions(process: Process): ParsedOptions {
+function readOptions(process: Process, version: string): ParsedOptions {
   const { name } = process.program;
   const words = process.args
     .slice(1)
@@ -47,7 +47,7 @@ function readOptions(process: Process): ParsedOptions {
   if (invalid !== undefined)
     throw new StartError(`${name}: [ERROR] unknown option '${invalid}'.`, 2);
   if (notSimulated !== undefined) throw new StartError('', refuseOption(process, notSimulated));
-  if (words.some((word) => /^(-p.|--password=)/.test(word)))
+  if (!version.includes('MariaDB') && words.some((word) => /^(-p.|--password=)/.test(word)))
     process.printError(
       `${name}: [Warning] Using a password on the command line interface can be insecure.\n`,
     );

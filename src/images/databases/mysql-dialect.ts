@@ -2,11 +2,12 @@
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { sha256 } from '../../lib/sha256.ts';
-import type { MysqlFlavor } from './mysql-versions.ts';
+import { hasDataDictionary, type MysqlFlavor } from './mysql-versions.ts';
 import type { Accounts } from './sql/accounts.ts';
 import { socketClient, type SqlServer } from './sql/server.ts';
 import type { SqlError, SqlErrorKind } from './sql/sql-error.ts';
-import type { Databases, Table } from './sql/tables.ts';
+import { mayUseDatabase } from './sql/privileges.ts';
+import { type Databases, type Table, textTable } from './sql/tables.ts';
 
 /** Adds the databases that every server has. */
 export function addSystemDatabases({ all }: Databases): void {
@@ -18,6 +19,7 @@ export function addSystemDatabases({ all }: Databases): void {
 export function mysqlAccounts(databases: Databases): Accounts {
   const table = () => databases.all.get('mysql')?.get('user') ?? userTable();
   return {
+    names: () => table().rows.map((row) => String(row[1])),
     has: (name, host) => table().rows.some((row) => row[0] === host && row[1] === name),
     setPassword: (name, host, password) => {
       const others = table().rows.filter((row) => row[0] !== host || row[1] !== name);
@@ -45,6 +47,20 @@ export function createMysqlServer(
     `@@${name}`,
     () => (/^\d+$/.test(value) ? Number(value) : value),
   ]);
+  const resolvesNames = /^(0|off|false)$/i.test(options.get('skip-name-resolve') ?? '0');
+  const hostOf = (client: string) =>
+    resolvesNames && client === '127.0.0.1' ? socketClient : client;
+  const accountsFor = (client: string) =>
+    (databases.all.get('mysql')?.get('user')?.rows ?? []).filter(([host]) =>
+      [client, hostOf(client)].some((one) => matchesHost(String(host), one)),
+    );
+  const findAccount = (user: string, client: string) => {
+    const own = accountsFor(client).filter(([, name]) => name === user);
+    // An account for one host takes precedence over an account for all hosts.
+    return own.find(([host]) => host !== '%') ?? own[0];
+  };
+  const accountHost = (user: string, client: string) =>
+    String(findAccount(user, client)?.[0] ?? '%');
   return {
     version: `${flavor.version} ${flavor.banner}`,
     lastId: 7,
@@ -52,7 +68,8 @@ export function createMysqlServer(
     dialect: {
       name: 'mysql',
       variables,
-      accounts: mysqlAccounts(databases),
+      accounts: { ...mysqlAccounts(databases), grantCreates: !hasDataDictionary(flavor) },
+      accountHost,
       facts: {
         ...Object.fromEntries(facts),
         now,
@@ -62,19 +79,16 @@ export function createMysqlServer(
         connection_id: () => 8,
         database: ({ database }) => database ?? null,
         user: ({ user, client }) => `${user}@${hostOf(client)}`,
-        current_user: ({ user }) => `${user}@%`,
+        current_user: (session) => `${session.user}@${session.accountHost}`,
       },
     },
     loginError: ({ user, password, database }, client) => {
-      const rows = (databases.all.get('mysql')?.get('user')?.rows ?? []).filter(([host]) =>
-        matchesHost(String(host), client),
-      );
-      if (rows.length === 0)
+      if (accountsFor(client).length === 0)
         return `ERROR 1130 (HY000): Host '${client}' is not allowed to connect to this ${flavor.name} server`;
-      const own = rows.filter(([, name]) => name === user);
-      // An account for one host takes precedence over an account for all hosts.
-      if ((own.find(([host]) => host !== '%') ?? own[0])?.[2] !== digest(password))
+      if (findAccount(user, client)?.[2] !== digest(password))
         return `ERROR 1045 (28000): Access denied for user '${user}'@'${hostOf(client)}' (using password: ${password === '' ? 'NO' : 'YES'})`;
+      if (database !== '' && !mayUseDatabase(databases, user, database))
+        return `ERROR ${errorMessages['database-denied']([user, accountHost(user, client), database])}`;
       if (database !== '' && !databases.all.has(database))
         return `ERROR 1049 (42000): Unknown database '${database}'`;
       return undefined;
@@ -83,13 +97,11 @@ export function createMysqlServer(
   };
 }
 
-const hostOf = (client: string): string => (client === '127.0.0.1' ? socketClient : client);
-
 /** Matches an account's host, such as `localhost`, `10.244.%` or `%`. */
 const matchesHost = (pattern: string, client: string): boolean =>
   pattern.includes('%')
     ? client.startsWith(pattern.slice(0, pattern.indexOf('%')))
-    : pattern === client || pattern === hostOf(client);
+    : pattern === client;
 
 /** Hashes a password for storage. */
 const digest = (password: string): string =>
@@ -101,22 +113,7 @@ const digest = (password: string): string =>
         .slice(0, 40)
         .toUpperCase()}`;
 
-function userTable(): Table {
-  const column = (name: string, isKey: boolean) => ({
-    name,
-    type: 'char(255)',
-    isKey,
-    isUnique: false,
-    isRequired: true,
-    isCounted: false,
-    otherwise: { type: 'value', value: '' } as const,
-  });
-  return {
-    columns: [column('Host', false), column('User', false), column('authentication_string', false)],
-    rows: [],
-    next: 1,
-  };
-}
+const userTable = (): Table => textTable(['Host', 'User', 'authentication_string']);
 
 const syntaxHelp =
   'You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for ' +
@@ -143,6 +140,15 @@ const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) =>
   unsupported: ([what]) => `1235 (42000): ${what} is not simulated in Kubarium`,
   account: ([name, host, verb]) =>
     `1396 (HY000): Operation ${verb} USER failed for '${name}'@'${host}'`,
+  'no-grantee': () => '1410 (42000): You are not allowed to create a user with GRANT',
+  'no-grant': ([name, host]) =>
+    `1141 (42000): There is no such grant defined for user '${name}' on host '${host}'`,
+  'privilege-denied': ([privilege]) =>
+    `1227 (42000): Access denied; you need (at least one of) the ${privilege} privilege(s) for this operation`,
+  'database-denied': ([name, host, database]) =>
+    `1044 (42000): Access denied for user '${name}'@'${host}' to database '${database}'`,
+  'table-denied': ([command, name, host, table]) =>
+    `1142 (42000): ${command} command denied to user '${name}'@'${host}' for table '${table}'`,
   'no-function': ([name]) => `1305 (42000): FUNCTION ${name} does not exist`,
 };
 

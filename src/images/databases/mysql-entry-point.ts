@@ -20,6 +20,7 @@ import { mysqlAccounts } from './mysql-dialect.ts';
 import { MysqlServer } from './mysql-server.ts';
 import { mysqlVariables } from './mysql-settings.ts';
 import type { MysqlFlavor } from './mysql-versions.ts';
+import { allPrivileges, grant, grantOption } from './sql/privileges.ts';
 import type { Databases } from './sql/tables.ts';
 
 export const mysqlProgram = (flavor: MysqlFlavor): Program => ({
@@ -160,6 +161,7 @@ class EntryPoint {
     }
     for (const host of [this.variable('ROOT_HOST') ?? '%', 'localhost'])
       accounts.setPassword('root', host, rootPassword);
+    grant(databases, 'root', [allPrivileges, grantOption], ['*', '*']);
     const [database, user, password] = ['DATABASE', 'USER', 'PASSWORD'].map((name) =>
       this.variable(name),
     );
@@ -175,6 +177,7 @@ class EntryPoint {
           `ERROR 1396 (HY000) at line 1: Operation CREATE USER failed for '${user}'@'%'`,
         );
       accounts.setPassword(user, '%', password);
+      if (database !== undefined) grant(databases, user, [allPrivileges], [database, '*']);
       databases.save();
     }
     return rootPassword;

@@ -69,7 +69,7 @@ export class MysqlServer {
     const paths = file === undefined ? defaultOptionFiles(process) : [file];
     this.given = [...readOptionFiles(process, groups, paths), ...own];
     this.options = new Map([
-      ['port', '3306'],
+      ['port', process.env['MYSQL_TCP_PORT'] ?? '3306'],
       ['server-id', '1'],
       ['bind-address', '*'],
       ['datadir', '/var/lib/mysql/'],

@@ -8,7 +8,6 @@ import { defineImage, type TagDefinition } from '../define-image.ts';
 import { mysqlAdmin, mysqlClient } from './mysql-client.ts';
 import { mysqlProgram } from './mysql-entry-point.ts';
 import type { MysqlFlavor } from './mysql-versions.ts';
-import { unsimulatedPrograms } from '../entry-point.ts';
 import { withAccount } from '../user-lands.ts';
 import { releaseTags } from '../releases.ts';
 
@@ -54,14 +53,9 @@ const mariadbRelease = (version: string): TagDefinition =>
   );
 
 /** Returns the files of both images. `configuration` is the path of the main option file. */
-const layout = (
-  configuration: string,
-  folders: readonly string[],
-  tools: string,
-): TagDefinition => ({
+const layout = (configuration: string, folders: readonly string[]): TagDefinition => ({
   files: {
     ...withAccount('mysql', 999),
-    ...unsimulatedPrograms('/usr/bin', tools),
     ...Object.fromEntries(folders.map((name) => [`/etc/mysql/${name}/`, ''])),
     [configuration]: `[mysqld]\nskip-name-resolve\nuser=mysql\n\n${folders.map((name) => `!includedir /etc/mysql/${name}/\n`).join('')}`,
     '/docker-entrypoint-initdb.d/': '',
@@ -77,7 +71,7 @@ export const mysqlImage = defineImage({
   repository: 'mysql',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mysqld'],
-  ...layout('/etc/my.cnf', ['conf.d'], 'mysqldump mysqlsh'),
+  ...layout('/etc/my.cnf', ['conf.d']),
   layers: 10,
   ports: [3306],
   userLand: 'debian-slim',
@@ -93,11 +87,7 @@ export const mariadb = defineImage({
   repository: 'mariadb',
   entrypoint: ['docker-entrypoint.sh'],
   command: ['mariadbd'],
-  ...layout(
-    '/etc/mysql/my.cnf',
-    ['mariadb.conf.d', 'conf.d'],
-    'mariadb-dump mariadb-upgrade healthcheck.sh',
-  ),
+  ...layout('/etc/mysql/my.cnf', ['mariadb.conf.d', 'conf.d']),
   layers: 8,
   ports: [3306],
   userLand: 'debian-slim',

@@ -201,6 +201,8 @@ function* run(process: Process, session: PsqlSession, text: string): Coroutine<b
       process.printError('server closed the connection unexpectedly\n');
       return false;
     }
+    const { notice } = answer.outcome;
+    if (notice !== undefined) process.printError(`${session.errorPrefix}NOTICE:  ${notice}\n`);
     process.print(formatResult(answer.outcome, session.options));
   }
   return true;

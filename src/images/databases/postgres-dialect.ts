@@ -49,6 +49,7 @@ export function createPostgresServer(process: Process, instance: PostgresInstanc
         ...instance.parameters,
       ]),
       accounts: {
+        names: () => [...roles.keys()],
         has: (name) => roles.has(name),
         setPassword: (name, _host, password) => {
           roles.set(name, password);
@@ -99,32 +100,34 @@ function matchesRule(
   return isLocal || address === 'all' || isInCidr(client, address);
 }
 
-const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
-  syntax: ([rest = '']) => {
-    const word = /^('[^']*'|\w+|\S)/.exec(rest)?.[0];
-    return word === undefined
-      ? 'syntax error at end of input'
-      : `syntax error at or near "${word}"`;
-  },
-  'no-database-selected': () => 'no database selected',
-  'no-database': ([name]) => `database "${name}" does not exist`,
-  'database-exists': ([name]) => `database "${name}" already exists`,
-  'no-table': ([name, , isDrop]) =>
-    `${isDrop === undefined ? 'relation' : 'table'} "${name}" does not exist`,
-  'table-exists': ([name]) => `relation "${name}" already exists`,
-  'no-column': ([name]) => `column "${name}" does not exist`,
-  'column-count': () => 'INSERT has more expressions than target columns',
-  duplicate: ([value, column]) =>
-    `duplicate key value violates unique constraint\nDETAIL:  Key (${column})=(${value}) already exists.`,
-  'no-value': ([name]) => `null value in column "${name}" violates not-null constraint`,
-  unsupported: ([what]) => `${what} is not simulated in Kubarium`,
-  account: ([name, , verb]) =>
-    `role "${name}" ${verb === 'CREATE' ? 'already exists' : 'does not exist'}`,
-  'no-function': ([name]) => `function ${name}() does not exist`,
-};
+/** The errors about privileges are missing, since only MySQL checks them. */
+const errorMessages: Readonly<Partial<Record<SqlErrorKind, (names: readonly string[]) => string>>> =
+  {
+    syntax: ([rest = '']) => {
+      const word = /^('[^']*'|\w+|\S)/.exec(rest)?.[0];
+      return word === undefined
+        ? 'syntax error at end of input'
+        : `syntax error at or near "${word}"`;
+    },
+    'no-database-selected': () => 'no database selected',
+    'no-database': ([name]) => `database "${name}" does not exist`,
+    'database-exists': ([name]) => `database "${name}" already exists`,
+    'no-table': ([name, , isDrop]) =>
+      `${isDrop === undefined ? 'relation' : 'table'} "${name}" does not exist`,
+    'table-exists': ([name]) => `relation "${name}" already exists`,
+    'no-column': ([name]) => `column "${name}" does not exist`,
+    'column-count': () => 'INSERT has more expressions than target columns',
+    duplicate: ([value, column]) =>
+      `duplicate key value violates unique constraint\nDETAIL:  Key (${column})=(${value}) already exists.`,
+    'no-value': ([name]) => `null value in column "${name}" violates not-null constraint`,
+    unsupported: ([what]) => `${what} is not simulated in Kubarium`,
+    account: ([name, , verb]) =>
+      `role "${name}" ${verb === 'CREATE' ? 'already exists' : 'does not exist'}`,
+    'no-function': ([name]) => `function ${name}() does not exist`,
+  };
 
 function formatPostgresError({ kind, names, at }: SqlError, text: string): string {
-  const message = `ERROR:  ${errorMessages[kind](names)}`;
+  const message = `ERROR:  ${errorMessages[kind]?.(names) ?? kind}`;
   if (at === undefined) return message;
   const before = text.slice(0, at).split('\n');
   const line = text.split('\n')[before.length - 1] ?? '';

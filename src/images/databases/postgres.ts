@@ -7,7 +7,6 @@
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
 import { postgresProgram } from './postgres-entry-point.ts';
-import { unsimulatedPrograms } from '../entry-point.ts';
 import { withAccount } from '../user-lands.ts';
 
 const MB = 1_000_000;
@@ -29,10 +28,6 @@ const dataFolder = '/var/lib/postgresql/data';
 const layout = (uid: number): TagDefinition => ({
   files: {
     ...withAccount('postgres', uid),
-    ...unsimulatedPrograms(
-      '/usr/local/bin',
-      'createdb createuser dropdb initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pg_upgrade pgbench',
-    ),
     '/docker-entrypoint-initdb.d/': '',
     '/var/lib/postgresql/data/': '',
     '/run/postgresql/': '',

@@ -12,7 +12,6 @@ import {
   reportStartError,
   requireOwner,
   switchUser,
-  unsimulatedPrograms,
 } from '../entry-point.ts';
 import { releaseTags } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
@@ -53,10 +52,6 @@ const layout: TagDefinition = {
   workingDir: '/data',
   files: {
     ...withAccount('redis', 999),
-    ...unsimulatedPrograms(
-      '/usr/local/bin',
-      'redis-benchmark redis-check-aof redis-check-rdb redis-sentinel',
-    ),
     '/data/': '',
   },
   owners: { '/data': 999 },

@@ -18,6 +18,10 @@ const list = (
   ...(note === undefined ? {} : { note }),
 });
 
+/** The real backslash commands that people may type, besides the simulated ones. */
+const otherCommands =
+  /^\\([?!aefghHiopstwxz]|d[a-zA-Z]{1,3}\+?|conninfo|copy|echo|encoding|gexec|ir|password|pset|set|timing|unset|watch)$/;
+
 /** Runs a backslash command. The result's tag is the title of the listing. */
 export function runMetaCommand(session: SqlSession, command: string): QueryResult {
   const [verb = '', name] = command.replace(/;$/, '').split(/\s+/);
@@ -47,11 +51,18 @@ export function runMetaCommand(session: SqlSession, command: string): QueryResul
       return list(
         'List of roles',
         'Role name|Attributes',
-        [[user, 'Superuser, Create role, Create DB, Replication, Bypass RLS']],
+        (session.dialect.accounts?.names() ?? [user])
+          .map((role, i) => [
+            role,
+            i === 0 ? 'Superuser, Create role, Create DB, Replication, Bypass RLS' : '',
+          ])
+          .sort(([a = ''], [b = '']) => (a < b ? -1 : 1)),
         '',
       );
     default:
-      throw new SqlError('syntax', [command]);
+      throw otherCommands.test(verb)
+        ? new SqlError('unsupported', [verb])
+        : new SqlError('syntax', [command]);
   }
 }
 

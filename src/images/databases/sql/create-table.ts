@@ -9,21 +9,24 @@ export function createTable(session: SqlSession, reader: SqlParser): QueryResult
   const ifNotExists = reader.accept('if', 'not', 'exists');
   const first = reader.name();
   const second = reader.accept('.') ? reader.name() : undefined;
-  const tables = session.tablesOf(
-    second === undefined || !session.isMysql ? session.database : first,
-  );
+  const database = second === undefined || !session.isMysql ? session.database : first;
   const name = second ?? first;
+  if (database !== undefined) session.authorize('CREATE', [database, name]);
+  const tables = session.tablesOf(database);
   reader.expect('(');
   const keys: string[] = [];
   const columns: Column[] = [];
   reader.list(() => {
-    if (reader.accept('foreign', 'key')) throw new SqlError('unsupported', ['FOREIGN KEY']);
+    refuseClauses(reader, ['foreign key', 'constraint', 'unique', 'check', 'fulltext']);
     if (reader.accept('primary', 'key')) keys.push(...namesIn(reader));
-    else columns.push(column(reader));
+    else if (session.isMysql && (reader.accept('key') || reader.accept('index'))) {
+      if (reader.next.text !== '(') reader.name();
+      namesIn(reader);
+    } else columns.push(column(reader));
   });
   reader.expect(')');
   // `ENGINE=InnoDB DEFAULT CHARSET=utf8`
-  while (reader.next.kind !== 'end') reader.take();
+  reader.skipRest();
   if (tables.has(name)) {
     if (ifNotExists) return commandResult('CREATE TABLE');
     throw new SqlError('table-exists', [name]);
@@ -33,6 +36,12 @@ export function createTable(session: SqlSession, reader: SqlParser): QueryResult
   );
   tables.set(name, { columns: keyed, rows: [], next: 1 });
   return commandResult('CREATE TABLE');
+}
+
+/** Throws if one of these clauses, which are valid but not simulated, comes next. */
+function refuseClauses(reader: SqlParser, clauses: readonly string[]): void {
+  const found = clauses.find((clause) => reader.accept(...clause.split(' ')));
+  if (found !== undefined) throw new SqlError('unsupported', [found.toUpperCase()]);
 }
 
 function namesIn(reader: SqlParser): string[] {
@@ -51,6 +60,7 @@ function column(reader: SqlParser): Column {
   let isCounted = /serial$/.test(type);
   let otherwise: Expression = { type: 'value', value: null };
   for (;;) {
+    refuseClauses(reader, ['check', 'on update']);
     if (reader.accept('primary', 'key')) isKey = true;
     else if (reader.accept('not', 'null')) isRequired = true;
     else if (reader.accept('unique')) isUnique = true;
@@ -60,6 +70,12 @@ function column(reader: SqlParser): Column {
         if (reader.take().kind === 'end') throw reader.syntaxError();
       isCounted = true;
     } else if (reader.accept('default')) otherwise = reader.expression(4);
+    else if (
+      reader.accept('comment') ||
+      reader.accept('collate') ||
+      reader.accept('character', 'set')
+    )
+      reader.take();
     else if (reader.accept('references')) throw new SqlError('unsupported', ['FOREIGN KEY']);
     else if (!reader.accept('null')) break;
   }

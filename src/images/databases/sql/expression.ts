@@ -65,6 +65,18 @@ export class SqlParser {
     if (!this.accept(word)) throw this.syntaxError();
   }
 
+  expectEnd(): void {
+    this.accept(';');
+    if (this.next.kind !== 'end') throw this.syntaxError();
+  }
+
+  /** Consumes the rest of the statement, and returns its words. */
+  skipRest(): string[] {
+    const words: string[] = [];
+    while (this.next.kind !== 'end' && !this.accept(';')) words.push(this.take().text);
+    return words;
+  }
+
   syntaxError(): SqlError {
     const { at } = this.next;
     return new SqlError('syntax', [this.sql.slice(at)], at);

@@ -10,7 +10,15 @@ import { SqlError } from './sql-error.ts';
 import { select, evaluateForRow } from './select.ts';
 import type { Database, Databases, Table } from './tables.ts';
 import { tokenizeSql } from './tokens.ts';
-import { type QueryResult, commandResult } from './query-result.ts';
+import {
+  changePrivileges,
+  grantOption,
+  hasPrivilege,
+  mayUseDatabase,
+  type PrivilegeLevel,
+  showGrants,
+} from './privileges.ts';
+import { type QueryResult, commandResult, singleColumnResult } from './query-result.ts';
 
 export interface SqlDialect {
   readonly name: 'mysql' | 'postgresql';
@@ -19,7 +27,29 @@ export interface SqlDialect {
   /** The server's settings that are known, for `SHOW`. */
   readonly variables?: ReadonlyMap<string, string>;
   readonly accounts?: Accounts;
+  /** Returns the host of the account that a client has logged in to. Only MySQL checks privileges. */
+  readonly accountHost?: (user: string, client: string) => string;
 }
+
+const privilegesNotice = 'Privileges are not simulated in Kubarium: every role may do everything.';
+
+/** The first words of the statements that are not simulated. */
+const otherStatements =
+  'alter analyze call change comment copy do explain flush kill load lock rename replace reset rollback savepoint set start stop unlock vacuum with';
+
+/** The words after CREATE or DROP that are not simulated. */
+const otherObjects =
+  /^(event|extension|function|index|materialized|or|procedure|publication|role|schema|sequence|subscription|tablespace|temp|temporary|trigger|type|unique|user|view)$/i;
+
+/** Returns the error for the next word, after CREATE or DROP. */
+const unknownObjectError = (reader: SqlParser, verb: string): SqlError =>
+  otherObjects.test(reader.next.text)
+    ? new SqlError('unsupported', [`${verb} ${reader.next.text.toUpperCase()}`])
+    : reader.syntaxError();
+
+/** The options of CREATE DATABASE that change nothing here, where all text is UTF-8. */
+const databaseOptions =
+  /^(with )?((default )?(character set|charset|collate|encoding) (= )?utf-?8\w* |owner (= )?\S+ )*$/i;
 
 export class SqlSession {
   readonly databases: Databases;
@@ -44,12 +74,32 @@ export class SqlSession {
     return this.dialect.name === 'mysql';
   }
 
+  get accountHost(): string {
+    return this.dialect.accountHost?.(this.user, this.client) ?? '%';
+  }
+
+  /** Throws unless the user has a privilege. */
+  authorize(privilege: string, level: PrivilegeLevel): void {
+    if (this.dialect.accountHost === undefined || hasPrivilege(this, privilege, level)) return;
+    const [database, table] = level;
+    if (database === '*') throw new SqlError('privilege-denied', [privilege]);
+    if (table === '*')
+      throw new SqlError('database-denied', [this.user, this.accountHost, database]);
+    const command = privilege === grantOption ? 'GRANT' : privilege;
+    throw new SqlError('table-denied', [command, this.user, this.client, table]);
+  }
+
+  private mayUse(database: string): boolean {
+    return (
+      this.dialect.accountHost === undefined || mayUseDatabase(this.databases, this.user, database)
+    );
+  }
+
   run(sql: string): QueryResult {
     if (!this.isMysql && sql.startsWith('\\')) return runMetaCommand(this, sql);
     const reader = new SqlParser(tokenizeSql(sql, !this.isMysql), sql, this.isMysql);
     const outcome = this.statement(reader);
-    reader.accept(';');
-    if (reader.next.kind !== 'end') throw reader.syntaxError();
+    reader.expectEnd();
     if (outcome.rows === undefined) this.databases.save();
     return outcome;
   }
@@ -65,31 +115,39 @@ export class SqlSession {
     if (this.isMysql && reader.accept('use')) return this.use(reader.name());
     if (reader.accept('show')) return this.isMysql ? this.show(reader) : this.showParameter(reader);
     if (reader.accept('alter', 'user') || reader.accept('alter', 'role'))
-      return this.account(reader, 'ALTER');
+      return changeAccount(this, reader, 'ALTER');
     if (this.isMysql && (reader.accept('describe') || reader.accept('desc')))
       return describe(this.table(reader));
-    for (const word of ['begin', 'commit', 'rollback'] as const) {
+    for (const word of ['begin', 'commit'] as const) {
       if (reader.accept(word)) return commandResult(word.toUpperCase());
     }
     if (reader.accept('flush', 'privileges')) return commandResult('FLUSH');
-    if (reader.accept('grant')) {
-      // Privileges are not simulated: every user may do everything.
-      while (reader.next.kind !== 'end') reader.take();
-      return commandResult('GRANT');
+    for (const verb of ['GRANT', 'REVOKE'] as const) {
+      if (!reader.accept(verb.toLowerCase())) continue;
+      if (this.isMysql) return changePrivileges(this, reader, verb);
+      reader.skipRest();
+      return { ...commandResult(verb), notice: privilegesNotice };
     }
-    for (const word of ['alter', 'set', 'explain', 'with', 'revoke', 'lock', 'analyze']) {
+    if (this.isMysql && reader.accept('set', 'names')) {
+      if (!/^utf8/i.test(reader.next.text))
+        throw new SqlError('unsupported', [`SET NAMES ${reader.next.text}`]);
+      reader.skipRest();
+      return commandResult('SET');
+    }
+    for (const word of otherStatements.split(' ')) {
       if (reader.accept(word)) throw new SqlError('unsupported', [word.toUpperCase()]);
     }
     throw reader.syntaxError();
   }
 
   /** Parses a table name (`t` or `db.t`) and returns the table. */
-  table(reader: SqlParser): Table {
+  table(reader: SqlParser, privilege = 'SELECT'): Table {
     const { at } = reader.next;
     const first = reader.name();
     const second = reader.accept('.') ? reader.name() : undefined;
     const database = second === undefined || !this.isMysql ? this.database : first;
     const name = second ?? first;
+    if (database !== undefined) this.authorize(privilege, [database, name]);
     const tables = this.tablesOf(database);
     const table = tables.get(name) ?? this.catalogue(name);
     if (table === undefined) throw new SqlError('no-table', [name, database ?? ''], at);
@@ -119,12 +177,19 @@ export class SqlSession {
 
   private create(reader: SqlParser): QueryResult {
     if (reader.accept('table')) return createTable(this, reader);
-    if (reader.accept('user') || reader.accept('role')) return this.account(reader, 'CREATE');
-    if (!reader.accept('database') && !reader.accept('schema')) throw reader.syntaxError();
+    if (reader.accept('user') || reader.accept('role')) {
+      const result = changeAccount(this, reader, 'CREATE');
+      return this.isMysql ? result : { ...result, notice: privilegesNotice };
+    }
+    if (reader.accept('index')) return this.createIndex(reader);
+    if (!reader.accept('database') && !(this.isMysql && reader.accept('schema')))
+      throw unknownObjectError(reader, 'CREATE');
     const isOptional = reader.accept('if', 'not', 'exists');
     const name = reader.name();
-    if (reader.next.kind === 'word')
-      throw new SqlError('unsupported', [`CREATE DATABASE with ${reader.next.text.toUpperCase()}`]);
+    const options = reader.skipRest();
+    if (!databaseOptions.test(options.map((word) => `${word} `).join('')))
+      throw new SqlError('unsupported', [`CREATE DATABASE with ${options.join(' ')}`]);
+    this.authorize('CREATE', [name, '*']);
     if (this.databases.all.has(name)) {
       if (isOptional) return commandResult('CREATE DATABASE', 1);
       throw new SqlError('database-exists', [name]);
@@ -133,18 +198,25 @@ export class SqlSession {
     return commandResult('CREATE DATABASE', 1);
   }
 
-  private account(reader: SqlParser, verb: 'CREATE' | 'ALTER'): QueryResult {
-    const { accounts } = this.dialect;
-    if (accounts === undefined) throw new SqlError('unsupported', [`${verb} USER`]);
-    return changeAccount(accounts, reader, verb);
+  /** Checks the table of an index. An index only makes queries faster, so none is stored. */
+  private createIndex(reader: SqlParser): QueryResult {
+    reader.accept('if', 'not', 'exists');
+    if (!reader.accept('on')) {
+      reader.name();
+      reader.expect('on');
+    }
+    this.table(reader, 'INDEX');
+    reader.skipRest();
+    return commandResult('CREATE INDEX');
   }
 
   private drop(reader: SqlParser): QueryResult {
     const isTable = reader.accept('table');
-    if (!isTable) reader.expect('database');
+    if (!isTable && !reader.accept('database')) throw unknownObjectError(reader, 'DROP');
     const isOptional = reader.accept('if', 'exists');
     const name = reader.name();
     const all: Map<string, unknown> = isTable ? this.tablesOf(this.database) : this.databases.all;
+    this.authorize('DROP', isTable ? [this.database ?? '', name] : [name, '*']);
     if (!all.delete(name) && !isOptional) {
       throw new SqlError(isTable ? 'no-table' : 'no-database', [name, this.database ?? '', 'drop']);
     }
@@ -154,12 +226,14 @@ export class SqlSession {
 
   private truncate(reader: SqlParser): QueryResult {
     reader.accept('table');
-    const table = this.table(reader);
+    const table = this.table(reader, 'DROP');
     table.rows = [];
     return commandResult('TRUNCATE TABLE');
   }
 
   private use(name: string): QueryResult {
+    if (!this.mayUse(name))
+      throw new SqlError('database-denied', [this.user, this.accountHost, name]);
     this.tablesOf(name);
     this.database = name;
     return commandResult('USE');
@@ -167,7 +241,11 @@ export class SqlSession {
 
   private show(reader: SqlParser): QueryResult {
     if (reader.accept('databases'))
-      return singleColumnResult('Database', [...this.databases.all.keys()].sort());
+      return singleColumnResult(
+        'Database',
+        [...this.databases.all.keys()].filter((name) => this.mayUse(name)).sort(),
+      );
+    if (reader.accept('grants')) return showGrants(this, reader);
     if (reader.accept('tables')) {
       return singleColumnResult(
         `Tables_in_${this.database ?? ''}`,
@@ -197,7 +275,7 @@ export class SqlSession {
   }
 
   private insert(reader: SqlParser): QueryResult {
-    const table = this.table(reader);
+    const table = this.table(reader, 'INSERT');
     let names: readonly string[] = table.columns.map(({ name }) => name);
     if (reader.accept('(')) {
       names = reader.list(() => reader.name());
@@ -240,7 +318,7 @@ export class SqlSession {
   }
 
   private update(reader: SqlParser): QueryResult {
-    const table = this.table(reader);
+    const table = this.table(reader, 'UPDATE');
     reader.expect('set');
     const changes = reader.list(() => {
       const name = reader.name();
@@ -262,7 +340,7 @@ export class SqlSession {
   }
 
   private remove(reader: SqlParser): QueryResult {
-    const table = this.table(reader);
+    const table = this.table(reader, 'DELETE');
     const matches = this.condition(reader, table);
     const rest = table.rows.filter((row) => !matches(row));
     const count = table.rows.length - rest.length;
@@ -283,13 +361,6 @@ export class SqlSession {
 }
 
 const none: Expression = { type: 'value', value: null };
-
-const singleColumnResult = (name: string, values: readonly string[]): QueryResult => ({
-  tag: 'SHOW',
-  count: values.length,
-  columns: [{ name, isNumeric: false }],
-  rows: values.map((value) => [value]),
-});
 
 const formatDefault = (otherwise: Expression): SqlValue =>
   otherwise.type === 'value'

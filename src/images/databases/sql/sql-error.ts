@@ -11,6 +11,11 @@ export type SqlErrorKind =
   | 'duplicate'
   | 'no-value'
   | 'account'
+  | 'no-grantee'
+  | 'no-grant'
+  | 'privilege-denied'
+  | 'database-denied'
+  | 'table-denied'
   | 'unsupported'
   | 'no-function';
 

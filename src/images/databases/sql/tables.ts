@@ -48,6 +48,21 @@ export class Databases {
   }
 }
 
+/** Creates an empty table with text columns. */
+export const textTable = (names: readonly string[]): Table => ({
+  columns: names.map((name) => ({
+    name,
+    type: 'char(255)',
+    isKey: false,
+    isUnique: false,
+    isRequired: true,
+    isCounted: false,
+    otherwise: { type: 'value', value: '' },
+  })),
+  rows: [],
+  next: 1,
+});
+
 export const isNumeric = ({ type }: Column): boolean =>
   /^(int|integer|bigint|smallint|tinyint|serial|bigserial|decimal|numeric|float|double|real)/i.test(
     type,

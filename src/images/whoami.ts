@@ -1,0 +1,88 @@
+/** Traefik's whoami, which describes itself and the request that it got. */
+import type { Connection, Process, Program } from '../host/index.ts';
+import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
+import { parseGoDuration } from '../lib/go/duration.ts';
+import { defineImage } from './define-image.ts';
+import { canonicalHeaderName, pathOf, queryOf, sendResponse, serveHttp } from './http-server.ts';
+import { slashTime } from './log-times.ts';
+import { readGoFlags } from './options.ts';
+import { whoamiFlags } from './settings.ts';
+
+const MB = 1_000_000;
+const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
+
+const whoami: Program = {
+  name: 'whoami',
+  start: (process) => {
+    const options = readGoFlags(process, whoamiFlags);
+    if (options === undefined) return {};
+    const port = options.value('port') ?? process.env['WHOAMI_PORT_NUMBER'] ?? '80';
+    const name = options.value('name') ?? process.env['WHOAMI_NAME'];
+    process.printError(`${slashTime(process.site.clock)} Starting up on port ${port}\n`);
+    let healthStatus = 200;
+    /** The responses that `?wait=` delays, with the time at which each is due. */
+    let delayed: { readonly at: number; send(): void }[] = [];
+    serveHttp(process, `:${port}`, (request, connection) => {
+      const path = pathOf(request);
+      if (path === '/bench') return httpResponse(200, '1', { 'Content-Type': 'text/plain' });
+      if (/^\/(api|data|echo)$/.test(path))
+        return httpResponse(501, `${path} is not simulated in Kubarium\n`, plain);
+      if (path === '/health') {
+        if (request.method !== 'POST') return httpResponse(healthStatus, '');
+        if (!/^\s*[1-5]\d\d\s*$/.test(request.body)) return httpResponse(400, '');
+        healthStatus = Number(request.body);
+        return httpResponse(200, '');
+      }
+      const response = describe(process, name, request, connection);
+      const waitMs = parseGoDuration(queryOf(request, 'wait') ?? '0s') ?? 0;
+      if (waitMs <= 0) return response;
+      delayed.push({
+        at: process.site.now + waitMs,
+        send: () => sendResponse(connection, request, response),
+      });
+      process.after(waitMs, {});
+      return undefined;
+    });
+    return {
+      receive: () => {
+        const due = delayed.filter(({ at }) => at <= process.site.now + 1);
+        delayed = delayed.filter((one) => !due.includes(one));
+        for (const one of due) one.send();
+      },
+    };
+  },
+};
+
+function describe(
+  process: Process,
+  name: string | undefined,
+  request: HttpRequest,
+  { remote }: Connection,
+): HttpResponse {
+  const { host = '', 'user-agent': agent = '', ...headers } = request.headers;
+  const lines = [
+    ...(name === undefined ? [] : [`Name: ${name}`]),
+    `Hostname: ${process.env['HOSTNAME'] ?? 'localhost'}`,
+    'IP: 127.0.0.1',
+    `IP: ${process.net.ip ?? ''}`,
+    `RemoteAddr: ${remote.ip}:${remote.port}`,
+    `${request.method} ${request.path} HTTP/1.1`,
+    `Host: ${host}`,
+    `User-Agent: ${agent}`,
+    ...Object.keys(headers)
+      .sort()
+      .map((header) => `${canonicalHeaderName(header)}: ${headers[header]}`),
+    '',
+    request.body,
+  ];
+  return httpResponse(200, lines.join('\n'), plain);
+}
+
+export const whoamiImage = defineImage({
+  repository: 'traefik/whoami',
+  entrypoint: ['/whoami'],
+  sizeBytes: 2.9 * MB,
+  ports: [80],
+  programs: { '/whoami': whoami },
+  tags: { 'v1.10': {}, 'v1.11': {}, latest: {} },
+});
