@@ -9,6 +9,7 @@ import { type ClientMessage, klog } from '../../k8s/client/index.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { decodeCertificate } from '../../lib/x509/certificate.ts';
+import { isKeyOf } from '../../lib/x509/keys.ts';
 import { handshakeProblem } from '../../lib/x509/verify.ts';
 import { type ParsedIngress, annotationsOf } from './annotations.ts';
 import { hasBackport, isAtLeast } from './releases.ts';
@@ -35,9 +36,10 @@ export function serveAdmission(parts: ControllerParts, store: IngressStore): voi
         String(status),
       );
     const { trust, body } = message.request;
-    const file = flags.get('validating-webhook-certificate') ?? '';
-    const certificate = decodeCertificate(process.files.read(file) ?? '');
-    if (certificate === undefined) return respond(0, 'remote error: tls: internal error');
+    const read = (flag: string) => process.files.read(flags.get(flag) ?? '') ?? '';
+    const certificate = decodeCertificate(read('validating-webhook-certificate'));
+    if (certificate === undefined || !isKeyOf(certificate, read('validating-webhook-key')))
+      return respond(0, 'remote error: tls: internal error');
     const problem = trust && handshakeProblem(certificate, trust, process.site);
     if (problem !== undefined) return respond(0, problem);
     const { uid, object } = (body as AdmissionReview | undefined)?.request ?? {};

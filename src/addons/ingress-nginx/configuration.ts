@@ -95,7 +95,7 @@ function serverBlock(
     '',
     `## start server ${host}`,
     ...block('server', [
-      `server_name ${[host, ...aliases].map(quote).join(' ')};`,
+      `server_name ${[serverNameOf(host), ...aliases].map(quote).join(' ')};`,
       `listen ${data.ports.http}${ending};`,
       `listen ${data.ports.https}${ending} ssl;`,
       `ssl_certificate ${certificate};`,
@@ -133,3 +133,7 @@ function renderWwwRedirect({ host, ingresses }: NginxServer, data: TemplateData)
     ]),
   ]);
 }
+
+/** Returns a host's `server_name`. In an Ingress, unlike in nginx, `*` matches only one label. */
+const serverNameOf = (host: string): string =>
+  host.startsWith('*.') ? `~^[\\w-]+${host.slice(1).replaceAll('.', '\\.')}$` : host;

@@ -262,6 +262,7 @@ function proxy({ path, backend }: NginxLocation, settings: Settings, config: Con
   return [
     ...when(parseSize(size) !== undefined, `client_max_body_size ${size};`),
     `proxy_set_header Host ${quote(settings['upstream-vhost'] ?? '$best_http_host')};`,
+    'proxy_set_header Connection "";',
     'proxy_set_header X-Request-ID $req_id;',
     'proxy_set_header X-Real-IP $remote_addr;',
     `proxy_set_header X-Forwarded-For ${isFull ? '$full_x_forwarded_for' : '$remote_addr'};`,

@@ -91,6 +91,7 @@ class MetricsServer {
   private readonly samples = new MetricsStorage();
   private readonly kubelets = new Map<string, ApiClient>();
   private readonly port: number;
+  private readonly usesNodeStatusPort: boolean;
   private readonly resolutionMs: number;
   private readonly address: number;
 
@@ -102,6 +103,7 @@ class MetricsServer {
     this.client = client;
     this.credential = credential;
     this.informers = new InformerFactory(client);
+    this.usesNodeStatusPort = (flags.get('kubelet-use-node-status-port') ?? 'false') !== 'false';
     this.port = Number(flags.get('secure-port') ?? defaultPort);
     const resolutionMs = parseGoDuration(flags.get('metric-resolution') ?? '') ?? 0;
     this.resolutionMs = resolutionMs > 0 ? resolutionMs : defaultResolutionMs;
@@ -138,7 +140,10 @@ class MetricsServer {
     const { name } = node.metadata;
     const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
     if (ip === undefined) return;
-    this.kubelet(ip).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
+    const port =
+      (this.usesNodeStatusPort && node.status?.daemonEndpoints?.kubeletEndpoint?.Port) ||
+      kubeletPort;
+    this.kubelet(ip, port).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
       if (isOk(response)) this.samples.store(name, String(response.body));
       else {
         this.samples.drop(name);
@@ -152,13 +157,13 @@ class MetricsServer {
     });
   }
 
-  private kubelet(ip: string): ApiClient {
-    let known = this.kubelets.get(ip);
+  private kubelet(ip: string, port: number): ApiClient {
+    let known = this.kubelets.get(`${ip}:${port}`);
     if (known === undefined) {
       const { process } = this.client;
-      const server = { ip, port: kubeletPort };
+      const server = { ip, port };
       known = new ApiClient(process, { server, credential: this.credential, userAgent });
-      this.kubelets.set(ip, known);
+      this.kubelets.set(`${ip}:${port}`, known);
     }
     return known;
   }
