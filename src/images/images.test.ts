@@ -30,7 +30,7 @@ test.each([
   ['nginx:latets', 'not-found'],
   ['nginx:1.27-alpnie', 'not-found'],
   ['nginx:1.13.12-alpine-perl', 'lacking'],
-  ['tomcat', 'lacking'],
+  ['ghost', 'lacking'],
   ['jane/shop:1.0', 'lacking'],
   ['us-central1-docker.pkg.dev/jane/apps/shop:1', 'lacking'],
   [`busybox@sha256:${'f'.repeat(64)}`, 'lacking'],
