@@ -45,7 +45,10 @@ export function bindTcp(
 /** Returns the error if the namespace lacks the address, or the process may not use the port. */
 export function bindRefusal(process: Process, { ip, port }: Endpoint): BindError | undefined {
   if (ip !== anyAddress && ip !== '::1' && !process.net.isLocal(ip)) return 'EADDRNOTAVAIL';
-  if (port === 0 || isCapable(process.identity, 'NET_BIND_SERVICE')) return undefined;
+  const { identity, program } = process;
+  const hasFileCapability = program.fileCapabilities?.includes('NET_BIND_SERVICE') === true;
+  const user = hasFileCapability ? { ...identity, uid: 0 } : identity;
+  if (port === 0 || isCapable(user, 'NET_BIND_SERVICE')) return undefined;
   return port < firstUnprivilegedPort(process) ? 'EACCES' : undefined;
 }
 

@@ -44,6 +44,8 @@ export interface Program {
    * script's next command would run before they have reacted.
    */
   readonly startMs?: number;
+  /** The capabilities that setcap has put on its file. Any user gets those that the container allows. */
+  readonly fileCapabilities?: readonly string[];
   /** The options that a console command accepts. It refuses all others (see options.ts). */
   readonly options?: OptionSpec;
   readonly main?: (process: Process) => Coroutine<number>;

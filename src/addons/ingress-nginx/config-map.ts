@@ -29,6 +29,7 @@ const defaultsOf = (version: string): ControllerConfig => ({
   'limit-req-status-code': '503',
   'forwarded-for-header': 'X-Forwarded-For',
   'proxy-real-ip-cidr': '0.0.0.0/0',
+  'ignore-invalid-headers': 'true',
   hsts: 'true',
   'hsts-include-subdomains': 'true',
   'hsts-max-age': '31536000',

@@ -56,6 +56,8 @@ export function renderNginxConfig(data: TemplateData): string {
 function httpDirectives({ config, nameServers }: TemplateData): string[] {
   const isOn = (key: string) => config[key] === 'true';
   return [
+    `underscores_in_headers ${isOn('enable-underscores-in-headers') ? 'on' : 'off'};`,
+    `ignore_invalid_headers ${isOn('ignore-invalid-headers') ? 'on' : 'off'};`,
     'client_body_temp_path /tmp/nginx/client-body;',
     ...['fastcgi', 'proxy', 'scgi', 'uwsgi'].map(
       (kind) => `${kind}_temp_path /tmp/nginx/${kind}-temp;`,

@@ -1,4 +1,5 @@
 /** The add-on ingress-nginx, which serves Ingresses. */
+import { executable } from '../../host/index.ts';
 import { defineImage } from '../../images/define-image.ts';
 import { nginxProgram } from '../../images/nginx/program.ts';
 import { ingressController } from './program.ts';
@@ -16,7 +17,8 @@ const image = defineImage({
   layers: 15,
   user: 'www-data',
   userLand: 'alpine-curl',
-  files: { '/etc/ingress-controller/': '', '/etc/nginx/nginx.conf': '' },
+  files: { '/etc/ingress-controller/': '', '/etc/nginx/nginx.conf': '', '/dbg': executable('dbg') },
+  workingDir: '/etc/nginx',
   links: logLinks,
   owners: { '/etc/ingress-controller': 101, '/etc/nginx': 101, '/etc/nginx/nginx.conf': 101 },
   entrypoint: ['/usr/bin/dumb-init', '--'],

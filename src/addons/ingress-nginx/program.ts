@@ -145,13 +145,11 @@ class IngressNginx {
     }
     this.status.watch();
     informers.start();
-    serveHttp(process, this.port('healthz', 10_254), ({ path }) =>
-      path !== '/healthz'
-        ? httpResponse(404, '404 page not found\n')
-        : this.isServing
-          ? httpResponse(200, 'ok')
-          : httpResponse(500, 'nginx is not running\n'),
-    );
+    serveHttp(process, this.port('healthz', 10_254), ({ path }) => {
+      if (path === '/metrics') return httpResponse(501, '/metrics is not simulated in Kubarium\n');
+      if (path !== '/healthz') return httpResponse(404, '404 page not found\n');
+      return this.isServing ? httpResponse(200, 'ok') : httpResponse(500, 'nginx is not running\n');
+    });
     serveAdmission(this.parts, this.store);
     process.after(0, 'status' satisfies TimerEvent);
     return {
@@ -280,7 +278,7 @@ class IngressNginx {
     const { process, nginx } = this;
     klog(process, 'I', 'nginx.go:319', '"Starting NGINX process"');
     this.server = process.machine.spawn({
-      program: nginx,
+      program: { ...nginx, fileCapabilities: ['NET_BIND_SERVICE'] },
       args: ['nginx', '-c', configurationPath],
       parent: process,
       stdout: process.stdout,

@@ -60,7 +60,7 @@ export const ingressConfigMap: SettingsDeclaration = {
 bool allow-snippet-annotations allow-cross-namespace-resources strict-validate-path-type
 bool use-forwarded-headers enable-real-ip compute-full-forwarded-for server-tokens use-gzip
 bool hsts hsts-include-subdomains hsts-preload disable-access-log enable-access-log-for-default-backend
-bool enable-modsecurity=false use-proxy-protocol=false
+bool enable-underscores-in-headers ignore-invalid-headers enable-modsecurity=false use-proxy-protocol=false
 int http-redirect-code limit-req-status-code gzip-level gzip-min-length
 text annotations-risk-level annotation-value-word-blocklist forwarded-for-header proxy-real-ip-cidr
 text hsts-max-age log-format-upstream gzip-types hide-headers worker-processes custom-http-errors
@@ -72,7 +72,7 @@ text load-balance=round_robin proxy-http-version=1.1`,
 bool allow-backend-server-header disable-http-access-log disable-ipv6 disable-ipv6-dns
 bool disable-stream-access-log enable-aio-write enable-auth-access-log enable-brotli
 bool enable-multi-accept enable-ocsp enable-owasp-modsecurity-crs enable-serial-reloads enable-syslog
-bool enable-underscores-in-headers generate-request-id ignore-invalid-headers log-format-escape-json
+bool generate-request-id log-format-escape-json
 bool log-format-escape-none otel-sampler-parent-based proxy-add-original-uri-header
 bool proxy-ssl-location-only proxy-stream-next-upstream retry-non-idempotent reuse-port ssl-early-data
 bool ssl-reject-handshake ssl-session-cache ssl-session-tickets use-geoip2 use-http2

@@ -12,7 +12,12 @@ import {
 import type { ApiRequest, ClientMessage } from '../../k8s/client/wire.ts';
 import { decodeCertificate } from '../../lib/x509/certificate.ts';
 import { type VerifyOptions, handshakeProblem } from '../../lib/x509/verify.ts';
-import { type NginxConfig, type ListenPort, directiveArgs } from './configuration.ts';
+import {
+  type NginxConfig,
+  type ListenPort,
+  type VirtualServer,
+  directiveArgs,
+} from './configuration.ts';
 import { filterResponse } from './filters.ts';
 import { serverFor } from './locate.ts';
 import { logAccess } from './logging.ts';
@@ -144,7 +149,7 @@ export class NginxListener {
       process,
       runtime,
       configuration,
-      request,
+      request: withoutInvalidHeaders(request, server),
       connection,
       port,
       server,
@@ -214,3 +219,12 @@ const toTlsResponse = (id: number, { status, headers, body }: HttpResponse) => (
   id,
   response: { status, headers, body },
 });
+
+/** Drops the headers whose names are invalid. By default, an underscore makes a name invalid. */
+function withoutInvalidHeaders(request: HttpRequest, { scope }: VirtualServer): HttpRequest {
+  if (directiveArgs(scope, 'ignore_invalid_headers')?.[0] === 'off') return request;
+  const allowsUnderscores = directiveArgs(scope, 'underscores_in_headers')?.[0] === 'on';
+  const valid = allowsUnderscores ? /^[\w-]+$/ : /^[a-z\d-]+$/i;
+  const headers = Object.entries(request.headers).filter(([name]) => valid.test(name));
+  return { ...request, headers: Object.fromEntries(headers) };
+}

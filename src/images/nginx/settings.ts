@@ -16,7 +16,7 @@ text set_real_ip_from real_ip_header real_ip_recursive ssl_certificate ssl_certi
 text gzip gzip_types gzip_min_length gzip_vary gzip_comp_level sub_filter sub_filter_once sub_filter_types
 text upstream ip_hash hash resolver proxy_pass proxy_set_header proxy_hide_header proxy_method
 text proxy_pass_request_body proxy_redirect proxy_intercept_errors proxy_connect_timeout
-text proxy_read_timeout proxy_next_upstream_tries
+text proxy_read_timeout proxy_next_upstream_tries underscores_in_headers ignore_invalid_headers
 text worker_connections=1024|16384 sendfile=on|off keepalive_timeout=65 proxy_http_version=1.1
 text ssl_verify_client=off proxy_ssl_verify=off http2=off ssi=off proxy_cache=off`;
 

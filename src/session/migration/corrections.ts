@@ -18,7 +18,7 @@ interface Correction {
   readonly pod?: RegExp;
 }
 
-const servers = /httpd|mysql|mariadb|postgres|redis|wordpress|cassandra/;
+const servers = /httpd|mysql|mariadb|postgres|redis|wordpress|cassandra|memcached|curlimages/;
 
 const corrections = (): readonly Correction[] => [
   { topic: 'iptables', since: 1, signs: [/\b(?:iptables|conntrack)\b/, /netshoot|NET_ADMIN/] },
