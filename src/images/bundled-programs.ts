@@ -26,7 +26,7 @@ function programLines(name: string, tag: string): string {
     case 'mariadb':
       return `/usr/bin mariadb-dump mariadb-backup mariadb-check mariadb-import mariadb-install-db
         /usr/bin mariadb-secure-installation mariadb-show mariadb-upgrade openssl
-        /usr/local/bin gosu healthcheck.sh`;
+        /usr/local/bin gosu`;
     case 'postgres':
       return `/usr/local/bin createdb createuser dropdb dropuser initdb pg_basebackup pg_config pg_controldata
         /usr/local/bin pg_ctl pg_dump pg_dumpall pg_resetwal pg_restore pg_rewind pg_upgrade pgbench
@@ -40,7 +40,8 @@ function programLines(name: string, tag: string): string {
       return `/usr/bin mongodump mongoexport mongofiles mongoimport mongorestore mongostat mongotop
         /usr/bin mongos ${/^[345]/.test(tag) ? 'mongo' : ''} ${/^[34]/.test(tag) ? '' : 'mongosh'}`;
     case 'tomcat':
-      return '/usr/local/bin java javac jar jps jstack keytool startup.sh shutdown.sh version.sh';
+      return `/usr/local/bin java javac jar jps jstack keytool
+        /usr/local/tomcat/bin startup.sh shutdown.sh version.sh`;
     case 'node':
       return '/usr/local/bin npm npx yarn corepack';
     case 'rabbitmq':

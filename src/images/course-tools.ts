@@ -1,5 +1,11 @@
 /** Images from introductory tutorials and courses that have no file of their own. */
-import { normalizePath, type Process, type Program, endOnSignal } from '../host/index.ts';
+import {
+  defaultPath,
+  normalizePath,
+  type Process,
+  type Program,
+  endOnSignal,
+} from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
@@ -191,7 +197,8 @@ const tomcat = defineImage({
   userLand: 'debian-slim',
   memoryBytes: 110 * MB,
   files: { [`${webApps}/`]: '', '/usr/local/tomcat/logs/': '' },
-  programs: { '/usr/local/bin/catalina.sh': catalina },
+  env: { CATALINA_HOME: '/usr/local/tomcat', PATH: `/usr/local/tomcat/bin:${defaultPath}` },
+  programs: { '/usr/local/tomcat/bin/catalina.sh': catalina },
   tags: tagged('latest 8 8.5 9 9.0 10 10.1 11'),
 });
 

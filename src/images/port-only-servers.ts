@@ -7,6 +7,7 @@
 import { anyAddress, bindTcp, listenAddress } from '../host/bind.ts';
 import { errnoMessage } from '../host/errno.ts';
 import { defaultPath, type Process, type Program } from '../host/index.ts';
+import { httpResponse } from '../host/net/http.ts';
 import { reportNotSimulated } from '../host/not-simulated.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import {
@@ -19,6 +20,7 @@ import {
   switchUser,
 } from './entry-point.ts';
 import { lockFile } from './file-locks.ts';
+import { serveHttp } from './http-server.ts';
 import { parseOptions } from './options.ts';
 import { memcachedFlags, mongodFlags, mongoVariables, rabbitmqVariables } from './settings.ts';
 import { withAccount } from './user-lands.ts';
@@ -157,6 +159,17 @@ function startRabbitmq(process: Process): void {
     throw new StartError(`Failed to start Ranch listener on port ${port} (${refusal})`);
 }
 
+function startRabbitmqWithManagement(process: Process): void {
+  startRabbitmq(process);
+  const page = "RabbitMQ's management interface is not simulated in Kubarium\n";
+  serveHttp(process, 15_672, () => httpResponse(501, page));
+}
+
+const rabbitmqPath = '/opt/rabbitmq/sbin/rabbitmq-server';
+const management: TagDefinition = {
+  programs: programsOf(rabbitmqPath, startRabbitmqWithManagement),
+};
+
 export const rabbitmq = defineImage({
   repository: 'rabbitmq',
   entrypoint: ['docker-entrypoint.sh'],
@@ -171,7 +184,12 @@ export const rabbitmq = defineImage({
   owners: { [rabbitmqHome]: 999 },
   modes: { [rabbitmqHome]: 0o1777 },
   volumes: [rabbitmqHome],
-  programs: programsOf('/opt/rabbitmq/sbin/rabbitmq-server', startRabbitmq),
+  programs: programsOf(rabbitmqPath, startRabbitmq),
   env: { PATH: `/opt/rabbitmq/sbin:${defaultPath}` },
-  tags: tagged('3 3-management 3.13 4 4-management latest'),
+  tags: {
+    ...tagged('3 3.13 4 latest'),
+    '3-management': management,
+    '4-management': management,
+    management,
+  },
 });

@@ -223,3 +223,25 @@ export const mysqlAdmin = (version: string): Program =>
     if (!options.has('silent')) process.print('mysqld is alive\n');
     return 0;
   });
+
+/** MariaDB's `healthcheck.sh`. The server opens its TCP port only when InnoDB is initialized. */
+export const mariadbHealthCheck: Program = {
+  name: 'healthcheck.sh',
+  *main(process) {
+    const tests = process.args.slice(1);
+    const other = tests.find((test) => !/^--(connect|innodb_initialized|su-mysql)$/.test(test));
+    if (other !== undefined) return refuseOption(process, other);
+    const port = new Map(
+      readOptionFiles(process, ['mysqld', 'mariadb', 'mariadbd'], defaultOptionFiles(process)),
+    ).get('port');
+    const request = { type: 'sql-login', user: 'healthcheck', password: '', database: '' } as const;
+    const connection = yield* connectSql(
+      process,
+      { ip: '127.0.0.1', port: Number(port ?? 3306) },
+      request,
+    );
+    if (typeof connection !== 'string') return 0;
+    process.printError('healthcheck connect failed\n');
+    return 1;
+  },
+};

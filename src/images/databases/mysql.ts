@@ -5,7 +5,7 @@
  * replication. `SHOW VARIABLES` shows a setting as it was written, even if it has no effect.
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
-import { mysqlAdmin, mysqlClient } from './mysql-client.ts';
+import { mariadbHealthCheck, mysqlAdmin, mysqlClient } from './mysql-client.ts';
 import { mysqlProgram } from './mysql-entry-point.ts';
 import type { MysqlFlavor } from './mysql-versions.ts';
 import { withAccount } from '../user-lands.ts';
@@ -22,6 +22,7 @@ const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagD
       : {
           '/usr/sbin/mariadbd': server,
           '/usr/bin/mariadb': mysql,
+          '/usr/local/bin/healthcheck.sh': mariadbHealthCheck,
           '/usr/bin/mariadb-admin': mysqladmin,
           // MariaDB 11 and later have only the new command names.
           ...(Number.parseInt(flavour.version, 10) < 11
