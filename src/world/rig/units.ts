@@ -11,7 +11,6 @@ import { rigPaths } from './files.ts';
 /** The admission plugins that upstream's rig disables. */
 const disabledPlugins = [
   'ServiceAccount',
-  'PersistentVolumeLabel',
   'DefaultStorageClass',
   'DefaultTolerationSeconds',
   'MutatingAdmissionWebhook',
