@@ -67,6 +67,14 @@ export function formatEntry(
     return `{\n${pairs.map(([name, value]) => `\t"${name}" : ${JSON.stringify(value)}`).join(',\n')}\n}`;
   }
   const iso = formatMicroTime(time).slice(0, -1);
+  if (format === 'verbose') {
+    const fields = Object.entries(fieldsOf(machine, entry)).filter(
+      ([name]) => !name.startsWith('__'),
+    );
+    const stamp = statusTime(time).replace(' UTC', `${iso.slice(19)} UTC`);
+    return [stamp, ...fields.map(([name, value]) => `    ${name}=${value}`)].join('\n');
+  }
+  const sender = format === 'with-unit' ? fieldsOf(machine, entry)['_SYSTEMD_UNIT'] : source;
   const stamps: Readonly<Record<string, string>> = {
     'short-full': statusTime(time),
     'short-iso': `${iso.slice(0, 19)}+00:00`,
@@ -74,8 +82,9 @@ export function formatEntry(
     'short-monotonic': `[${((time - bootTime) / 1000).toFixed(6).padStart(12)}]`,
     'short-precise': journalTime(time) + iso.slice(19),
     'short-unix': (time / 1000).toFixed(6),
+    'with-unit': statusTime(time),
   };
-  return `${stamps[format] ?? journalTime(time)} ${hasHostname ? `${machine.name} ` : ''}${source}[${pid}]: ${text}`;
+  return `${stamps[format] ?? journalTime(time)} ${hasHostname ? `${machine.name} ` : ''}${sender}[${pid}]: ${text}`;
 }
 
 /** Returns the text of systemd's message catalog for an entry, or the empty string. */

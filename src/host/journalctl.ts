@@ -15,13 +15,13 @@ import type { Process } from './process.ts';
 import { select } from './program.ts';
 import type { JournalLine } from './service.ts';
 import { type Systemd, systemdOf } from './systemd-manager.ts';
-import { statusTime } from './systemd-text.ts';
+import { statusTime, versionText } from './systemd-text.ts';
 
 const options: OptionSpec = {
   simulated: `b,boot=? disk-usage e,pager-end f,follow g,grep= k,dmesg list-boots n,lines=? no-hostname no-tail
     o,output= p,priority= q,quiet r,reverse rotate S,since= t,identifier= u,unit= U,until= vacuum-files=
-    vacuum-size= vacuum-time= x,catalog`,
-  noEffect: 'a,all flush l,full no-pager sync system utc',
+    vacuum-size= vacuum-time= version x,catalog`,
+  noEffect: 'a,all flush l,full m,merge no-pager sync system utc',
   normalize: attachOptionalValues,
 };
 
@@ -39,12 +39,18 @@ function attachOptionalValues(args: readonly string[]): readonly string[] {
 
 export const journalctl = programWithOptions('journalctl', options, function* (process, words) {
   const systemd = systemdOf(process.machine);
+  if (words.has('version')) {
+    process.print(versionText(process.files));
+    return 0;
+  }
   const format = words.value('o') ?? 'short';
-  if (/^(export|help|json-(sse|seq)|short-delta|verbose|with-unit)$/.test(format))
+  if (/^(export|help|json-(sse|seq)|short-delta)$/.test(format))
     return refuseNotSimulated(process, `-o ${format}`);
   try {
     if (
-      !/^(cat|json(-pretty)?|short(-(full|iso|iso-precise|monotonic|precise|unix))?)$/.test(format)
+      !/^(cat|json(-pretty)?|verbose|with-unit|short(-(full|iso|iso-precise|monotonic|precise|unix))?)$/.test(
+        format,
+      )
     )
       throw new JournalArgumentError(`Unknown output format '${format}'.`);
     if (words.has('f') && words.has('r'))

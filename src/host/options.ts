@@ -1,6 +1,7 @@
 /**
  * Reads a command's options. An option that the command does not declare is never ignored: it is
  * refused as not simulated if the real command has it, and otherwise gets the real command's error.
+ * An option that it declares as `noted` gets a note on standard error, and the command runs.
  *
  * Simplified (Other commands): `--help` lists only the simulated options. BusyBox's commands also
  * accept the options of their GNU counterparts.
@@ -14,15 +15,17 @@ import {
   parseOptions,
   withDashes,
 } from '../lib/getopt.ts';
+import { noEffectNote } from '../lib/settings.ts';
 import type { Process } from './process.ts';
 import type { Program } from './program.ts';
 import { realCommand } from './real-options-data.ts';
+import { isStdoutTerminal } from './terminal.ts';
 
 /** Whether the system has GNU's commands (Debian, Ubuntu, CentOS) rather than BusyBox's. */
 export const isGnu = ({ files }: Process): boolean =>
   /debian|ubuntu|centos/i.test(files.read('/etc/os-release') ?? '');
 
-/** Defines a program that runs only if all its options are valid and simulated. */
+/** Defines a program that runs only if it declares all the options that it is given. */
 export const programWithOptions = (
   name: string,
   options: OptionSpec,
@@ -32,9 +35,27 @@ export const programWithOptions = (
   options,
   *main(process) {
     const words = readOptions(process, options);
-    return typeof words === 'number' ? words : yield* run(process, words);
+    if (typeof words === 'number') return words;
+    for (const written of words.noted)
+      if (!isColorOff(process, words, written)) noteOption(process, written);
+    return yield* run(process, words);
   },
 });
+
+/** Prints that an option is not simulated, for a command that runs without it. */
+export function noteOption(process: Process, written: string, name = process.program.name): void {
+  process.printError(`${noEffectNote('flag', written, name)}\n`);
+}
+
+/** Whether an option is `--color` with a value for which the real command prints no colors either. */
+function isColorOff(process: Process, { value }: ParsedArgs, written: string): boolean {
+  if (!written.startsWith('--colo')) return false;
+  const when = value('color') || (process.program.name === 'ls' ? 'always' : 'auto');
+  return (
+    /^(never|no|none)$/.test(when) ||
+    (/^(auto|(if-)?tty)$/.test(when) && !isStdoutTerminal(process))
+  );
+}
 
 /** Parses the options. After `--help` or an error, prints it and returns the exit code instead. */
 export function readOptions(
@@ -107,7 +128,8 @@ function muslMessage({ problem, written }: OptionProblem): string {
 }
 
 function helpText(name: string, options: OptionSpec): string {
-  const lines = declaredOptions(options).map(({ names, takes, values }) => {
+  const simulated = declaredOptions(options).filter(({ isNoted }) => !isNoted);
+  const lines = simulated.map(({ names, takes, values }) => {
     const value = values?.filter(Boolean).join('|') ?? 'VALUE';
     const suffix = { nothing: '', value: ` ${value}`, 'optional value': `[=${value}]` }[takes];
     const sorted = names.toSorted((a, b) => Number(a.length > 1) - Number(b.length > 1));

@@ -36,6 +36,14 @@ export function realCommand(name: string): RealCommand | undefined {
 const table = (): string => `
 aa-status,apparmor_status: hint=usage letters=hv complaining enabled enforced json kill pretty-json
   process-mixed profiled special-unconfined verbose
+apk: hint=none letters=UVXadfhilpqrstuv allow-untrusted arch available cache-dir cache-max-age
+  clean-protected force force-binary-stdout force-broken-world force-missing-repositories
+  force-no-chroot force-non-repository force-old-apk force-overwrite force-refresh ignore initdb
+  initramfs-diskless-boot interactive keys-dir latest no-cache no-check-certificate no-chown
+  no-commit-hooks no-interactive no-network no-progress no-scripts no-self-upgrade
+  overlay-from-stdin preserve-env print-arch progress progress-fd prune purge quiet rdepends
+  repositories-file repository root self-upgrade-only simulate timeout update update-cache upgrade
+  verbose version virtual wait
 apparmor_parser: hint=none letters=BCDIKLMNOQRSTVWXabdfhjkmnopqrv Complain Include Optimize Werror
   abort-on-error add base binary cache-loc config-file debug debug-cache dump features-file jobs
   kernel-features match-string max-jobs names namespace ofile override-policy-abi policy-features
@@ -164,6 +172,71 @@ fold: busybox= letters=bsw bytes spaces version width
 free: hint=usage busybox= letters=Vbcghklmstvw bytes committed count gibi giga human kibi kilo lohi
   mebi mega pebi peta seconds si tebi tera total version wide
 getent: status=64 letters=?AVis no-addrconfig no-idn service usage version
+gpg: status=2 hint=none letters=FKNRabcdefhiknoqrstuvz Configuration ImportExport Input Keylist
+  Monitor Output Security agent-program allow-freeform-uid allow-multiple-messages
+  allow-multisig-verification allow-non-selfsigned-uid allow-secret-key-import
+  allow-weak-digest-algos allow-weak-key-signatures always-trust armor armour ask-cert-expire
+  ask-cert-level ask-sig-expire attribute-fd attribute-file auto-check-trustdb auto-key-import
+  auto-key-locate auto-key-retrieve batch bzip2-compress-level bzip2-decompress-lowmem card-edit
+  card-status cert-digest-algo cert-notation cert-policy-url change-passphrase change-pin charset
+  check-sig check-signatures check-sigs check-trustdb cipher-algo clear-sign clearsign command-fd
+  command-file comment completes-needed compliance compress-algo compress-keys compress-level
+  compress-sigs compression-algo ctapi-driver dearmor dearmour debug decrypt decrypt-files
+  default-cert-check-level default-cert-expire default-cert-level default-comment default-key
+  default-keyserver-url default-new-key-algo default-preference-list default-recipient
+  default-recipient-self default-sig-expire delete-keys delete-secret-and-public-keys
+  delete-secret-keys desig-revoke detach-sign digest-algo dirmngr-program disable-ccid
+  disable-cipher-algo disable-dirmngr disable-dsa2 disable-large-rsa disable-mdc disable-pubkey-algo
+  disable-signer-uid display display-charset dry-run dump-option-table dump-options edit-card
+  edit-key emit-version enable-dsa2 enable-large-rsa enable-progress-filter enable-special-filenames
+  enarmor enarmour encrypt encrypt-files encrypt-to encrypt-to-default-key escape-from-lines
+  exec-path exit-on-status-write-error expert export export-filter export-options export-ownertrust
+  export-secret-keys export-secret-subkeys export-ssh-key faked-system-time fast-import
+  fast-list-mode fetch-keys fingerprint fix-trustdb fixed-list-mode for-your-eyes-only
+  forbid-gen-key force-mdc force-ownertrust force-sign-key force-v3-sigs force-v4-certs full-gen-key
+  full-generate-key gen-key gen-prime gen-random gen-revoke generate-designated-revocation
+  generate-key generate-revocation gnupg gpg-agent-info gpgconf-list gpgconf-test group
+  hidden-encrypt-to hidden-recipient hidden-recipient-file homedir honor-http-proxy ignore-crc-error
+  ignore-mdc-error ignore-time-conflict ignore-valid-from import import-filter import-options
+  import-ownertrust include-key-block input-size-hint interactive key-edit key-origin keyid-format
+  keyring keyserver keyserver-options known-notation lc-ctype lc-messages legacy-list-mode
+  limit-card-insert-tries list-config list-gcrypt-config list-key list-keys list-only list-options
+  list-packets list-public-keys list-secret-keys list-sig list-signatures list-sigs list-trustdb
+  local-user locate-external-keys locate-keys lock-multiple lock-never lock-once log-file logger-fd
+  logger-file lsign-key mangle-dos-filenames marginals-needed max-cert-depth max-output merge-only
+  mimemode min-cert-level min-rsa-length multifile no no-allow-freeform-uid
+  no-allow-multiple-messages no-allow-non-selfsigned-uid no-armor no-armour no-ask-cert-expire
+  no-ask-cert-level no-ask-sig-expire no-auto-check-trustdb no-auto-key-import no-auto-key-locate
+  no-auto-key-retrieve no-autostart no-batch no-comments no-default-keyring no-default-recipient
+  no-disable-mdc no-emit-version no-encrypt-to no-escape-from-lines no-expensive-trust-checks
+  no-expert no-for-your-eyes-only no-force-mdc no-force-v3-sigs no-force-v4-certs no-greeting
+  no-groups no-include-key-block no-keyring no-literal no-mangle-dos-filenames no-mdc-warning
+  no-options no-permission-warning no-pgp2 no-pgp6 no-pgp7 no-pgp8 no-random-seed-file
+  no-require-backsigs no-require-cross-certification no-require-secmem no-rfc2440-text
+  no-secmem-warning no-show-notation no-show-photos no-show-policy-url no-sig-cache no-sk-comments
+  no-skip-hidden-recipients no-symkey-cache no-textmode no-throw-keyids no-tty no-use-agent
+  no-use-embedded-filename no-utf8-strings no-verbose no-version not-dash-escaped only-sign-text-ids
+  openpgp options output override-compliance-check override-session-key override-session-key-fd
+  passphrase passphrase-fd passphrase-file passphrase-repeat passwd pcsc-driver
+  personal-cipher-preferences personal-cipher-prefs personal-compress-preferences
+  personal-compress-prefs personal-digest-preferences personal-digest-prefs pgp6 pgp7 pgp8
+  photo-viewer pinentry-mode preserve-permissions primary-keyring print-dane-records print-md
+  print-mds print-pka-records quick-add-key quick-add-uid quick-addkey quick-adduid quick-gen-key
+  quick-generate-key quick-lsign-key quick-revoke-sig quick-revoke-uid quick-revuid quick-set-expire
+  quick-set-primary-uid quick-sign-key quiet reader-port rebuild-keydb-caches receive-keys recipient
+  recipient-file recv-keys refresh-keys remote-user request-origin require-backsigs
+  require-compliance require-cross-certification require-secmem rfc2440 rfc2440-text rfc4880
+  rfc4880bis s2k-cipher-algo s2k-count s2k-digest-algo s2k-mode search-keys secret-keyring send-keys
+  sender server set-filename set-filesize set-notation set-policy-url show-key show-keyring
+  show-keys show-notation show-photos show-policy-url show-session-key sig-keyserver-url
+  sig-notation sig-policy-url sign sign-key sign-with sk-comments skip-hidden-recipients skip-verify
+  status-fd status-file store symmetric temp-directory textmode throw-keyids tofu-db-format
+  tofu-default-policy tofu-policy trust-model trustdb-name trusted-key try-all-secrets
+  try-secret-key ttyname ttytype ungroup unwrap update-trustdb use-agent use-embedded-filename
+  use-only-openpgp-card user utf8-strings verbose verify verify-files verify-options version
+  warranty weak-digest with-colons with-fingerprint with-icao-spelling with-key-data with-key-origin
+  with-keygrip with-secret with-sig-check with-sig-list with-subkey-fingerprint
+  with-subkey-fingerprints with-tofu-info with-wkd-hash xauthority yes
 grep,egrep,fgrep: status=2 busybox= letters=ABCDEFGHILPRTUVZabcdefhilmnoqrsvwxyz after-context
   basic-regexp before-context binary binary-files byte-offset color colour context count
   dereference-recursive devices directories exclude exclude-dir exclude-from extended-regexp file
@@ -175,6 +248,10 @@ groupadd: status=2 hint=usage letters=KPRUfghopr force gid key non-unique passwo
   system users
 groupdel: status=2 hint=usage letters=PRfh force prefix root
 groups: busybox= version
+grubby: hint=none letters=bch add-kernel args bad-image-okay bls-directory config-file copy-default
+  default-index default-kernel default-title env extra-initrd grub2 info initrd make-default
+  no-etc-grub-update remove-args remove-kernel set-default set-default-index title update-kernel
+  zipl
 gzip,gunzip,zcat: busybox= letters=123456789LNSVacdfhklnqrtv best decompress fast force keep license
   list name no-name quiet recursive rsyncable stdout suffix synchronous test verbose version
 head: busybox= letters=cnqvz bytes lines quiet silent verbose version zero-terminated
@@ -286,6 +363,21 @@ rm: busybox= letters=IRdfirv dir force interactive no-preserve-root one-file-sys
   recursive verbose version
 rmdir: busybox= letters=pv ignore-fail-on-non-empty parents verbose version
 rmmod: hint=none busybox=aw letters=Vfhsv force syslog verbose version
+rpm: hint=none letters=DEFKLPRUVacdefghilpqrsv addsign all allfiles allmatches artifactfiles
+  badreloc changelog changes checksig color configfiles conflicts dbpath define delsign docfiles
+  dump dupes enhances erase eval excludeartifacts excludedocs excludepath file filecaps fileclass
+  filecolor fileprovide filerequire filesbypkg filetriggers filetriggerscripts force freshen group
+  hash hdrid httpport httpproxy i18ndomains ignorearch ignoreos ignoresize import includedocs info
+  initdb install justdb last licensefiles list load macros noartifact nocaps noconfig nodb nodeps
+  nodigest nofiledigest nofiles noghost nogroup nolinkto nomanifest nomd5 nomode nomtime noorder
+  noplugins nopost noposttrans nopostun nopre nopretrans nopreun nordev noscripts nosignature nosize
+  notriggerin notriggerpostun notriggerprein notriggers notriggerun nouser noverify obsoletes
+  oldpackage package path percent pipe pkgid prefix provides query querybynumber queryformat
+  querytags quiet rcfile rebuilddb recommends reinstall relocate replacefiles replacepkgs requires
+  resign restore root scripts setcaps setperms setugids showrc sign signfiles specfile state
+  suggests supplements test tid trace triggeredby triggers triggerscripts undefine upgrade verbose
+  verify verifydb version whatconflicts whatenhances whatobsoletes whatprovides whatrecommends
+  whatrequires whatsuggests whatsupplements xml
 scp: letters=346ABCDFJOPRSTXcilopqrsv
 sed: hint=usage busybox= letters=Eefilnrsuz debug expression file follow-symlinks in-place
   line-length null-data posix quiet regexp-extended sandbox separate silent unbuffered version

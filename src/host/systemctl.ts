@@ -9,7 +9,7 @@ import { enabledState, statusText } from './unit-status.ts';
 import { programWithOptions, refuseNotSimulated } from './options.ts';
 import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
 import { listUnitFiles, listUnits, showProperties } from './unit-lists.ts';
-import { matchesUnit } from './systemd-text.ts';
+import { matchesUnit, versionText } from './systemd-text.ts';
 import { isUnsimulatedService, unsimulatedMessage } from './unsimulated.ts';
 
 /** The verbs that shut the machine down. */
@@ -30,6 +30,7 @@ const options: OptionSpec = {
   simulated: `a,all failed n,lines= no-legend now p,property= P= plain q,quiet s,signal= state= t,type=service
     value version`,
   noEffect: 'l,full no-ask-password no-pager no-wall system',
+  noted: 'f,force kill-whom,kill-who= no-block no-reload o,output=',
 };
 
 /** The verbs of the real systemctl that are not simulated. */
@@ -46,8 +47,12 @@ const otherVerbs = (): readonly string[] =>
 export const systemctl = programWithOptions('systemctl', options, function* (process, words) {
   const systemd = systemdOf(process.machine);
   if (words.has('version')) {
-    process.print(`systemd ${process.files.stat('/etc/redhat-release') ? 252 : 255}\n`);
+    process.print(versionText(process.files));
     return 0;
+  }
+  if (!/^\d+$/.test(words.value('n') ?? '0')) {
+    process.printError(`Failed to parse lines '${words.value('n')}'\n`);
+    return 1;
   }
   if (systemd === undefined) {
     process.printError(notBooted);

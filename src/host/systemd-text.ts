@@ -1,4 +1,5 @@
 /** Times and sizes as systemctl and journalctl print them; all in UTC. */
+import type { Files } from './files.ts';
 import { civilTime, twoDigits, monthNames, weekdayNames } from '../kernel/calendar.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 
@@ -42,3 +43,7 @@ export function matchesUnit(fullName: string, pattern: string): boolean {
     .replaceAll('*', '.*');
   return linearRegExp(`^${source}(\\.service)?$`).test(fullName);
 }
+
+/** Returns the output of `--version`. */
+export const versionText = (files: Files): string =>
+  `systemd ${files.stat('/etc/redhat-release') ? 252 : 255}\n`;

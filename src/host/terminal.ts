@@ -14,6 +14,10 @@ export interface Tty {
   status?: number;
 }
 
+/** Whether a process's standard output is its terminal, like `isatty(1)`. */
+export const isStdoutTerminal = ({ tty, stdout }: Process): boolean =>
+  tty !== undefined && !stdout.isPipe && stdout.file === undefined;
+
 /** Ctrl-C: SIGINT to the foreground job. */
 export function interrupt(tty: Tty): void {
   for (const process of processGroupOf(tty.foreground)) process.kill('SIGINT');

@@ -9,7 +9,7 @@ import { isIp } from '../host/net/address.ts';
 import { type DnsAnswer, type DnsRecord, type RecordType, reverseName } from '../host/net/dns.ts';
 import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { programWithOptions, refuseNotSimulated } from '../host/options.ts';
+import { noteOption, programWithOptions, refuseNotSimulated } from '../host/options.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';
 
@@ -52,8 +52,11 @@ export const bindNslookup: Program = {
   *main(process) {
     const words = process.args.slice(1);
     const option = words.find((word) => /^-(type|q|query|querytype)=/.test(word));
-    const other = words.find((word) => word.startsWith('-') && word !== option);
-    if (other !== undefined) return refuseNotSimulated(process, other);
+    for (const other of words.filter((word) => word.startsWith('-') && word !== option)) {
+      if (!/^-(debug|d2|vc|(retry|timeout)=\d+)$/.test(other))
+        return refuseNotSimulated(process, other);
+      noteOption(process, other);
+    }
     const [host, given] = words.filter((word) => !word.startsWith('-'));
     const config = resolverConfig(process);
     const server = given ?? config.servers[0] ?? '127.0.0.1';
@@ -93,18 +96,27 @@ export const bindNslookup: Program = {
 const queryOptions =
   /^\+(short|(no)?search|noall|answer|recurse|no(tcp|edns|cookie|dnssec)|(time(out)?|tries|retry)=\d+)$/;
 
+/** The query options that change only the layout or the query's details. They get a note. */
+const notedQueryOptions =
+  /^\+((no)?(additional|authority|cmd|comments|question|stats|multi(line)?|ttl(id|units)|class|identify)|bufsize=\d+|dnssec|nsid|tcp)$/;
+
 export const dig = programWithOptions(
   'dig',
-  { simulated: 'q= t= x=', noEffect: '4 p=53', unknown: (written) => `Invalid option: ${written}` },
+  {
+    simulated: 'q= t= x=',
+    noEffect: '4 c=IN|in p=53 r',
+    unknown: (written) => `Invalid option: ${written}`,
+  },
   function* (process, { operands: words, value }) {
     const isBrief = words.includes('+short') || words.includes('+noall');
     const hidesSection = (word: string) =>
       /^\+no(additional|authority|cmd|comments|question|stats)$/.test(word);
-    const other = words.find(
-      (word) =>
-        word.startsWith('+') && !queryOptions.test(word) && !(isBrief && hidesSection(word)),
-    );
-    if (other !== undefined) return refuseNotSimulated(process, other);
+    for (const word of words) {
+      if (!word.startsWith('+') || queryOptions.test(word) || (isBrief && hidesSection(word)))
+        continue;
+      if (!notedQueryOptions.test(word)) return refuseNotSimulated(process, word);
+      noteOption(process, word);
+    }
     const setting = (name: string) =>
       words.find((word) => word.startsWith(`+${name}`))?.split('=')[1];
     const config = resolverConfig(process);
@@ -117,6 +129,8 @@ export const dig = programWithOptions(
     const type = (
       reversed !== undefined ? 'PTR' : (value('t') ?? plain.find(isType) ?? 'A').toUpperCase()
     ) as RecordType;
+    if (plain.filter((word) => !isType(word) && !/^IN$/i.test(word)).length > 1)
+      return refuseNotSimulated(process, 'more than one query');
     const asked = value('q') ?? plain.find((word) => !isType(word)) ?? '.';
     const name = reversed === undefined ? asked : reverseName(reversed);
     const names = words.includes('+search')
@@ -159,7 +173,7 @@ export const dig = programWithOptions(
 
 export const bindHost = programWithOptions(
   'host',
-  { simulated: 't= W=', noEffect: '4' },
+  { simulated: 't= W=', noEffect: '4', noted: 'd R= T v' },
   function* (process, { operands: [name, given], value }) {
     const asked = value('t');
     if (name === undefined) {

@@ -10,13 +10,18 @@ import { pushAll } from '../kernel/lists.ts';
  * | `a,all` | `-a`, `--all` |
  * | `n,lines=` | `-n 5`, `-n5`, `--lines 5`, `--lines=5` |
  * | `color=?` | `--color`, `--color=auto`: the value is optional, and must be attached |
- * | `b=a\|t` | `-b a`, `-b t`: other values are not simulated |
+ * | `b=a\|t` | `-b a`, `-b t`: other values are refused as not simulated |
  */
 export interface OptionSpec {
   /** The options that the command implements. */
   readonly simulated: string;
   /** The options that are accepted because their effect cannot be observed in the simulation. */
   readonly noEffect?: string;
+  /**
+   * The options that are not simulated, but that the command can do its job without, such as
+   * verbosity and tuning. The command runs, and prints a note for each of them.
+   */
+  readonly noted?: string;
   /** The option that a bare number sets: with `n`, `-5` means `-n 5`. */
   readonly number?: string;
   /** Matches operands that start with a dash, such as negative numbers. */
@@ -34,6 +39,8 @@ export interface ParsedArgs {
   readonly operands: readonly string[];
   /** The first name of each option that was passed. */
   readonly given: readonly string[];
+  /** The `noted` options that were passed, in order, as they were written. */
+  readonly noted: readonly string[];
   has(option: string): boolean;
   /** Returns the value of an option. If the option is repeated, the last value wins. */
   value(option: string): string | undefined;
@@ -46,6 +53,8 @@ export interface DeclaredOption {
   readonly takes: 'nothing' | 'value' | 'optional value';
   /** The only values that are simulated, if there is such a restriction. */
   readonly values?: readonly string[];
+  /** Whether the option is in the `noted` list. */
+  readonly isNoted?: boolean;
 }
 
 /** An option that cannot be used. `written` includes its dashes. */
@@ -60,12 +69,19 @@ const parsedLists = new Map<string, readonly DeclaredOption[]>();
 export function declaredOptions({
   simulated,
   noEffect = '',
+  noted = '',
 }: OptionSpec): readonly DeclaredOption[] {
-  const list = `${simulated} ${noEffect}`;
-  const options = parsedLists.get(list) ?? (list.match(/\S+/g) ?? []).map(parseDeclaration);
-  parsedLists.set(list, options);
+  const key = `${simulated} ${noEffect};${noted}`;
+  const options = parsedLists.get(key) ?? [
+    ...parseList(`${simulated} ${noEffect}`),
+    ...parseList(noted).map((option) => ({ ...option, isNoted: true })),
+  ];
+  parsedLists.set(key, options);
   return options;
 }
+
+const parseList = (list: string): DeclaredOption[] =>
+  (list.match(/\S+/g) ?? []).map(parseDeclaration);
 
 function parseDeclaration(word: string): DeclaredOption {
   const [names = '', value] = word.split('=');
@@ -115,6 +131,7 @@ export function parseOptions(
   const found = new Map<string, string[]>();
   const add = (name: string, value: string) => found.set(name, [...(found.get(name) ?? []), value]);
   const operands: string[] = [];
+  const noted = new Set<string>();
   for (let at = 0; at < words.length; at++) {
     const word = words[at] as string;
     const isOperand = !/^-./s.test(word) || spec.operand?.test(word) === true;
@@ -137,12 +154,14 @@ export function parseOptions(
         if (values?.includes(value) === false)
           return { problem: 'not simulated', written: `${written} ${value}` };
         add(names[0] ?? '', value);
+        if (option.isNoted) noted.add(written);
         if (takes !== 'nothing') break;
       }
   }
   return {
     operands,
     given: [...found.keys()],
+    noted: [...noted],
     has: (option) => found.has(option),
     value: (option) => found.get(option)?.at(-1),
     values: (option) => found.get(option) ?? [],

@@ -90,9 +90,13 @@ export function describeNotSimulated(
   }
   return [...labels].map((setting) => ({
     setting,
-    message: `Kubarium does not simulate the ${kind} ${setting} of ${program}. It has no effect here.`,
+    message: noEffectNote(kind, setting, program),
   }));
 }
+
+/** Returns the note for a setting that a program accepts, but does not simulate. */
+export const noEffectNote = (kind: SettingKind, setting: string, program: string): string =>
+  `Kubarium does not simulate the ${kind} ${setting} of ${program}. It has no effect here.`;
 
 /** Shortens a value to one line. */
 const clip = (value: string): string =>

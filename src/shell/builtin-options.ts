@@ -1,15 +1,16 @@
 /**
  * The options of the builtins and of the shell itself, so that none is silently ignored.
  *
- * Simplified (Other commands): `read -s` does not hide what you type. `ulimit` stores limits, but
- * does not enforce them. Of the `shopt` options, those for interactive use have no effect.
+ * Simplified (Other commands): `ulimit` stores limits, but does not enforce them.
+ * Of the `shopt` options, those for interactive use have no effect.
  */
+import { noEffectNote } from '../lib/settings.ts';
 import { optionNames } from './option-names.ts';
 
 /** The letters that are accepted, and those that only bash has. A colon marks one with a value. */
 function lettersOf(name: string): readonly [simulated: string, others: string] | undefined {
   const table: Readonly<Record<string, readonly [string, string]>> = {
-    alias: ['', 'p'],
+    alias: ['p', ''],
     'bg fg': ['', ''],
     cd: ['LP', 'e@'],
     command: ['vV', 'p'],
@@ -19,7 +20,7 @@ function lettersOf(name: string): readonly [simulated: string, others: string] |
     exec: ['', 'acl'],
     export: ['fnp', ''],
     hash: ['r', 'dlpt'],
-    history: ['c', 'adnprsw'],
+    history: ['acnrw', 'dps'],
     jobs: ['lpr', 'nsx'],
     'mapfile readarray': ['d:n:s:t', 'cCOu'],
     'popd pushd': ['', 'n'],
@@ -30,10 +31,10 @@ function lettersOf(name: string): readonly [simulated: string, others: string] |
     sh: ['abBcCeEfhHilmno:sTuvx', 'DkOpPrt'],
     shopt: ['qsu', 'op'],
     trap: ['p', 'l'],
-    type: ['pPt', 'af'],
+    type: ['apPt', 'f'],
     ulimit: ['cdfHlmnsStuv', 'abeikpPqrRTx'],
     umask: ['S', 'p'],
-    unalias: ['', 'a'],
+    unalias: ['a', ''],
     unset: ['fv', 'n'],
     wait: ['n', 'fp'],
   };
@@ -59,7 +60,7 @@ export function builtinOptionError(name: string, args: readonly string[]): strin
       if (letter === ':' || !simulated.includes(letter)) return `-${letter}: invalid option`;
       if (!simulated.includes(`${letter}:`)) continue;
       const value = word.slice(index + 2) || args[++at];
-      if (letter === 'o' && /^(keyword|onecmd|physical|privileged|vi)$/.test(value ?? ''))
+      if (letter === 'o' && /^(keyword|onecmd|physical|privileged)$/.test(value ?? ''))
         return refusal(`-o ${value}`);
       if (
         letter === 'o' &&
@@ -71,6 +72,16 @@ export function builtinOptionError(name: string, args: readonly string[]): strin
     }
   }
   return undefined;
+}
+
+/** Returns the note for an option that is not simulated, but that the builtin runs without. */
+export function builtinOptionNote([name, first = '', second]: readonly string[]):
+  string | undefined {
+  if (name === 'set' && first === '-o' && second === 'vi')
+    return noEffectNote('flag', '-o vi', name);
+  if (name !== 'history' && name !== 'type') return undefined;
+  const [letter] = /(?<=^-\w*)[anrw]/.exec(first) ?? [];
+  return letter && noEffectNote('flag', `-${letter}`, name);
 }
 
 /** Returns the error for a `shopt` option that bash does not have, or that would change scripts. */

@@ -2,6 +2,7 @@
 import { checkNesting } from '../kernel/limits.ts';
 import { type Signal, normalizePath, parseSignal, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { noEffectNote } from '../lib/settings.ts';
 import { compgen } from './compgen.ts';
 import { moreBuiltins } from './directory-stack.ts';
 import { parseArgs } from './command.ts';
@@ -55,6 +56,8 @@ function* read(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const options = parseArgs(args, 'padntNu');
   const { state, streams, process } = shell;
   const prompt = options.value('p');
+  if (options.has('s') && process.tty !== undefined && streams.stdin === process.stdin)
+    streams.stderr.write(`${noEffectNote('flag', '-s', 'read')}\n`);
   if (prompt !== undefined && process.tty !== undefined) streams.stderr.write(prompt);
   const other = streams.others?.get(Number(options.value('u')));
   const { text: given, end } = yield* readUntil(
@@ -95,12 +98,13 @@ function* test(args: readonly string[], shell: Interpreter): Coroutine<number> {
 }
 
 function* alias(args: readonly string[], { state, streams }: Interpreter): Coroutine<number> {
-  for (const word of args.slice(1)) {
+  const { operands, has } = parseArgs(args);
+  for (const word of operands) {
     const at = word.indexOf('=');
     if (at > 0) state.aliases.set(word.slice(0, at), word.slice(at + 1));
     else streams.stdout.write(`alias ${word}='${state.aliases.get(word) ?? ''}'\n`);
   }
-  if (args.length === 1) {
+  if (operands.length === 0 || has('p')) {
     for (const [name, text] of [...state.aliases].toSorted(byName)) {
       streams.stdout.write(`alias ${name}='${text}'\n`);
     }
@@ -251,6 +255,7 @@ function sendSignal(
 
 function* history([, word]: readonly string[], { state, streams }: Interpreter): Coroutine<number> {
   if (word === '-c') state.history.splice(0);
+  if (word?.startsWith('-')) return 0;
   const first = state.history.length - number(word, Infinity);
   for (const [at, line] of state.history.entries())
     if (at >= first) streams.stdout.write(`${String(at + 1).padStart(5)}  ${line}\n`);
@@ -356,6 +361,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   },
   type,
   unalias: function* (args, { state }) {
+    if (args[1] === '-a') state.aliases.clear();
     for (const name of args.slice(1)) state.aliases.delete(name);
     return 0;
   },

@@ -62,6 +62,7 @@ export function parseArgs(args: readonly string[], valued = ''): ParsedArgs {
   return {
     operands,
     given: [...values.keys()],
+    noted: [],
     has: (option) => values.has(option),
     value: (option) => values.get(option),
     values: (option) => (values.has(option) ? [values.get(option) ?? ''] : []),

@@ -38,7 +38,7 @@ import {
 import { runPendingTraps, handleFailure, runExitTrap, catchExit } from './trap.ts';
 import { errorPrefix, formatTimes, quoteForTrace } from './reporting.ts';
 import { runCompound } from './compound.ts';
-import { builtinOptionError } from './builtin-options.ts';
+import { builtinOptionError, builtinOptionNote } from './builtin-options.ts';
 
 /** The maximum nesting depth of function calls and of sourced files. */
 const maxDepth = 200;
@@ -367,6 +367,8 @@ export class Interpreter {
       : undefined;
     if (problem !== undefined)
       return yield* this.with(streams, () => this.refuse(`${words[0]}: ${problem}`));
+    const note = builtinOptionNote(words);
+    if (note !== undefined) streams.stderr.write(`${note}\n`);
     // `exec` without a command redirects the shell's own streams.
     if (words[0] === 'exec' && words.length === 1) this.streams = streams;
     // Expand the values first: `local x=$x` reads the outer variable.

@@ -6,7 +6,7 @@ import { byNameOnNodes } from './assemble.ts';
 
 /** The names include their dashes, because a command has both `-x` and `--name`. */
 function declarationOf(program: string, options: OptionSpec): SettingsDeclaration {
-  const declared = declaredOptions(options);
+  const declared = declaredOptions(options).filter(({ isNoted }) => !isNoted);
   const names = declared.flatMap((option) => option.names.map(withDashes));
   const lines = declared.map(({ names: own, takes, values }) => {
     const words = own.map((name) => withDashes(name) + (values ? `=${values.join('|')}` : ''));

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Machine, type Program, type SpawnOptions } from '../../src/host/index.ts';
 import { runningContainers } from '../../src/host/runtime/index.ts';
-import { declaredOptions } from '../../src/lib/getopt.ts';
+import { declaredOptions, withDashes } from '../../src/lib/getopt.ts';
 import { parseSettingList } from '../../src/lib/settings.ts';
 import { Player } from '../../src/session/player.ts';
 import { Collector } from '../../src/shell/streams.ts';
@@ -27,6 +27,11 @@ beforeAll(() => {
 });
 
 type Attempt = readonly [program: Program, option: string];
+
+const optionNamesOf = ({ options }: Program): string[] =>
+  options === undefined
+    ? []
+    : declaredOptions(options).flatMap(({ names }) => names.map(withDashes));
 
 /** Runs all attempts at once. Returns those that do not fail with a matching message. */
 function unrefused(
@@ -80,12 +85,13 @@ describe('an invalid option is an error', () => {
 });
 
 test('a real option that a command does not declare is refused as not simulated', () => {
-  const attempts = commandSettings.flatMap(({ program, notSimulated }) =>
-    [...parseSettingList(notSimulated()).keys()].map((option): Attempt => [
-      worker.programs.get(program) as Program,
-      option,
-    ]),
-  );
+  const attempts = commandSettings.flatMap(({ program: name, notSimulated }) => {
+    const program = worker.programs.get(name) as Program;
+    const declared = optionNamesOf(program);
+    return [...parseSettingList(notSimulated()).keys()]
+      .filter((option) => !declared.includes(option))
+      .map((option): Attempt => [program, option]);
+  });
   expect(attempts.length).toBeGreaterThan(2000);
   const isRefusal = (text: string, _: Program, option: string) =>
     text.replace(': is not', ' is not').includes(`${option} is not simulated in Kubarium`);
@@ -93,9 +99,11 @@ test('a real option that a command does not declare is refused as not simulated'
 });
 
 test('no command declares a name twice', () => {
-  const twice = [...worker.programs.values()].flatMap(({ name, options }) => {
-    const names = options === undefined ? [] : declaredOptions(options).flatMap((one) => one.names);
-    return names.filter((one, at) => names.indexOf(one) !== at).map((one) => `${name} ${one}`);
+  const twice = [...worker.programs.values()].flatMap((program) => {
+    const names = optionNamesOf(program);
+    return names
+      .filter((one, at) => names.indexOf(one) !== at)
+      .map((one) => `${program.name} ${one}`);
   });
   expect(twice).toEqual([]);
 });

@@ -192,10 +192,17 @@ const mv = command(
   },
 );
 
+/** Returns the path from a directory to a file. Both are absolute. */
+function relativePath(directory: string, file: string): string {
+  const [from = [], to = []] = [directory, file].map((path) => path.split('/').filter(Boolean));
+  while (from.length > 0 && from[0] === to[0]) [from, to].forEach((names) => names.shift());
+  return [...from.map(() => '..'), ...to].join('/') || '.';
+}
+
 const ln = command(
   'ln',
   {
-    simulated: `f,force n,no-dereference s,symbolic t,target-directory= T,no-target-directory
+    simulated: `f,force n,no-dereference r,relative s,symbolic t,target-directory= T,no-target-directory
     v,verbose`,
   },
   function* (process, words) {
@@ -210,7 +217,8 @@ const ln = command(
       const old = files.entry(target);
       if (old !== undefined && (!has('f') || old.type === 'directory')) return 'EEXIST';
       if (files.stat(parentOf(target)) === undefined) return 'ENOENT';
-      if (has('s')) return files.link(target, from);
+      if (has('s'))
+        return files.link(target, has('r') ? relativePath(parentOf(target), source) : from);
       if (files.stat(source)?.type === 'directory') return 'EPERM';
       return copyTree(process, source, target, { keepsLinks: true, preserves: true });
     };

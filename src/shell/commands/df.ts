@@ -1,4 +1,8 @@
-/** df, as coreutils 9.1 and busybox print it. */
+/**
+ * df, as coreutils 9.1 and BusyBox print it.
+ *
+ * Simplified (Other commands): `df -i` estimates the used inodes from the used space.
+ */
 import { type Process, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
@@ -7,7 +11,7 @@ import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 
-/** The usage of one file system, in KiB. */
+/** The usage of one file system, in KiB or in inodes. */
 interface DiskUsage {
   readonly device: string;
   readonly at: string;
@@ -35,8 +39,10 @@ const usageAt = (spaces: readonly DiskUsage[], path: string): DiskUsage | undefi
 export const df = command(
   'df',
   {
-    simulated: 'h,human-readable m T,print-type t,type= x,exclude-type=',
-    noEffect: 'k l,local P,portability',
+    simulated:
+      'B,block-size=K|1K|M|1M|G|1G h,human-readable i,inodes m T,print-type t,type= total x,exclude-type=',
+    noEffect: 'k l,local no-sync P,portability sync',
+    noted: 'a,all',
   },
   function* (process, words) {
     const { operands } = words;
@@ -62,10 +68,27 @@ export const df = command(
       ({ type }) =>
         (types.length === 0 || types.includes(type)) && !words.values('x').includes(type),
     );
-    process.print(isGnuDf ? gnuTable(shown, words) : busyboxTable(shown, words));
+    const rows = words.has('i') ? shown.map(inodeUsageOf) : shown;
+    const all = words.has('total') ? [...rows, totalOf(rows)] : rows;
+    process.print(isGnuDf ? gnuTable(all, words) : busyboxTable(all, words));
     return status;
   },
 );
+
+/** mkfs.ext4 creates one inode for each 16 KiB. A file is taken to have 128 KiB on average. */
+const inodeUsageOf = (disk: DiskUsage): DiskUsage => ({
+  ...disk,
+  total: Math.ceil(disk.total / 16),
+  used: 1 + Math.floor(disk.used / 128),
+});
+
+const totalOf = (disks: readonly DiskUsage[]): DiskUsage => ({
+  device: 'total',
+  at: '-',
+  type: '-',
+  total: disks.reduce((sum, { total }) => sum + total, 0),
+  used: disks.reduce((sum, { used }) => sum + used, 0),
+});
 
 /** GNU df lists each device once, under its shortest mount point. */
 const isListed =
@@ -80,17 +103,31 @@ const isListed =
 
 const usePercent = ({ used, total }: DiskUsage): string => `${Math.ceil((used / total) * 100)}%`;
 
-const blocksOf = (kibibytes: number, isMebi: boolean): string =>
-  String(isMebi ? Math.ceil(kibibytes / 1024) : kibibytes);
+/** Returns the block size's letter: K, M or G. */
+const unitOf = ({ has, value }: ParsedArgs): string => value('B')?.at(-1) ?? (has('m') ? 'M' : 'K');
 
-function gnuTable(spaces: readonly DiskUsage[], { has }: ParsedArgs): string {
-  const shown = (kibibytes: number) =>
-    has('h') ? humanSizeGnu(kibibytes) : blocksOf(kibibytes, has('m'));
-  const head = has('h')
-    ? ['Size', 'Used', 'Avail']
-    : [has('m') ? '1M-blocks' : '1K-blocks', 'Used', 'Available'];
+function formatAmount(
+  amount: number,
+  words: ParsedArgs,
+  humanSize: (kibibytes: number) => string,
+): string {
+  if (words.has('i'))
+    return words.has('h') && amount >= 1024 ? humanSize(amount / 1024) : String(amount);
+  if (words.has('h')) return humanSize(amount);
+  const unit = unitOf(words);
+  return `${Math.ceil(amount / 1024 ** 'KMG'.indexOf(unit))}${words.value('B') === unit ? unit : ''}`;
+}
+
+function gnuTable(spaces: readonly DiskUsage[], words: ParsedArgs): string {
+  const { has } = words;
+  const shown = (amount: number) => formatAmount(amount, words, humanSizeGnu);
+  const head = has('i')
+    ? ['Inodes', 'IUsed', 'IFree', 'IUse%']
+    : has('h')
+      ? ['Size', 'Used', 'Avail', 'Use%']
+      : [`1${unitOf(words)}-blocks`, 'Used', 'Available', 'Use%'];
   const rows = [
-    ['Filesystem', 'Type', ...head, 'Use%', 'Mounted on'],
+    ['Filesystem', 'Type', ...head, 'Mounted on'],
     ...spaces.map((one) => [
       one.device,
       one.type,
@@ -113,10 +150,10 @@ function gnuTable(spaces: readonly DiskUsage[], { has }: ParsedArgs): string {
     .join('');
 }
 
-function busyboxTable(spaces: readonly DiskUsage[], { has }: ParsedArgs): string {
-  const shown = (kibibytes: number) =>
-    (has('h') ? humanSizeBusybox(kibibytes) : blocksOf(kibibytes, has('m'))).padStart(9);
-  const size = has('h') ? '     Size' : has('m') ? '1M-blocks' : '1K-blocks';
+function busyboxTable(spaces: readonly DiskUsage[], words: ParsedArgs): string {
+  const { has } = words;
+  const shown = (amount: number) => formatAmount(amount, words, humanSizeBusybox).padStart(9);
+  const size = has('i') ? '   Inodes' : has('h') ? '     Size' : `1${unitOf(words)}-blocks`;
   const typeCell = (type: string) => (has('T') ? `${type.padEnd(10)} ` : '');
   const rows = spaces.map((one) => {
     const numbers = [one.total, one.used, one.total - one.used].map(shown).join(' ');

@@ -16,7 +16,8 @@ const options = {
   simulated: `b,ignore-space-change c context=? C= i,ignore-case N,new-file q,brief r,recursive
     s,report-identical-files suppress-common-lines u unified=? U= w,ignore-all-space
     W,width= y,side-by-side Z,ignore-trailing-space`,
-  noEffect: 'a,text color=? d,minimal',
+  noEffect: 'a,text d,minimal',
+  noted: 'color=? p,show-c-function',
   counts: 'CUW',
 };
 

@@ -1,10 +1,10 @@
 /** cksum, md5sum, sha1sum and sha256sum. */
-import type { Process, Program } from '../../host/index.ts';
+import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { md5, sha1 } from '../../lib/digests.ts';
 import { hexDigest } from '../../lib/sha256.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, splitLines, readOperand, type ParsedArgs } from '../command.ts';
+import { command, failWith, splitLines, readOperand, type ParsedArgs } from '../command.ts';
 import { isGnu } from './gnu.ts';
 
 type Digest = (bytes: ArrayLike<number>) => string;
@@ -18,10 +18,13 @@ function* check(
 ): Coroutine<number> {
   let wrong = 0;
   let count = 0;
+  let isMalformed = false;
   for (const list of paths.length === 0 ? ['-'] : paths) {
     for (const line of splitLines((yield* readOperand(process, list)) ?? '')) {
       const [, expected = '', path] = /^([0-9a-f]{32,64}) [ *](.+)$/.exec(line) ?? [];
+      isMalformed ||= path === undefined;
       if (path === undefined) continue;
+      if (has('ignore-missing') && !process.files.stat(normalizePath(path, process.cwd))) continue;
       const text = yield* readOperand(process, path);
       const isSame = text !== undefined && digest(bytesOf(text)) === expected;
       count += 1;
@@ -30,6 +33,14 @@ function* check(
         process.print(`${path}: ${isSame ? 'OK' : 'FAILED'}\n`);
     }
   }
+  if (count === 0) {
+    const problem = has('ignore-missing')
+      ? 'no file was verified'
+      : 'no properly formatted checksum lines found';
+    return failWith(process, `${paths[0] ?? "'standard input'"}: ${problem}`);
+  }
+  if (wrong === 0 && isMalformed && has('strict'))
+    return failWith(process, 'WARNING: 1 line is improperly formatted');
   if (wrong === 0 || has('status')) return Math.min(wrong, 1);
   process.printError(
     isGnu(process)
@@ -42,7 +53,7 @@ function* check(
 const checksumCommand = (name: string, digest: Digest): Program =>
   command(
     name,
-    { simulated: 'c,check quiet status,s', noEffect: 't,text' },
+    { simulated: 'b,binary c,check ignore-missing quiet status,s strict', noEffect: 't,text' },
     function* (process, words) {
       const { operands } = words;
       if (words.has('c')) return yield* check(process, name, digest, words);
@@ -50,7 +61,7 @@ const checksumCommand = (name: string, digest: Digest): Program =>
       for (const path of operands.length === 0 ? ['-'] : operands) {
         const text = yield* readOperand(process, path);
         if (text === undefined) status = 1;
-        else process.print(`${digest(bytesOf(text))}  ${path}\n`);
+        else process.print(`${digest(bytesOf(text))} ${words.has('b') ? '*' : ' '}${path}\n`);
       }
       return status;
     },

@@ -12,6 +12,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { failWith, notSimulatedError } from '../command.ts';
 import { UsageError } from '../numbers.ts';
+import { applyMode } from './permissions.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountId, accountName } from './accounts.ts';
@@ -265,7 +266,12 @@ class Search {
         return ({ entry }) => entry.type !== 'link' && (entry.owner ?? 0) === id;
       }
       case '-perm': {
-        const mode = this.argument(name, /^[-/]?[0-7]+$/);
+        const mode = this.argument(
+          name,
+          /^[-/]?([0-7]+|[ugoa]*[+=][rwxst]+(,[ugoa]*[+=][rwxst]+)*)$/,
+        ).replace(/[^-/].*/, (text) =>
+          applyMode(this.process, text, { type: 'directory', mode: 0 }).toString(8),
+        );
         return ({ entry }) => entry.type !== 'link' && hasMode(mode, entry.mode);
       }
       default:

@@ -1,7 +1,8 @@
 /**
  * grep, following GNU grep 3.8.
  *
- * Simplified (Text tools): `grep` has no colours, and does not detect binary files.
+ * Simplified (Text tools): `grep` has no colours, and does not detect binary files. `-R` follows links
+ * to files, but not to directories.
  */
 import { type Files, type Program, normalizePath, type Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -9,6 +10,7 @@ import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { posixToRegExpSource } from '../posix-regexp.ts';
+import { baseName } from './file-helpers.ts';
 
 /** Compiles the pattern. Each of its lines is an alternative. Throws a SyntaxError. */
 function expressionOf(words: ParsedArgs, pattern: string): RegExp {
@@ -19,26 +21,31 @@ function expressionOf(words: ParsedArgs, pattern: string): RegExp {
       : posixToRegExpSource(text, words.has('E'));
   };
   const any = pattern.split('\n').map(source).join('|');
-  const whole = words.has('w')
-    ? `(?<!\\w)(?:${any})(?!\\w)`
-    : words.has('x')
-      ? `^(?:${any})$`
+  const whole = words.has('x')
+    ? `^(?:${any})$`
+    : words.has('w')
+      ? `(?<!\\w)(?:${any})(?!\\w)`
       : any;
   return linearRegExp(whole, words.has('i') ? 'gi' : 'g');
 }
 
+const matchesOption = (words: ParsedArgs, option: string, name: string): boolean =>
+  words.values(option).some((pattern) => patternToRegExp(pattern).test(name));
+
+/** Whether a file passes `--include` and `--exclude`. */
+const isIncluded = (words: ParsedArgs, name: string): boolean =>
+  (!words.has('include') || matchesOption(words, 'include', name)) &&
+  !matchesOption(words, 'exclude', name);
+
 /** Lists the files under a directory recursively, sorted by name. */
-function listRecursively(
-  files: Files,
-  path: string,
-  isIncluded: (name: string, isDirectory?: boolean) => boolean,
-): readonly string[] {
+function listRecursively(files: Files, path: string, words: ParsedArgs): readonly string[] {
   return (files.list(path) ?? []).toSorted().flatMap((name) => {
     const inner = `${path.replace(/\/$/, '')}/${name}`;
-    const type = files.entry(inner)?.type;
-    if (type === 'directory')
-      return isIncluded(name, true) ? listRecursively(files, inner, isIncluded) : [];
-    return type === 'file' && isIncluded(name) ? [inner] : [];
+    const entry = files.entry(inner);
+    if (entry?.type === 'directory')
+      return matchesOption(words, 'exclude-dir', name) ? [] : listRecursively(files, inner, words);
+    const isFile = (words.has('R') ? files.stat(inner) : entry)?.type === 'file';
+    return isFile && isIncluded(words, name) ? [inner] : [];
   });
 }
 
@@ -48,18 +55,14 @@ function pathsOf(
   words: ParsedArgs,
   operands: readonly string[],
 ): readonly string[] {
-  if (!words.has('r')) return operands;
-  const isLike = (name: string, option: string) =>
-    words.values(option).some((pattern) => patternToRegExp(pattern).test(name));
-  const isIncluded = (name: string, isDirectory = false) =>
-    isDirectory
-      ? !isLike(name, 'exclude-dir')
-      : (!words.has('include') || isLike(name, 'include')) && !isLike(name, 'exclude');
+  const isRecursive = words.has('r') || words.has('R');
+  if (operands.length === 0 && !isRecursive) return ['-'];
   return (operands.length === 0 ? ['.'] : operands).flatMap((path) => {
     const at = path.startsWith('/') ? path : `${cwd}/${path}`;
-    if (files.stat(at)?.type !== 'directory') return [path];
+    if (!isRecursive || files.stat(at)?.type !== 'directory')
+      return path === '-' || isIncluded(words, baseName(path)) ? [path] : [];
     const root = at.replace(/\/$/, '');
-    return listRecursively(files, root, isIncluded).map((inner) => {
+    return listRecursively(files, root, words).map((inner) => {
       const rest = inner.slice(root.length + 1);
       return path === '.' && operands.length === 0 ? rest : `${path.replace(/\/$/, '')}/${rest}`;
     });
@@ -77,34 +80,37 @@ export const grep: Program = command(
     simulated: `A,after-context= B,before-context= c,count C,context= e,regexp= E,extended-regexp
     exclude= exclude-dir= f,file= F,fixed-strings h,no-filename H,with-filename
     i,ignore-case include= l,files-with-matches L,files-without-match m,max-count=
-    n,line-number o,only-matching P,perl-regexp q,quiet,silent
-    r,R,recursive,dereference-recursive s,no-messages v,invert-match w,word-regexp
+    n,line-number no-group-separator o,only-matching P,perl-regexp q,quiet,silent
+    r,recursive R,dereference-recursive s,no-messages v,invert-match w,word-regexp
     x,line-regexp`,
-    noEffect: 'a,text color,colour=? G,basic-regexp I line-buffered U,binary',
+    noEffect: 'a,text binary-files= G,basic-regexp I line-buffered U,binary',
+    noted: 'color,colour=? T,initial-tab',
     counts: 'ABCm',
     number: 'C',
   },
   function* (process, words) {
     const operands = [...words.operands];
     const given = [...words.values('e')];
-    const file = words.value('f');
-    const listed = file === undefined ? '' : yield* readOperand(process, file);
-    if (listed === undefined) return 2;
-    if (listed !== '') given.push(listed.replace(/\n$/, ''));
+    for (const file of words.values('f')) {
+      const listed = yield* readOperand(process, file);
+      if (listed === undefined) return 2;
+      if (listed !== '') given.push(listed.replace(/\n$/, ''));
+    }
     const pattern =
-      given.length > 1 || file !== undefined
+      given.length > 1 || words.has('f')
         ? given.join('\n')
         : (words.value('e') ?? operands.shift());
     if (pattern === undefined)
       return failWith(process, 'usage: grep [OPTION]... PATTERN [FILE]...', 2);
     // A list of fixed whole lines may be long, so use a set instead of a regular expression.
     const isList =
-      file !== undefined &&
+      words.has('f') &&
       (given.length === 0 || (words.has('F') && words.has('x') && !words.has('i')));
     const list = isList ? new Set(given.flatMap((lines) => lines.split('\n'))) : undefined;
     const matches = isList ? /.+/g : expressionOf(words, pattern);
     const paths = pathsOf(process.files, process.cwd, words, operands);
-    const isMany = paths.length > 1 || words.has('r') || words.has('H');
+    const isMany =
+      operands.length > 1 || (paths[0] !== operands[0] && paths[0] !== '-') || words.has('H');
     const isNamed = isMany && !words.has('h');
     const around = (option: string) => Number(words.value(option) ?? words.value('C') ?? 0);
     const [after, before, maxCount] = [
@@ -113,19 +119,21 @@ export const grep: Program = command(
       Number(words.value('m') ?? Infinity),
     ];
     const isShown = !['c', 'q', 'l', 'L'].some((option) => words.has(option));
+    const hasSeparators = ['A', 'B', 'C'].some(words.has) && !words.has('no-group-separator');
+    if (maxCount === 0) return 1;
     let total = 0;
     let status = 0;
     let hasPrinted = false;
-    for (const path of paths.length === 0 ? ['-'] : paths) {
+    for (const path of paths) {
       if (words.has('s') && path !== '-' && !isReadable(process, path)) {
         status = 2;
         continue;
       }
-      let [found, contextLeft, number, last] = [0, 0, 0, 0];
+      let [found, contextLeft, number, last] = [0, 0, 0, -1];
       const held: (readonly [number, string])[] = [];
       const shown = path === '-' ? '(standard input)' : path;
       const put = (at: number, text: string, mark: string) => {
-        if ((after > 0 || before > 0) && hasPrinted && at !== last + 1) process.print('--\n');
+        if (hasSeparators && hasPrinted && at !== last + 1) process.print('--\n');
         process.print(
           `${isNamed ? `${shown}${mark}` : ''}${words.has('n') ? `${at}${mark}` : ''}${text}\n`,
         );
@@ -135,7 +143,7 @@ export const grep: Program = command(
       const problem = yield* forEachLine(process, path === '-' ? [] : [path], (line) => {
         number += 1;
         matches.lastIndex = 0;
-        if ((list?.has(line) ?? matches.test(line)) !== words.has('v')) {
+        if (found < maxCount && (list?.has(line) ?? matches.test(line)) !== words.has('v')) {
           found += 1;
           contextLeft = after;
           if (!isShown) return found < maxCount && !words.has('q');
@@ -154,7 +162,8 @@ export const grep: Program = command(
         return found < maxCount || contextLeft > 0;
       });
       if (problem !== 0) status = 2;
-      if (words.has('c')) process.print(`${isNamed ? `${shown}:` : ''}${found}\n`);
+      if (words.has('c') && !['l', 'L', 'q'].some(words.has))
+        process.print(`${isNamed ? `${shown}:` : ''}${found}\n`);
       if (words.has('l') && found > 0) process.print(`${shown}\n`);
       if (words.has('L') && found === 0) process.print(`${shown}\n`);
       total += found;

@@ -12,9 +12,10 @@ import { errnoMessage } from '../streams.ts';
 const suffix = '.gz';
 
 const options = {
-  simulated: `c,stdout,to-stdout d,decompress,uncompress f,force k,keep 1,fast 2 3 4 5 6 7 8
+  simulated: `c,stdout,to-stdout d,decompress,uncompress f,force k,keep t,test 1,fast 2 3 4 5 6 7 8
     9,best`,
   noEffect: 'n,no-name q,quiet',
+  noted: 'v,verbose',
 };
 
 function* run(process: Process, words: ParsedArgs, isCompressing: boolean): Coroutine<number> {
@@ -40,6 +41,8 @@ function* processFile(
     const problem = process.files.stat(path) === undefined ? 'ENOENT' : 'EISDIR';
     return failWith(process, `${name}: ${errnoMessage(problem)}`);
   }
+  if (words.has('t'))
+    return decompress(text) === undefined ? failWith(process, `${name}: not in gzip format`) : 0;
   const isToOutput = isStdin || words.has('c');
   if (!isToOutput && !isCompressing && !name.endsWith(suffix)) {
     return failWith(process, `${name}: unknown suffix - ignored`);

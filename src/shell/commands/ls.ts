@@ -1,6 +1,7 @@
 /** `ls`, with GNU's or BusyBox's output. */
 import { type FileEntry, type Files, normalizePath, type Process } from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
+import { isStdoutTerminal } from '../../host/terminal.ts';
 import { largest } from '../../kernel/lists.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
@@ -8,6 +9,7 @@ import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
+import { humanSizeGnu } from './human-size.ts';
 import { noteUnsimulatedFile } from '../../host/unsimulated-files.ts';
 
 /** Formats a mode like `drwxr-xr-x`. */
@@ -66,17 +68,23 @@ function linksOf(files: Files, { entry, path }: Row): number {
 
 const halfYearMs = 182 * 24 * 3_600_000;
 
-const dateOf = ({ writtenAt }: Row, now: number): string =>
-  formatDate(writtenAt, now - writtenAt > halfYearMs ? '%b %e  %Y' : '%b %e %H:%M');
+function dateOf({ writtenAt }: Row, now: number, { has, value }: ParsedArgs): string {
+  const style = has('full-time') ? 'full-iso' : value('time-style');
+  if (style !== undefined)
+    return formatDate(writtenAt, style === 'full-iso' ? '%F %T.%N %z' : '%F %H:%M');
+  return formatDate(writtenAt, now - writtenAt > halfYearMs ? '%b %e  %Y' : '%b %e %H:%M');
+}
 
-const humanSize = (bytes: number): string => {
-  if (bytes < 1024) return String(bytes);
-  const level = Math.min(3, Math.floor(Math.log2(bytes) / 10));
-  const count = bytes / 1024 ** level;
-  return `${count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : Math.ceil(count)}${'KMG'[level - 1]}`;
-};
+const humanSize = (bytes: number): string =>
+  bytes < 1024 ? String(bytes) : humanSizeGnu(bytes / 1024);
 
-function longLines(process: Process, rows: readonly Row[], has: ParsedArgs['has']): string {
+/** Returns a name with the quotes of `-Q` and the indicator of `-F` or `-p`. */
+const labelOf = ({ name, entry }: Row, has: ParsedArgs['has']): string =>
+  (has('Q') ? JSON.stringify(name) : name) +
+  (has('F') || (has('p') && entry.type === 'directory') ? markOf(entry) : '');
+
+function longLines(process: Process, rows: readonly Row[], words: ParsedArgs): string {
+  const { has } = words;
   const named = (list: string, id: number) =>
     (has('n') ? undefined : accountName(process.files, list, id)) ?? String(id);
   const { files, site } = process;
@@ -96,10 +104,14 @@ function longLines(process: Process, rows: readonly Row[], has: ParsedArgs['has'
   return rows
     .map((row, i) => {
       const [count = '', user = '', groupName = '', bytes = ''] = cells[i] ?? [];
-      const target = row.entry.type === 'link' ? ` -> ${row.entry.target}` : '';
+      const label =
+        row.entry.type === 'link' ? `${row.name} -> ${row.entry.target}` : labelOf(row, has);
+      const owners =
+        (has('g') ? '' : `${user.padEnd(owner)} `) +
+        (has('o') || has('G') ? '' : `${groupName.padEnd(group)} `);
       return (
-        `${formatMode(row.entry)} ${count.padStart(links)} ${user.padEnd(owner)} ${groupName.padEnd(group)} ` +
-        `${bytes.padStart(size)} ${dateOf(row, site.clock)} ${row.name}${target}\n`
+        `${formatMode(row.entry)} ${count.padStart(links)} ${owners}` +
+        `${bytes.padStart(size)} ${dateOf(row, site.clock, words)} ${label}\n`
       );
     })
     .join('');
@@ -133,16 +145,17 @@ function columnLines(names: readonly string[], width: number, isEven: boolean): 
 export const ls = command(
   'ls',
   {
-    simulated: `1 a,all A,almost-all C d,directory F,classify group-directories-first
-    h,human-readable I,ignore= l L,dereference m n,numeric-uid-gid p Q,quote-name
-    r,reverse R,recursive S t`,
-    noEffect: 'color=? k,kibibytes N,literal U',
+    simulated: `1 a,all A,almost-all C d,directory F,classify full-time g G,no-group group-directories-first
+    h,human-readable I,ignore= l L,dereference m n,numeric-uid-gid o p Q,quote-name
+    r,reverse R,recursive S t time-style=full-iso|long-iso`,
+    noEffect: 'k,kibibytes N,literal U',
+    noted: 'c color=? u Z,context',
   },
-  function* (process, { operands, has, value }) {
-    const isLong = has('l') || has('n');
-    const ignored = patternToRegExp(value('I') ?? '');
-    const { files, cwd } = process;
-    const tty = process.stdout.isPipe === true ? undefined : process.tty;
+  function* (process, words) {
+    const { operands, has, values } = words;
+    const isLong = ['l', 'n', 'g', 'o', 'full-time'].some(has);
+    const ignored = values('I').map((pattern) => patternToRegExp(pattern));
+    const { files, cwd, tty } = process;
     const order = (rows: Row[]): Row[] => {
       if (has('t')) rows.sort((a, b) => b.writtenAt - a.writtenAt);
       if (has('S')) rows.sort((a, b) => b.bytes - a.bytes);
@@ -152,14 +165,10 @@ export const ls = command(
     };
     const show = (directory: string, names: readonly string[]) => {
       const rows = order(names.flatMap((name) => rowOf(process, directory, name, has('L')) ?? []));
-      const short = rows.map(
-        ({ name, entry }) =>
-          (has('Q') ? JSON.stringify(name) : name) +
-          (has('F') || (has('p') && entry.type === 'directory') ? markOf(entry) : ''),
-      );
-      if (isLong) process.print(longLines(process, rows, has));
+      const short = rows.map((row) => labelOf(row, has));
+      if (isLong) process.print(longLines(process, rows, words));
       else if (has('m') && short.length > 0) process.print(`${short.join(', ')}\n`);
-      else if ((tty !== undefined || has('C')) && !has('1'))
+      else if ((isStdoutTerminal(process) || has('C')) && !has('1'))
         process.print(columnLines(short, tty?.columns ?? 80, !isGnu(process)));
       else process.print(short.map((name) => `${name}\n`).join(''));
       return rows;
@@ -167,17 +176,19 @@ export const ls = command(
     const showDirectory = (path: string, title: string | undefined) => {
       const at = normalizePath(path, cwd);
       const names = (files.list(at) ?? []).filter(
-        (name) => (has('a') || has('A') || !name.startsWith('.')) && !ignored.test(name),
+        (name) =>
+          (has('a') || has('A') || !name.startsWith('.')) && !ignored.some((one) => one.test(name)),
       );
       const all = has('a') ? ['.', '..', ...names] : names;
       if (title !== undefined) process.print(title);
       if (isLong) {
         const rows = all.flatMap((name) => rowOf(process, at, name) ?? []);
-        process.print(`total ${rows.reduce((sum, row) => sum + blocksOf(row), 0)}\n`);
+        const total = rows.reduce((sum, row) => sum + blocksOf(row), 0);
+        process.print(`total ${has('h') ? humanSizeGnu(total) : total}\n`);
       }
-      show(at, all);
+      const shown = show(at, all);
       if (!has('R')) return;
-      for (const name of names) {
+      for (const { name } of shown.filter((row) => !/^\.\.?$/.test(row.name))) {
         const below = `${path === '/' ? '' : path}/${name}`;
         if (files.entry(normalizePath(below, cwd))?.type === 'directory')
           showDirectory(below, `\n${below}:\n`);

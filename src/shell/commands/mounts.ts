@@ -19,7 +19,7 @@ const mount = command(
   'mount',
   {
     simulated: 'a,all t,types=',
-    noEffect: 'B,bind l,show-labels make-rshared make-shared o,options= r,read-only w,rw',
+    noEffect: 'B,bind l,show-labels make-rshared make-shared o,options= r,read-only v,verbose w,rw',
   },
   function* (process, { operands, has, value }) {
     if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {

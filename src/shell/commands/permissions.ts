@@ -79,9 +79,11 @@ function changeAll(
   });
 }
 
+const reportOptions = 'c,changes f,silent,quiet v,verbose';
+
 const chmod = command(
   'chmod',
-  { simulated: 'R,recursive', operand: /^-[rwxXst]+$/ },
+  { simulated: 'R,recursive', noted: reportOptions, operand: /^-[rwxXst]+$/ },
   function* (process, { operands, has }) {
     const [mode = '', ...paths] = operands;
     const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
@@ -94,7 +96,7 @@ const chmod = command(
 const ownerCommand = (name: 'chown' | 'chgrp'): Program =>
   command(
     name,
-    { simulated: 'R,recursive' },
+    { simulated: 'h,no-dereference R,recursive', noted: reportOptions },
     function* (process, { operands: [ownerSpec = '', ...paths], has }) {
       const { files, identity, container } = process;
       const [user = '', group = ''] = name === 'chgrp' ? ['', ownerSpec] : ownerSpec.split(':');
@@ -114,7 +116,11 @@ const ownerCommand = (name: 'chown' | 'chgrp'): Program =>
         ...(group === '' ? {} : { group: id('group', '/etc/group', group) }),
       };
       const isRefused = !isCapable(identity, 'CHOWN') && container !== undefined;
-      const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
+      // A symbolic link has no owner of its own here, so `-h` leaves it out.
+      const named = paths.filter(
+        (path) => !has('h') || files.entry(normalizePath(path, process.cwd))?.type !== 'link',
+      );
+      const all = has('R') ? named.flatMap((path) => treeOf(process, path)) : named;
       return changeAll(process, all, name === 'chgrp' ? 'group' : 'ownership', (at) =>
         isRefused ? 'EPERM' : files.setAttributes(at, to),
       );

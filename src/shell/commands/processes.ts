@@ -57,15 +57,19 @@ const pgrep = command(
 
 const isNamed = (name: string) => (other: Process) => other.program.name === name;
 
-const pidof = command('pidof', { simulated: 's' }, function* (process, { operands, has }) {
-  const found = operands.flatMap((name) =>
-    visibleProcesses(process).filter(isNamed(name)).reverse(),
-  );
-  if (found.length === 0) return 1;
-  const shown = has('s') ? found.slice(0, 1) : found;
-  process.print(`${shown.map((other) => other.pidFor(process)).join(' ')}\n`);
-  return 0;
-});
+const pidof = command(
+  'pidof',
+  { simulated: 's', noted: 'x' },
+  function* (process, { operands, has }) {
+    const found = operands.flatMap((name) =>
+      visibleProcesses(process).filter(isNamed(name)).reverse(),
+    );
+    if (found.length === 0) return 1;
+    const shown = has('s') ? found.slice(0, 1) : found;
+    process.print(`${shown.map((other) => other.pidFor(process)).join(' ')}\n`);
+    return 0;
+  },
+);
 
 /** Rewrites `-9` and `-KILL` as `--signal=…`. */
 const normalize = (args: readonly string[]): readonly string[] =>

@@ -1,7 +1,9 @@
 /** `ps`, as in procps and BusyBox. A container's whole usage is shown on its first process. */
 import type { Process } from '../../host/index.ts';
+import { noteOption } from '../../host/options.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, type ParsedArgs, notSimulatedError } from '../command.ts';
+import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 import { busyMillisOf, memoryOf, runningContainers, runtimeOf } from '../../host/runtime/index.ts';
 import { cgroupPathOf, namespacesOf, namespaceTypes } from '../../host/runtime/namespaces.ts';
@@ -58,6 +60,15 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
     ['tty', ['TTY', -8, (one) => (one.tty === undefined ? '?' : 'pts/0')]],
     ['stat', ['STAT', -4, stateOf]],
     ['stime', ['STIME', 5, startOf]],
+    [
+      'lstart',
+      [
+        'STARTED',
+        24,
+        (one) => formatDate(site.clock - (site.now - one.startedAt), '%a %b %e %T %Y'),
+      ],
+    ],
+    ['state', ['S', 1, (one) => stateOf(one).slice(0, 1)]],
     ['etimes', ['ELAPSED', 7, secondsOf]],
     [
       'etime',
@@ -86,8 +97,9 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
 }
 
 const options = {
-  simulated: 'e,A a C= f forest no-headers,no-heading o,format= p,pid= ppid= sort= u,U,user= x',
-  noEffect: 'w',
+  simulated: 'e,A a C= f F forest H no-headers,no-heading o,format= p,pid= ppid= sort= u,U,user= x',
+  noEffect: 'cols,columns,width= w',
+  noted: 'j l L M,Z,context T y',
   normalize: rewriteBsdStyle,
   unknown: (written: string) =>
     `error: ${written.startsWith('--') ? 'unknown gnu long option' : 'unsupported SysV option'}\n\nUsage:\n ps [options]`,
@@ -110,6 +122,7 @@ function formatOf(process: Process, { has, values }: ParsedArgs, bsd: string): s
   if (has('o')) return values('o').join(',');
   if (!isGnu(process)) return 'pid,user,time,args';
   if (bsd.includes('u')) return 'user,pid,%cpu,%mem,vsz,rss,tty,stat,stime=START,bsdtime,args';
+  if (has('F')) return 'user=UID,pid,ppid,c,rss,stime,tty,time,cmd';
   if (has('f')) return 'user=UID,pid,ppid,c,stime,tty,time,cmd';
   return bsd === '' ? 'pid,tty,time,comm=CMD' : 'pid,tty,stat,bsdtime,args';
 }
@@ -147,8 +160,9 @@ function asTree(processes: readonly Process[]): Map<Process, number> {
 
 export const ps = command('ps', options, function* (process, words) {
   const bsd = words.operands.join('').replaceAll(/\d/g, '');
-  const [other] = /[^afuwx]/.exec(bsd) ?? [];
+  const [other] = /[^aefjluwxZ]/.exec(bsd) ?? [];
   if (other !== undefined) throw notSimulatedError(`the option ${other}`);
+  for (const letter of bsd.match(/[ejlZ]/g) ?? []) noteOption(process, letter);
   const known = columnsOf(process);
   const columnOf = (name: string): Column => {
     const column = known.get(name.replace(/^p(cpu|mem)$/, '%$1'));
@@ -159,8 +173,9 @@ export const ps = command('ps', options, function* (process, words) {
     .split(/[, ]/)
     .map((word): Column => {
       const [name = '', heading] = word.split('=');
-      const [own, width, cell] = columnOf(name);
-      return [heading ?? own, width, cell];
+      const [key = '', asked] = name.split(':');
+      const [own, width, cell] = columnOf(key);
+      return [heading ?? own, Math.sign(width) * Math.min(Number(asked), 999) || width, cell];
     });
   const shown = selectProcesses(process, words, bsd);
   for (const key of words.value('sort')?.split(',').toReversed() ?? []) {
@@ -169,7 +184,7 @@ export const ps = command('ps', options, function* (process, words) {
     const sign = key.startsWith('-') ? -1 : 1;
     shown.sort((a, b) => sign * (Number(rank(a) > rank(b)) - Number(rank(a) < rank(b))));
   }
-  const isTree = words.has('forest') || bsd.includes('f');
+  const isTree = words.has('forest') || words.has('H') || bsd.includes('f');
   const line = (textOf: (column: Column) => string | number, isLeft = false): void => {
     const cells = columns.map((column) => {
       const [text, width] = [String(textOf(column)), Math.abs(column[1])];
@@ -180,7 +195,8 @@ export const ps = command('ps', options, function* (process, words) {
   if (!words.has('no-headers') && columns.some(([heading]) => heading !== ''))
     line(([heading]) => heading, !isGnu(process));
   for (const [one, depth] of isTree ? asTree(shown) : shown.map((each) => [each, 0] as const)) {
-    const branch = depth === 0 ? '' : `${'    '.repeat(depth - 1)} \\_ `;
+    const branch =
+      depth === 0 || words.has('H') ? '  '.repeat(depth) : `${'    '.repeat(depth - 1)} \\_ `;
     line(([, , cell]) => (cell === commandLine || cell === shortName ? branch : '') + cell(one));
   }
   return Number(shown.length === 0);

@@ -171,6 +171,7 @@ const readlink = command(
   {
     simulated: 'e,canonicalize-existing f,canonicalize m,canonicalize-missing n,no-newline',
     noEffect: 'q,quiet s,silent',
+    noted: 'v,verbose',
   },
   function* (process, { operands, has }) {
     let status = 0;
@@ -187,7 +188,10 @@ const readlink = command(
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
-const mktempOptions = { simulated: 'd,directory p= suffix= t tmpdir=? u,dry-run' };
+const mktempOptions = {
+  simulated: 'd,directory p= suffix= t tmpdir=? u,dry-run',
+  noted: 'q,quiet',
+};
 
 const mktemp = command('mktemp', mktempOptions, function* (process, { operands, has, value }) {
   const [given] = operands;
@@ -331,8 +335,10 @@ const nohup = command(
 const install = command(
   'install',
   {
-    simulated: 'd,directory D g,group= m,mode= o,owner= t,target-directory= v,verbose',
+    simulated: `d,directory D g,group= m,mode= o,owner= t,target-directory= T,no-target-directory
+    v,verbose`,
     noEffect: 'c',
+    noted: 'C,compare p,preserve-timestamps s,strip Z',
   },
   function* (process, words) {
     const { files, cwd } = process;
@@ -366,6 +372,8 @@ const install = command(
     const at = normalizePath(to, cwd);
     if (words.has('D')) files.makeDirectory(folder === undefined ? parentOf(at) : at);
     const isFolder = files.stat(at)?.type === 'directory';
+    if (isFolder && words.has('T'))
+      return failWith(process, `cannot overwrite directory '${to}' with non-directory`);
     if (!isFolder && (sources.length > 1 || folder !== undefined)) {
       return failWith(process, `target '${to}': No such file or directory`);
     }

@@ -74,7 +74,7 @@ const sleep = command('sleep', { simulated: '' }, function* (process, { operands
 
 const hostname = command(
   'hostname',
-  { simulated: 'd,domain f,fqdn,long i,ip-address I,all-ip-addresses s,short' },
+  { simulated: 'd,domain f,fqdn,long,A,all-fqdns i,ip-address I,all-ip-addresses s,short' },
   function* (process, { has, operands }) {
     if (has('i') || has('I')) {
       process.print(`${process.net.ip ?? ''}\n`);

@@ -6,7 +6,7 @@ import { type Process, normalizePath, parentOf } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { failWith, readInput, command } from '../command.ts';
+import { failWith, readInput, command, notSimulatedError } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
@@ -24,10 +24,11 @@ interface TarArgs {
 }
 
 const options = {
-  simulated: `c,create C,directory= exclude= f,file= P,absolute-names strip-components= t,list v,verbose
-    x,extract,get z,gzip,gunzip,ungzip`,
+  simulated: `c,create C,directory= exclude= f,file= h,dereference O,to-stdout P,absolute-names
+    strip-components= t,list v,verbose wildcards x,extract,get z,gzip,gunzip,ungzip`,
   noEffect:
     'm,touch no-same-permissions o,no-same-owner overwrite p,preserve-permissions,same-permissions',
+  noted: 'checkpoint=? no-overwrite-dir numeric-owner same-owner totals=? warning=',
   normalize: expandOldStyle,
 };
 
@@ -54,13 +55,16 @@ export const tar = command('tar', options, function* (process, { given, operands
   const messages = isGnu(process) ? gnu : busybox;
   const { letters, directory = '.' } = words;
   if (!['c', 'x', 't'].some((letter) => letters.has(letter))) {
-    return fail(process, messages.nothing, messages.fatal);
+    return failWith(process, messages.nothing, messages.fatal);
   }
+  if (values('C').length > 1) throw notSimulatedError('more than one -C', messages.fatal);
+  if (letters.has('c') && operands.length === 0)
+    return failWith(process, messages.empty, messages.fatal);
   const base = normalizePath(directory, process.cwd);
   const found = process.files.stat(base);
   if (found?.type !== 'directory') {
     const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
-    return fail(process, messages.noDirectory(directory, problem), messages.fatal);
+    return failWith(process, messages.noDirectory(directory, problem), messages.fatal);
   }
   return letters.has('c')
     ? create(process, words, base, messages)
@@ -70,6 +74,8 @@ export const tar = command('tar', options, function* (process, { given, operands
 interface Messages {
   readonly fatal: number;
   readonly nothing: string;
+  readonly empty: string;
+  readonly noMember: string;
 
   noDirectory(path: string, problem: string): string;
   noFile(path: string, problem: string): string;
@@ -82,6 +88,9 @@ interface Messages {
 
 const gnu: Messages = {
   fatal: 2,
+  empty:
+    "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.",
+  noMember: 'Not found in archive',
   nothing:
     "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options\n" +
     "Try 'tar --help' or 'tar --usage' for more information.",
@@ -99,6 +108,8 @@ const gnu: Messages = {
 
 const busybox: Messages = {
   fatal: 1,
+  empty: 'empty archive',
+  noMember: 'not found in archive',
   nothing: "must specify one of '-c', '-x', or '-t'",
   noDirectory: (path, problem) => `can't change directory to '${path}': ${problem}`,
   noFile: (path, problem) => `${path}: ${problem}`,
@@ -109,9 +120,6 @@ const busybox: Messages = {
   delayed: 'error exit delayed from previous errors',
 };
 
-const fail = (process: Process, message: string, status: number): number =>
-  failWith(process, message, status);
-
 // oxlint-disable-next-line max-params -- process, arguments, directory and messages
 function create(process: Process, words: TarArgs, base: string, messages: Messages): number {
   const found: TarEntry[] = [];
@@ -119,14 +127,19 @@ function create(process: Process, words: TarArgs, base: string, messages: Messag
   let hasWarned = false;
   for (const operand of words.operands) {
     if (process.files.entry(normalizePath(operand, base)) === undefined) {
-      status = fail(process, messages.noFile(operand, errnoMessage('ENOENT')), messages.fatal);
+      status = failWith(process, messages.noFile(operand, errnoMessage('ENOENT')), messages.fatal);
       continue;
     }
     const name = operand.replace(/\/+$/, '') || '/';
     const isAbsolute = name.startsWith('/') && !words.letters.has('P');
     if (isAbsolute && !hasWarned) failWith(process, messages.leading);
     hasWarned ||= isAbsolute;
-    collectEntries(process, base, name, found);
+    collectEntries(
+      process,
+      { base, followsLinks: words.letters.has('h'), parents: [] },
+      name,
+      found,
+    );
   }
   const entries = found.filter(({ name }) => !isExcluded(name, words));
   if (words.letters.has('v')) {
@@ -141,20 +154,33 @@ function create(process: Process, words: TarArgs, base: string, messages: Messag
     words.letters.has('z') ? gzipSync(bytes, { mtime: 0 }) : bytes,
   );
   if (error !== undefined)
-    return fail(process, messages.noArchive(words.archive, errnoMessage(error)), messages.fatal);
-  return status === 0 ? 0 : fail(process, messages.delayed, messages.fatal);
+    return failWith(
+      process,
+      messages.noArchive(words.archive, errnoMessage(error)),
+      messages.fatal,
+    );
+  return status === 0 ? 0 : failWith(process, messages.delayed, messages.fatal);
 }
 
 const relative = (entry: TarEntry, letters: ReadonlySet<string>): TarEntry =>
   letters.has('P') ? entry : { ...entry, name: entry.name.replace(/^\/+/, '') || './' };
 
+interface Walk {
+  readonly base: string;
+  readonly followsLinks: boolean;
+  /** The real paths of the directories above. A link to one of them is a loop, and is not followed. */
+  readonly parents: readonly string[];
+}
+
 /** Adds an entry and everything under it. */
 // oxlint-disable-next-line max-params -- process, directory, path and the result list
-function collectEntries(process: Process, base: string, name: string, entries: TarEntry[]): void {
-  const path = normalizePath(name, base);
-  const entry = process.files.entry(path);
+function collectEntries(process: Process, walk: Walk, name: string, entries: TarEntry[]): void {
+  const path = normalizePath(name, walk.base);
+  const real = process.files.follow(path);
+  const isFollowed = walk.followsLinks && !walk.parents.includes(real);
+  const entry = isFollowed ? process.files.stat(path) : process.files.entry(path);
   if (entry === undefined) return;
-  const time = Math.floor(process.site.clock / 1000);
+  const time = Math.floor(process.files.writtenAt(path) / 1000);
   if (entry.type === 'file') {
     entries.push({ name, type: 'file', mode: entry.mode, text: entry.text, time });
   } else if (entry.type === 'link') {
@@ -163,7 +189,12 @@ function collectEntries(process: Process, base: string, name: string, entries: T
     const below = name.endsWith('/') ? name : `${name}/`;
     entries.push({ name: below, type: 'directory', mode: entry.mode, text: '', time });
     for (const child of process.files.list(path) ?? []) {
-      collectEntries(process, base, `${below}${child}`, entries);
+      collectEntries(
+        process,
+        { ...walk, parents: [...walk.parents, real] },
+        `${below}${child}`,
+        entries,
+      );
     }
   }
 }
@@ -196,29 +227,38 @@ function* unpack(
   base: string,
   messages: Messages,
 ): Coroutine<number> {
-  const { archive, letters, operands } = words;
+  const { archive, letters } = words;
   const text =
     archive === '-'
       ? yield* readInput(process)
       : process.files.read(normalizePath(archive, process.cwd));
   if (text === undefined) {
-    return fail(process, messages.noArchive(archive, errnoMessage('ENOENT')), messages.fatal);
+    return failWith(process, messages.noArchive(archive, errnoMessage('ENOENT')), messages.fatal);
   }
   const entries = readTar(unzipped(bytesOf(text)));
-  if (entries === undefined) return fail(process, messages.corrupt, messages.fatal);
+  if (entries === undefined) return failWith(process, messages.corrupt, messages.fatal);
   let status = 0;
   for (const entry of entries) {
-    if (!isWanted(entry.name, operands) || isExcluded(entry.name, words)) continue;
+    if (!isWanted(entry.name, words) || isExcluded(entry.name, words)) continue;
     if (letters.has('t')) list(process, entry, letters.has('v'));
+    else if (letters.has('O')) process.print(entry.type === 'file' ? entry.text : '');
     else {
       if (letters.has('v')) process.print(`${entry.name}\n`);
       const name = entry.name.split('/').slice(words.stripped).join('/');
       const problem = name === '' ? undefined : extract(process, base, { ...entry, name });
       if (problem === undefined) continue;
-      status = fail(process, messages.noWrite(entry.name, errnoMessage(problem)), messages.fatal);
+      status = failWith(
+        process,
+        messages.noWrite(entry.name, errnoMessage(problem)),
+        messages.fatal,
+      );
     }
   }
-  return status === 0 ? 0 : fail(process, messages.delayed, messages.fatal);
+  for (const wanted of words.operands) {
+    if (!entries.some(({ name }) => isWanted(name, { ...words, operands: [wanted] })))
+      status = failWith(process, `${wanted}: ${messages.noMember}`, messages.fatal);
+  }
+  return status === 0 ? 0 : failWith(process, messages.delayed, messages.fatal);
 }
 
 /** Decompresses gzip data, which is detected by its magic bytes with or without -z. */
@@ -239,10 +279,11 @@ const isExcluded = (path: string, { excluded }: TarArgs): boolean =>
       excluded.some((one) => one.test(name) || one.test(names.slice(0, at + 1).join('/'))),
     );
 
-const isWanted = (name: string, operands: readonly string[]): boolean =>
+const isWanted = (name: string, { operands, letters }: TarArgs): boolean =>
   operands.length === 0 ||
   operands.some((wanted) => {
     const path = wanted.replace(/\/+$/, '');
+    if (letters.has('wildcards') && patternToRegExp(path).test(name)) return true;
     return name.replace(/\/+$/, '') === path || name.startsWith(`${path}/`);
   });
 
@@ -266,8 +307,8 @@ function list(process: Process, entry: TarEntry, isLong: boolean): void {
   });
   const stamp = formatTime(entry.time * 1000);
   const size = entry.type === 'file' ? bytesOf(entry.text).length : 0;
-  const isGnus = isGnu(process);
-  const time = `${stamp.slice(0, 10)} ${stamp.slice(11, isGnus ? 16 : 19)}`;
+  const isGnuTar = isGnu(process);
+  const time = `${stamp.slice(0, 10)} ${stamp.slice(11, isGnuTar ? 16 : 19)}`;
   const target = entry.type === 'link' ? ` -> ${entry.text}` : '';
   process.print(
     `${kind}${bits.join('')} root/root ${String(size).padStart(9)} ${time} ${entry.name}${target}\n`,

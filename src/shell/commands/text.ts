@@ -83,7 +83,7 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
 
 const tee = command(
   'tee',
-  { simulated: 'a,append i,ignore-interrupts' },
+  { simulated: 'a,append i,ignore-interrupts', noted: 'p' },
   function* (process, { operands, has }) {
     let status = 0;
     if (has('i')) process.trap = (signal) => signal === 'SIGINT';

@@ -94,6 +94,7 @@ export const top = command(
     simulated: `b,batch-mode c,cmdline-toggle d,delay= n,iterations= o,sort-override=%CPU|%MEM
     p,pid=`,
     noEffect: 'w,width=?',
+    noted: '1,single-cpu-toggle H,threads-show i,idle-toggle',
     counts: 'n',
     seconds: 'd',
   },

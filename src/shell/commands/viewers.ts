@@ -5,44 +5,50 @@
 import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
 import { command, failWith, readInput } from '../command.ts';
+import { patternToRegExp } from '../pattern.ts';
+import { baseName } from './file-helpers.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 import { pathInProc } from '../../host/machine-files.ts';
 
 const pager = (name: 'less' | 'more'): Program =>
-  command(name, { simulated: '', noEffect: 'e,E F i,I r,R S X' }, function* (process, words) {
-    const { operands } = words;
-    if (operands.length === 0) {
-      if (process.stdin.isClosed || !isStdinTerminal(process)) {
-        process.print(yield* readInput(process));
-        return 0;
-      }
-      const hint =
-        name === 'less' ? 'Missing filename ("less --help" for help)\n' : 'more: bad usage\n';
-      process.printError(hint);
-      return 1;
-    }
-    let status = 0;
-    for (const path of operands) {
-      const entry = process.files.stat(normalizePath(path, process.cwd));
-      if (entry?.type === 'file') {
-        if (name === 'more' && operands.length > 1) {
-          process.print(`::::::::::::::\n${path}\n::::::::::::::\n`);
+  command(
+    name,
+    { simulated: '', noEffect: 'e,E F i,I r,R S X', noted: 'N,LINE-NUMBERS' },
+    function* (process, words) {
+      const { operands } = words;
+      if (operands.length === 0) {
+        if (process.stdin.isClosed || !isStdinTerminal(process)) {
+          process.print(yield* readInput(process));
+          return 0;
         }
-        process.print(entry.text);
-        continue;
+        const hint =
+          name === 'less' ? 'Missing filename ("less --help" for help)\n' : 'more: bad usage\n';
+        process.printError(hint);
+        return 1;
       }
-      status = 1;
-      if (entry?.type === 'directory') {
-        process.printError(
-          name === 'less' ? `${path} is a directory\n` : `\n*** ${path}: directory ***\n\n`,
-        );
-      } else if (name === 'less') process.printError(`${path}: ${errnoMessage('ENOENT')}\n`);
-      else failWith(process, `cannot open ${path}: ${errnoMessage('ENOENT')}`);
-    }
-    return status;
-  });
+      let status = 0;
+      for (const path of operands) {
+        const entry = process.files.stat(normalizePath(path, process.cwd));
+        if (entry?.type === 'file') {
+          if (name === 'more' && operands.length > 1) {
+            process.print(`::::::::::::::\n${path}\n::::::::::::::\n`);
+          }
+          process.print(entry.text);
+          continue;
+        }
+        status = 1;
+        if (entry?.type === 'directory') {
+          process.printError(
+            name === 'less' ? `${path} is a directory\n` : `\n*** ${path}: directory ***\n\n`,
+          );
+        } else if (name === 'less') process.printError(`${path}: ${errnoMessage('ENOENT')}\n`);
+        else failWith(process, `cannot open ${path}: ${errnoMessage('ENOENT')}`);
+      }
+      return status;
+    },
+  );
 
 /** Whether a command's input is the terminal itself, not a pipe. */
 export const isStdinTerminal = ({ tty, stdin }: Process): boolean =>
@@ -77,13 +83,15 @@ function diskUsageKiB(files: Files, path: string): number {
 const du = command(
   'du',
   {
-    simulated:
-      'a,all b,bytes c,total d,max-depth= h,human-readable m s,summarize x,one-file-system',
-    noEffect: 'k',
+    simulated: `a,all apparent-size b,bytes c,total d,max-depth= exclude= h,human-readable m s,summarize
+    x,one-file-system`,
+    noEffect: 'k P,no-dereference',
+    noted: 'L,dereference',
     counts: 'd',
   },
-  function* (process, { operands, has, value }) {
+  function* (process, { operands, has, value, values }) {
     const { files } = process;
+    const excluded = values('exclude').map((pattern) => patternToRegExp(pattern));
     const maxDepth = has('s') ? 0 : Number(value('d') ?? Infinity);
     const short = isGnu(process) ? humanSizeGnu : humanSizeBusybox;
     const shown = (kibibytes: number) =>
@@ -91,11 +99,14 @@ const du = command(
         ? short(kibibytes)
         : String(has('b') ? kibibytes * 1024 : Math.ceil(kibibytes / (has('m') ? 1024 : 1)));
     const sizeOf = (at: string) =>
-      has('b') ? fileSize(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
+      has('b') || has('apparent-size')
+        ? fileSize(files.read(at) ?? '') / 1024
+        : diskUsageKiB(files, at);
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
       if (depth > 0 && (pathInProc(at) !== undefined || (has('x') && files.isMountPoint(at))))
         return 0;
+      if (excluded.some((one) => one.test(path) || one.test(baseName(path)))) return 0;
       const isFolder = files.entry(at)?.type === 'directory';
       let sum = isFolder ? 4 : sizeOf(at);
       const names = isFolder ? (files.list(at) ?? []) : [];

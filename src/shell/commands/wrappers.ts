@@ -134,7 +134,12 @@ function asUser(process: Process, user: string, given: Process['env'] = {}) {
 
 const timeout = command(
   'timeout',
-  { simulated: 'k,kill-after= s,signal=', noEffect: 'foreground t', stopsAtOperand: true },
+  {
+    simulated: 'k,kill-after= s,signal=',
+    noEffect: 'foreground t',
+    noted: 'preserve-status v,verbose',
+    stopsAtOperand: true,
+  },
   function* (process, { operands, value }) {
     const [asked, killAfter] = [value('s') ?? 'TERM', value('k')];
     const signal = parseSignal(asked);
@@ -189,12 +194,12 @@ const nice = command(
   },
 );
 
-/** Simplified (Other commands): `watch -d` highlights nothing, and `xargs -P` runs one command at a time. */
 const watch = command(
   'watch',
   {
     simulated: 'g,chgexit n,interval= t,no-title x,exec',
-    noEffect: 'c,color d,differences=? p,precise',
+    noEffect: 'c,color',
+    noted: 'b,beep d,differences=? p,precise w,no-wrap',
     stopsAtOperand: true,
   },
   function* (process, { operands: words, has, value }) {
@@ -220,7 +225,7 @@ const xargs = command(
   {
     simulated: `0,null a,arg-file= d,delimiter= i,replace=? I= L= n,max-args= r,no-run-if-empty
     t,verbose`,
-    noEffect: 'P,max-procs=',
+    noted: 'P,max-procs=',
     counts: 'nLP',
     stopsAtOperand: true,
   },
@@ -319,7 +324,7 @@ const isUser = ({ files }: Process, user: string): boolean =>
 /** Only root can switch users, because no account has a password. */
 const su = command(
   'su',
-  { simulated: 'c,command= l,login', noEffect: 's,shell=' },
+  { simulated: 'c,command= l,login', noEffect: 's,shell=', noted: 'm,p,preserve-environment' },
   function* (process, { operands, has, value }) {
     const user = operands.find((word) => word !== '-') ?? 'root';
     if (!isUser(process, user)) {

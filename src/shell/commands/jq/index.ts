@@ -27,7 +27,8 @@ interface Options {
 const spec = {
   simulated: `arg= argjson= args c,compact-output e,exit-status f,from-file indent= j,join-output jsonargs
     n,null-input r,raw-output R,raw-input rawfile= s,slurp S,sort-keys slurpfile= tab`,
-  noEffect: 'C,color-output M,monochrome-output unbuffered',
+  noEffect: 'M,monochrome-output unbuffered',
+  noted: 'C,color-output',
   normalize: joinBindings,
   unknown: (written: string) =>
     `jq: Unknown option ${written}\nUse jq --help for help with command-line options,\n` +

@@ -12,14 +12,16 @@ const osReleaseField = (process: Process, name: string) =>
 
 const hostnamectl = command(
   'hostnamectl',
-  { simulated: 'static', noEffect: 'no-ask-password no-pager' },
+  { simulated: 'pretty static transient', noEffect: 'no-ask-password no-pager' },
   function* (process, { operands: words, has }) {
     const { files, identity } = process;
 
     const [verb = 'status', name] = words;
     const current = files.read('/etc/hostname')?.trim() ?? process.machine.name;
-    if (verb === 'status' && has('static')) {
-      process.print(`${current}\n`);
+    const pretty =
+      /^PRETTY_HOSTNAME="?([^"\n]*)/m.exec(files.read('/etc/machine-info') ?? '')?.[1] ?? '';
+    if (verb === 'status' && ['pretty', 'static', 'transient'].some(has)) {
+      process.print(`${has('pretty') ? pretty : current}\n`);
       return 0;
     }
     if (/^(set-)?(icon-name|chassis|deployment|location)$/.test(verb))
@@ -48,6 +50,12 @@ const hostnamectl = command(
       process.printError('Could not set static hostname: Interactive authentication required.\n');
       return 1;
     }
+    if (has('pretty')) files.write('/etc/machine-info', `PRETTY_HOSTNAME="${name}"\n`);
+    if (has('transient') && !has('static'))
+      process.printError(
+        'Hint: static hostname is already set, so the specified transient hostname will not be used.\n',
+      );
+    if ((has('pretty') || has('transient')) && !has('static')) return 0;
     if (!/^[a-zA-Z0-9]([a-zA-Z0-9.-]{0,62}[a-zA-Z0-9])?$/.test(name)) {
       process.printError(`Could not set static hostname: Invalid static hostname '${name}'\n`);
       return 1;

@@ -18,7 +18,7 @@ const folderOf = (name: string): string =>
 
 const modprobe = command(
   'modprobe',
-  { simulated: 'a,all q,quiet r,remove v,verbose' },
+  { simulated: 'a,all first-time q,quiet r,remove v,verbose' },
   function* (process, { operands, has }) {
     const { machine, identity } = process;
     const [first] = operands;
@@ -37,6 +37,8 @@ const modprobe = command(
         return failWith(process, `ERROR: could not insert '${name}': Operation not permitted`);
       }
       const isNew = !loadedModules(machine.files).includes(name);
+      if (!isNew && has('first-time'))
+        return failWith(process, `ERROR: could not insert '${name}': Module already in kernel`);
       if (loadModule(machine.files, name)) {
         if (has('v') && isNew)
           process.print(

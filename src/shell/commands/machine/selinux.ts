@@ -35,7 +35,7 @@ const setenforce = command(
   },
 );
 
-const sestatus = command('sestatus', { simulated: '' }, function* (process) {
+const sestatus = command('sestatus', { simulated: '', noted: 'b v' }, function* (process) {
   const mode = modeOf(process.files).toLowerCase();
   const rows =
     mode === 'disabled'

@@ -40,14 +40,15 @@ const swapoff = command(
 
 const swapon = command(
   'swapon',
-  { simulated: 'a,all s,summary show v,verbose' },
+  { simulated: 'a,all noheadings s,summary show v,verbose' },
   function* (process, { operands, has }) {
     const { files } = process.machine;
     if (has('s')) {
       process.print(files.read(swapsPath) ?? '');
       return 0;
     }
-    if (has('show') || (!has('a') && operands.length === 0)) return show(process);
+    if (has('show') || (!has('a') && operands.length === 0))
+      return show(process, !has('noheadings'));
     if (process.identity.uid !== 0) return failWith(process, notRoot, 1);
     const known = swapsInFstab(files);
     for (const path of has('a') ? known : operands) {
@@ -101,11 +102,11 @@ const losetup = command(
   },
 );
 
-function show(process: Process): number {
+function show(process: Process, hasHeadings: boolean): number {
   const swaps = swapsOf(process.machine.files);
   if (swaps.length === 0) return 0;
   const width = Math.max(4, ...swaps.map(({ path }) => path.length));
-  process.print(`${'NAME'.padEnd(width)} TYPE      SIZE USED PRIO\n`);
+  if (hasHeadings) process.print(`${'NAME'.padEnd(width)} TYPE      SIZE USED PRIO\n`);
   for (const { path, type, kibibytes, priority } of swaps) {
     const size = formatSize(kibibytes * 1024).replace(/(\.0)?(\w)i$/, '$2');
     process.print(
@@ -129,7 +130,11 @@ function formatSize(bytes: number): string {
 
 const free = command(
   'free',
-  { simulated: 'b,bytes g,gibi h,human m,mebi t,total', noEffect: 'k,kibi' },
+  {
+    simulated: 'b,bytes g,gibi h,human m,mebi t,total',
+    noEffect: 'k,kibi',
+    noted: 'l,lohi w,wide',
+  },
   function* (process, { has }) {
     const { total, used, free: unused, shared, cache, available, swap } = memoryOf(process.machine);
     const unit = has('b') ? 1 : has('m') ? 2 ** 20 : has('g') ? 2 ** 30 : 1024;

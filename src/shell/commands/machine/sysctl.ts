@@ -8,6 +8,7 @@ import {
 import { normalizePath, type Process } from '../../../host/index.ts';
 import { readParameter, writeParameter } from '../../../host/net/parameters.ts';
 import { gnuOrBusybox } from '../gnu.ts';
+import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { command, type ParsedArgs } from '../../command.ts';
 
 /** Prints a parameter (`name`) or sets it (`name=value`). */
@@ -23,6 +24,8 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
     return 1;
   }
   if (entry.type === 'directory') return printAll(process, name, words);
+  const pattern = words.value('r');
+  if (pattern !== undefined && !linearRegExp(pattern, '').test(name)) return 0;
   if (value !== undefined) {
     // /proc/sys is writable only in a privileged container.
     if (process.identity.capabilities !== undefined) {
@@ -75,7 +78,7 @@ function load(process: Process, paths: readonly string[], words: ParsedArgs): nu
 export const sysctl = command(
   'sysctl',
   {
-    simulated: 'a,A,X,all e,ignore n,values N,names p,f,load=? q,quiet system',
+    simulated: 'a,A,X,all e,ignore n,values N,names p,f,load=? q,quiet r,pattern= system',
     noEffect: 'w,write',
   },
   function* (process, words) {

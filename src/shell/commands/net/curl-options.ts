@@ -5,7 +5,7 @@ import { CookieJar } from './curl-cookies.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findOption, type OptionSpec } from '../../../lib/getopt.ts';
-import { realOptionsOf } from '../../../host/options.ts';
+import { noteOption, realOptionsOf } from '../../../host/options.ts';
 
 /** curl's parsed command line. */
 export interface CurlOptions {
@@ -27,7 +27,9 @@ export interface CurlOptions {
   readonly failsOnError: boolean;
   readonly connectTimeoutMs: number | undefined;
   readonly maxTimeMs: number | undefined;
+  /** The file for the current URL. `outputs` has one for each `-o`, in the order of the URLs. */
   readonly output: string | undefined;
+  readonly outputs: readonly string[];
   readonly isRemoteName: boolean;
   readonly writeOut: string | undefined;
   /**
@@ -58,8 +60,9 @@ export const curlSpec: OptionSpec = {
     max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
     retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
     user-agent,A= verbose,v write-out,w=`,
-  noEffect: `globoff,g http1.0,0 http1.1 ipv4,4 no-buffer,N no-keepalive noproxy= progress-bar,#
-    proto= tlsv1.2 tlsv1.3`,
+  noEffect: `disable,q globoff,g http1.1 ipv4,4 keepalive-time= no-buffer,N no-keepalive noproxy=
+    proto= tcp-nodelay tlsv1,1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3`,
+  noted: 'http1.0,0 http2 limit-rate= progress-bar,# tls-max= trace-time',
 };
 
 /** Returns the real curl's options. It also accepts `--no-NAME` for its switches. */
@@ -87,6 +90,7 @@ export function* parseCurlOptions(process: Process): Coroutine<CurlOptions | str
       const isReal = found.problem === 'not simulated';
       return `option ${written}: is ${isReal ? 'not simulated in Kubarium' : found.problem}`;
     }
+    if (found.isNoted) noteOption(process, written);
     const option = { name: found.names[0] ?? '', isValued: found.takes === 'value' };
     if (!option.isValued && rest !== '') words.unshift(`-${rest}`);
     const value = option.isValued ? rest || words.shift() : '';
@@ -156,7 +160,10 @@ function optionsOf(process: Process, values: ReadonlyMap<string, readonly string
   if (referer !== undefined) headers['referer'] = referer;
   for (const header of values.get('header') ?? []) {
     const [name = '', value = ''] = header.split(/:\s*(.*)/s);
-    headers[name.toLowerCase()] = value;
+    const key = name.toLowerCase();
+    // `Name:` without a value removes one of curl's own headers.
+    if (value === '') delete headers[key];
+    else headers[key] = value;
   }
   return {
     urls,
@@ -188,7 +195,8 @@ function optionsOf(process: Process, values: ReadonlyMap<string, readonly string
     showsProgress: !values.has('silent') && !values.has('no-progress-meter'),
     connectTimeoutMs: ms('connect-timeout'),
     maxTimeMs: ms('max-time'),
-    output: last('output'),
+    output: undefined,
+    outputs: values.get('output') ?? [],
     isRemoteName: values.has('remote-name'),
     writeOut: last('write-out'),
     addresses: new Map(

@@ -44,7 +44,11 @@ export const curl: Program = {
     }
     const connections = new ConnectionPool(process);
     let status = 0;
-    for (const url of options.urls) status = yield* transfer(connections, process, url, options);
+    for (const [at, url] of options.urls.entries())
+      status = yield* transfer(connections, process, url, {
+        ...options,
+        output: options.outputs[at],
+      });
     connections.close();
     if (options.cookieFile !== undefined) options.cookies?.save(options.cookieFile);
     return status;

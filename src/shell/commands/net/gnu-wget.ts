@@ -28,6 +28,14 @@ export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coro
       process.printError(text);
   };
   let address = parseUrl(url);
+  const kept =
+    address &&
+    words.has('no-clobber') &&
+    (words.value('O') ?? downloadPath(process, address, words));
+  if (kept && process.files.stat(normalizePath(kept, process.cwd)) !== undefined) {
+    log(`File \u2018${kept}\u2019 already there; not retrieving.\n\n`);
+    return Number(words.has('O'));
+  }
   for (let hops = 0; hops <= 20; hops++) {
     if (address === undefined || !['http', 'https'].includes(address.scheme)) {
       log(`${url}: Unsupported scheme.\n`);

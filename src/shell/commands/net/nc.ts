@@ -31,10 +31,10 @@ type ConnectionEvent =
 export const isPort = (port: number): boolean =>
   Number.isInteger(port) && port > 0 && port < 65_536;
 
-/** Simplified (Network tools): `nc -N` and `-q` do not close the connection at the end of the input. */
+/** Simplified (Network tools): `nc -N` cannot close only one direction, so it acts as `-q 1`. */
 export const nc: Program = command(
   'nc',
-  { simulated: 'k l p= s= v w= z', noEffect: '4 n N q=', counts: 'p', seconds: 'w' },
+  { simulated: 'd k l N p= q= s= v w= z', noEffect: '4 n', counts: 'p', seconds: 'w' },
   function* (process, words) {
     if (words.has('l')) {
       let status = yield* listen(process, words);
@@ -56,6 +56,18 @@ export const nc: Program = command(
   },
 );
 
+/** The settings for relaying standard input to a connection. */
+interface InputHandling {
+  readonly isIgnored?: boolean;
+  /** How long the connection may stay idle after the end of the input. The default is forever. */
+  readonly lingerMs?: number | undefined;
+}
+
+function inputHandlingOf({ has, value }: ParsedArgs): InputHandling {
+  const seconds = Number(value('q') ?? (has('N') ? 1 : has('l') ? undefined : value('w')));
+  return { isIgnored: has('d'), lingerMs: seconds >= 0 ? seconds * 1000 : undefined };
+}
+
 function* dial(
   process: Process,
   words: ParsedArgs,
@@ -73,7 +85,7 @@ function* dial(
     return 1;
   }
   if (words.has('v')) process.printError(`${shown} open\n`);
-  if (!words.has('z')) yield* line.relay();
+  if (!words.has('z')) yield* line.relay(inputHandlingOf(words));
   line.close();
   return 0;
 }
@@ -86,7 +98,7 @@ export function* connectText(
   process: Process,
   remote: { ip: string; port: number },
   timeoutMs?: number,
-): Coroutine<{ relay(endsWithInput?: boolean): Coroutine; close(): void } | string> {
+): Coroutine<{ relay(input: InputHandling): Coroutine; close(): void } | string> {
   const inbox = new Inbox<ConnectionEvent>();
   const connection = process.net.connect(
     process,
@@ -104,7 +116,7 @@ export function* connectText(
     return reasons[reason] ?? reason;
   }
   return {
-    relay: (endsWithInput) => pump(process, inbox, new TextClient(connection), endsWithInput),
+    relay: (input) => pump(process, inbox, new TextClient(connection), input),
     close: () => connection.close(),
   };
 }
@@ -129,7 +141,7 @@ function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
   if (typeof listener === 'string') return failWith(process, `bind: ${errnoMessage(listener)}`);
   yield* select([inbox]);
   if (peer === undefined) return 1;
-  yield* pump(process, inbox, new TextServer(peer));
+  yield* pump(process, inbox, new TextServer(peer), inputHandlingOf(words));
   (peer as Connection).close();
   return 0;
 }
@@ -220,17 +232,18 @@ function* pump(
   process: Process,
   inbox: Inbox<ConnectionEvent>,
   endpoint: TextPeer,
-  endsWithInput = false,
+  { isIgnored = false, lingerMs }: InputHandling,
 ): Coroutine {
-  let isInputOpen = true;
+  let isInputOpen = !isIgnored;
   while (!endpoint.isDone) {
     const selected: SelectResult | undefined = yield* select(
       isInputOpen ? [inbox, process.stdin] : [inbox],
+      isInputOpen ? undefined : lingerMs,
     );
     if (selected === undefined) return;
     if (selected.index === 1) {
       isInputOpen = selected.value !== undefined;
-      if (selected.value === undefined && endsWithInput) return;
+      if (selected.value === undefined && lingerMs === 0) return;
       if (selected.value === undefined) endpoint.endInput();
       else endpoint.write(selected.value as string);
       continue;

@@ -13,8 +13,9 @@ import { netNamespaceOf, visiblePidOf } from './net-command.ts';
 import { formatRoutes } from './route.ts';
 
 const netstatOptions = {
-  simulated: 'a,all l,listening p,programs r,route t,tcp u,udp',
+  simulated: 'a,all l,listening p,programs r,route t,tcp u,udp w,raw',
   noEffect: '4 n,numeric W,wide',
+  noted: 'e,extend o,timers v,verbose',
 };
 
 export const netstat: Program = command('netstat', netstatOptions, function* (process, words) {
@@ -23,7 +24,7 @@ export const netstat: Program = command('netstat', netstatOptions, function* (pr
     process.print(formatRoutes(net, words.has('n')));
     return 0;
   }
-  const isAny = !words.has('t') && !words.has('u');
+  const isAny = !['t', 'u', 'w'].some(words.has);
   const isOwned = words.has('p');
   const owner = (who: Process) => {
     const pid = visiblePidOf(who, process);
@@ -104,7 +105,7 @@ export const telnet: Program = command(
     process.print(
       isGnuTelnet ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
     );
-    yield* line.relay(true);
+    yield* line.relay({ lingerMs: 0 });
     process.printError(
       isGnuTelnet ? 'Connection closed by foreign host.\n' : 'Connection closed by foreign host\n',
     );

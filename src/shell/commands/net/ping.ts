@@ -14,12 +14,21 @@ import { Namespace, type ProbeResponse } from '../../../host/net/namespace.ts';
 import { readParameter } from '../../../host/net/parameters.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, failWith, type ParsedArgs } from '../../command.ts';
+import { command, failWith, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
+
+/** The largest payload that fits the smallest MTU here, the 1450 bytes of flannel. */
+const maxUnfragmentedBytes = 1422;
 
 export const ping: Program = command(
   'ping',
-  { simulated: 'c= i= q s= t= w= W=', noEffect: '4 n', counts: 'cts', seconds: 'wWi' },
+  {
+    simulated: 'c= i= q s= t= w= W=',
+    noEffect: '4 M= n',
+    noted: 'a A D I= O v',
+    counts: 'cts',
+    seconds: 'wWi',
+  },
   function* (process, words) {
     const [host] = words.operands;
     const isBusybox = !isGnu(process);
@@ -33,6 +42,8 @@ export const ping: Program = command(
     }
     const run = new PingRun(process, host, ip, words);
     const { size } = run;
+    if (words.value('M') === 'do' && size > maxUnfragmentedBytes)
+      throw notSimulatedError('-M do with a packet that may exceed the MTU', 2);
     process.print(
       isBusybox
         ? `PING ${host} (${ip}): ${size} data bytes\n`

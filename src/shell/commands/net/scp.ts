@@ -149,7 +149,8 @@ export const scp = command(
   'scp',
   {
     simulated: 'i= o= P= q r',
-    noEffect: '4 B C O p',
+    noEffect: '4 B C O T',
+    noted: 'c= F=/dev/null l= p v',
     unknown: (written) => `scp: unknown option -- ${written[1]}\n${usage.trimEnd()}`,
   },
   function* (process, words) {

@@ -16,7 +16,7 @@ import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { type SshMessage, sshPort } from './sshd.ts';
-import { readOptions } from '../../../host/options.ts';
+import { noteOption, readOptions } from '../../../host/options.ts';
 
 const reasons: Readonly<Record<CloseReason, string>> = {
   closed: 'Connection closed',
@@ -35,7 +35,8 @@ type ConnectionEvent =
 
 const options = {
   simulated: 'i= l= n o= p= q t T',
-  noEffect: '4 a A C x',
+  noEffect: '4 a C k x',
+  noted: 'A c= e= F=/dev/null K m= v X Y',
   stopsAtOperand: true,
   unknown: (written: string) => `unknown option -- ${written[1]}\n${usage.trimEnd()}`,
 };
@@ -56,13 +57,14 @@ function readSettings(given: readonly string[]): ReadonlyMap<string, string> {
   return settings;
 }
 
-export const ssh = command('ssh', options, function* (process, { operands }) {
+export const ssh = command('ssh', options, function* (process, { operands, noted }) {
   const [destination, ...rest] = operands;
   if (destination === undefined) return fail(process, usage);
   // Options may also follow the destination.
   const before = process.args.slice(1, -operands.length);
   const words = readOptions(process, options, [...before, ...rest]);
   if (typeof words === 'number') return words;
+  for (const written of words.noted.slice(noted.length)) noteOption(process, written);
   const settings = readSettings(words.values('o'));
   const [, login, host = ''] = /^(?:(.*)@)?(.*)$/.exec(destination) ?? [];
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);

@@ -8,13 +8,16 @@ import { parseSocketFilter } from './socket-filter.ts';
 export const ss: Program = command(
   'ss',
   {
-    simulated: 'a,all H,no-header l,listening p,processes t,tcp u,udp',
-    noEffect: '4,ipv4 n,numeric',
+    simulated: 'a,all H,no-header l,listening p,processes t,tcp u,udp w,raw',
+    noEffect: '4,ipv4 n,numeric O,oneline',
+    noted: 'e,extended i,info m,memory o,options r,resolve Z,context',
   },
   function* (process, words) {
     const net = netNamespaceOf(process);
-    const wantsTcp = words.has('t') || !words.has('u');
-    const wantsUdp = words.has('u') || !words.has('t');
+    // No program keeps a raw socket open, so `-w` selects nothing.
+    const kinds = ['t', 'u', 'w'].filter(words.has);
+    const wantsTcp = words.has('t') || kinds.length === 0;
+    const wantsUdp = words.has('u') || kinds.length === 0;
     const filter = parseSocketFilter(words.operands);
     const wantsListening = words.has('l') || words.has('a') || filter.hasStates;
     const wantsOpen = !words.has('l') || filter.hasStates;
@@ -54,7 +57,7 @@ export const ss: Program = command(
         ]);
       }
     }
-    const isBoth = wantsTcp && wantsUdp;
+    const hasNetid = kinds.length !== 1;
     const head = [
       'Netid',
       'State',
@@ -67,7 +70,7 @@ export const ss: Program = command(
     process.print(
       layOut(
         [...(words.has('H') ? [] : [head]), ...rows.filter(filter.matches)].map((row) =>
-          isBoth ? row : row.slice(1),
+          hasNetid ? row : row.slice(1),
         ),
       ),
     );

@@ -1,4 +1,8 @@
-/** busybox wget for HTTP; messages after networking/wget.c and libbb/xconnect.c. */
+/**
+ * `wget`, and BusyBox's version of it (networking/wget.c, libbb/xconnect.c).
+ *
+ * Simplified (Network tools): `wget` never verifies a server's certificate. Use `curl` to test one.
+ */
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
@@ -32,10 +36,13 @@ const twoLetterOptions = new Map([
 export const wget: Program = command(
   'wget',
   {
-    simulated: `c,continue header= no-verbose N,timestamping O,output-document= P,directory-prefix=
+    simulated: `c,continue header= no-clobber no-verbose N,timestamping O,output-document= P,directory-prefix=
     post-data= q,quiet S,server-response spider,s t,tries=
     T,timeout,connect-timeout,read-timeout= U,user-agent=`,
-    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-hsts no-proxy progress= show-progress v,verbose`,
+    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-directories no-hsts no-parent
+    no-proxy v,verbose Y=`,
+    noted: `content-disposition d,debug dns-timeout= limit-rate= progress= retry-connrefused
+    show-progress w,wait= waitretry=`,
     counts: 't',
     seconds: 'T',
     normalize: (args) => args.map((word) => twoLetterOptions.get(word) ?? word),

@@ -41,18 +41,23 @@ const packages = new Map(
 
 const mirror = 'https://dl-cdn.alpinelinux.org/alpine/v3.21';
 
+const otherVerbs =
+  /^(audit|cache|dot|fetch|fix|index|info|list|manifest|policy|search|stats|verify|version)$/;
+
 export const apk = command(
   'apk',
-  { simulated: 'q,quiet', noEffect: 'no-cache no-progress u,upgrade U,update,update-cache' },
+  {
+    // The other verbs have options of their own, and are refused anyway.
+    normalize: (args) => (otherVerbs.test(args[0] ?? '') ? args.slice(0, 1) : args),
+    simulated: 'q,quiet',
+    noEffect:
+      'allow-untrusted no-cache no-interactive no-progress purge u,upgrade U,update,update-cache',
+    noted: 'progress t,virtual= v,verbose X,repository=',
+  },
   function* (process, { operands, has }) {
     const [verb = '', ...names] = operands;
     const log = (text: string) => process.print(has('q') ? '' : text);
-    if (
-      /^(audit|cache|dot|fetch|fix|index|info|list|manifest|policy|search|stats|verify|version)$/.test(
-        verb,
-      )
-    )
-      throw notSimulatedError(verb);
+    if (otherVerbs.test(verb)) throw notSimulatedError(verb);
     if (!['add', 'update', 'upgrade', 'del'].includes(verb)) {
       process.printError(`ERROR: unknown command: ${verb}\n`);
       return 1;

@@ -13,7 +13,9 @@ export const aptOptions: OptionSpec = {
     y,yes,assume-yes`,
   // Packages here recommend nothing, and an installation never stops halfway.
   noEffect: `allow-releaseinfo-change allow-unauthenticated f,fix-broken m,fix-missing,ignore-missing no-install-recommends
-    no-install-suggests show-progress`,
+    no-install-suggests allow-remove-essential u,show-upgraded`,
+  noted:
+    'allow-insecure-repositories show-progress t,target-release,default-release= V,verbose-versions',
   unknown: unknownAptOption,
 };
 

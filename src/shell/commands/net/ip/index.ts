@@ -4,7 +4,8 @@
  * Simplified (Network tools): `ip` can add only dummy devices and bridges, knows only the main routing
  * table, and cannot change the address of a machine. It refuses what it cannot do.
  */
-import type { Program } from '../../../../host/index.ts';
+import { noteOption } from '../../../../host/options.ts';
+import type { Process, Program } from '../../../../host/index.ts';
 import { notSimulatedError } from '../../../command.ts';
 import { NetCommandError, netCommand } from '../net-command.ts';
 import { ipAddress, ipLink } from './devices.ts';
@@ -20,7 +21,7 @@ where  OBJECT := { address | link | neighbour | route }
 
 export const ip: Program = netCommand('ip', function* (process, net) {
   const rest = process.args.slice(1);
-  const options = takeOptions(rest);
+  const options = takeOptions(process, rest);
   if (options.has('Version')) return process.print('ip utility, iproute2-6.1.0\n');
   const [word = 'help', command = 'show', ...words] = rest;
   const object = complete(
@@ -49,7 +50,7 @@ export const ip: Program = netCommand('ip', function* (process, net) {
 });
 
 /** Removes the leading options from `words`, and returns their full names. */
-function takeOptions(words: string[]): Set<string> {
+function takeOptions(process: Process, words: string[]): Set<string> {
   const options = new Set<string>();
   while (words[0]?.startsWith('-')) {
     const word = words.shift() as string;
@@ -61,9 +62,11 @@ function takeOptions(words: string[]): Set<string> {
     if (option === undefined)
       throw new NetCommandError(`Option "${word}" is unknown, try "ip -help".`, 255);
     if (option === 'family' && words[0] === 'inet') words[0] = '-4';
+    else if (option === 'color' && !/=(never|auto)$/.test(word)) noteOption(process, word);
     // The output has no names and no colours to turn off.
     else if (/^(4|details|oneline|Version|brief|help|Numeric|color)$/.test(option))
       options.add(option);
+    else if (/^(stats|statistics|human-readable|resolve)$/.test(option)) noteOption(process, word);
     else throw notSimulatedError(word, 255);
   }
   return options;

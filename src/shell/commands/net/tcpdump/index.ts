@@ -11,6 +11,7 @@ import { vxlanPort } from '../../../../host/net/path.ts';
 import { resolve } from '../../../../host/net/resolver.ts';
 import { stackOf } from '../../../../host/net/stack.ts';
 import type { CapturedPacket } from '../../../../host/net/tap.ts';
+import { noteOption } from '../../../../host/options.ts';
 import { formatTime } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../../command.ts';
@@ -18,9 +19,11 @@ import { type Filter, compileFilter, type Header, hostNamesIn, tokenizeFilter } 
 import { formatHeader, formatPacket, packetText } from './line.ts';
 
 const options = {
-  simulated: 'A c= D,list-interfaces i,interface= t T=vxlan',
-  noEffect: 'l n N p,no-promiscuous-mode q s,snapshot-length= S U,packet-buffered v',
-  counts: 'c',
+  simulated: 'A c= D,list-interfaces i,interface= s,snapshot-length= t T=vxlan',
+  noEffect: `B,buffer-size= immediate-mode K,dont-verify-checksums l n N p,no-promiscuous-mode S
+    U,packet-buffered`,
+  noted: 'e q v x X',
+  counts: 'cs',
 };
 
 export const tcpdump = command('tcpdump', options, function* (process, words) {
@@ -30,6 +33,8 @@ export const tcpdump = command('tcpdump', options, function* (process, words) {
     process.print(names.map((name, at) => `${at + 1}.${name} [Up, Running]\n`).join(''));
     return 0;
   }
+  if (words.values('t').length === 3 || words.values('t').length > 4)
+    noteOption(process, `-${'t'.repeat(words.values('t').length)}`);
   const device = words.value('i') ?? 'eth0';
   if (!isCapable(process.identity, 'NET_RAW')) {
     const refusal = "You don't have permission to perform this capture on that device";
@@ -55,10 +60,10 @@ function* capture(
   const link = device === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
   process.printError(
     'kubarium: SSH and control plane traffic (API server, etcd, probes) is not captured\n' +
-      (words.has('v') || words.has('q')
-        ? 'kubarium: -v and -q do not change the output here\n'
+      (words.has('v')
+        ? 'tcpdump: '
         : 'tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\n') +
-      `listening on ${device}, link-type ${link}, snapshot length 262144 bytes\n`,
+      `listening on ${device}, link-type ${link}, snapshot length ${snapshotLength(words)} bytes\n`,
   );
   const lines = new Inbox<string>();
   const tap = (captured: CapturedPacket): void => {
@@ -89,6 +94,11 @@ function* capture(
   return 0;
 }
 
+/** The size of a TCP packet's Ethernet, IP and TCP headers. */
+const headerBytes = 66;
+
+const snapshotLength = ({ value }: ParsedArgs): number => Number(value('s')) || 262_144;
+
 /** Returns the outer header. A filter does not look inside a tunnel. */
 const outermost = ({ packet, tunnel }: CapturedPacket): Header =>
   tunnel === undefined
@@ -101,14 +111,16 @@ const outermost = ({ packet, tunnel }: CapturedPacket): Header =>
         dport: vxlanPort,
       };
 
-function formatCapture(
-  { site }: Process,
-  captured: CapturedPacket,
-  { has, value }: ParsedArgs,
-): string {
+function formatCapture({ site }: Process, captured: CapturedPacket, words: ParsedArgs): string {
+  const { has, value, values } = words;
   const { packet, device, direction, tunnel } = captured;
   const micros = Math.floor(((site.clock % 1000) + (site.now % 1)) * 1000);
-  const time = `${formatTime(site.clock).slice(11, 19)}.${String(micros).padStart(6, '0')} `;
+  const date = formatTime(site.clock).slice(0, 19).replace('T', ' ');
+  const stamps: Readonly<Record<number, string | number>> = {
+    2: Math.floor(site.clock / 1000),
+    4: date,
+  };
+  const time = `${stamps[values('t').length] ?? date.slice(11)}.${String(micros).padStart(6, '0')} `;
   const place = value('i') === 'any' ? `${device.padEnd(5)} ${direction.padEnd(3)} ` : '';
   // Linux's VXLAN port is registered for OTV, and tcpdump decodes by port.
   const wrapping =
@@ -116,6 +128,10 @@ function formatCapture(
       ? 'VXLAN, flags [I] (0x08), vni 1'
       : 'OTV, flags [I] (0x08), overlay 0, instance 1';
   const outer = tunnel === undefined ? '' : `${formatHeader(outermost(captured))}${wrapping}\n`;
-  const text = has('A') ? packetText(packet).replaceAll('\r', '') : '';
-  return `${has('t') ? '' : time}${place}${outer}${formatPacket(packet)}\n${text && `${text}\n`}`;
+  const text = has('A')
+    ? packetText(packet)
+        .slice(0, Math.max(0, snapshotLength(words) - headerBytes))
+        .replaceAll('\r', '')
+    : '';
+  return `${values('t').length === 1 ? '' : time}${place}${outer}${formatPacket(packet)}\n${text && `${text}\n`}`;
 }

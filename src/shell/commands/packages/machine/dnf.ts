@@ -193,7 +193,9 @@ function dnf(name: string, ...verb: string[]): Program {
   const options = {
     simulated: `add-repo= assumeno available disableexcludes,disableexcludepkgs= disablerepo= enablerepo=
       exclude,x,excludepkgs= installed nogpgcheck refresh setopt= showduplicates y,assumeyes`,
-    noEffect: '4 allowerasing b,best color= nobest nodocs q,quiet skip-broken',
+    noEffect: '4 allowerasing b,best enabled nobest nodocs skip-broken',
+    noted:
+      'all C,cacheonly color= d,debuglevel= e,errorlevel= noautoremove noplugins q,quiet v,verbose',
     unknown: (written: string) => `${name}: error: unrecognized arguments: ${written}`,
   };
   return command(name, options, function* (process, words) {

@@ -41,7 +41,11 @@ function importAll(process: Process, urls: readonly string[]): number {
 
 export const rpm = command(
   'rpm',
-  { simulated: 'a,all c,configfiles f,file import l,list q,query R,requires' },
+  {
+    simulated: 'a,all c,configfiles f,file import l,list q,query quiet R,requires',
+    noted: 'last v,verbose',
+    unknown: (written) => `rpm: ${written}: unknown option`,
+  },
   function* (process, { has, operands }) {
     if (has('import')) return importAll(process, operands);
     if (!has('q')) {
@@ -60,6 +64,7 @@ export const rpm = command(
       if (has('c')) return archiveOf(process, one).settings;
       return has('l') ? filesOf(one) : has('R') ? one.depends : [plainName(one)];
     };
+    const print = (text: string) => process.print(has('quiet') ? '' : text);
     let missing = 0;
     for (const word of operands.length === 0 ? ['*'] : operands) {
       const found = installed.filter((one) =>
@@ -67,10 +72,10 @@ export const rpm = command(
           ? filesOf(one).includes(normalizePath(word, process.cwd))
           : matchesWildcard(one.name, word),
       );
-      for (const line of found.flatMap(linesOf)) process.print(`${line.replace(/\/$/, '')}\n`);
+      for (const line of found.flatMap(linesOf)) print(`${line.replace(/\/$/, '')}\n`);
       if (found.length > 0 || has('a')) continue;
       missing += 1;
-      process.print(
+      print(
         has('f')
           ? `file ${word} is not owned by any package\n`
           : `package ${word} is not installed\n`,

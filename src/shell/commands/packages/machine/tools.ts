@@ -129,7 +129,12 @@ const addAptRepository = command(
 
 const gpg = command(
   'gpg',
-  { simulated: 'dearmor,dearmour o,output= yes', noEffect: 'batch no-tty q,quiet' },
+  {
+    simulated: 'dearmor,dearmour o,output= yes',
+    noEffect: 'batch no-default-keyring no-tty q,quiet',
+    noted: 'v,verbose',
+    unknown: (written) => `gpg: invalid option "${written}"`,
+  },
   function* (process, { operands: inputs, has, value }) {
     if (!has('dearmor')) {
       process.printError('kubarium: gpg simulates only --dearmor\n');
