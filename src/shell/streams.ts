@@ -41,6 +41,7 @@ export function makePipe(): Pipe {
 
 /** A sink that collects its input in a string. */
 export class Collector implements OutputSink {
+  readonly isPipe = true;
   text = '';
 
   write(text: string): boolean {
