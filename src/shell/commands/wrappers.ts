@@ -74,6 +74,8 @@ export function* runCommand(
     killMs?: number;
     stdin?: Process['stdin'];
     collector?: Collector;
+    /** Whether a signal also ends the caller. By default, the caller waits for the command to exit. */
+    endsOnSignal?: boolean;
     user?: string;
     env?: Readonly<Record<string, string>>;
   } = {},
@@ -101,7 +103,7 @@ export function* runCommand(
   });
   process.trap = (signal) => {
     child.kill(signal);
-    return signal !== 'SIGINT';
+    return signal !== 'SIGINT' && !options.endsOnSignal;
   };
   const ended = yield* select([child.exit], options.timeoutMs);
   if (ended === undefined) {
@@ -210,7 +212,7 @@ const watch = command(
     seconds = Math.min(Math.max(seconds, 0.1), 4_294_967);
     for (let first: string | undefined; ;) {
       const collector = new Collector();
-      yield* runCommand(process, args, { collector });
+      yield* runCommand(process, args, { collector, endsOnSignal: true });
       const title = has('t') ? '' : `Every ${seconds.toFixed(1)}s: ${words.join(' ')}\n\n`;
       process.print(`\x1b[H\x1b[2J${title}${collector.text}`);
       first ??= collector.text;
@@ -259,7 +261,7 @@ const xargs = command(
           : fixed.map((word) => word.replaceAll(replace, chunk[0] ?? ''));
       if (words.has('t'))
         process.printError(`${args.map((arg) => (/\s/.test(arg) ? `'${arg}'` : arg)).join(' ')}\n`);
-      const code = yield* runCommand(process, args);
+      const code = yield* runCommand(process, args, { endsOnSignal: true });
       if (code !== 0) status = 123;
     }
     return status;

@@ -14,7 +14,7 @@ import {
 import { resolve, resolverConfig } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith } from '../../command.ts';
-import { refuseNotSimulated } from '../../../host/options.ts';
+import { noteOption, refuseNotSimulated } from '../../../host/options.ts';
 
 const timeoutMs = 5_000;
 const tries = 2;
@@ -45,9 +45,12 @@ export const nslookup: Program = {
       return 1;
     }
     const asked = words.flatMap((word) => typeOption.exec(word)?.[1] ?? []);
-    const option = words.find((word) => word.startsWith('-') && !typeOption.test(word));
-    if (/^-(debug|port|retry|timeout)(=|$)/.test(option ?? ''))
-      return refuseNotSimulated(process, option ?? '');
+    const noted = words.filter((word) => /^-(debug|retry|timeout)(=|$)/.test(word));
+    for (const word of noted) noteOption(process, word);
+    const option = words.find(
+      (word) => word.startsWith('-') && !typeOption.test(word) && !noted.includes(word),
+    );
+    if (/^-port(=|$)/.test(option ?? '')) return refuseNotSimulated(process, option ?? '');
     if (option !== undefined) {
       process.printError(usage);
       return 1;
