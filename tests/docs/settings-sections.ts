@@ -15,7 +15,8 @@ Kubarium does not simulate the setting mode=ipvs of kube-proxy. It has no effect
 
 const commandsIntroduction = `## Command options
 
-A command refuses any other option of the real command with "… is not simulated in Kubarium". If it can do its
+These options work. Any other option of the real command gives the note above, or is refused with "… is not
+simulated in Kubarium" if ignoring it would give a wrong result. If it can do its
 job without the option, as with \`ssh -v\`, it runs and prints a note instead.
 `;
 
