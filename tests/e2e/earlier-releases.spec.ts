@@ -112,7 +112,7 @@ test('a session that now replays differently shows a notice and can be downloade
   };
   await page.goto(`./?lang=en${toFragment(session)}`);
   await expect(page.locator('.notice')).toContainText(
-    'What is different now: “kubectl get bananas” worked then and fails now.',
+    'What is different now: • “kubectl get bananas” worked then and fails now.',
   );
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download' }).click();

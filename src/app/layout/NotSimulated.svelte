@@ -2,6 +2,7 @@
   /** Lists the user's settings that have no effect in the simulation. */
   import { messages } from '../lesson/words/index.ts';
   import { world } from '../state/world.svelte.ts';
+  import { hasColumn } from './breakpoints.ts';
 
   const views = $derived.by(() => {
     void world.version;
@@ -12,8 +13,8 @@
 
 <div class="not-simulated" aria-live="polite">
   {#if count > 0}
-    <!-- In a lesson it starts closed, so that the task stays in view. -->
-    <details open={world.lessonId === undefined}>
+    <!-- In a lesson or a small panel it starts closed, so that the task stays in view. -->
+    <details open={world.lessonId === undefined && hasColumn()}>
       <summary>{messages.current.notSimulated(count)}</summary>
       <p>{messages.current.notSimulatedEffect}</p>
       <ul>

@@ -51,7 +51,9 @@ export function showDifferences(
 /** Lists the first differences, one on each line, and counts the others. */
 function describeAll(differences: readonly SessionDifference[]): string {
   const messages = settings.language === 'zh' ? zh : en;
-  const shown = differences.slice(0, MAX_SHOWN).map((one) => describeDifference(one, messages));
+  const shown = differences
+    .slice(0, MAX_SHOWN)
+    .map((one) => `• ${describeDifference(one, messages)}`);
   const more = differences.length - shown.length;
   return [messages.head, ...shown, ...(more === 0 ? [] : [messages.more(more)])].join('\n');
 }

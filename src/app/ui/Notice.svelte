@@ -73,6 +73,9 @@
     box-shadow: 0 12px 36px var(--shade);
     pointer-events: auto;
   }
+  button {
+    flex: none;
+  }
   span {
     white-space: pre-line;
     overflow-wrap: anywhere;
