@@ -9,6 +9,7 @@ import {
   sleep,
   take,
 } from '../host/index.ts';
+import type { FileEntry } from '../host/files.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
@@ -153,6 +154,12 @@ export function* readInput(process: Process): Coroutine<string> {
   }
 }
 
+/** The laptop records no owner for the files that its user creates, so they count as that user's. */
+function mayRead({ identity, machine }: Process, entry: FileEntry): boolean {
+  const isOwn = machine.description.role === 'workstation' && entry.type !== 'link';
+  return isAllowed(isOwn ? { owner: identity.uid, ...entry } : entry, identity, readBit);
+}
+
 /** Reads a file, or standard input for `-`. On failure, prints an error and returns undefined. */
 export function* readOperand(process: Process, path: string): Coroutine<string | undefined> {
   if (path === '-') return yield* readInput(process);
@@ -162,7 +169,7 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (endlessDevice(process, path) !== undefined) yield* sleep(maxWaitMs);
   const at = normalizePath(path, process.cwd);
   const entry = process.files.stat(at);
-  if (entry !== undefined && !isAllowed(entry, process.identity, readBit)) {
+  if (entry !== undefined && !mayRead(process, entry)) {
     failWith(process, `${path}: ${errnoMessage('EACCES')}`);
     return undefined;
   }
