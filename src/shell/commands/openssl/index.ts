@@ -13,7 +13,7 @@ import { hexDigest } from '../../../lib/sha256.ts';
 import { splitLines } from '../../command.ts';
 import { randomSalt, readPasswords } from '../htpasswd.ts';
 import { Invocation, notSimulated, OpensslError, type OpensslOptions } from './invocation.ts';
-import { generateKeyCommand, keyCommand } from './keys.ts';
+import { curveCommand, generateKeyCommand, keyCommand } from './keys.ts';
 import { requestCommand } from './request.ts';
 import { verifyCommand, x509Command } from './x509.ts';
 
@@ -101,6 +101,12 @@ const commands: Readonly<Record<string, OpensslCommand>> = {
     simulated: 'out= algorithm= pkeyopt= quiet',
     notSimulated: 'paramfile= config= outform= pass= genparam text',
   },
+  ecparam: {
+    run: curveCommand,
+    simulated: 'name= genkey noout out=',
+    notSimulated:
+      'list_curves in= inform= outform= text param_enc= conv_form= no_seed check check_named',
+  },
   rsa: key,
   pkey: key,
   req: {
@@ -146,7 +152,7 @@ purpose= attime= crl_check x509_strict partial_chain no_check_time nameopt= veri
 };
 
 const otherCommands =
-  /^(|help|asn1parse|base64|ca|ciphers|cm[ps]|crl.*|dhparam|dsa.*|ec|ecparam|enc|engine|errstr|gendsa|info|kdf|list|mac|nseq|ocsp|pkcs\d+|pkey.+|prime|rehash|rsautl|s_\w+|sess_id|sha.+|smime|speed|spkac|srp|storeutl|ts|aes.+|des.*)$/;
+  /^(|help|asn1parse|base64|ca|ciphers|cm[ps]|crl.*|dhparam|dsa.*|ec|enc|engine|errstr|gendsa|info|kdf|list|mac|nseq|ocsp|pkcs\d+|pkey.+|prime|rehash|rsautl|s_\w+|sess_id|sha.+|smime|speed|spkac|srp|storeutl|ts|aes.+|des.*)$/;
 
 function* main(process: Process): Coroutine<number> {
   const name = process.args[1] ?? '';

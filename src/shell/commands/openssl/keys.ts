@@ -1,4 +1,4 @@
-/** `openssl genrsa`, `genpkey`, `rsa` and `pkey`. A private key is random characters. */
+/** `openssl genrsa`, `genpkey`, `ecparam`, `rsa` and `pkey`. A private key is random characters. */
 import { sleep } from '../../../host/index.ts';
 import { hexIdFrom } from '../../../host/machine-id.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -10,11 +10,11 @@ import { type Invocation, notSimulated, OpensslError } from './invocation.ts';
 const maxBits = 16_384;
 
 /** Returns a new private key as PEM. */
-export function generateKey({ process }: Invocation, bits: number): string {
+export function generateKey({ process }: Invocation, bits: number, type = 'PRIVATE KEY'): string {
   if (!(bits >= 512)) throw new OpensslError('Error setting RSA length');
   if (bits > maxBits) throw notSimulated(`with a key of more than ${maxBits} bits`);
   const letter = () => String.fromCharCode(33 + process.site.random.below(94));
-  return encodePem('PRIVATE KEY', Array.from({ length: Math.floor(bits * 0.58) }, letter).join(''));
+  return encodePem(type, Array.from({ length: Math.floor(bits * 0.58) }, letter).join(''));
 }
 
 export function* generateKeyCommand(call: Invocation): Coroutine<number> {
@@ -23,6 +23,25 @@ export function* generateKeyCommand(call: Invocation): Coroutine<number> {
   // Generating primes takes time.
   yield* sleep(bits > 2048 ? 1_500 : 200);
   call.write(generateKey(call, bits));
+  return 0;
+}
+
+/** The object identifier of each curve, as DER in base64. */
+const curves: ReadonlyMap<string, string> = new Map([
+  ['prime256v1', 'BggqhkjOPQMBBw=='],
+  ['secp384r1', 'BgUrgQQAIg=='],
+  ['secp521r1', 'BgUrgQQAIw=='],
+]);
+
+/** `openssl ecparam`: prints a curve's parameters, and generates a key with `-genkey`. */
+export function curveCommand(call: Invocation): number {
+  const name = call.value('name');
+  const curve = curves.get(name ?? '');
+  if (curve === undefined)
+    throw notSimulated(`ecparam ${name === undefined ? 'without -name' : `-name ${name}`}`);
+  const parameters = `-----BEGIN EC PARAMETERS-----\n${curve}\n-----END EC PARAMETERS-----\n`;
+  const key = call.has('genkey') ? generateKey(call, 512, 'EC PRIVATE KEY') : '';
+  call.write((call.has('noout') ? '' : parameters) + key);
   return 0;
 }
 
