@@ -188,6 +188,10 @@ export class ProcFiles extends ProcessDirectories {
 
   private parameterEntry(path: string): FileEntry | undefined {
     const entry = this.machineFiles().entry(`/proc${path}`);
+    // A Pod may set a parameter that the simulated machine does not list.
+    const own = this.scope.net.parameters.get(nameOf(path));
+    if (entry === undefined && own !== undefined)
+      return { type: 'file', mode: 0o644, text: `${own}\n` };
     if (entry?.type !== 'file') return entry;
     return { ...entry, text: `${readParameter(this.scope, nameOf(path)) ?? ''}\n` };
   }

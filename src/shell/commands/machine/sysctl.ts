@@ -18,12 +18,12 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
   const name = given.replaceAll('/', '.');
   const path = parameterPath(name);
   const entry = files.stat(path);
-  if (entry === undefined) {
+  if (entry === undefined && !process.net.parameters.has(name)) {
     if (words.has('e')) return 0;
     process.printError(`sysctl: cannot stat ${path}: No such file or directory\n`);
     return 1;
   }
-  if (entry.type === 'directory') return printAll(process, name, words);
+  if (entry?.type === 'directory') return printAll(process, name, words);
   const pattern = words.value('r');
   if (pattern !== undefined && !linearRegExp(pattern, '').test(name)) return 0;
   if (value !== undefined) {
