@@ -39,6 +39,8 @@ export const profileSteps: readonly ProfileStep[] = [
   { line: `ls -l; echo "$HOME" $(pwd) > /tmp/a; printf '%s\\n' b | cat /tmp/a - | grep b | head` },
   { line: 'for i in 1 2; do if [ $i = 1 ]; then sleep 1 && echo $i; fi; done' },
   { line: 'ssh worker-1 sudo systemctl is-active kubelet' },
+  // The first pull loads the catalogue of images.
+  { line: 'ssh worker-1 sudo crictl pull nginx' },
   { line: 'kubectl run web --image=nginx', hint: 'kubectl run' },
   { line: 'kubectl get pods,services -o wide; kubectl get pod web -o yaml' },
   { line: 'kubectl describe pod web', hint: 'kubectl describe' },
@@ -55,7 +57,8 @@ export const profileSteps: readonly ProfileStep[] = [
   { line: 'kubectl scale deployment hello --replicas=1', hint: 'kubectl scale' },
   { line: 'kubectl delete deployment hello', hint: 'kubectl delete' },
   // An add-on stands for manifests with RBAC, Jobs, volumes and probes.
-  { line: `kubectl apply -f ${ingressManifest}`, hint: 'kubectl apply ingress-nginx' },
+  { line: `kubectl apply -f ${ingressManifest}; sleep 30`, hint: 'kubectl apply ingress-nginx' },
+  { line: 'kubectl apply -f https://k8s.io/examples/application/web/web.yaml' },
   { line: 'kubectl explain pod.spec', hint: 'kubectl explain' },
   { lesson, line: 'true', hint: 'lesson' },
   // This stands for every fault that stops the control plane.

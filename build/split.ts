@@ -66,7 +66,7 @@ export class Split {
     }
     const reachable = new Set(this.startup);
     for (const unit of reachable) {
-      if (!this.startup.has(unit)) unit.parts = this.largeValueParts(unit);
+      if (!this.startup.has(unit)) unit.parts = this.valueParts(unit);
       for (const part of unit.parts) reachable.add(part);
       for (const reference of this.referencesIn(unit)) reachable.add(this.ownerOf(reference));
     }
@@ -131,10 +131,19 @@ export class Split {
     return outermost(sites).map((site) => partAt(site, module));
   }
 
-  private largeValueParts({ kind, spans, module }: Unit): Unit[] {
-    if (kind !== 'value' || lengthOf(spans) <= maxValueLength || libraryOf(module)) return [];
-    const sites = spans.flatMap((span) => spansIn(this.options.constants, span));
-    return outermost(sites).map((site) => partAt(site, module));
+  /**
+   * Returns the constants of a deferred value that load separately: all of a large value, and those of a
+   * catalogue entry that building the catalogue does not read, such as an image's files.
+   */
+  private valueParts({ kind, spans, module }: Unit): Unit[] {
+    if (kind !== 'value' || libraryOf(module)) return [];
+    const { constants, coverage } = this.options;
+    const isLarge = lengthOf(spans) > maxValueLength;
+    if (!isLarge && !/^src\/(images|addons)\//.test(module)) return [];
+    const sites = spans.flatMap((span) => spansIn(constants, span));
+    return outermost(sites.filter(({ start }) => isLarge || !coverage(start))).map((site) =>
+      partAt(site, module),
+    );
   }
 }
 
