@@ -46,6 +46,7 @@
   async function jump(id: string): Promise<void> {
     clearFilters();
     await tick();
+    if (!main) return;
     const section = document.getElementById(`catalogue-${id}`);
     section?.scrollIntoView();
     section?.querySelector('h2')?.focus({ preventScroll: true });
@@ -54,6 +55,8 @@
   }
 
   function track(): void {
+    // A scroll event can arrive after the page was left.
+    if (!main) return;
     scrollTop = main.scrollTop;
     // The last sections cannot reach the top: the one that was chosen stays the current one.
     if (scrollTop === jumpedTo) return;
