@@ -2,10 +2,11 @@ import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFr
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
 import type { Site, TimerHandle } from './site.ts';
 
-/** How a running statechart is identified in the trace. */
-export interface ActorLabel {
-  /** The chart's subject, such as `container web-1/nginx`. */
-  readonly subject: string;
+/** An actor's latest transition. `from` is empty if it is still in its initial state. */
+export interface LastTransition {
+  readonly at: number;
+  readonly from: string;
+  readonly event: ChartEvent;
 }
 
 /**
@@ -14,7 +15,9 @@ export interface ActorLabel {
  */
 export class Actor<M extends AnyStateMachine> {
   readonly chart: Chart<M>;
+  /** Identifies it in the trace, such as `container web-1/nginx`. */
   readonly subject: string;
+  last: LastTransition | undefined;
   private readonly live: ChartState<ContextFrom<M>>;
   private readonly site: Site;
   private readonly address: number;
@@ -40,6 +43,7 @@ export class Actor<M extends AnyStateMachine> {
       arm: (id, ms, event) => this.timers.set(id, site.after(ms, this.address, event)),
       disarm: (id) => this.disarm(id),
       effect: (effect) => this.effects.push(effect),
+      moved: (from, _, event) => (this.last = { at: site.now, from, event }),
     };
     this.live = chart.start(input, this.port);
     this.traceState();

@@ -21,6 +21,8 @@ type Evaluate<R> = (args: ActionArgs, params?: unknown) => R;
 /** A statechart event. Specific events add their payload to the type. */
 export interface ChartEvent {
   readonly type: string;
+  /** Facts that are shown with the transition, such as a node's name or an error message. */
+  readonly detail?: string | undefined;
 }
 
 type Step =
@@ -56,6 +58,8 @@ export interface ChartPort<Effect> {
   arm(id: string, ms: number, event: ChartEvent): void;
   disarm(id: string): void;
   effect(effect: Effect): void;
+  /** Called for each transition that has a target. `from` is empty for the initial one. */
+  moved?(from: string, to: string, event: ChartEvent): void;
 }
 
 /** The complete state of a running chart. A copy of it can continue independently. */
@@ -142,7 +146,10 @@ export class Chart<M extends AnyStateMachine> {
     event: ChartEvent,
     port: ChartPort<never>,
   ): void {
-    if (transition.target !== undefined) live.value = transition.target.path;
+    if (transition.target !== undefined) {
+      port.moved?.(live.value, transition.target.path, event);
+      live.value = transition.target.path;
+    }
     for (const step of transition.steps) runStep(step, live, event, port);
   }
 }

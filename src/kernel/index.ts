@@ -18,6 +18,7 @@ export {
   CoroutineRunner,
 } from './coroutine.ts';
 export { Chart, type ChartEvent, type ChartPort, type ChartState } from './chart.ts';
+export { ChartGroup, type ChartInstance, type ChartTransition } from './chart-group.ts';
 export { Actor } from './actor.ts';
 export type { TraceEntry, TraceRecord, TraceSink } from './trace.ts';
 export { historyHash, shardRunLimits, runLockstep } from './lockstep.ts';
