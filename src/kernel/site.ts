@@ -88,6 +88,12 @@ export class Site {
     this.schedule(site, delay, to, event);
   }
 
+  /** Sends plain data to the receiver with this address on every other site. */
+  broadcast(to: number, event: unknown): void {
+    const { sites, lookahead } = this.shard.plan;
+    for (const site of sites.keys()) if (site !== this.index) this.send(site, lookahead, to, event);
+  }
+
   /** Called by the shard when an event is due. */
   deliver(item: ScheduledEvent): void {
     this.receivers.get(item.to)?.receive(item.event as never);

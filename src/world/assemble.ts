@@ -14,10 +14,12 @@ import {
   ImageRegistry,
   installUsageFiles,
 } from '../host/runtime/index.ts';
+import { Published } from '../host/runtime/published.ts';
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
 import { pause } from '../images/pause.ts';
+import { standInImage } from '../images/stand-in/image.ts';
 import { redisCli } from '../images/databases/redis-cli.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
@@ -44,7 +46,7 @@ import {
   type WorldDefinition,
 } from './definition.ts';
 import { diskOf, setFilePermissions } from './disks/disks.ts';
-import { InputHandler } from './inputs/input-handler.ts';
+import { InputHandler, inputAddress } from './inputs/input-handler.ts';
 import { replyFromInternet, reachFrom } from '../internet/internet.ts';
 import { traceInventory } from '../trace/inventory.ts';
 import { webPage } from '../internet/web.ts';
@@ -136,7 +138,10 @@ export function assemble(
     apiserver: kubeApiserver(kinds, outside.descriptions),
   };
   const components = controlPlaneImages(servers, tools, imagePrograms);
-  const registry = new ImageRegistry(() => [...workloads, ...components]);
+  const registry = new ImageRegistry(
+    () => [...workloads, ...components],
+    (reference) => standInImage(reference, imagePrograms),
+  );
   const images = [...imagesOf(pause, imagePrograms), ...components];
   const programs = new Map([...byNameOnNodes, ...named(tools)]);
   const store = { images, registry, servers, programs };
@@ -178,6 +183,7 @@ function install(
   const server = { ip: apiEndpointMachine(definition)?.ip ?? '', port: 6443 };
   const port = description.ip === server.ip ? new ApiPort(machine, server, answer) : undefined;
   new InputHandler(machine, stack.nic, port);
+  new Published(machine, store.registry, inputAddress);
   if (description.role === 'load-balancer') installLoadBalancer(machine);
   if (!isNode(description)) return machine;
   if (definition.setup === 'rig') {

@@ -35,6 +35,8 @@ export interface Image {
   /** The memory and CPU usage when idle. */
   readonly memoryBytes: number;
   readonly cpuMillis: number;
+  /** For a stand-in, the full name of the image that it replaces. */
+  readonly standInFor?: string | undefined;
 }
 
 /** Returns the full reference, such as `docker.io/library/nginx:1.25`. */

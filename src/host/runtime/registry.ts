@@ -10,11 +10,14 @@ import type { ImageReference } from './reference.ts';
 export type MissingImage = 'not-found' | 'denied' | 'lacking';
 
 export class ImageRegistry {
+  /** Builds the stand-in image for a reference, whether or not the learner has asked for one. */
+  readonly makeStandIn: ((reference: ImageReference) => Image) | undefined;
   private readonly listImages: () => readonly Image[];
   private index: ReadonlyMap<string, Image> | undefined;
 
   /** @param listImages called at the first pull, so that a cluster boots without loading them. */
-  constructor(listImages: () => readonly Image[]) {
+  constructor(listImages: () => readonly Image[], makeStandIn?: ImageRegistry['makeStandIn']) {
+    this.makeStandIn = makeStandIn;
     this.listImages = listImages;
   }
 

@@ -10,6 +10,7 @@ import {
   loginEnvironment,
 } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
+import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
 import { EndedPrograms } from '../../trace/ended-programs.ts';
@@ -22,7 +23,7 @@ import type { Fault, Input } from './input.ts';
 export const inputAddress = 2;
 
 export type ExternalEvent =
-  { readonly type: 'boot' } | { readonly type: 'input'; readonly input: Input };
+  PublishedEvent | { readonly type: 'boot' } | { readonly type: 'input'; readonly input: Input };
 
 /** The faults that can be injected into a machine's network card. */
 export interface Cable {
@@ -62,6 +63,7 @@ export class InputHandler {
 
   receive(event: ExternalEvent): void {
     if (event.type === 'boot') return this.machine.switchOn();
+    if (event.type === 'published') return publishedOf(this.machine)?.receive(event);
     const { input } = event;
     switch (input.type) {
       case 'line':

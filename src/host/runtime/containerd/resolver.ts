@@ -11,6 +11,7 @@ import { readHosts } from '../../net/hosts-file.ts';
 import type { Image } from '../image.ts';
 import { type ImageReference, fullNameOf } from '../reference.ts';
 import type { ImageRegistry } from '../registry.ts';
+import { findStandIn } from '../stand-ins.ts';
 import { type RegistryHost, isLocalhost } from './registry-hosts.ts';
 
 /** Why a host did not serve an image. */
@@ -130,7 +131,10 @@ function askHost(
   return fail(found, `${fullNameOf(reference)}: not found`);
 }
 
-/** Asks each host that may resolve the reference, until one has the image. */
+/**
+ * Asks each host that may resolve the reference, until one has the image.
+ * If none has it, returns its stand-in, if there is one.
+ */
 export function resolveImage(
   client: RegistryClient,
   hosts: readonly RegistryHost[],
@@ -144,7 +148,8 @@ export function resolveImage(
     if (!('kind' in answer)) return { image: answer, errors };
     errors.push(answer);
   }
-  return { image: undefined, errors };
+  const standIn = findStandIn(client.machine, reference);
+  return { image: standIn, errors: standIn === undefined ? errors : [] };
 }
 
 /**
