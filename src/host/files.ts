@@ -63,7 +63,7 @@ const maxLinks = 40;
 /** The result of resolving a link loop: a path that cannot exist. */
 const loopPath = '/\0/\0';
 /** Returns the mode of a file from an image or disk. Programs and scripts are executable. */
-const shippedMode = (text: string): number =>
+export const shippedMode = (text: string): number =>
   text.startsWith('#!') || programIn(text) !== undefined ? 0o755 : 0o644;
 const directory: FileEntry = { type: 'directory', mode: 0o755 };
 const stickyDirectory: FileEntry = { type: 'directory', mode: 0o1777 };

@@ -1,6 +1,6 @@
 /**
  * The tar format (POSIX ustar, with GNU and pax long names), used by `tar` and `kubectl cp`.
- * Entries are owned by root and carry the time at which they were written.
+ * Entries carry the time at which they were written.
  */
 import { bytesOf, concatBytes, textOf } from '../kernel/bytes.ts';
 
@@ -12,6 +12,9 @@ export interface TarEntry {
   readonly text: string;
   /** Seconds since 1970. */
   readonly time: number;
+  /** The ids of the owner and the group. Both default to root. */
+  readonly owner?: number;
+  readonly group?: number;
 }
 
 const block = 512;
@@ -45,15 +48,15 @@ function encodeHeader(entry: TarEntry, name: Uint8Array, size: number, flag?: st
     put(at, value.toString(8).padStart(width, '0'));
   header.set(name, 0);
   octal(100, 7, entry.mode);
-  octal(108, 7, 0);
-  octal(116, 7, 0);
+  octal(108, 7, entry.owner ?? 0);
+  octal(116, 7, entry.group ?? 0);
   octal(124, 11, size);
   octal(136, 11, entry.time);
   put(148, '        ');
   put(156, flag ?? flags[entry.type]);
   if (entry.type === 'link') header.set(bytesOf(entry.text).subarray(0, 100), 157);
-  put(257, 'ustar\u000000root');
-  put(297, 'root');
+  put(257, `ustar\u000000${entry.owner ? '' : 'root'}`);
+  put(297, entry.group ? '' : 'root');
   octal(
     148,
     6,
@@ -101,7 +104,8 @@ function decodeEntry(
   const type = flag === '5' ? 'directory' : flag === '2' ? 'link' : 'file';
   const text = type === 'link' ? textAt(header, 157, 100) : textOf(content);
   const [mode, time] = [octalAt(header, 100, 8), octalAt(header, 136, 12)];
-  return { name, type, mode, text, time };
+  const [owner, group] = [octalAt(header, 108, 8), octalAt(header, 116, 8)];
+  return { name, type, mode, text, time, ...((owner > 0 || group > 0) && { owner, group }) };
 }
 
 /** Extracts the path from a pax header line such as `27 path=a/long/name`. */

@@ -339,7 +339,7 @@ function createRootFiles(image: Image, clock: () => number): Files {
     files.link(path, target);
   }
   for (const [path, owner] of Object.entries(image.owners ?? {}))
-    files.setAttributes(path, { owner, group: owner });
+    files.setAttributes(path, { owner, group: image.groups?.[path] ?? owner });
   for (const [path, mode] of Object.entries(image.modes ?? {})) files.setAttributes(path, { mode });
   files.makeDirectory('/tmp');
   if (files.read('/etc/passwd') !== undefined) files.makeDirectory('/root');

@@ -1,13 +1,22 @@
 import type { FileTable } from '../files.ts';
 import type { Program, Signal } from '../program.ts';
+import type { BuiltImage } from './image-data.ts';
 
 /** A container image: its configuration, files and programs. */
 export interface Image {
   /** Normalised, without tag: `docker.io/library/nginx`. */
   readonly repository: string;
   readonly tag: string;
-  /** `sha256:` and 64 hexadecimal digits. */
+  /** The image's id: `sha256:` and 64 hexadecimal digits. */
   readonly digest: string;
+  /** The digest of its manifest in a registry, if that differs from the id. */
+  readonly manifestDigest?: string | undefined;
+  /** The reference under which a renamed image was first known. */
+  readonly origin?: string;
+  /** The data of an image that a user built. */
+  readonly built?: BuiltImage;
+  /** The built-in image that `built.base` names. */
+  readonly base?: Image | undefined;
   /** The size of the compressed layers, which a pull downloads and `Image size:` reports. */
   readonly sizeBytes: number;
   readonly layers: number;
@@ -24,6 +33,8 @@ export interface Image {
   readonly links?: Readonly<Record<string, string>>;
   /** The files and directories that root does not own: path → uid. */
   readonly owners?: Readonly<Record<string, number>> | undefined;
+  /** The entries whose group id differs from their owner's id: path → gid. */
+  readonly groups?: Readonly<Record<string, number>> | undefined;
   /** Directories with a mode of their own: path → mode. */
   readonly modes?: Readonly<Record<string, number>> | undefined;
   /** The Dockerfile's `VOLUME` directories, which are writable even on a read-only root. */
@@ -43,7 +54,8 @@ export interface Image {
 export const referenceOf = ({ repository, tag }: Image): string => `${repository}:${tag}`;
 
 /** Returns the `imageID`, such as `docker.io/library/nginx@sha256:…`. */
-export const imageIdOf = ({ repository, digest }: Image): string => `${repository}@${digest}`;
+export const imageIdOf = (image: Image): string =>
+  `${image.repository}@${image.manifestDigest ?? image.digest}`;
 
 /** Returns the same image under another name. */
 export function renameImage(image: Image, repository: string, tag: string): Image {
@@ -52,6 +64,7 @@ export function renameImage(image: Image, repository: string, tag: string): Imag
     repository: { value: repository },
     tag: { value: tag },
     digest: { value: image.digest },
+    origin: { value: image.origin ?? referenceOf(image) },
   };
   return Object.create(image, own) as Image;
 }

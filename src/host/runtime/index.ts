@@ -1,4 +1,5 @@
 /** The container runtime of a machine: sandboxes, containers, images, logs. */
+export { builtImageOf, runnableImage } from './built-image.ts';
 export type {
   ContainerConfig,
   ContainerMount,
@@ -13,6 +14,7 @@ export { busyMillisOf, cpuMsOf } from './cpu.ts';
 export { type Executable, findExecutable, type Programs } from './executables.ts';
 export type { ExecOptions } from './exec.ts';
 export { type Image, imageIdOf, referenceOf } from './image.ts';
+export { type ImageTransferReport, reportTransfer } from './image-transfer.ts';
 export { LogTail } from './log-tail.ts';
 export { ContainerLog, type LogLine, type LogStream, nanoTime } from './logs.ts';
 export { type MountInfo, mountsOf } from './mounts.ts';
