@@ -3,11 +3,12 @@ import type { Program } from '../host/index.ts';
 import { crictl } from './crictl/index.ts';
 import { ctr } from './ctr/index.ts';
 import { haproxy } from './haproxy/haproxy.ts';
+import { helm } from './helm/helm.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/lazy.ts';
 
 /** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
-export const clientPrograms: readonly Program[] = [crictl, kubectl];
+export const clientPrograms: readonly Program[] = [crictl, helm, kubectl];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
 export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr];

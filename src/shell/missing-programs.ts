@@ -2,7 +2,7 @@
  * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
  * the shell prints it below the error.
  *
- * Simplified (Other commands): There is no Helm, and Docker runs no containers. For these and some
+ * Simplified (Other commands): Docker runs no containers. For these and some
  * other missing programs, the shell suggests what to use instead.
  */
 import type { Process } from '../host/index.ts';
@@ -23,7 +23,7 @@ function advice(): Readonly<Record<string, string>> {
     nerdctl: containers,
     buildah: containers,
     ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
-    helm: 'Helm and its charts are not simulated. Apply manifests instead: kubectl apply -f FILE or URL, or kubectl apply -k FOLDER.',
+    helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
     minikube: cluster,
     kind: cluster,
     k3d: cluster,

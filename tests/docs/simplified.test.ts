@@ -52,6 +52,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
     'Network tools',
     'Shell',
     'Text tools',
+    'Helm',
     'Other commands',
   ],
 };

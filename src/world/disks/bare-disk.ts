@@ -12,6 +12,7 @@ import { rockyDisk } from './rocky-disk.ts';
 const kubernetesBinaries: ReadonlySet<string> = new Set([
   '/usr/bin/kubectl',
   '/usr/bin/crictl',
+  '/usr/bin/helm',
   '/usr/local/bin/k',
 ]);
 

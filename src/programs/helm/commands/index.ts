@@ -1,0 +1,36 @@
+/** The table of Helm's commands. */
+import { type Command, command, commandGroup } from '../command.ts';
+import { notSimulatedError } from '../errors.ts';
+import { env } from './env.ts';
+import { pull } from './pull.ts';
+import { version } from './version.ts';
+
+const notSimulated = (use: string, short: string): Command =>
+  command({ use, short }, () => {
+    throw notSimulatedError(`helm ${use}`);
+  });
+
+export const rootCommand: Command = commandGroup(
+  {
+    use: 'helm',
+    short: `The Kubernetes package manager
+
+Common actions for Helm:
+
+- helm search:    search for charts
+- helm pull:      download a chart to your local directory to view
+- helm install:   upload the chart to Kubernetes
+- helm list:      list releases of charts`,
+  },
+  [
+    notSimulated('completion', 'generate autocompletion scripts for the specified shell'),
+    env,
+    { use: 'help', short: 'Help about any command' },
+    notSimulated('plugin', 'install, list, or uninstall Helm plugins'),
+    pull,
+    notSimulated('push', 'push a chart to remote'),
+    notSimulated('registry', 'login to or logout from a registry'),
+    notSimulated('verify', 'verify that a chart at the given path has been signed and is valid'),
+    version,
+  ],
+);
