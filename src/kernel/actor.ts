@@ -1,13 +1,7 @@
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
+import { ChartLog } from './chart-log.ts';
 import type { Site, TimerHandle } from './site.ts';
-
-/** An actor's latest transition. `from` is empty if it is still in its initial state. */
-export interface LastTransition {
-  readonly at: number;
-  readonly from: string;
-  readonly event: ChartEvent;
-}
 
 /**
  * A running statechart on a site: its `{value, context}`, and its timers in the kernel's queue.
@@ -17,7 +11,7 @@ export class Actor<M extends AnyStateMachine> {
   readonly chart: Chart<M>;
   /** Identifies it in the trace, such as `container web-1/nginx`. */
   readonly subject: string;
-  last: LastTransition | undefined;
+  private readonly log: ChartLog;
   private readonly live: ChartState<ContextFrom<M>>;
   private readonly site: Site;
   private readonly address: number;
@@ -39,11 +33,12 @@ export class Actor<M extends AnyStateMachine> {
     this.subject = subject;
     this.perform = perform;
     this.address = site.register(this);
+    this.log = new ChartLog(site, chart.machine.id, subject, this.timers);
     this.port = {
       arm: (id, ms, event) => this.timers.set(id, site.after(ms, this.address, event)),
       disarm: (id) => this.disarm(id),
       effect: (effect) => this.effects.push(effect),
-      moved: (from, _, event) => (this.last = { at: site.now, from, event }),
+      moved: (from, to, event) => this.log.record(from, to, event),
     };
     this.live = chart.start(input, this.port);
     this.traceState();
@@ -78,6 +73,7 @@ export class Actor<M extends AnyStateMachine> {
     for (const ticket of this.timers.values()) this.site.cancel(ticket);
     this.timers.clear();
     this.site.unregister(this.address);
+    this.log.finish();
   }
 
   /**

@@ -4,26 +4,9 @@
  */
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
+import { type ChartTransition, keptTransitions } from './chart-log.ts';
 import type { Site, TimerHandle } from './site.ts';
 import type { Ms } from './time.ts';
-
-/** The report of one transition of one instance. */
-export type ChartTransition = {
-  readonly type: 'transition';
-  readonly at: Ms;
-  readonly chart: string;
-  /** The group's subject, such as `controller replicaset-controller`. */
-  readonly subject: string;
-  /** The instance's key, such as `default/web`. */
-  readonly key: string;
-  /** Empty when the instance starts. */
-  readonly from: string;
-  readonly to: string;
-  /** The type of the event that caused it. */
-  readonly event: string;
-  /** The event's facts, in Kubernetes' own words, such as `Pod default/web-1 deleted`. */
-  readonly detail: string;
-};
 
 export interface ChartGroupOptions<M extends AnyStateMachine, Item> {
   readonly chart: Chart<M>;
@@ -33,9 +16,6 @@ export interface ChartGroupOptions<M extends AnyStateMachine, Item> {
   /** Executes an effect that an instance has emitted. */
   perform(effect: EmittedFrom<M>, item: Item): void;
 }
-
-/** How many of its latest transitions an instance keeps, at least. */
-const keptTransitions = 12;
 
 interface TimerEvent {
   readonly timer: number;
@@ -52,8 +32,8 @@ export class ChartGroup<M extends AnyStateMachine, Item = unknown> {
   readonly finished: ChartInstance<M, Item>[] = [];
   /** How often each state has been entered. */
   readonly entries = new Map<string, number>();
-  /** The latest transition of any instance. */
-  last: ChartTransition | undefined;
+  /** The instance that made the latest transition. */
+  last: ChartInstance<M, Item> | undefined;
   private readonly address: number;
   private readonly timers = new Map<number, ChartInstance<M, Item>>();
   private lastTimer = 0;
@@ -102,8 +82,8 @@ export class ChartGroup<M extends AnyStateMachine, Item = unknown> {
   }
 
   /** Called by an instance only. */
-  record(transition: ChartTransition): void {
-    this.last = transition;
+  record(instance: ChartInstance<M, Item>, transition: ChartTransition): void {
+    this.last = instance;
     this.entries.set(transition.to, (this.entries.get(transition.to) ?? 0) + 1);
     this.site.report(transition);
   }
@@ -123,6 +103,7 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
   /** The latest transitions, oldest first. */
   readonly transitions: ChartTransition[] = [];
   private readonly group: ChartGroup<M, Item>;
+  private readonly instance: number;
   private readonly live: ChartState<ContextFrom<M>>;
   private timers: Map<string, TimerHandle> | undefined;
   private effects: EmittedFrom<M>[] | undefined;
@@ -135,6 +116,7 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
     isKept: boolean,
   ) {
     this.group = group;
+    this.instance = ++group.site.chartInstanceCount;
     this.key = key;
     this.item = item;
     this.isKept = isKept;
@@ -193,7 +175,7 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
   }
 
   moved(from: string, to: string, { type, detail = '' }: ChartEvent): void {
-    const { group, key, transitions } = this;
+    const { group, key, instance, isKept, transitions } = this;
     const { chart, subject } = group.options;
     const transition: ChartTransition = {
       type: 'transition',
@@ -201,12 +183,14 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
       chart: chart.machine.id,
       subject,
       key,
+      instance,
+      isKept,
       from,
       to,
       event: type,
       detail,
     };
     if (transitions.push(transition) > 2 * keptTransitions) transitions.splice(0, keptTransitions);
-    group.record(transition);
+    group.record(this, transition);
   }
 }

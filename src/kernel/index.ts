@@ -18,7 +18,8 @@ export {
   CoroutineRunner,
 } from './coroutine.ts';
 export { Chart, type ChartEvent, type ChartPort, type ChartState } from './chart.ts';
-export { ChartGroup, type ChartInstance, type ChartTransition } from './chart-group.ts';
+export { ChartGroup, type ChartInstance } from './chart-group.ts';
+export { ChartLog, type ChartTransition } from './chart-log.ts';
 export { Actor } from './actor.ts';
 export type { TraceEntry, TraceRecord, TraceSink } from './trace.ts';
 export { historyHash, shardRunLimits, runLockstep } from './lockstep.ts';

@@ -1,5 +1,6 @@
 import { assert } from './assert.ts';
 import { SeededRandom } from './random.ts';
+import type { ChartLogs } from './chart-log.ts';
 import type { Choices } from './choices.ts';
 import { RunningHash } from './hash.ts';
 import { type ScheduledEvent, cancelled } from './queue.ts';
@@ -23,6 +24,9 @@ export class Site {
   readonly index: number;
   readonly name: string;
   readonly random: SeededRandom;
+  /** The logs of the statecharts that run outside a group, by the chart's id. */
+  readonly chartLogs = new Map<string, ChartLogs>();
+  chartInstanceCount = 0;
   private readonly shard: Shard;
   private readonly sink: TraceSink;
   private readonly receivers = new Map<number, EventReceiver>();

@@ -1,5 +1,11 @@
 import { withinRequestLimits } from './request-limits.ts';
-import type { ChartPort, ChartState, Site, TimerHandle } from '../../kernel/index.ts';
+import {
+  ChartLog,
+  type ChartPort,
+  type ChartState,
+  type Site,
+  type TimerHandle,
+} from '../../kernel/index.ts';
 import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
 import type { FabricMachine } from './fabric.ts';
@@ -82,6 +88,7 @@ export class TcpConnection implements Connection, TcpStatus {
   private live!: ChartState<{ readonly book: TcpStatus; readonly tries: number }>;
   private readonly timers = new Map<string, TimerHandle>();
   private readonly port: ChartPort<TcpEffect>;
+  private readonly log: ChartLog;
   private effects: TcpEffect[] = [];
   private isPerforming = false;
   private waiting: SentSegment[] = [];
@@ -112,6 +119,9 @@ export class TcpConnection implements Connection, TcpStatus {
     this.keepAlive = this.timeouts.keepAlive;
     this.lastReceivedAt = namespace.stack.site.now;
     const { stack } = namespace;
+    const { local, remote } = ends;
+    const subject = `tcp ${local.ip}:${local.port} ↔ ${remote.ip}:${remote.port}`;
+    this.log = new ChartLog(stack.site, tcpChart.machine.id, subject, this.timers);
     this.port = {
       arm: (id, ms) => this.timers.set(id, stack.timer(this.id, id, ms)),
       disarm: (id) => {
@@ -120,6 +130,7 @@ export class TcpConnection implements Connection, TcpStatus {
         this.timers.delete(id);
       },
       effect: (effect) => this.effects.push(effect),
+      moved: (from, to, event) => this.log.record(from, to, event),
     };
   }
 
@@ -227,6 +238,7 @@ export class TcpConnection implements Connection, TcpStatus {
   abort(): void {
     this.handler = undefined;
     this.cancelTimers();
+    this.log.finish();
   }
 
   private established(packet: Segment): void {
@@ -339,6 +351,7 @@ export class TcpConnection implements Connection, TcpStatus {
     this.cancelTimers();
     this.namespace.disown(this.owner, this);
     this.namespace.stack.removeConnection(this);
+    this.log.finish();
   }
 
   private cancelTimers(): void {
