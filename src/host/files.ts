@@ -106,6 +106,11 @@ export class Files {
     return Object.create(this, { user: { value: user } }) as Files;
   }
 
+  /** Returns a view of the same tree with its own mounts, like a new mount namespace. */
+  unshare(): Files {
+    return Object.create(this, { mounts: { value: [] } }) as Files;
+  }
+
   /** Creates an empty file that every user may write, even on a read-only file system. */
   provide(path: string): void {
     this.makeDirectory(parentOf(normalizePath(path)));

@@ -2,6 +2,7 @@
 import type { Program } from '../host/index.ts';
 import { crictl } from './crictl/index.ts';
 import { ctr } from './ctr/index.ts';
+import { criDockerd, docker, dockerd, podman } from './docker/index.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
@@ -11,7 +12,10 @@ import { kubectl } from './kubectl/lazy.ts';
 export const clientPrograms: readonly Program[] = [crictl, helm, kubectl];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
-export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr];
+export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr, dockerd, criDockerd];
+
+/** Programs that the laptop has in `/usr/bin`. A server has them once a package has installed them. */
+export const laptopPrograms: readonly Program[] = [docker, podman];
 
 /** Programs that exist in every simulated Kubernetes release. */
 export const versionedPrograms: readonly Program[] = [kubeadm, kubectl];

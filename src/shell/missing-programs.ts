@@ -2,26 +2,25 @@
  * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
  * the shell prints it below the error.
  *
- * Simplified (Other commands): Docker runs no containers. For these and some
- * other missing programs, the shell suggests what to use instead.
+ * Simplified (Other commands): For some programs that are not simulated, the shell suggests what to
+ * use instead.
  */
 import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 
 function advice(): Readonly<Record<string, string>> {
   const cluster = 'A cluster is already running. Try kubectl get nodes.';
-  const containers =
-    'There is no Docker here: containers run in containerd on the nodes. To see them: ssh worker-1 crictl ps. To run an image: kubectl run NAME --image=IMAGE.';
+  const onLaptop = "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
   const ubuntu = 'This command is on the Rocky Linux machines of the world bare-rocky.';
   const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
   const editor = 'Use vi or nano.';
 
   return {
-    docker: containers,
-    'docker-compose': containers,
-    podman: containers,
-    nerdctl: containers,
-    buildah: containers,
+    docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
+    'docker-compose': 'Compose is not simulated. Start each container with docker run.',
+    podman: `${onLaptop} On Ubuntu, install it with: sudo apt-get install podman`,
+    nerdctl: 'nerdctl is not simulated. Use docker on the laptop, or crictl and ctr on a node.',
+    buildah: 'Buildah is not simulated. Use podman build.',
     ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
     helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
     minikube: cluster,

@@ -27,7 +27,6 @@ import { EtcdDisk, etcdProgram, etcdTools } from '../k8s/etcd/index.ts';
 import { kubeletProgram } from '../k8s/kubelet/index.ts';
 import type { Shard } from '../kernel/index.ts';
 import { commands } from '../shell/commands/index.ts';
-import { dockerPrograms } from '../shell/commands/machine/docker.ts';
 import { machineCommands, redHatCommands, unitPrograms } from '../shell/commands/machine/index.ts';
 import { startUfw } from '../shell/commands/machine/ufw.ts';
 import { networkCommands } from '../shell/commands/net/index.ts';
@@ -55,7 +54,12 @@ import { finishedClusterOf } from './disks/finished-cluster.ts';
 import { rigUnits } from './rig/units.ts';
 import { busybox } from '../shell/commands/wrappers.ts';
 import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
-import { clientPrograms, serverPrograms, versionedPrograms } from '../programs/index.ts';
+import {
+  clientPrograms,
+  laptopPrograms,
+  serverPrograms,
+  versionedPrograms,
+} from '../programs/index.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
 
@@ -75,22 +79,23 @@ const userPrograms: readonly Program[] = [
 const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
 const inPath = userPrograms.map(({ name }) => name);
+const onLaptop = [...inPath, ...laptopPrograms.map(({ name }) => name)];
 /** All programs by name, including those that only containers can install. */
 const byName = new Map(
-  named([...userPrograms, apk, busybox, busyboxHttpd, htpasswd, redisCli('7.0.15')]),
+  named([
+    ...userPrograms,
+    ...laptopPrograms,
+    apk,
+    busybox,
+    busyboxHttpd,
+    htpasswd,
+    redisCli('7.0.15'),
+  ]),
 );
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 export const byNameOnNodes = new Map([
   ...byName,
-  ...named([
-    ...serverPrograms,
-    kubeletProgram(),
-    containerd,
-    runc,
-    sshd,
-    ...dockerPrograms,
-    ...unitPrograms,
-  ]),
+  ...named([...serverPrograms, kubeletProgram(), containerd, runc, sshd, ...unitPrograms]),
   ...named([...redHatCommands, ...rpmTools()]),
   ...named([containerd, ctr].map((program) => ({ ...program, release: earlierContainerd }))),
   ...kubernetesReleases
@@ -173,7 +178,11 @@ function install(
 ): Machine {
   const description = definition.machines.find((machine) => machine.name === name);
   if (description === undefined) throw new Error(`${name} is not a machine of ${definition.name}`);
-  const disk = diskOf(definition, description, inPath);
+  const disk = diskOf(
+    definition,
+    description,
+    description.role === 'workstation' ? onLaptop : inPath,
+  );
   const machine = new Machine(shard.site(name), { ...description, disk });
   installUsageFiles(machine);
   machine.web = webPage;

@@ -12,6 +12,7 @@ import { settingsSections } from './settings-sections.ts';
 const sections: Readonly<Record<string, readonly string[]>> = {
   Workloads: [
     'Container images',
+    'Docker',
     'Pods',
     'Probes',
     'Deployments',

@@ -21,10 +21,12 @@ export interface Attachment {
    */
   readonly clusterCidr?: string | undefined;
   readonly mtu: number;
+  /** The bridge's name. The default is cni0. */
+  readonly bridge?: string;
 }
 
 /** Returns the first address of the Pod range, which is assigned to cni0. */
-const gatewayOf = (podCidr: string): string => ipText((parseCidr(podCidr)?.base ?? 0) + 1);
+export const gatewayOf = (podCidr: string): string => ipText((parseCidr(podCidr)?.base ?? 0) + 1);
 
 /**
  * Returns an error if cni0 still has an address from another range, as after a node rejoined. The
@@ -41,20 +43,30 @@ export function bridgeProblem(
   return `failed to set bridge addr: "cni0" already has an IP address different from ${wanted}`;
 }
 
+/** Creates a bridge if needed, sets it up, and gives it the first address of a subnet. */
+export function ensureBridge(
+  host: RoutedNamespace,
+  name: string,
+  subnet: string,
+  mtu: number,
+): void {
+  const gateway = gatewayOf(subnet);
+  const bridge =
+    host.devices.get(name) ?? host.addDevice({ name, kind: 'bridge', mac: macFor(gateway), mtu });
+  host.setDeviceUp(bridge, true);
+  host.addAddress(name, gateway, parseCidr(subnet)?.prefix ?? 24);
+}
+
 /**
  * Attaches a Pod as CNI's bridge plugin does: creates cni0 if needed, a veth pair, addresses,
  * routes.
  */
 export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: Attachment): void {
   const { host } = machine;
-  const { ip, podCidr, clusterCidr, mtu } = attachment;
+  const { ip, podCidr, clusterCidr, mtu, bridge: master = 'cni0' } = attachment;
   const prefixLength = parseCidr(podCidr)?.prefix ?? 24;
   const gateway = gatewayOf(podCidr);
-  const bridge =
-    host.devices.get('cni0') ??
-    host.addDevice({ name: 'cni0', kind: 'bridge', mac: macFor(gateway), mtu });
-  host.setDeviceUp(bridge, true);
-  host.addAddress('cni0', gateway, prefixLength);
+  ensureBridge(host, master, podCidr, mtu);
   const name = `veth${hex8(machine.site.random.next())}`;
   const index = pod.nextIndex;
   const outside = host.addDevice({
@@ -62,7 +74,7 @@ export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: At
     kind: 'veth',
     mac: randomMac(machine.site.random.next(), machine.site.random.next()),
     mtu,
-    master: 'cni0',
+    master,
     peer: { namespace: pod.name, device: 'eth0', index },
   });
   const mac = macFor(ip);
@@ -96,7 +108,7 @@ export function detach(machine: BridgeHost, pod: RoutedNamespace): void {
   if (device?.peer === undefined) return;
   for (const { ip } of device.addresses) {
     machine.unbindPod(ip);
-    machine.host.unlearn(ip, 'cni0');
+    machine.host.unlearn(ip, machine.host.devices.get(device.peer.device)?.master ?? 'cni0');
   }
   machine.host.removeDevice(device.peer.device);
   pod.removeDevice('eth0');

@@ -176,7 +176,7 @@ export class PacketPath {
     // Only the bridge's own address is a gateway.
     if (route.protocol !== 'kernel' && !host.isLocal(nextHop))
       return this.awaitNeighbour(packet, route.device);
-    this.fromPod(packet, nextHop);
+    this.fromPod(packet, nextHop, host.devices.get(veth)?.master ?? '');
   }
 
   /** Handles a packet that arrives on the eth0 of a Pod that has its own rules. */
@@ -198,13 +198,13 @@ export class PacketPath {
   }
 
   /** Handles a packet at the bridge. It goes to the gateway address or across to another port. */
-  private fromPod(packet: Packet, nextHop: string): void {
+  private fromPod(packet: Packet, nextHop: string, bridge: string): void {
     const { host } = this.stack;
     const isBridged = !host.isLocal(nextHop);
-    this.hop(packet, 'bridge', 'cni0', isBridged ? 'to a port (br_netfilter)' : 'to the host');
-    this.capture(packet, 'host', 'cni0', 'In');
-    if (isBridged && !this.stack.filtersBridged) this.toPod(packet, 'cni0', true);
-    else this.input(packet, 'cni0', isBridged);
+    this.hop(packet, 'bridge', bridge, isBridged ? 'to a port (br_netfilter)' : 'to the host');
+    this.capture(packet, 'host', bridge, 'In');
+    if (isBridged && !this.stack.filtersBridged) this.toPod(packet, bridge, true);
+    else this.input(packet, bridge, isBridged);
   }
 
   /** Handles a packet that arrives on a device of the host. */
@@ -255,7 +255,8 @@ export class PacketPath {
   private toPod(packet: Packet, bridge: string, isBridged: boolean): void {
     const pod = this.stack.podAt(packet.dst);
     const device = pod?.devices.get('eth0');
-    const isThere = pod !== undefined && bridge === 'cni0' && isAttached(this.stack.host, pod);
+    const master = this.stack.host.devices.get(device?.peer?.device ?? '')?.master;
+    const isThere = pod !== undefined && bridge === master && isAttached(this.stack.host, pod);
     if (!isThere || device?.peer === undefined) {
       return this.awaitNeighbour(packet, bridge);
     }

@@ -18,7 +18,8 @@ import { ProcFiles } from './proc-files.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
 import { capabilitiesOf } from './capabilities.ts';
-import type { RuntimeRecords } from './namespaces.ts';
+import type { RuntimeRecords, SandboxRecord } from './namespaces.ts';
+import type { Tty } from '../terminal.ts';
 
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
@@ -31,16 +32,23 @@ export interface ContainerExit {
   readonly finishedAt: number;
 }
 
-export interface ContainerPort {
+/** The namespaces in which a container runs: a Pod's sandbox, or those that Docker has made. */
+export interface ContainerSandbox extends SandboxRecord {
+  readonly sharedMemory: Files;
+}
+
+export interface ContainerPort<S extends ContainerSandbox = Sandbox> {
   readonly machine: Machine;
   readonly records: RuntimeRecords;
-  changed(container: Container): void;
+  changed(container: Container<S>): void;
+  /** Set for a container that belongs to no Pod. It keeps its root files from run to run. */
+  readonly standalone?: { readonly root: Files; readonly tty: Tty };
 }
 
 /** One run of one container: a process tree in its sandbox's network, over its image's files. */
-export class Container {
+export class Container<S extends ContainerSandbox = Sandbox> {
   readonly id: string;
-  readonly sandbox: Sandbox;
+  readonly sandbox: S;
   config: ContainerConfig;
   readonly image: Image;
   readonly log: ContainerLog;
@@ -58,19 +66,19 @@ export class Container {
   readonly stdin = new Inbox<string>();
   /** The memory usage that its processes have reported. */
   memoryBytes: number;
-  private readonly port: ContainerPort;
+  private readonly port: ContainerPort<S>;
   private readonly actor: Actor<typeof containerMachine>;
-  private created: ((outcome: RuntimeResult<Container>) => void) | undefined;
-  private started: ((outcome: RuntimeResult<Container>) => void) | undefined;
+  private created: ((outcome: RuntimeResult<Container<S>>) => void) | undefined;
+  private started: ((outcome: RuntimeResult<Container<S>>) => void) | undefined;
   private stopped: (() => void)[] = [];
 
   constructor(
-    port: ContainerPort,
+    port: ContainerPort<S>,
     id: string,
-    sandbox: Sandbox,
+    sandbox: S,
     config: ContainerConfig,
     image: Image,
-    created: (outcome: RuntimeResult<Container>) => void,
+    created: (outcome: RuntimeResult<Container<S>>) => void,
   ) {
     this.port = port;
     this.id = id;
@@ -82,7 +90,7 @@ export class Container {
     const { site } = port.machine;
     this.createdAt = site.clock;
     this.log = new ContainerLog(() => site.clock + (site.now % 1));
-    this.files = createRootFiles(image, () => site.clock);
+    this.files = port.standalone?.root.unshare() ?? createRootFiles(image, () => site.clock);
     this.files.mount('/dev/shm', sandbox.sharedMemory, '/', false, sharedMemoryBytes);
     if (!config.mounts.some(({ containerPath }) => cgroupRoot.startsWith(containerPath)))
       this.files.mount(cgroupRoot, new CgroupFiles(this, site), '/', true);
@@ -146,7 +154,7 @@ export class Container {
   }
 
   /** @param taskProblem why the shim or the OCI runtime cannot run, which fails the start. */
-  start(started: (outcome: RuntimeResult<Container>) => void, taskProblem?: string): void {
+  start(started: (outcome: RuntimeResult<Container<S>>) => void, taskProblem?: string): void {
     this.taskProblem = taskProblem;
     this.started = started;
     this.actor.send({ type: 'start' });
@@ -250,6 +258,7 @@ export class Container {
     if (typeof found === 'string') return this.failStart(found);
     this.startedAt = this.port.machine.site.clock;
     const stdout = this.log.sink('stdout');
+    const tty = this.port.standalone?.tty ?? { columns: 80, foreground: [], isAtPrompt: false };
     this.process = this.port.machine.spawn({
       ...found,
       env: this.env,
@@ -265,7 +274,7 @@ export class Container {
       container: this.id,
       isInit: config.pidNamespace === undefined,
       ...(config.pidNamespace === undefined ? {} : { pidNamespace: config.pidNamespace }),
-      ...(config.hasTty ? { tty: { columns: 80, foreground: [], isAtPrompt: false } } : {}),
+      ...(config.hasTty ? { tty } : {}),
     });
     if (this.process.tty !== undefined) this.process.tty.foreground = [this.process];
     this.process.onExit(this.onExit);
@@ -314,7 +323,7 @@ export class Container {
     const { machine } = this.port;
     const { namespace, name, uid } = this.sandbox.config;
     machine.site.trace({
-      type: 'container',
+      type: this.port.standalone === undefined ? 'container' : 'standalone-container',
       machine: machine.name,
       pod: `${namespace}/${name}`,
       uid,
@@ -332,7 +341,8 @@ export class Container {
   }
 }
 
-function createRootFiles(image: Image, clock: () => number): Files {
+/** Returns a new writable layer over an image's files. */
+export function createRootFiles(image: Image, clock: () => number): Files {
   const files = new Files(image.files, clock);
   for (const [path, target] of Object.entries(image.links ?? {})) {
     files.makeDirectory(parentOf(path));
@@ -365,7 +375,7 @@ function mountImageVolumes(
 /**
  * Returns the identity of the container's processes: the configured user and group, or the image's.
  */
-function identityIn(files: Files, image: Image, config: ContainerConfig): Identity {
+export function identityIn(files: Files, image: Image, config: ContainerConfig): Identity {
   const [user = '', group] = (config.user ?? image.user).split(':');
   const { supplementalGroups: more = [] } = config;
   if (config.group === undefined && more.length === 0 && (user === '' || user === '0')) {
@@ -379,7 +389,7 @@ function identityIn(files: Files, image: Image, config: ContainerConfig): Identi
 }
 
 /** Looks up the home directory in the container's /etc/passwd, as runc does. The default is `/`. */
-function homeOf(files: Files, user: string): string {
+export function homeOf(files: Files, user: string): string {
   const wanted = user === '' ? 'root' : user;
   for (const line of (files.read('/etc/passwd') ?? '').split('\n')) {
     const [name, , id, , , home] = line.split(':');

@@ -11,7 +11,7 @@ import type { ContainerConfig, SandboxConfig } from './config.ts';
 import type { Identity } from '../identity.ts';
 import type { NetNamespace } from '../socket.ts';
 
-interface SandboxRecord {
+export interface SandboxRecord {
   readonly id: string;
   readonly config: SandboxConfig;
   readonly net: NetNamespace | undefined;

@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
+import { standaloneContainersOf } from '../../host/runtime/standalone.ts';
 import { type LivenessInvariant, nameOf, type SafetyInvariant } from './invariant.ts';
 
 /** Every container process belongs to a container in a live sandbox. */
@@ -14,6 +15,7 @@ export const processesHaveSandboxes: LivenessInvariant = {
       if (runtime === undefined || !machine.isOn) continue;
       for (const { pid, container, program } of machine.processes.values()) {
         if (container === undefined || program.name === 'pause') continue;
+        if (standaloneContainersOf(machine).has(container)) continue;
         const sandbox = runtime.containers.get(container)?.sandbox;
         if (sandbox?.isReady === true && runtime.sandboxes.has(sandbox.id)) continue;
         wrong.push(`process ${pid} (${program.name}) on ${machine.name} has no live sandbox`);

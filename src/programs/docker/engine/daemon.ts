@@ -1,0 +1,90 @@
+/** `dockerd`, and how a client reaches it. */
+import { type Machine, type Process, type Program, sleep } from '../../../host/index.ts';
+import { loadModule, setParameter, startParameters } from '../../../host/kernel-facts/index.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import { CommandError } from '../../../lib/command-error.ts';
+import { type Engine, engineOf, findEngine } from './engine.ts';
+import type { Flavor } from './errors.ts';
+
+const socketPath = '/run/docker.sock';
+const socketUrl = 'unix:///var/run/docker.sock';
+/** The time that a client waits for a daemon that is starting. */
+const activationMs = 400;
+
+export const dockerd: Program = {
+  name: 'dockerd',
+  start(process) {
+    const { machine } = process;
+    const { files } = machine;
+    const engine = engineOf(machine, 'docker');
+    if (engine.daemon?.isRunning === true) {
+      process.printError(
+        `failed to start daemon, ensure docker is not running or delete /var/run/docker.pid: process with PID ${engine.daemon.pid} is still running\n`,
+      );
+      process.after(0, undefined);
+      return { receive: () => process.end(1) };
+    }
+    startParameters(files);
+    setParameter(files, 'net.ipv4.ip_forward', '1');
+    loadModule(files, 'overlay');
+    loadModule(files, 'br_netfilter');
+    files.write(socketPath, '', 0o660);
+    engine.restore(process);
+    return {
+      signal(signal) {
+        if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
+        engine.shutDown(() => process.end(0));
+        return true;
+      },
+      ended: () => files.remove(socketPath),
+    };
+  },
+};
+
+/** Creates its socket, so that the machine has two CRI runtimes, but serves no requests. */
+export const criDockerd: Program = {
+  name: 'cri-dockerd',
+  start({ files }) {
+    files.write('/run/cri-dockerd.sock', '');
+    return { ended: () => files.remove('/run/cri-dockerd.sock') };
+  },
+};
+
+const isDockerd = ({ program }: Process): boolean => program.name === dockerd.name;
+
+/** Starts the laptop's daemon, as its socket unit does at the first request. */
+function activate(machine: Machine): void {
+  if ([...machine.processes.values()].some(isDockerd)) return;
+  if (findEngine(machine, 'docker') === undefined) machine.onBoot(activate);
+  engineOf(machine, 'docker');
+  machine.spawn({ program: dockerd, args: ['/usr/bin/dockerd', '-H', 'fd://'] });
+}
+
+/** Whether a process is root or in the group docker. The laptop's user always is. */
+function mayUseSocket({ identity, machine }: Process): boolean {
+  if (identity.uid === 0 || machine.description.role === 'workstation') return true;
+  const gid = /^docker:[^:]*:(\d+):/m.exec(machine.files.read('/etc/group') ?? '')?.[1];
+  return gid !== undefined && [identity.gid, ...identity.groups].includes(Number(gid));
+}
+
+/** Returns the engine that a client's process talks to. Throws the client's error if it cannot. */
+export function* connectToEngine(process: Process, flavor: Flavor): Coroutine<Engine> {
+  const { machine, user, container } = process;
+  const unreachable = new CommandError(
+    `Cannot connect to the Docker daemon at ${socketUrl}. Is the docker daemon running?`,
+  );
+  if (container !== undefined)
+    throw new CommandError(`kubarium: ${flavor} inside a container is not simulated.`);
+  if (flavor === 'podman') return engineOf(machine, flavor, user);
+  if (findEngine(machine, flavor)?.isUp !== true) {
+    if (machine.description.role === 'workstation') activate(machine);
+    if ([...machine.processes.values()].some(isDockerd)) yield* sleep(activationMs);
+  }
+  const engine = findEngine(machine, flavor);
+  if (engine?.isUp !== true) throw unreachable;
+  if (mayUseSocket(process)) return engine;
+  throw new CommandError(
+    `permission denied while trying to connect to the Docker daemon socket at ${socketUrl}: ` +
+      'Head "http://%2Fvar%2Frun%2Fdocker.sock/_ping": dial unix /var/run/docker.sock: connect: permission denied',
+  );
+}

@@ -1,0 +1,95 @@
+/**
+ * Published ports. A DNAT rule forwards the packets of other machines. A proxy process holds the
+ * port, and forwards the connections from localhost and from the container's own network.
+ */
+import {
+  type Connection,
+  type ConnectionHandler,
+  type Endpoint,
+  type Machine,
+  type Process,
+} from '../../../host/index.ts';
+import { anyAddress } from '../../../host/bind.ts';
+import { jump, type IptablesRule } from '../../../host/net/rule.ts';
+import { stackOf } from '../../../host/net/stack.ts';
+import type { Flavor } from './errors.ts';
+import type { PortBinding } from './spec.ts';
+import { spawnIdle } from './idle-process.ts';
+
+/** The container to which ports lead. */
+export interface PortTarget {
+  readonly machine: Machine;
+  readonly flavor: Flavor;
+  readonly ip: string;
+  readonly subnet: string;
+}
+
+/** Passes the messages of an accepted connection on to a container, and its answers back. */
+function relay(proxy: Process, client: Connection, to: Endpoint): ConnectionHandler {
+  let pending: unknown[] | undefined = [];
+  let hasClientLeft = false;
+  const server = proxy.net.connect(proxy, to, {
+    opened(connection) {
+      for (const payload of pending ?? []) connection.send(payload);
+      pending = undefined;
+      if (hasClientLeft) connection.close();
+    },
+    received: (payload) => client.send(payload),
+    closed: () => client.close(),
+  });
+  return {
+    received: (payload) => (pending === undefined ? server.send(payload) : pending.push(payload)),
+    closed() {
+      hasClientLeft = true;
+      if (pending === undefined) server.close();
+    },
+  };
+}
+
+/**
+ * Publishes a port until the returned process ends. Returns undefined if another program listens on
+ * the port.
+ */
+export function publishPort(target: PortTarget, binding: PortBinding): Process | undefined {
+  const { machine, flavor, ip, subnet } = target;
+  const { hostIp, hostPort, containerPort, protocol } = binding;
+  const name = flavor === 'docker' ? 'docker-proxy' : 'rootlessport';
+  const options = `-proto ${protocol} -host-ip ${hostIp} -host-port ${hostPort} -container-ip ${ip} -container-port ${containerPort}`;
+  const proxy = spawnIdle(machine, name, flavor === 'docker' ? options.split(' ') : []);
+  const to = { ip, port: containerPort };
+  const socket =
+    protocol === 'tcp'
+      ? machine.net.listen(proxy, hostPort, (client) => relay(proxy, client, to), { ip: hostIp })
+      : relayDatagrams(proxy, binding, to);
+  if (socket === undefined) return void proxy.end(1);
+  if (hostIp.startsWith('127.')) return proxy;
+  const { tables } = stackOf({ machine }).filter;
+  const chain = flavor === 'docker' ? 'DOCKER' : 'NETAVARK-HOSTPORT-DNAT';
+  const rule: IptablesRule = {
+    ...(hostIp !== anyAddress && { destination: `${hostIp}/32` }),
+    notSource: subnet,
+    protocol,
+    destinationPort: hostPort,
+    target: { type: 'DNAT', to: `${ip}:${containerPort}` },
+  };
+  tables.ensureRule('nat', chain, rule, 'last');
+  const entry = { isToLocal: true, target: jump(chain) };
+  tables.ensureRule('nat', 'PREROUTING', entry, 'last');
+  tables.ensureRule('nat', 'OUTPUT', { notDestination: '127.0.0.0/8', ...entry }, 'last');
+  proxy.onExit(() => tables.removeRules('nat', chain, (other) => other === rule));
+  return proxy;
+}
+
+/** Passes datagrams on to a container, from one socket for each sender. */
+function relayDatagrams(proxy: Process, { hostIp, hostPort }: PortBinding, to: Endpoint) {
+  const senders = new Map<string, ReturnType<Process['net']['openUdp']>>();
+  const socket = proxy.net.openUdp(proxy, hostPort, ({ from, payload }) => {
+    if (hostIp.startsWith('127.') && !from.ip.startsWith('127.')) return;
+    const key = `${from.ip}:${from.port}`;
+    const own =
+      senders.get(key) ?? proxy.net.openUdp(proxy, 0, (reply) => socket?.send(from, reply.payload));
+    senders.set(key, own);
+    own?.send(to, payload);
+  });
+  return socket;
+}

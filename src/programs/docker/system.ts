@@ -1,0 +1,13 @@
+/** `version`, `info` and `system prune`. */
+import type { DockerCommand } from './command.ts';
+import { versionLine } from './versions.ts';
+
+const version: DockerCommand = {
+  names: ['version'],
+  usage: '',
+  summary: 'Show the version information',
+  argumentCount: [0, 0],
+  run: ({ process, flavor }) => process.print(`${versionLine(flavor)}\n`),
+};
+
+export const systemCommands: readonly DockerCommand[] = [version];
