@@ -1,5 +1,6 @@
 /** `version`, `info` and `system prune`. */
 import type { DockerCommand } from './command.ts';
+import { runTemplate } from './format.ts';
 import { versionLine } from './versions.ts';
 
 const version: DockerCommand = {
@@ -7,7 +8,7 @@ const version: DockerCommand = {
   usage: '',
   summary: 'Show the version information',
   argumentCount: [0, 0],
-  run: ({ process, flavor }) => process.print(`${versionLine(flavor)}\n`),
+  run: ({ process, flavor }) => process.print(`${runTemplate(flavor, versionLine(flavor), {})}\n`),
 };
 
 export const systemCommands: readonly DockerCommand[] = [version];
