@@ -7,9 +7,10 @@ import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/lazy.ts';
+import { standin } from './standin/index.ts';
 
 /** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
-export const clientPrograms: readonly Program[] = [crictl, helm, kubectl];
+export const clientPrograms: readonly Program[] = [crictl, helm, kubectl, standin];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
 export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr, dockerd, criDockerd];

@@ -31,6 +31,8 @@ export interface SceneMessages {
   /** Labels a machine whose cable is cut. */
   readonly cut: string;
   readonly cordoned: string;
+  /** Labels a Pod that has a container with a stand-in image. */
+  readonly standIn: string;
   readonly allReady: string;
   readonly notReady: string;
   /** Labels revisions that are scaled to zero: `2 old`. */

@@ -118,6 +118,9 @@ export const qualifiedName = (object: {
   /^(default)?$/.test(object.namespace) ? object.name : `${object.namespace}/${object.name}`;
 
 /** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
+export const hasStandIn = ({ containers }: PodView): boolean =>
+  containers.some(({ isStandIn }) => isStandIn === true);
+
 export const isSystem = isSystemNamespace;
 
 /**

@@ -90,6 +90,7 @@ export interface ContainerRecord {
   readonly attempt: number;
   readonly state: string;
   readonly image: string;
+  readonly isStandIn?: boolean;
   readonly pid: number;
   readonly exitCode?: number;
   readonly reason?: string;

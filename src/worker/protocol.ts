@@ -69,6 +69,7 @@ export type DisplayState =
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
+  readonly isStandIn?: boolean;
   readonly isInit: boolean;
   readonly look: DisplayState;
   /** `Running`, `CrashLoopBackOff`, `ContainerCreating`, `Completed`… */
@@ -413,6 +414,8 @@ export interface StuckObject {
   readonly reason: string;
   /** Kubernetes' message. May be empty. */
   readonly message: string;
+  /** For an image that cannot be pulled: the command that creates the missing stand-ins. */
+  readonly standInCommand?: string;
 }
 
 export interface Director {

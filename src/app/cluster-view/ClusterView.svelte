@@ -8,7 +8,7 @@
   import { OPEN_SCALE } from '../../scene/pack.ts';
   import type { SceneRenderer } from '../../scene/renderer.ts';
   import { createRenderer } from '../../scene/renderer.ts';
-  import { flagsOf } from '../../scene/text.ts';
+  import { hasStandIn, flagsOf } from '../../scene/text.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { nameOf, termOf } from '../state/subject.ts';
@@ -323,7 +323,8 @@
       return { text: nameOf(key, world.model), meaning: i18n.meaning(termOf(key, world.model)) };
     }
     const labels = flagsOf(pod.labels).map(({ text }) => text);
-    const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}`;
+    const mark = hasStandIn(pod) ? `  ${i18n.current.standIn}` : '';
+    const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}${mark}`;
     return { text: [pod.name, facts, labels.join('  ')].join('\n'), meaning: '' };
   }
 

@@ -10,7 +10,7 @@ import { idleNodeCount } from '../../scene/compose.ts';
 import { componentKey, machineKey } from '../../scene/frame.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import { sortMachines } from '../../scene/machine-boxes.ts';
-import { severityOf, isSystem } from '../../scene/text.ts';
+import { hasStandIn, severityOf, isSystem } from '../../scene/text.ts';
 import type { PageMessages } from '../words/en.ts';
 
 export interface OutlineNode {
@@ -124,6 +124,7 @@ function podNode(pod: PodView, words: PageMessages): OutlineNode {
   const facts = [
     `Pod ${pod.name}`,
     `${pod.ready} ${pod.status}`,
+    hasStandIn(pod) ? words.standIn : '',
     pod.ip ?? '',
     restarts > 0 ? words.restarts(restarts) : '',
     ...Object.entries(pod.labels).map(([key, value]) => `${key}=${value}`),

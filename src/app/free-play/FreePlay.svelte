@@ -41,10 +41,13 @@
   const stuck = watchStuck();
   /** A suggested rollback takes priority over the hint about the stuck rollout. */
   const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
+  const problem = $derived(isInPast || isRollback ? undefined : stuck.current);
   const shown = $derived(
-    stuck.current === undefined || isInPast || isRollback
-      ? suggestion
-      : suggestionForStuck(stuck.current, messages.current),
+    problem === undefined ? suggestion : suggestionForStuck(problem, messages.current),
+  );
+  /** The stand-in to offer after the first suggestion, unless that is the same. */
+  const standIn = $derived(
+    problem?.standInCommand === shown?.command ? undefined : problem?.standInCommand,
   );
 </script>
 
@@ -68,6 +71,10 @@
       <button class="big" onclick={() => world.replay(world.playback.until)}
         >{messages.current.toNow}</button
       >
+    {/if}
+    {#if standIn !== undefined}
+      <p>{messages.current.stuckStandIn}</p>
+      {#key standIn}<Command command={standIn} look="ready" {onact} />{/key}
     {/if}
   {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
   {/if}

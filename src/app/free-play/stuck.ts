@@ -19,12 +19,9 @@ export function suggestionForStuck(stuck: StuckObject, words: LessonMessages): S
     case 'ImagePullBackOff':
     case 'InvalidImageName':
     case 'ErrImageNeverPull':
-      return {
-        text: message.includes('Kubarium does not have this image')
-          ? words.stuckImageLacking(subject)
-          : words.stuckImage(subject),
-        command: describe,
-      };
+      return message.includes('Kubarium does not have this image')
+        ? { text: words.stuckImageLacking(subject), command: stuck.standInCommand ?? describe }
+        : { text: words.stuckImage(subject), command: describe };
     case 'CrashLoopBackOff':
       return {
         text: words.stuckCrash(subject),

@@ -120,6 +120,7 @@
 {#each containers as container (container.name)}
   <div class="container" data-look={container.look}>
     <b>{container.name}</b> <code>{container.image}</code>
+    {#if container.isStandIn}<span class="stand-in">{i18n.current.standIn}</span>{/if}
     <div class="state">
       {container.status}{#if container.restarts > 0}<span class="number"
           >&ensp;↻ {container.restarts}</span
@@ -172,6 +173,13 @@
     overflow-wrap: anywhere;
   }
   dd[data-look],
+  .stand-in {
+    padding: 0 6px;
+    border: 1px dashed var(--quiet);
+    border-radius: 4px;
+    font-size: var(--type-small);
+    white-space: nowrap;
+  }
   .state {
     color: var(--state, var(--ink));
   }

@@ -84,6 +84,7 @@ export const en = {
   poweredOff: 'powered off',
   stageOff: 'off',
   stageCordoned: 'cordoned',
+  standIn: 'stand-in',
   stageAllReady: 'all Ready',
   stageNotReady: 'not ready',
   stageOld: 'old',

@@ -106,6 +106,7 @@ export const zh: PageMessages = {
   poweredOff: '已断电',
   stageOff: '断电',
   stageCordoned: '不可调度',
+  standIn: '替身',
   stageAllReady: '全部就绪',
   stageNotReady: '未就绪',
   stageOld: '旧版',

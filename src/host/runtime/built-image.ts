@@ -101,6 +101,7 @@ export function runnableImage(
     tag,
     built,
     base,
+    standInFor: base?.standInFor,
     digest: steps.length === 0 && base !== undefined ? base.digest : blobDigestOf(configBlob),
     manifestDigest: blobDigestOf(manifestOf(configBlob, history)),
     sizeBytes: layers.reduce((sum, layer) => sum + layer.downloadBytes, base?.sizeBytes ?? 0),

@@ -1,6 +1,7 @@
 import type { Files } from '../files.ts';
 import type { NetNamespace } from '../socket.ts';
 import type { RuntimeResult } from './runtime-error.ts';
+import type { StandInPlan } from './stand-ins.ts';
 
 /** A sandbox's configuration: the relevant part of CRI's PodSandboxConfig. */
 export interface SandboxConfig {
@@ -88,6 +89,8 @@ export interface ContainerConfig {
   readonly labels: Readonly<Record<string, string>>;
   /** The PID namespace to join: another container's, the sandbox's, or `host`. */
   readonly pidNamespace?: string;
+  /** If the image is a stand-in, what it does instead of the command. */
+  readonly standIn?: StandInPlan;
 }
 
 /** The network plugin, as the runtime calls it. */

@@ -17,6 +17,7 @@ import { mountProblem, sharedMemoryBytes } from './mounts.ts';
 import { ProcFiles } from './proc-files.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
+import { standInExecutable } from './stand-ins.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import type { RuntimeRecords, SandboxRecord } from './namespaces.ts';
 import type { Tty } from '../terminal.ts';
@@ -247,14 +248,11 @@ export class Container<S extends ContainerSandbox = Sandbox> {
         : [...image.entrypoint, ...(config.args.length > 0 ? config.args : image.command)];
     const cwd = config.workingDir ?? image.workingDir;
     const { PATH = defaultPath } = this.env;
-    const found = findExecutable(
-      image.programs,
-      this.port.machine.programs,
-      this.files,
-      args,
-      PATH,
-      cwd,
-    );
+    const standIn =
+      config.standIn && standInExecutable(image, args, config.standIn, config.hasStdin);
+    const found =
+      standIn ??
+      findExecutable(image.programs, this.port.machine.programs, this.files, args, PATH, cwd);
     if (typeof found === 'string') return this.failStart(found);
     this.startedAt = this.port.machine.site.clock;
     const stdout = this.log.sink('stdout');
@@ -333,6 +331,7 @@ export class Container<S extends ContainerSandbox = Sandbox> {
       state: this.actor.value,
       image: this.config.image,
       pid: this.process?.pid ?? 0,
+      ...(this.image.standInFor === undefined ? {} : { isStandIn: true }),
       ...(this.state === 'exited' && this.end !== undefined
         ? { exitCode: this.end.exitCode, reason: this.end.reason }
         : {}),

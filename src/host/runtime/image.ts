@@ -50,8 +50,12 @@ export interface Image {
   readonly standInFor?: string | undefined;
 }
 
+/** The tag of an image that is known only by its digest. */
+export const noTag = '<none>';
+
 /** Returns the full reference, such as `docker.io/library/nginx:1.25`. */
-export const referenceOf = ({ repository, tag }: Image): string => `${repository}:${tag}`;
+export const referenceOf = (image: Image): string =>
+  image.tag === noTag ? imageIdOf(image) : `${image.repository}:${image.tag}`;
 
 /** Returns the `imageID`, such as `docker.io/library/nginx@sha256:…`. */
 export const imageIdOf = (image: Image): string =>

@@ -62,7 +62,7 @@ function resolve(
 
 function outcomeOf(resolution: Resolution, reference: ImageReference): RuntimeResult<Image> {
   const { image } = resolution;
-  if (image?.standInFor !== undefined) return success(image);
+  if (image?.standInFor === fullNameOf(reference)) return success(image);
   if (image !== undefined)
     return success(renameImage(image, reference.repository, reference.tag ?? image.tag));
   const name = fullNameOf(reference);

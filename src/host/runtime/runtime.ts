@@ -23,6 +23,7 @@ import type { ImageRegistry } from './registry.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { type PullResult, startPull } from './pull.ts';
 import { Sandbox } from './sandbox.ts';
+import { dropRemovedStandIns } from './stand-ins.ts';
 import { profileProblem } from './profiles.ts';
 
 export interface RuntimeOptions {
@@ -96,6 +97,7 @@ export class ContainerRuntime {
     runtimes.set(machine, this);
     machine.files.mount('/var/log/pods', this.logFiles);
     machine.files.makeDirectory('/var/log/containers');
+    dropRemovedStandIns(machine, this.images);
     machine.onHalt(() => this.handlePowerLoss());
   }
 

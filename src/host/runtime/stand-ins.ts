@@ -1,6 +1,10 @@
 /** Stand-ins: images that the learner has asked to replace those that cannot be pulled. */
 import type { Machine } from '../machine.ts';
+import type { Process } from '../process.ts';
+import type { Daemon } from '../program.ts';
+import type { Executable } from './executables.ts';
 import type { Image } from './image.ts';
+import type { ImageStore } from './image-store.ts';
 import { publishedOf } from './published.ts';
 import { type ImageReference, fullNameOf } from './reference.ts';
 
@@ -12,6 +16,8 @@ export interface StandInOptions {
   readonly startDelayMs?: number;
   readonly isNotReady?: boolean;
   readonly memoryBytes?: number;
+  /** TCP ports to listen on, besides those that the container declares. */
+  readonly ports?: readonly number[];
 }
 
 /** The start of a stand-in's key among the published data. Its full image name follows. */
@@ -26,3 +32,72 @@ export function findStandIn(machine: Machine, reference: ImageReference): Image 
   if (standInOptionsOf(machine, fullNameOf(reference)) === undefined) return undefined;
   return publishedOf(machine)?.registry.makeStandIn?.(reference);
 }
+
+/** The path of the program that a stand-in runs instead of its container's command. */
+export const standInPath = '/stand-in';
+
+/** The facts about a container that its stand-in needs. The kubelet reads them from the Pod. */
+export interface StandInPlan {
+  /** Whether it exits with code 0, as an init container does, instead of serving. */
+  readonly completes: boolean;
+  readonly tcpPorts: readonly number[];
+  readonly udpPorts: readonly number[];
+  /** Whether it may listen on common ports if it has no others. No other container can want them. */
+  readonly mayGuessPorts: boolean;
+  /** The command that it does not run, before variables are expanded. */
+  readonly command: readonly string[];
+  /** The variables whose values come from a Secret. */
+  readonly secretVariables: readonly string[];
+  /** Labelled lines for its page, such as the Pod's name. */
+  readonly facts: readonly (readonly [label: string, value: string])[];
+}
+
+/** The state of a stand-in's main process. */
+export interface StandInRun {
+  /** The full name of the image that it replaces. */
+  readonly image: string;
+  readonly plan: StandInPlan;
+  /** Whether its start delay is over. */
+  isStarted: boolean;
+  isNotReady: boolean;
+}
+
+export const standInRuns = new WeakMap<Process, StandInRun>();
+
+/**
+ * Returns the stand-in program in place of a container's command. Returns undefined if the image is
+ * no stand-in, and for an interactive shell, which runs as usual.
+ */
+export function standInExecutable(
+  image: Image,
+  args: readonly string[],
+  plan: StandInPlan,
+  hasStdin: boolean,
+): Executable | undefined {
+  const { standInFor, programs } = image;
+  const program = programs[standInPath];
+  const isShell = hasStdin && args.length === 1 && /^(\/bin\/)?(ba|a)?sh$/.test(args[0] ?? '');
+  if (standInFor === undefined || program?.start === undefined || isShell) return undefined;
+  const { start } = program;
+  const startRun = (process: Process): Daemon => {
+    standInRuns.set(process, { image: standInFor, plan, isStarted: false, isNotReady: false });
+    return start(process);
+  };
+  return {
+    program: { ...program, start: startRun },
+    args: args[0] === standInPath ? args : [standInPath, ...args],
+  };
+}
+
+/** Deletes a stand-in's image from a store when the learner removes the stand-in. */
+export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
+  publishedOf(machine)?.onChange((key, value) => {
+    if (value !== undefined || !key.startsWith(standInPrefix)) return;
+    const image = store.byName.get(key.slice(standInPrefix.length));
+    if (image?.standInFor !== undefined && image.built === undefined) store.remove(image);
+  });
+}
+
+/** Returns the label that marks a stand-in and its containers. Other images have none. */
+export const standInLabels = ({ standInFor }: Image): Readonly<Record<string, string>> =>
+  standInFor === undefined ? {} : { 'kubarium.stand-in-for': standInFor };

@@ -5,11 +5,10 @@ import type { Connection, Listener, Process } from '../../host/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
-  httpRequest,
   httpResponse,
   isHttpRequest,
 } from '../../host/net/http.ts';
-import type { ApiRequest, ClientMessage } from '../../k8s/client/wire.ts';
+import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
 import { decodeCertificate } from '../../lib/x509/certificate.ts';
 import {
   type VerifyOptions,
@@ -199,31 +198,6 @@ function unescaped(path: string): string {
     return path;
   }
 }
-
-/** Converts an HTTPS request, which is simulated with the API client's messages. */
-function fromTlsRequest(
-  payload: unknown,
-): { id: number; request: HttpRequest; trust: VerifyOptions | undefined } | undefined {
-  const message = payload as ClientMessage;
-  if (message.type !== 'request') return undefined;
-  const { method, path, query = {}, headers = {}, body, trust } = message.request;
-  const search = queryText(query);
-  const text = typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body);
-  return { id: message.id, request: httpRequest(method, path + search, headers, text), trust };
-}
-
-function queryText(query: NonNullable<ApiRequest['query']>): string {
-  const pairs = Object.entries(query).flatMap(([name, value]) =>
-    [value].flat().map((one) => `${encodeURIComponent(name)}=${encodeURIComponent(one)}`),
-  );
-  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
-}
-
-const toTlsResponse = (id: number, { status, headers, body }: HttpResponse) => ({
-  type: 'response',
-  id,
-  response: { status, headers, body },
-});
 
 /** Drops the headers whose names are invalid. By default, an underscore makes a name invalid. */
 function withoutInvalidHeaders(request: HttpRequest, { scope }: VirtualServer): HttpRequest {

@@ -1,26 +1,31 @@
-/** The stand-in image, which takes the name of an image that cannot be pulled. */
-import { type Program, endOnSignal } from '../../host/index.ts';
-import type { Image } from '../../host/runtime/index.ts';
+/**
+ * The stand-in image, which takes the name of an image that cannot be pulled.
+ *
+ * Simplified (Container images): `standin IMAGE` replaces an image that Kubarium does not have. A
+ * stand-in does not run the container's command, its exec probes or its postStart command. It
+ * listens on the Pod's ports, and answers every HTTP request with a page about itself.
+ */
+import { executable } from '../../host/index.ts';
+import { type Image, noTag } from '../../host/runtime/image.ts';
 import { type ImageReference, fullNameOf } from '../../host/runtime/reference.ts';
+import { standInPath } from '../../host/runtime/stand-ins.ts';
 import { type ImagePrograms, imagesOf } from '../define-image.ts';
-
-const standInProgram: Program = {
-  name: 'stand-in',
-  start: (process) => ({ signal: endOnSignal(process) }),
-};
+import { idleMemoryBytes, standInProgram } from './program.ts';
 
 /** Builds the stand-in for a reference. One with a digest gets that digest, and no tag. */
 export function standInImage(reference: ImageReference, shared: ImagePrograms): Image {
   const { repository, digest } = reference;
-  const tag = digest === undefined ? (reference.tag ?? 'latest') : '<none>';
+  const tag = digest === undefined ? (reference.tag ?? 'latest') : noTag;
   const [image] = imagesOf(
     {
       repository,
       tags: { [tag]: {} },
       sizeBytes: 1_000_000,
+      memoryBytes: idleMemoryBytes,
       userLand: 'alpine-curl',
-      command: ['/stand-in'],
-      programs: { '/stand-in': standInProgram },
+      command: [standInPath],
+      files: { [standInPath]: executable(standInProgram.name) },
+      programs: { [standInPath]: standInProgram },
     },
     shared,
   );

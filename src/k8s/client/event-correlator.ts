@@ -52,7 +52,8 @@ export class EventCorrelator {
     const key = isMany ? aggregateKey : `${aggregateKey}|${fields.fieldPath}|${fields.message}`;
     const known = this.observed.get(key);
     if (known !== undefined) known.count += 1;
-    if (!this.accepts(fields.subject, nowMs)) {
+    // Kubarium's mark must not be lost among the Events of the failed pulls before it.
+    if (fields.reason !== 'StandIn' && !this.accepts(fields.subject, nowMs)) {
       if (known === undefined) this.observed.delete(key);
       return undefined;
     }

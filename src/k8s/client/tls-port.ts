@@ -7,10 +7,11 @@ import type { Connection } from '../../host/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
+  httpRequest,
   httpResponse,
   isHttpRequest,
 } from '../../host/net/http.ts';
-import type { ClientMessage, Method, ServerMessage } from './wire.ts';
+import type { ApiRequest, ClientMessage, Method, ServerMessage, VerifyOptions } from './wire.ts';
 
 /** The error of a Go client that gets a plain HTTP response to an HTTPS request. */
 export const plainHttpResponseError = 'http: server gave HTTP response to HTTPS client';
@@ -76,3 +77,29 @@ export function fromTls(
     ...headers,
   });
 }
+
+/** Converts an HTTPS request. Returns undefined for any other payload. */
+export function fromTlsRequest(
+  payload: unknown,
+): { id: number; request: HttpRequest; trust: VerifyOptions | undefined } | undefined {
+  const message = payload as ClientMessage;
+  if (message.type !== 'request') return undefined;
+  const { method, path, query = {}, headers = {}, body, trust } = message.request;
+  const search = queryText(query);
+  const text = typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body);
+  return { id: message.id, request: httpRequest(method, path + search, headers, text), trust };
+}
+
+function queryText(query: NonNullable<ApiRequest['query']>): string {
+  const pairs = Object.entries(query).flatMap(([name, value]) =>
+    [value].flat().map((one) => `${encodeURIComponent(name)}=${encodeURIComponent(one)}`),
+  );
+  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
+}
+
+/** Converts a response to HTTPS. */
+export const toTlsResponse = (id: number, { status, headers, body }: HttpResponse) => ({
+  type: 'response',
+  id,
+  response: { status, headers, body },
+});

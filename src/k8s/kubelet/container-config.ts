@@ -45,7 +45,9 @@ export function verifyRunAsNonRoot(
   if (runAsUser !== undefined) {
     return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
   }
-  const user = kubelet.runtime.findImage(spec.image ?? '')?.user ?? '';
+  const { user = '', standInFor } = kubelet.runtime.findImage(spec.image ?? '') ?? {};
+  // A stand-in gets a user that fits.
+  if (standInFor !== undefined) return undefined;
   const [name = ''] = user.split(':');
   if (name === '' || name === '0' || name === 'root') {
     return `container has runAsNonRoot and image will run as root ${about}`;

@@ -39,11 +39,14 @@ export class ContainerConfigError extends Error {
 
 /**
  * Returns all variables. Throws a ContainerConfigError if a referenced object or key is missing.
+ *
+ * @param secretNames receives the names of the variables that hold data from a Secret.
  */
 export function* makeEnvironmentVariables(
   pod: Pod,
   container: Container,
   inputs: EnvironmentInputs,
+  secretNames?: Set<string>,
 ): Coroutine<Record<string, string>> {
   const namespace = pod.metadata.namespace ?? 'default';
   const env: Record<string, string> = { ...inputs.services };
@@ -59,13 +62,20 @@ export function* makeEnvironmentVariables(
       throw new ContainerConfigError(data);
     }
     for (const key in data) env[prefix + key] = data[key] ?? '';
+    if (configMapRef === undefined) for (const key in data) secretNames?.add(prefix + key);
   }
   for (const variable of container.env ?? []) {
     const value = yield* valueOf(pod, container, variable, env, inputs);
     if (value !== undefined) env[variable.name] = value;
+    if (secretNames !== undefined && usesSecret(variable, secretNames))
+      secretNames.add(variable.name);
   }
   return env;
 }
+
+const usesSecret = ({ value, valueFrom }: EnvVar, secretNames: ReadonlySet<string>): boolean =>
+  valueFrom?.secretKeyRef !== undefined ||
+  [...secretNames].some((name) => value?.includes(`$(${name})`));
 
 function* valueOf(
   pod: Pod,

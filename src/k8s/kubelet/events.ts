@@ -39,6 +39,9 @@ export const events = {
     ),
   alreadyPresent: (image: string) =>
     normal('Pulled', `Container image "${image}" already present on machine`),
+  /** Kubarium's own Event. */
+  standIn: (image: string) =>
+    normal('StandIn', `Image "${image}" is a stand-in: the real application does not run`),
   pullFailed: (image: string, error: string) =>
     warning('Failed', `Failed to pull image "${image}": ${error}`),
   pullBackOff: (image: string) => normal('BackOff', `Back-off pulling image "${image}"`),

@@ -21,6 +21,9 @@ export function* runHook(
   spec: ContainerSpec,
   hook: LifecycleHandler,
 ): Coroutine<string | undefined> {
+  // A stand-in lacks the application that a hook prepares or stops. A preStop delay still works.
+  const isStandIn = container.config.standIn !== undefined;
+  if (isStandIn && hook !== spec.lifecycle?.preStop && hook.sleep === undefined) return undefined;
   if (hook.exec !== undefined) {
     const { code, output, problem } = yield* execIn(
       kubelet,
@@ -28,7 +31,7 @@ export function* runHook(
       hook.exec.command ?? [],
       undefined,
     );
-    if (problem === undefined && code === 0) return undefined;
+    if (isStandIn || (problem === undefined && code === 0)) return undefined;
     const what =
       problem ?? `command '${(hook.exec.command ?? []).join(' ')}' exited with ${code}: ${output}`;
     return (

@@ -11,6 +11,7 @@ import {
   type PullResult,
   rpcText,
 } from '../../host/runtime/index.ts';
+import { findStandIn } from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
@@ -47,6 +48,14 @@ export class ImageManager {
       recordEvent(draft);
       return { reason: 'InvalidImageName', message: draft.message };
     }
+    const key = `${pod.metadata.uid}_${image}`;
+    const standIn = findStandIn(this.runtime.machine, parsed);
+    if (standIn !== undefined) {
+      // The learner has just asked for it, so neither a back-off nor the policy Never stops it.
+      this.backOff.drop(key);
+      if (imagePullPolicy === 'Never' && this.runtime.findImage(image) === undefined)
+        this.runtime.loadImage(standIn);
+    }
     const isPresent = this.runtime.findImage(image) !== undefined;
     if (imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
       if (isPresent) {
@@ -57,7 +66,7 @@ export class ImageManager {
       recordEvent(draft);
       return { reason: 'ErrImageNeverPull', message: draft.message };
     }
-    return yield* this.pull(`${pod.metadata.uid}_${image}`, image, recordEvent);
+    return yield* this.pull(key, image, recordEvent);
   }
 
   private *pull(

@@ -22,6 +22,7 @@ import { resources } from '../client/resources.ts';
 import { admissionProblem, sysctlProblem } from './admission.ts';
 import { type DaemonTimerEvent, DaemonTimers } from './daemon-timers.ts';
 import { BackOff } from './back-off.ts';
+import { syncOnStandIn } from './stand-ins.ts';
 import { startCertificateRotation } from './bootstrap.ts';
 import { stopPodsWithoutCgroup } from './cgroup-driver.ts';
 import { gatesChanged } from './conditions.ts';
@@ -123,6 +124,7 @@ export class Kubelet {
     this.stops.push(
       runtime.onUp(() => this.onRuntimeStateChange()),
       this.health.start(),
+      syncOnStandIn(this, this.workers),
     );
     if (!new KubeletServer(this, this.client).start()) return;
     this.evictions.start(this.disk.files);

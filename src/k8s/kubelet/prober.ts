@@ -13,6 +13,7 @@ import { events, fieldPathOf } from './events.ts';
 import { expandAll } from './expansion.ts';
 import { execIn, httpProbe, portOf, tcpConnect } from './handlers.ts';
 import { probeChart, type ProbeEffect, type probeMachine } from './probe-chart.ts';
+import { standInProbeResult } from './stand-ins.ts';
 import type { Task } from './task.ts';
 
 export type ProbeType = 'Startup' | 'Liveness' | 'Readiness';
@@ -149,6 +150,10 @@ class Prober {
     const { kubelet, probe, spec, container } = this;
     const timeoutMs = (probe.timeoutSeconds ?? 1) * 1000;
     const ip = container.sandbox.net?.ip ?? '';
+    const standIn =
+      container.config.standIn &&
+      standInProbeResult(container, this.type === 'Readiness', probe.exec !== undefined);
+    if (standIn !== undefined) return standIn;
     if (probe.exec !== undefined) return yield* this.runExec(timeoutMs);
     if (probe.httpGet !== undefined) {
       const port = portOf(probe.httpGet.port, spec);

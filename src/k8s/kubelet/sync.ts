@@ -39,6 +39,7 @@ import type { ImageManager } from './image-manager.ts';
 import type { ObjectReader } from './object-reader.ts';
 import { aggregate } from './request-error.ts';
 import { limitsOf } from './resize.ts';
+import { isStandIn, standInConfig } from './stand-ins.ts';
 import type { StartFailure } from './status.ts';
 import { runAll, type Task, waitFor } from './task.ts';
 import {
@@ -234,6 +235,7 @@ function* createAndStart(
     record(events.startError(unpulled.reason));
     return unpulled;
   }
+  if (isStandIn(kubelet, spec)) record(events.standIn(spec.image ?? ''));
   const failed = (reason: string, message: string): StartFailure => {
     record(events.startError(message));
     return { reason, message };
@@ -273,11 +275,13 @@ function* configure(
     last === undefined ? (work.attempts.get(spec.name) ?? 0) : last.config.attempt + 1;
   const problem = verifyRunAsNonRoot(kubelet, pod, spec);
   if (problem !== undefined) return problem;
+  const secretNames = isStandIn(kubelet, spec) ? new Set<string>() : undefined;
   try {
     const env = yield* makeEnvironmentVariables(
       pod,
       spec,
       kubelet.environmentInputs(pod, sandbox.net?.ip ?? ''),
+      secretNames,
     );
     const volumes = work.volumes ?? new Map<string, MountedVolume>();
     const { memoryBytes } = kubelet.machine.description;
@@ -292,6 +296,7 @@ function* configure(
         kubelet.disk,
       ),
       oomScoreAdjust,
+      ...(secretNames && standInConfig(kubelet, pod, spec, secretNames)),
     };
     const pidNamespace = pidNamespaceOf(kubelet, pod, spec, sandbox);
     return pidNamespace === undefined ? config : { ...config, pidNamespace };

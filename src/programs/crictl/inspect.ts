@@ -9,6 +9,7 @@ import {
 import { defaultPath } from '../../host/login.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import { standInLabels } from '../../host/runtime/stand-ins.ts';
 import { criImageOf, findImage, imageStatus, listImages } from './images.ts';
 import { containerLabels, filterContainers, filterPods, sandboxSummary } from './lists.ts';
 import { formatStatuses } from './output.ts';
@@ -114,6 +115,7 @@ export function inspectImages(runtime: ContainerRuntime, words: UrfaveArgs): str
       ...(ports.length > 0 && {
         ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
       }),
+      ...(one.image.standInFor !== undefined && { Labels: standInLabels(one.image) }),
       ...(stopSignal !== 'SIGTERM' && { StopSignal: stopSignal }),
       ...(user !== '' && { User: user }),
       WorkingDir: workingDir,

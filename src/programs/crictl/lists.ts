@@ -1,6 +1,7 @@
 /** `crictl ps`, `pods` and `images`. */
-import type { Container, ContainerRuntime, Sandbox } from '../../host/runtime/index.ts';
+import type { Container, ContainerRuntime, Image, Sandbox } from '../../host/runtime/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
+import { standInLabels } from '../../host/runtime/stand-ins.ts';
 import type { Json } from '../../lib/json.ts';
 import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
 import { CrictlError } from './errors.ts';
@@ -40,6 +41,14 @@ function table(rows: readonly (readonly string[])[]): string {
     .join('');
 }
 
+/** Formats a table with one more column, NOTE, if a row has a note. */
+function tableWithNotes(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  return table([rows.some((row) => row.length > head.length) ? [...head, 'NOTE'] : head, ...rows]);
+}
+
+const noteOf = ({ standInFor }: Image): readonly string[] =>
+  standInFor === undefined ? [] : ['stand-in'];
+
 const stateTexts = { created: 'Created', running: 'Running', exited: 'Exited' } as const;
 
 /** Whether a text matches a filter such as `--name`, which is a regular expression. */
@@ -72,10 +81,12 @@ export const sandboxLabels = (sandbox: Sandbox): Readonly<Record<string, string>
 
 export const containerLabels = ({
   config,
+  image,
   sandbox,
 }: Container): Readonly<Record<string, string>> => ({
   'io.kubernetes.container.name': config.name,
   ...podLabels(sandbox),
+  ...standInLabels(image),
 });
 
 /** Formats a list for `--output`. Returns undefined if a table is wanted. */
@@ -148,8 +159,9 @@ export function showContainers(runtime: ContainerRuntime, words: UrfaveArgs, now
     cut(sandbox.id),
     sandbox.config.name,
     sandbox.config.namespace,
+    ...noteOf(image),
   ]);
-  return table([[...head, 'NAMESPACE'], ...rows]);
+  return tableWithNotes([...head, 'NAMESPACE'], rows);
 }
 
 /** Returns the sandboxes that match the filter options. */
@@ -235,7 +247,8 @@ export function showImages(runtime: ContainerRuntime, words: UrfaveArgs): string
       ...(hasDigests ? [digest === undefined ? '<none>' : cut(digest)] : []),
       cut(image.digest),
       sizeText(image.sizeBytes),
+      ...noteOf(image),
     ]);
   });
-  return table([head, ...rows]);
+  return tableWithNotes(head, rows);
 }

@@ -12,6 +12,7 @@ import { owners } from './owners.ts';
 import { pods } from './pods.ts';
 import { rings } from './rings.ts';
 import { services } from './services.ts';
+import { standIns } from './stand-ins.ts';
 import { resourceLevels } from './resource-levels.ts';
 import { wires } from './wires.ts';
 
@@ -30,6 +31,7 @@ export const layers: readonly Layer[] = [
   pods,
   containers,
   labels,
+  standIns,
   rings,
   owners,
   services,

@@ -398,7 +398,8 @@ export class Observer {
       // Ignore the removal of an earlier attempt.
       if (known !== undefined && known.attempt > attempt) return;
       const dueAt = fields['dueAt'] === undefined ? undefined : number(fields, 'dueAt');
-      facts.containers.set(name, { state: text(fields, 'state'), attempt, dueAt, since: at });
+      const [state, isStandIn] = [text(fields, 'state'), fields['isStandIn'] === true];
+      facts.containers.set(name, { state, attempt, dueAt, since: at, isStandIn });
     }
     this.changedObjects.add(uid);
   }

@@ -22,6 +22,7 @@ export interface ContainerFacts {
   /** When the current state will time out, in simulated ms. */
   readonly dueAt: number | undefined;
   readonly since: number;
+  readonly isStandIn: boolean;
 }
 
 /** An image pull in progress. */
@@ -121,6 +122,7 @@ function containerView(
   return {
     name: container.name,
     image: container.image ?? '',
+    ...(facts?.isStandIn === true ? { isStandIn: true } : {}),
     isInit,
     look,
     status: statusText,

@@ -2,6 +2,7 @@
  * Finds a user's object that is stuck, and why, from conditions, waiting containers and events. It
  * reports the root cause, not the objects that depend on it.
  */
+import { isPullFailure, unpulledImagesOf } from '../../api/kinds/pod/unpulled-images.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { matchesPairs } from '../../api/selectors.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
@@ -88,7 +89,18 @@ export function findStuckObject(cluster: ClusterState, clock: number): StuckObje
     const problem = problemOf(object as ObjectWithStatus, evidence);
     if (problem !== undefined) found.push({ kind, namespace, name, ...problem });
   }
-  return found.toSorted((a, b) => (ranks[a.kind] ?? 0) - (ranks[b.kind] ?? 0))[0];
+  const [first] = found.toSorted((a, b) => (ranks[a.kind] ?? 0) - (ranks[b.kind] ?? 0));
+  if (first === undefined || !isPullFailure(first.reason)) return first;
+  return { ...first, standInCommand: standInCommand(cluster) };
+}
+
+/** Names the image if only one is missing. The kubelet accepted its name, so it needs no quotes. */
+function standInCommand(cluster: ClusterState): string {
+  const waiting = [...cluster.of<Pod>('Pod').values()]
+    .map(unpulledImagesOf)
+    .filter((images) => images.some(({ hasFailed }) => hasFailed));
+  const [image, ...more] = new Set(waiting.flat().map((one) => one.image));
+  return `standin ${image === undefined || more.length > 0 ? '--all' : image}`;
 }
 
 function lastEvents(cluster: ClusterState): ReadonlyMap<string, CoreEvent> {

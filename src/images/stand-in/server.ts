@@ -1,0 +1,62 @@
+/** The ports of a stand-in. Each TCP port speaks HTTP, HTTPS and gRPC's health check. */
+import type { ConnectionHandler, Process } from '../../host/index.ts';
+import { answerHealthCheck, grpcPreface } from '../../host/net/grpc.ts';
+import { type HttpRequest, httpResponse, responseFor } from '../../host/net/http.ts';
+import type { StandInRun } from '../../host/runtime/stand-ins.ts';
+import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
+import { httpConnection } from '../http-server.ts';
+import { standInPage } from './page.ts';
+
+type Log = (text: string) => void;
+
+/** Returns the ports for a container that names none: 80, 8080, and the one in `PORT`. */
+function guessPorts({ env }: Process): readonly number[] {
+  const port = Number(env['PORT']);
+  return [80, 8080, ...(Number.isInteger(port) && port > 0 && port < 65_536 ? [port] : [])];
+}
+
+/** Listens on the plan's ports and on `more`. A port that is in use is left to its owner. */
+export function listenOnPorts(
+  process: Process,
+  run: StandInRun,
+  more: readonly number[],
+  log: Log,
+): void {
+  const { tcpPorts, udpPorts, mayGuessPorts } = run.plan;
+  const named = [...tcpPorts, ...more];
+  const isGuessing = mayGuessPorts && named.length + udpPorts.length === 0;
+  const report = (isOpen: boolean, port: string) =>
+    log(isOpen ? `Listening on port ${port}` : `Port ${port} is in use by another process`);
+  for (const port of new Set(isGuessing ? guessPorts(process) : named)) {
+    const listener = process.net.listen(process, port, () => connection(process, run, log));
+    report(listener !== undefined, String(port));
+  }
+  for (const port of new Set(udpPorts)) {
+    const socket = process.net.openUdp(process, port, ({ from, payload }) => {
+      if (typeof payload === 'string') socket?.send(from, `Stand-in for ${run.image}\n`);
+    });
+    report(socket !== undefined, `${port}/UDP`);
+  }
+}
+
+function connection(process: Process, run: StandInRun, log: Log): ConnectionHandler {
+  const answer = (request: HttpRequest, from: string) => {
+    if (request.headers['user-agent']?.startsWith('kube-probe/') === true)
+      return httpResponse(200, 'ok\n', { 'Content-Type': 'text/plain; charset=utf-8' });
+    log(`${request.method} ${request.path} from ${from}`);
+    return standInPage(process, run, request);
+  };
+  const http = httpConnection((request, { remote }) => answer(request, remote.ip));
+  return {
+    received(payload, open) {
+      if (payload === grpcPreface) return answerHealthCheck(payload, open);
+      const tls = fromTlsRequest(payload);
+      if (tls === undefined) return http.received(payload, open);
+      const response =
+        tls.trust === undefined
+          ? responseFor(tls.request, answer(tls.request, open.remote.ip))
+          : httpResponse(0, 'tls: failed to verify certificate: a stand-in has no certificate');
+      open.send(toTlsResponse(tls.id, response), `${response.status} ${response.reason}`);
+    },
+  };
+}
