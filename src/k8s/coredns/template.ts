@@ -1,8 +1,12 @@
 /** The `template` plugin: answers from Go templates. Upstream: plugin/template. */
 import { isIp } from '../../host/net/address.ts';
 import type { DnsQuery, DnsRecord, RecordType, ResponseCode } from '../../host/net/dns.ts';
-import { type ParsedTemplate, TemplateError, parseTemplate } from '../../lib/go/template-parser.ts';
-import { TemplateRunner } from '../../lib/go/template-runner.ts';
+import {
+  type ParsedTemplate,
+  TemplateError,
+  TemplateRunner,
+  parseTemplate,
+} from '../../lib/go-template/index.ts';
 import type { Json } from '../../lib/json.ts';
 import {
   CorefileError,

@@ -1,6 +1,5 @@
 /** crictl's formats for `--output`. */
-import { TemplateError, parseTemplate } from '../../lib/go/template-parser.ts';
-import { TemplateRunner } from '../../lib/go/template-runner.ts';
+import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
 import { type Json, isList, isObject } from '../../lib/json.ts';
 import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
 import { yamlText } from '../../lib/yaml/print.ts';

@@ -3,6 +3,7 @@ import { type Command, command, commandGroup } from '../command.ts';
 import { notSimulatedError } from '../errors.ts';
 import { env } from './env.ts';
 import { pull } from './pull.ts';
+import { template } from './template.ts';
 import { version } from './version.ts';
 
 const notSimulated = (use: string, short: string): Command =>
@@ -30,6 +31,7 @@ Common actions for Helm:
     pull,
     notSimulated('push', 'push a chart to remote'),
     notSimulated('registry', 'login to or logout from a registry'),
+    template,
     notSimulated('verify', 'verify that a chart at the given path has been signed and is valid'),
     version,
   ],

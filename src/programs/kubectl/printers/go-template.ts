@@ -3,8 +3,7 @@ import type { Json } from '../../../lib/json.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { compactJson } from '../../../lib/go/json.ts';
-import { TemplateRunner } from '../../../lib/go/template-runner.ts';
-import { TemplateError, parseTemplate } from '../../../lib/go/template-parser.ts';
+import { TemplateError, TemplateRunner, parseTemplate } from '../../../lib/go-template/index.ts';
 import { goPlain } from '../../../lib/go/text.ts';
 
 export function goTemplate(template: string, allowMissingKeys: boolean): (data: Json) => string {

@@ -2,7 +2,7 @@
 import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../kernel/limits.ts';
 import { type Json, isList } from '../json.ts';
 import { decodeBase64 } from '../base64.ts';
-import { keysOf } from './json.ts';
+import { keysOf } from '../go/json.ts';
 import {
   type Command,
   type ParsedTemplate,
@@ -10,9 +10,9 @@ import {
   TemplateError,
   type TemplateNode,
   type Term,
-} from './template-parser.ts';
-import { goPlain } from './text.ts';
-import { sprintf } from './sprintf.ts';
+} from './parser.ts';
+import { goPlain } from '../go/text.ts';
+import { sprintf } from '../go/sprintf.ts';
 
 type Value = Json | undefined;
 type Scope = Map<string, Value>[];
