@@ -4,10 +4,12 @@ import { ingressNginxAddon } from './ingress-nginx/index.ts';
 import { localPathAddon } from './local-path/index.ts';
 import { metricsServerAddon } from './metrics-server/index.ts';
 import { networkPoliciesAddon } from './network-policies/index.ts';
+import { storageProvisionerAddon } from './storage-provisioner/index.ts';
 
 export const addons: readonly Addon[] = [
   metricsServerAddon,
   localPathAddon,
   ingressNginxAddon,
   networkPoliciesAddon,
+  storageProvisionerAddon,
 ];

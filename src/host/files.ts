@@ -81,7 +81,7 @@ export class Files {
   /** The user whose permissions this view checks. Undefined means root. */
   private readonly user: Identity | undefined = undefined;
   private frozen: FileError | undefined = undefined;
-  private readonly upper = new Map<string, FileEntry | 'removed'>();
+  protected readonly upper = new Map<string, FileEntry | 'removed'>();
   private readonly lower: ReadonlyMap<string, string>;
   private readonly lowerDirectories: ReadonlySet<string>;
   private readonly mounts: Mount[] = [];
@@ -448,7 +448,7 @@ export class Files {
     return () => this.watchers.delete(changed);
   }
 
-  private changed(path: string): void {
+  protected changed(path: string): void {
     const now = this.clock();
     // Adding or removing an entry updates its directory's modification time.
     if (!this.times.has(path) || !this.upper.has(path)) this.times.set(parentOf(path), now);

@@ -8,6 +8,17 @@ export class MachineFiles extends Files {
   /** Returns the directories of the processes, with paths such as `/1/status`. The world sets this. */
   processDirectories: (() => Files) | undefined;
 
+  /** Returns a function that undoes all changes made from now on, except in mounted trees. */
+  snapshot(): () => void {
+    const saved = new Map(this.upper);
+    return () => {
+      const paths = new Set([...this.upper.keys(), ...saved.keys()]);
+      this.upper.clear();
+      for (const [path, entry] of saved) this.upper.set(path, entry);
+      for (const path of paths) this.changed(path);
+    };
+  }
+
   override entry(path: string): FileEntry | undefined {
     const inner = pathInProc(path);
     return inner === undefined ? super.entry(path) : this.processDirectories?.().entry(inner);

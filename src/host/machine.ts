@@ -48,6 +48,8 @@ export class Machine {
    * Returns whether a server on the simulated internet is reachable from here. The world sets this.
    */
   reach: (host: string) => Reachability = () => ({});
+  /** Returns a machine that is off to its first state. The world sets this for a disposable machine. */
+  erase: (() => void) | undefined;
   /** Whether the operating system is running. */
   isOn = false;
   /** The disk's fsync latency. etcd's manual considers 1 ms good. */

@@ -7,6 +7,7 @@ import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/lazy.ts';
+import { minikube } from './minikube/index.ts';
 import { standin } from './standin/index.ts';
 
 /** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
@@ -16,7 +17,7 @@ export const clientPrograms: readonly Program[] = [crictl, helm, kubectl, standi
 export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr, dockerd, criDockerd];
 
 /** Programs that the laptop has in `/usr/bin`. A server has them once a package has installed them. */
-export const laptopPrograms: readonly Program[] = [docker, podman];
+export const laptopPrograms: readonly Program[] = [docker, minikube, podman];
 
 /** Programs that exist in every simulated Kubernetes release. */
 export const versionedPrograms: readonly Program[] = [kubeadm, kubectl];

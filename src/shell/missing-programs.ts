@@ -23,7 +23,7 @@ function advice(): Readonly<Record<string, string>> {
     buildah: 'Buildah is not simulated. Use podman build.',
     ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
     helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
-    minikube: cluster,
+    minikube: 'Run it on the laptop.',
     kind: cluster,
     k3d: cluster,
     k3s: cluster,

@@ -58,6 +58,7 @@ export class ClusterState {
   /** Whether an entry that has not been applied yet deletes the last copy of etcd's data. */
   isErasedBy(entry: TraceEntry): boolean {
     const record = recordOf(entry);
+    if (record?.type === 'power') return record.isErased === true;
     if (record?.type !== 'kubeadm' || !isResetDone(record)) return false;
     return this.stores.size === 1 && this.stores.get(record.machine) === 'emptied';
   }
@@ -75,6 +76,7 @@ export class ClusterState {
         return this.write(record.object, record.verb === 'delete');
       case 'power':
         this.change(record.machine, { isOn: record.isOn });
+        if (record.isErased) for (const each of this.objects.values()) this.write(each, true);
         return undefined;
       case 'cable':
         this.change(record.machine, { isCableCut: record.isCut });

@@ -37,6 +37,7 @@ export interface KubeadmFacts {
 export function factsAfter(facts: MachineFacts, record: HistoryRecord): MachineFacts {
   switch (record.type) {
     case 'power':
+      if (record.isErased) return {};
       return record.isOn ? facts : { ...facts, units: {}, isUp: false };
     case 'inventory':
       if (facts.isUp === true) return { ...facts, inventory: record };

@@ -29,6 +29,8 @@ export interface PowerRecord {
   readonly isOn: boolean;
   /** During boot: when the operating system will be up. */
   readonly dueAt?: number;
+  /** Whether the machine's disk was discarded. */
+  readonly isErased?: true;
 }
 
 export interface CableRecord {

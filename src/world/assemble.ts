@@ -60,6 +60,8 @@ import {
   serverPrograms,
   versionedPrograms,
 } from '../programs/index.ts';
+import { apiPort } from '../programs/minikube/constants.ts';
+import { makeErasable } from '../programs/minikube/node.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
 
@@ -189,7 +191,11 @@ function install(
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byName : store.programs;
   const stack = installNetwork(machine, fabric);
-  const server = { ip: apiEndpointMachine(definition)?.ip ?? '', port: 6443 };
+  const isMinikube = definition.setup === 'minikube';
+  const server = {
+    ip: apiEndpointMachine(definition)?.ip ?? '',
+    port: isMinikube ? apiPort : 6443,
+  };
   const port = description.ip === server.ip ? new ApiPort(machine, server, answer) : undefined;
   new InputHandler(machine, stack.nic, port);
   new Published(machine, store.registry, inputAddress);
@@ -197,8 +203,9 @@ function install(
   if (!isNode(description)) return machine;
   if (definition.setup === 'rig') {
     installSystemd(machine, rigUnits(store.servers, description.ip));
-  } else installNode(definition, machine, store, new Cni(stack));
-  if (startsWithoutCluster(definition)) traceInventory(machine);
+  } else if (isMinikube) installMinikubeNode(machine, store, new Cni(stack));
+  else installNode(definition, machine, store, new Cni(stack));
+  if (startsWithoutCluster(definition) && !isMinikube) traceInventory(machine);
   return machine;
 }
 
@@ -206,6 +213,25 @@ function installLoadBalancer(machine: Machine): void {
   installSystemFiles(machine);
   for (const unit of ['haproxy', 'ssh']) setUnitEnabled(machine.files, `${unit}.service`, true);
   installSystemd(machine, []);
+}
+
+/** Installs minikube's node, which has the images of its cluster. `minikube start` enables the kubelet. */
+function installMinikubeNode(
+  machine: Machine,
+  { images, registry }: Installable,
+  networks: Cni,
+): void {
+  const runtime = new ContainerRuntime(machine, { registry, networks });
+  for (const image of images) {
+    if (isPreloaded(image, 'control-plane') && !image.repository.includes('flannel'))
+      runtime.loadImage(image);
+  }
+  setFilePermissions(machine);
+  installSystemFiles(machine);
+  for (const unit of ['minikube-automount', 'containerd', 'ssh'])
+    setUnitEnabled(machine.files, `${unit}.service`, true);
+  installSystemd(machine, []);
+  makeErasable(machine, runtime);
 }
 
 /** Installs a node: containerd and a kubelet under systemd. */

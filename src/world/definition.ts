@@ -15,10 +15,10 @@ export interface WorldDefinition {
   /**
    * `bare`: machines that have an operating system and nothing else. `prepared`: machines that wait for `kubeadm init`, with a container runtime and Kubernetes'
    * packages. `rig`: etcd, the API server and the controller manager run as plain services of the first
-   * machine, as upstream's API tests start them; no kubelet, scheduler or add-on. Otherwise
-   * kubeadm has set the cluster up.
+   * machine, as upstream's API tests start them; no kubelet, scheduler or add-on. `minikube`: one
+   * prepared machine that is off until `minikube start`. Otherwise kubeadm has set the cluster up.
    */
-  readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'rig';
+  readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'minikube' | 'rig';
   /** The operating system of bare machines. Defaults to Ubuntu. */
   readonly system?: 'rocky';
   /** The Kubernetes release that a finished cluster starts at, such as `v1.33.0`. Absent for the newest. */
@@ -27,13 +27,13 @@ export interface WorldDefinition {
 
 /** Whether a world starts without a cluster, for the learner to build one. */
 export const startsWithoutCluster = ({ setup }: WorldDefinition): boolean =>
-  setup === 'prepared' || setup === 'bare';
+  setup === 'prepared' || setup === 'bare' || setup === 'minikube';
 
 /** Whether a machine is, or is meant to become, a node. */
 export const isNode = ({ role }: Pick<MachineDescription, 'role'>): boolean =>
   role === 'control-plane' || role === 'worker';
 
-/** Returns the machine whose port 6443 clients use to reach the API. */
+/** Returns the machine that clients use to reach the API. */
 export const apiEndpointMachine = ({
   machines,
 }: WorldDefinition): WorldDefinition['machines'][number] | undefined =>
@@ -80,6 +80,17 @@ const highlyAvailable = (name: string): WorldDefinition => ({
   ],
 });
 
+/** A laptop and minikube's machine, with the addresses of minikube's Docker network. */
+const minikube = (name: string): WorldDefinition => ({
+  ...cluster(name, 0),
+  machines: [
+    { ...machine('laptop', 'workstation', 2), ip: '192.168.49.1' },
+    { ...machine('minikube', 'control-plane', 10), ip: '192.168.49.2' },
+  ],
+  setup: 'minikube',
+  openAt: 30_000,
+});
+
 let last: WorldDefinition | undefined;
 
 /**
@@ -109,6 +120,7 @@ function defineAtVersion(name: string): WorldDefinition | undefined {
 function define(name: string): WorldDefinition | undefined {
   if (name === 'three-nodes') return cluster(name, 2);
   if (name === 'one-node') return cluster(name, 0);
+  if (name === 'minikube') return minikube(name);
   if (name === 'ha') return highlyAvailable(name);
   if (name === 'bare-ha') return { ...highlyAvailable(name), setup: 'bare', openAt: 30_000 };
   if (name === 'prepared') return { ...cluster(name, 2), setup: 'prepared', openAt: 30_000 };
@@ -139,6 +151,7 @@ export const isWorldTooLarge = (name: string): boolean =>
 const worldNames = [
   'three-nodes',
   'one-node',
+  'minikube',
   'nodes-N',
   'ha',
   'prepared',

@@ -11,7 +11,7 @@ import {
 } from '../kernel/index.ts';
 import type { ApiResponder } from './inputs/api-port.ts';
 import { assemble } from './assemble.ts';
-import { type WorldDefinition, apiEndpointMachine } from './definition.ts';
+import { type WorldDefinition, apiEndpointMachine, isNode } from './definition.ts';
 import { inputAddress } from './inputs/input-handler.ts';
 import { MachineWatcher } from '../trace/machine-watcher.ts';
 import type { Input, TimedInput } from './inputs/input.ts';
@@ -72,7 +72,10 @@ export class World {
       answer: answer ?? (() => undefined),
       descriptions: descriptions ?? (() => undefined),
     });
-    for (const site of this.shard.sites.values()) site.after(0, inputAddress, { type: 'boot' });
+    for (const { site, description } of this.machines.values()) {
+      const startsOff = definition.setup === 'minikube' && isNode(description);
+      if (!startsOff) site.after(0, inputAddress, { type: 'boot' });
+    }
   }
 
   get now(): Ms {

@@ -36,6 +36,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
     'Admission webhooks',
     'etcd',
     'kubeadm',
+    'minikube',
     'HAProxy',
   ],
   kubectl: [

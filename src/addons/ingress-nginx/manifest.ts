@@ -26,8 +26,17 @@ export function ingressNginxManifest(url: string, choices?: Choices): string | u
   return manifest(release, provider, hasWebhook);
 }
 
+/** Returns the manifest of minikube's add-on ingress. */
+export const minikubeIngressManifest = (): string =>
+  manifest(
+    ingressReleases.find(({ controller }) => controller === 'v1.12.2') as IngressRelease,
+    'minikube',
+    true,
+  );
+
 /**
- * Returns the manifest for a provider: `cloud` uses a LoadBalancer, `kind` the node's own ports.
+ * Returns the manifest for a provider: `cloud` uses a LoadBalancer, `kind` and `minikube` the node's
+ * own ports.
  */
 function manifest(release: IngressRelease, provider: string, hasWebhook: boolean): string {
   const version = release.controller;
@@ -39,13 +48,19 @@ function manifest(release: IngressRelease, provider: string, hasWebhook: boolean
     `kind: ${kind}\nmetadata:\n  labels:\n${labels('    ')}    app.kubernetes.io/part-of: ${name}\n` +
     `    app.kubernetes.io/version: ${version.slice(1)}\n  name: ${title}\n${isGlobal ? '' : `  namespace: ${name}\n`}`;
   const isKind = provider === 'kind';
+  const isLocal = isKind || provider === 'minikube';
   const more =
     {
       baremetal: [],
       cloud: [`--publish-service=$(POD_NAMESPACE)/${controllerName}`],
       kind: ['--watch-ingress-without-class=true', '--publish-status-address=localhost'],
+      minikube: ['--watch-ingress-without-class=true'],
     }[provider] ?? [];
-  const hostPort = (port: number) => (isKind ? `\n          hostPort: ${port}` : '');
+  const hostPort = (port: number) => (isLocal ? `\n          hostPort: ${port}` : '');
+  const defaultClass =
+    provider === 'minikube'
+      ? '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"\n'
+      : '';
   const probe = `
           httpGet:
             path: /healthz
@@ -105,7 +120,7 @@ ${provider === 'cloud' ? '  externalTrafficPolicy: Local\n' : ''}  ipFamilies:
     protocol: TCP
     targetPort: https
   selector:
-${labels('    ')}  type: ${provider === 'baremetal' ? 'NodePort' : 'LoadBalancer'}
+${labels('    ')}  type: ${isKind || provider === 'cloud' ? 'LoadBalancer' : 'NodePort'}
 `,
     ...admission.service,
     `apiVersion: apps/v1\n${metadata('Deployment', controllerName)}spec:
@@ -184,7 +199,7 @@ ${forWebhook(`        volumeMounts:
       nodeSelector:
         kubernetes.io/os: linux
       serviceAccountName: ${name}
-      terminationGracePeriodSeconds: ${isKind ? 0 : 300}
+      terminationGracePeriodSeconds: ${isLocal ? 0 : 300}
 ${
   isKind
     ? `      tolerations:
@@ -195,7 +210,7 @@ ${
     : ''
 }`,
     ...admission.jobs,
-    `apiVersion: networking.k8s.io/v1\n${metadata('IngressClass', 'nginx', true)}spec:\n  controller: k8s.io/${name}\n`,
+    `apiVersion: networking.k8s.io/v1\n${metadata('IngressClass', 'nginx', true)}${defaultClass}spec:\n  controller: k8s.io/${name}\n`,
     ...admission.configuration,
   ].join('---\n');
 }

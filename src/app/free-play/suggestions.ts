@@ -120,6 +120,13 @@ export function suggestionFor(
   words: SuggestionMessages,
   hasLookedBack = false,
 ): Suggestion | undefined {
+  const minikube = model.machines.get('minikube');
+  if (minikube?.isOn === false) return { text: words.tryMinikube, command: 'minikube start' };
+  // The storage provisioner is the last thing that `minikube start` creates.
+  if (minikube && ![...model.pods.values()].some(({ name }) => name === 'storage-provisioner'))
+    return minikube.kubeadm?.state === 'running' || !minikube.kubeadm
+      ? { text: words.tryWatchMinikube }
+      : undefined;
   const deployment = [...model.owners.values()].find(
     ({ kind, namespace }) => kind === 'Deployment' && !isSystem(namespace),
   );

@@ -13,6 +13,7 @@
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
     ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
+    ['minikube', 'worldMinikube', 'worldMinikubeFor'],
     ['ha', 'worldHa', 'worldHaFor'],
     ['prepared', 'worldPrepared', 'worldPreparedFor'],
     ['bare', 'worldBare', 'worldBareFor'],

@@ -25,6 +25,8 @@ export const en = {
   worldThreeNodesFor: 'A control plane and two worker nodes',
   worldOneNode: 'One node',
   worldOneNodeFor: 'A whole cluster on one machine',
+  worldMinikube: 'minikube',
+  worldMinikubeFor: 'Start a local cluster with minikube start',
   worldHa: 'Three control plane nodes',
   worldHaFor: 'The cluster keeps working when one fails',
   worldBareHa: 'Build a highly available cluster',

@@ -48,6 +48,8 @@ export const zh: PageMessages = {
   worldThreeNodesFor: '一个控制平面节点，两个工作节点',
   worldOneNode: '单个节点',
   worldOneNodeFor: '整个集群运行在一台机器上',
+  worldMinikube: 'minikube',
+  worldMinikubeFor: '用 minikube start 启动本地集群',
   worldHa: '三个控制平面节点',
   worldHaFor: '一个节点故障，集群照常运行',
   worldBareHa: '搭建高可用集群',

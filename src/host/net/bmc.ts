@@ -26,7 +26,12 @@ export class Bmc {
   }
 
   /** Sends a command to another machine's BMC. There is no response if a cable is unplugged. */
-  request(to: FabricMachine, verb: PowerVerb, onResponse: (answer: PowerResponse) => void): void {
+  request(
+    to: FabricMachine,
+    verb: PowerVerb,
+    onResponse: (answer: PowerResponse) => void,
+    isRoutine = false,
+  ): void {
     this.lastRequestId += 1;
     this.pending.set(this.lastRequestId, onResponse);
     const { site } = this.station;
@@ -35,14 +40,15 @@ export class Bmc {
       from: site.index,
       id: this.lastRequestId,
       verb,
+      ...(isRoutine && { isRoutine }),
     });
   }
 
   /** Called by the network stack for an incoming command. */
-  receive({ from, id, verb }: NetEvent & { readonly type: 'power' }): void {
+  receive({ from, id, verb, isRoutine }: NetEvent & { readonly type: 'power' }): void {
     const sender = this.station.machineOf(from);
     if (sender === undefined || !this.station.nic.accepts(sender, 0, this.isUnplugged)) return;
-    const isDone = this.act(verb);
+    const isDone = verb === 'erase' ? this.erase() : this.act(verb, isRoutine);
     const { hasPower } = this.station.machine;
     this.send(sender, 'power', { type: 'power-answer', id, answer: { isDone, isOn: hasPower } });
   }
@@ -57,11 +63,20 @@ export class Bmc {
     return this.station.nic.isCut && !this.station.nic.isSetDown;
   }
 
-  private act(verb: PowerVerb): boolean {
+  private erase(): boolean {
+    const { machine, site } = this.station;
+    if (machine.erase === undefined) return false;
+    machine.switchOff();
+    machine.erase();
+    site.trace({ type: 'power', machine: machine.name, isOn: false, isErased: true });
+    return true;
+  }
+
+  private act(verb: PowerVerb, isRoutine = false): boolean {
     const { machine, site } = this.station;
     if (verb === 'status') return true;
     if (!machine.hasPower && verb !== 'on' && verb !== 'off') return false;
-    site.trace({ type: 'fault', what: `power ${verb} ${machine.name}` });
+    if (!isRoutine) site.trace({ type: 'fault', what: `power ${verb} ${machine.name}` });
     if (verb === 'soft') systemdOf(machine)?.shutDown('off');
     else {
       if (verb !== 'on') machine.switchOff();

@@ -3,8 +3,11 @@
  */
 import type { Packet } from './packet.ts';
 
-/** IPMI chassis control commands. Only `soft` lets the operating system shut down first. */
-export type PowerVerb = 'status' | 'on' | 'off' | 'cycle' | 'reset' | 'soft';
+/**
+ * IPMI chassis control commands. Only `soft` lets the operating system shut down first. `erase` is
+ * not IPMI's: it powers a disposable machine off and discards its disk.
+ */
+export type PowerVerb = 'status' | 'on' | 'off' | 'cycle' | 'reset' | 'soft' | 'erase';
 
 export interface PowerResponse {
   /** False if the command does not apply, such as a reset while the power is off. */
@@ -44,5 +47,7 @@ export type NetEvent =
       readonly from: number;
       readonly id: number;
       readonly verb: PowerVerb;
+      /** Whether it is a step of a program such as minikube, and so not a fault. */
+      readonly isRoutine?: true;
     }
   | { readonly type: 'power-answer'; readonly id: number; readonly answer: PowerResponse };

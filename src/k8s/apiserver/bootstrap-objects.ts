@@ -33,7 +33,7 @@ const serviceCidr = ({ serviceRange }: ServerOptions): JsonObject => ({
   spec: { cidrs: [serviceRange] },
 });
 
-function kubernetesService({ serviceRange }: ServerOptions): JsonObject {
+function kubernetesService({ serviceRange, securePort }: ServerOptions): JsonObject {
   const clusterIP = new Ipv4Range(serviceRange).at(1);
   return {
     apiVersion: 'v1',
@@ -48,7 +48,7 @@ function kubernetesService({ serviceRange }: ServerOptions): JsonObject {
       clusterIP,
       clusterIPs: [clusterIP],
       sessionAffinity: 'None',
-      ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: 6443 }],
+      ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: securePort }],
       ipFamilies: ['IPv4'],
       ipFamilyPolicy: 'SingleStack',
     },

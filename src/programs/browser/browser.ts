@@ -14,7 +14,16 @@ export interface VisitRequest {
   readonly isTrusted?: true;
 }
 
-export class Browser {
+const browsers = new WeakMap<Machine, Browser>();
+
+/** Returns a machine's browser, which is created on first use. */
+export function browserOf(machine: Machine): Browser {
+  const browser = browsers.get(machine) ?? new Browser(machine);
+  browsers.set(machine, browser);
+  return browser;
+}
+
+class Browser {
   private readonly machine: Machine;
   /** Hosts whose certificates the user has accepted, until the machine is switched off. */
   private readonly trusted = new Set<string>();

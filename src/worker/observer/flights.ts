@@ -15,6 +15,10 @@ const servers: Readonly<Record<string, string>> = {
   10250: 'kubelet',
 };
 
+/** Returns the server at an address. minikube's API server has a port of its own. */
+const serverAt = (end: string): string | undefined =>
+  end === '192.168.49.2:8443' ? 'kube-apiserver' : servers[portOf(end)];
+
 /** The maximum number of client addresses to remember. */
 const maxClients = 10_000;
 
@@ -68,7 +72,7 @@ export class FlightReader {
   private call(entry: TraceEntry, fields: Fields, program: string, what: string): Flight {
     const src = text(fields, 'src');
     const dst = text(fields, 'dst');
-    const server = servers[portOf(dst)];
+    const server = serverAt(dst);
     if (program === 'haproxy') this.balancers.add(text(fields, 'from'));
     if (server !== undefined) this.rememberClient(src, program);
     const component =
@@ -127,8 +131,7 @@ function kindOf(server: string | undefined, sourcePort: string, what: string): F
 
 /** Whether a packet is a kubelet probe or its response: brief, but not control plane traffic. */
 const isProbe = (fields: Fields): boolean =>
-  servers[portOf(text(fields, 'dst'))] === undefined &&
-  servers[portOf(text(fields, 'src'))] === undefined;
+  serverAt(text(fields, 'dst')) === undefined && serverAt(text(fields, 'src')) === undefined;
 
 const isWrite = (what: string): boolean => /^(POST|PUT|PATCH|DELETE) /.test(what);
 const portOf = (end: string): string => end.slice(end.lastIndexOf(':') + 1);

@@ -18,6 +18,7 @@ import {
   runcPackage,
   sshPackage,
 } from '../../internet/repositories/node-packages.ts';
+import { minikubeDisk } from '../../programs/minikube/node.ts';
 import { rigFiles } from '../rig/files.ts';
 import { homeOf } from '../../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
@@ -53,8 +54,9 @@ export function diskOf(
     : world.setup === 'bare'
       ? { ...bareDisk(base, world), ...serverFiles(world) }
       : { ...base, ...node(world, machine) };
-  disks.set(machine, disk);
-  return disk;
+  const whole = world.setup === 'minikube' && isNode(machine) ? minikubeDisk(disk) : disk;
+  disks.set(machine, whole);
+  return whole;
 }
 
 const hostsFiles = new WeakMap<WorldDefinition, string>();
@@ -189,7 +191,7 @@ function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable
     ...(world.release !== undefined && olderPackages(world.release)),
     ...serverFiles(world),
   };
-  if (world.setup === 'prepared') return machine;
+  if (startsWithoutCluster(world)) return machine;
   const common: FileTable = { ...machine, ...kernelStateFiles, ...nodeFiles(name, finished) };
   if (role !== 'control-plane') return common;
   return {

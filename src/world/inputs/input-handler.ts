@@ -14,7 +14,7 @@ import { type PublishedEvent, publishedOf } from '../../host/runtime/published.t
 import { type Site, assert } from '../../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
 import { EndedPrograms } from '../../trace/ended-programs.ts';
-import { Browser } from '../../programs/browser/browser.ts';
+import { browserOf } from '../../programs/browser/browser.ts';
 import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import type { Fault, Input } from './input.ts';
@@ -41,8 +41,6 @@ export class InputHandler {
   private readonly cable: Cable;
   private readonly api: ApiPort | undefined;
   private readonly scripts: ScriptRuns;
-  /** Created on first use. */
-  private browser: Browser | undefined;
   private readonly terminals = new Map<string, { terminal: Terminal; shell: Process }>();
   private readonly endedPrograms = new EndedPrograms();
   private readonly onReaped = (process: Process): void => this.endedPrograms.add(process);
@@ -79,7 +77,7 @@ export class InputHandler {
       case 'fault':
         return this.fault(input.fault);
       case 'visit':
-        return this.visit(input);
+        return browserOf(this.machine).visit(input);
       case 'script':
         return this.scripts.start(input);
       case 'interrupt-script':
@@ -87,11 +85,6 @@ export class InputHandler {
       case 'api':
         this.api?.receive(input.client, input.message);
     }
-  }
-
-  private visit(input: Input & { type: 'visit' }): void {
-    this.browser ??= new Browser(this.machine);
-    this.browser.visit(input);
   }
 
   private type(input: Input & { terminal: string }): void {

@@ -171,6 +171,9 @@ export const en = {
   tryApply: 'Your cluster runs nothing yet. Apply a manifest:',
   tryInstall:
     'These machines have only Linux. Log in, and follow “Installing kubeadm” on kubernetes.io:',
+  tryMinikube: 'The machine minikube is off. Start it, and the cluster on it:',
+  tryWatchMinikube:
+    'minikube start boots the machine and runs kubeadm on it. If you interrupted it, run it again.',
   tryInit: 'These machines are not a cluster yet. Set up the control plane on the first one:',
   tryConfig:
     'The cluster is running, but kubectl has no credentials for it. Copy the kubeconfig file:',

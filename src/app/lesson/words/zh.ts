@@ -151,6 +151,8 @@ export const zh: LessonMessages = {
   certificateEmpty: '这份证书里没有任何已完成的步骤。',
   tryApply: '集群里还没有运行任何应用。先应用一份清单：',
   tryInstall: '这些机器上只有 Linux。登录后，按照 kubernetes.io 的“安装 kubeadm”操作：',
+  tryMinikube: '机器 minikube 处于关机状态。启动它和它上面的集群：',
+  tryWatchMinikube: 'minikube start 会启动机器并在上面运行 kubeadm。如果中断了它，请再运行一次。',
   tryInit: '这些机器还没有组成集群。先在第一台上初始化控制平面：',
   tryConfig: '集群已经运行，但 kubectl 还没有访问凭据。把 kubeconfig 文件复制过来：',
   tryNetwork: '没有 Pod 网络，节点会一直是 NotReady。安装一个网络插件：',

@@ -10,7 +10,7 @@ import { resolve } from '../../../host/net/resolver.ts';
 import { command, notSimulatedError } from '../../command.ts';
 
 /** The name that ipmitool prints for each completed action. */
-const actionNames: Readonly<Record<Exclude<PowerVerb, 'status'>, string>> = {
+const actionNames: Readonly<Partial<Record<PowerVerb, string>>> = {
   on: 'Up/On',
   off: 'Down/Off',
   cycle: 'Cycle',

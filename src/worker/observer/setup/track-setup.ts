@@ -46,6 +46,11 @@ export function trackSetup(
         }
       }
       break;
+    case 'power':
+      if (!record.isErased) return [];
+      facts.kubeadm = undefined;
+      facts.raft = undefined;
+      break;
     case 'pull':
       if (kubeadm?.awaited !== 'images' || record.state !== 'done') return [];
       facts.kubeadm = addOutput(kubeadm, 'images', record.image);

@@ -1,0 +1,211 @@
+/** minikube's subcommands, with their flags and help texts. */
+import type { Coroutine } from '../../kernel/index.ts';
+import type { OptionSpec } from '../../lib/getopt.ts';
+import { runChildProgram } from '../kubectl/external.ts';
+import { disableAddon, enableAddon, listAddons } from './addons.ts';
+import type { MinikubeCall } from './call.ts';
+import { runningCluster } from './cluster.ts';
+import { minikubeCommit, minikubeVersion, nodeIp, profileName } from './constants.ts';
+import { listImages, loadImages, pullImages, removeImages } from './image.ts';
+import { deleteCluster, listProfiles, printIp, printProfile, status, stop } from './lifecycle.ts';
+import { addContext, keyPath, readKubeconfig } from './profile.ts';
+import { listServices, openService } from './service.ts';
+import { start } from './start.ts';
+import { tunnel } from './tunnel.ts';
+
+/** A subcommand. Its flags are declared as in `lib/getopt.ts`, with the long name first. */
+export interface Subcommand extends Partial<OptionSpec> {
+  readonly summary: string;
+  /** The operands in its usage line. Without them it takes none. */
+  readonly operands?: string;
+  /** The other flags of the real command. */
+  readonly notSimulated?: string;
+  /** Whether it also works in a world without minikube's machine. */
+  readonly worksAnywhere?: true;
+  /** Absent for a group of subcommands. */
+  readonly run?: (call: MinikubeCall) => Coroutine<number>;
+}
+
+const oneNode = `node,n=${profileName}`;
+
+/** Returns the subcommands by their words, in the order of `--help`. */
+export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
+  start: {
+    summary: 'Starts a local Kubernetes cluster',
+    simulated:
+      'addons= container-runtime,c=containerd driver,d=docker keep-context kubernetes-version=v1.33.1|1.33.1|stable|latest ' +
+      'namespace= nodes,n=1 vm-driver=docker cni=auto|bridge',
+    noEffect: 'interactive',
+    noted: 'cpus= disk-size= image-mirror-country= memory= registry-mirror= wait= wait-timeout=',
+    notSimulated: startFlags,
+    run: start,
+  },
+  status: {
+    summary: 'Gets the status of a local Kubernetes cluster',
+    simulated: `format,f= output,o=text|json ${oneNode}`,
+    notSimulated: 'l layout w watch',
+    run: status,
+  },
+  stop: {
+    summary: 'Stops a running local Kubernetes cluster',
+    simulated: 'all keep-context-active',
+    notSimulated: 'cancel-scheduled o output schedule',
+    run: stop,
+  },
+  delete: {
+    summary: 'Deletes a local Kubernetes cluster',
+    simulated: 'all purge',
+    notSimulated: 'o output',
+    run: deleteCluster,
+  },
+  image: { summary: 'Manage images' },
+  'image load': {
+    summary:
+      "Load an image into minikube: from Docker, from an archive or from the image's registry",
+    operands: 'IMAGE | ARCHIVE',
+    notSimulated: 'daemon overwrite pull remote',
+    worksAnywhere: true,
+    run: loadImages,
+  },
+  'image ls': { summary: 'List images', simulated: 'format=short|table', run: listImages },
+  'image pull': { summary: 'Pull images', operands: 'IMAGE...', run: pullImages },
+  'image rm': { summary: 'Remove one or more images', operands: 'IMAGE...', run: removeImages },
+  addons: { summary: 'Enable or disable a minikube addon' },
+  'addons disable': {
+    summary: 'Disables an addon',
+    operands: 'ADDON_NAME',
+    run: disableAddon,
+  },
+  'addons enable': {
+    summary: 'Enables an addon',
+    operands: 'ADDON_NAME',
+    notSimulated: 'force images refresh registries',
+    run: enableAddon,
+  },
+  'addons list': {
+    summary: 'Lists all available minikube addons as well as their current statuses',
+    simulated: 'output,o=list|json',
+    notSimulated: 'd docs',
+    run: listAddons,
+  },
+  profile: {
+    summary: 'Get or list the current profiles (clusters)',
+    operands: '[NAME]',
+    run: printProfile,
+  },
+  'profile list': {
+    summary: 'Lists all minikube profiles',
+    simulated: 'output,o=table',
+    notSimulated: 'l light',
+    run: listProfiles,
+  },
+  'update-context': {
+    summary: 'Update kubeconfig in case of an IP or port change',
+    *run(call) {
+      yield* runningCluster(call);
+      addContext(call, true);
+      call.say('celebrate', `"${profileName}" context has been updated to point to ${nodeIp}:8443`);
+      call.say('kubectl', `Current context is "${profileName}"`);
+      return 0;
+    },
+  },
+  service: {
+    summary: 'Returns a URL to connect to a service',
+    operands: 'SERVICE',
+    simulated: 'all format= https namespace,n= url',
+    notSimulated: 'interval wait',
+    worksAnywhere: true,
+    run: openService,
+  },
+  'service list': {
+    summary: 'Lists the URLs for the services in your local cluster',
+    simulated: 'format= namespace,n= output,o=table|json',
+    worksAnywhere: true,
+    run: listServices,
+  },
+  tunnel: {
+    summary: 'Connect to LoadBalancer services',
+    noEffect: 'cleanup,c',
+    notSimulated: 'bind-address',
+    run: tunnel,
+  },
+  ssh: {
+    summary: 'Log into the minikube environment (for debugging)',
+    operands: '[-- COMMAND]',
+    simulated: oneNode,
+    notSimulated: 'native-ssh',
+    *run(call) {
+      yield* runningCluster(call);
+      const ssh = ['/usr/bin/ssh', '-q', '-i', keyPath(call), `docker@${nodeIp}`];
+      const command = call.operands.length > 0 ? ['--', ...call.operands] : [];
+      const code = yield* runProgram(call, [...ssh, ...command]);
+      if (code !== 0) call.process.printError(`ssh: Process exited with status ${code}\n`);
+      return code === 0 ? 0 : 1;
+    },
+  },
+  kubectl: {
+    summary: 'Run a kubectl binary matching the cluster version',
+    operands: '-- ARGUMENT...',
+    notSimulated: 'ssh',
+    run(call) {
+      const isLocal = /^(completion|config|help|kustomize|options|plugin)$/.test(
+        call.operands[0] ?? 'help',
+      );
+      const hasCluster = readKubeconfig(call).clusters.some(({ name }) => name === profileName);
+      const cluster = hasCluster && !isLocal ? [`--cluster=${profileName}`] : [];
+      return runProgram(call, ['/usr/bin/kubectl', ...cluster, ...call.operands]);
+    },
+  },
+  ip: {
+    summary: 'Retrieves the IP address of the specified node',
+    simulated: oneNode,
+    worksAnywhere: true,
+    run: printIp,
+  },
+  version: {
+    summary: 'Print the version of minikube',
+    simulated: 'short',
+    notSimulated: 'components o output',
+    worksAnywhere: true,
+    *run(call) {
+      const long = `minikube version: ${minikubeVersion}\ncommit: ${minikubeCommit}`;
+      call.process.print(`${call.isSet('short') ? minikubeVersion : long}\n`);
+      return 0;
+    },
+  },
+});
+
+/** Runs a program with minikube's terminal, and returns its exit code. */
+function* runProgram({ process }: MinikubeCall, words: readonly string[]): Coroutine<number> {
+  const code = yield* runChildProgram(process, words);
+  if (typeof code === 'number') return code;
+  process.printError(`minikube: ${words[0]}: ${code}\n`);
+  return 1;
+}
+
+export const aliases: Readonly<Record<string, string>> = {
+  'image list': 'image ls',
+  'image remove': 'image rm',
+  'image unload': 'image rm',
+};
+
+/** The real subcommands that are not simulated. */
+export const otherSubcommands =
+  /^(cache|completion|config|cp|dashboard|docker-env|license|logs|mount|node|options|pause|podman-env|ssh-host|ssh-key|unpause|resume|update-check|addons (configure|images|open)|image (build|push|save|tag))$/;
+
+/** The flags that every subcommand has. */
+export const globalFlags = `profile,p=${profileName} help,h`;
+export const otherGlobalFlags =
+  'add-dir-header alsologtostderr b bootstrapper log-dir log-file logtostderr rootless skip-audit stderrthreshold user v vmodule';
+
+const startFlags = `apiserver-ips apiserver-name apiserver-names apiserver-port auto-pause-interval
+auto-update-drivers base-image binary-mirror cache-images cert-expiration cri-socket delete-on-failure
+disable-driver-mounts disable-metrics disable-optimizations dns-domain dns-proxy docker-env docker-opt
+download-only dry-run embed-certs enable-default-cni extra-config extra-disks feature-gates force force-systemd
+g gpus ha host-dns-resolver host-only-cidr host-only-nic-type hyperkit-vpnkit-sock hyperkit-vsock-ports
+hyperv-external-adapter hyperv-use-external-switch hyperv-virtual-switch image-repository insecure-registry
+install-addons iso-url kvm-gpu kvm-hidden kvm-network kvm-numa-count kvm-qemu-uri listen-address mount
+mount-9p-version mount-gid mount-ip mount-msize mount-options mount-port mount-string mount-type mount-uid
+nat-nic-type native-ssh network network-plugin nfs-share nfs-shares-root no-kubernetes no-vtx-check o output ports
+preload qemu-firmware-path service-cluster-ip-range socket-vmnet-client-path socket-vmnet-path ssh-ip-address
+ssh-key ssh-port ssh-user static-ip subnet trace uuid vm`;

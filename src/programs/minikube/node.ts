@@ -1,0 +1,49 @@
+/** minikube's machine: what its disk has besides the packages of a node, and how it is erased. */
+import type { FileTable, Machine } from '../../host/index.ts';
+import type { ContainerRuntime } from '../../host/runtime/index.ts';
+import { packagedUnits, systemdOf } from '../../host/systemd.ts';
+import { machineKey, nodeIp, podCidr } from './constants.ts';
+
+/** @param disk the disk of a machine that is prepared for kubeadm. */
+export const minikubeDisk = (disk: FileTable): FileTable => ({
+  ...disk,
+  '/etc/hosts': `${disk['/etc/hosts']}192.168.49.1 host.minikube.internal\n${nodeIp} control-plane.minikube.internal\n`,
+  '/etc/passwd': `${disk['/etc/passwd']}docker:x:1001:1001::/home/docker:/bin/bash\n`,
+  '/etc/group': `${disk['/etc/group']?.replace(':learner', ':learner,docker')}docker:x:1001:\n`,
+  '/home/docker/.ssh/authorized_keys': machineKey,
+  '/root/.ssh/authorized_keys': `${disk['/root/.ssh/authorized_keys']}${machineKey}`,
+  '/usr/sbin/minikube-automount': `#!/bin/sh
+# /tmp is emptied at every boot, so the volumes are kept in /var.
+mkdir -p /var/hostpath-provisioner
+ln -sfn /var/hostpath-provisioner /tmp/hostpath-provisioner
+# Pods reach other networks with the node's address.
+iptables -t nat -A POSTROUTING -s ${podCidr} ! -d ${podCidr} -j MASQUERADE
+`,
+  [`${packagedUnits}/minikube-automount.service`]: `[Unit]
+Description=minikube automount
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/usr/sbin/minikube-automount
+
+[Install]
+WantedBy=multi-user.target
+`,
+});
+
+/** Lets `minikube delete` return a newly installed machine to its present state. */
+export function makeErasable(machine: Machine, runtime: ContainerRuntime): void {
+  machine.files.setAttributes('/home/docker', { owner: 1001, group: 1001 });
+  const images = runtime.localImages;
+  const restoreFiles = machine.files.snapshot();
+  machine.erase = () => {
+    for (const id of [...runtime.sandboxes.keys()]) runtime.removePodSandbox(id);
+    for (const store of runtime.namespaces.values()) store.byName.clear();
+    for (const image of images) runtime.loadImage(image);
+    const systemd = systemdOf(machine);
+    systemd?.bootTimes.splice(0);
+    for (const { journal } of systemd?.services.values() ?? []) journal.splice(0);
+    restoreFiles();
+  };
+}

@@ -1,0 +1,132 @@
+/** minikube's files on the laptop: its profile in `~/.minikube`, and its entries in the kubeconfig. */
+import { civilTime, formatTime, monthNames, weekdayNames } from '../../kernel/calendar.ts';
+import { CommandError } from '../../lib/command-error.ts';
+import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
+import { kubernetesVersion } from '../../k8s/client/index.ts';
+import { saveConfig } from '../kubectl/kubeconfig-file.ts';
+import { homeOf, type Kubeconfig, loadConfig, type NamedEntry } from '../kubectl/kubeconfig.ts';
+import { type MinikubeCall, MinikubeExitError } from './call.ts';
+import { apiPort, machineKey, minikubeVersion, nodeIp, profileName } from './constants.ts';
+
+/** Whether each add-on is enabled, by name. */
+export type AddonStates = Readonly<Record<string, boolean>>;
+
+export const minikubeHome = ({ process }: MinikubeCall): string => `${homeOf(process)}/.minikube`;
+export const profileFolder = (call: MinikubeCall): string =>
+  `${minikubeHome(call)}/profiles/${profileName}`;
+export const machineFolder = (call: MinikubeCall): string =>
+  `${minikubeHome(call)}/machines/${profileName}`;
+export const keyPath = (call: MinikubeCall): string => `${machineFolder(call)}/id_rsa`;
+
+/** Returns the add-ons of the profile, or undefined if there is no valid profile. */
+export function readProfile(call: MinikubeCall): AddonStates | undefined {
+  const text = call.process.files.read(`${profileFolder(call)}/config.json`);
+  try {
+    const profile = JSON.parse(text ?? 'null') as Json;
+    return isObject(profile) && isObject(profile['Addons'])
+      ? (profile['Addons'] as AddonStates)
+      : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/** Writes the profile, and the key with which minikube logs in to its machine. */
+export function writeProfile(call: MinikubeCall, addons: AddonStates): void {
+  const { files } = call.process;
+  const profile = {
+    Name: profileName,
+    Memory: 4096,
+    CPUs: 2,
+    Driver: 'docker',
+    KubernetesConfig: { KubernetesVersion: kubernetesVersion, ContainerRuntime: 'containerd' },
+    Nodes: [{ Name: '', IP: nodeIp, Port: apiPort, ControlPlane: true, Worker: true }],
+    Addons: addons,
+  };
+  for (const folder of [profileFolder(call), machineFolder(call)]) files.makeDirectory(folder);
+  files.write(`${profileFolder(call)}/config.json`, JSON.stringify(profile, undefined, 4), 0o600);
+  files.write(keyPath(call), 'The private key of the machine minikube\n', 0o600);
+  files.write(`${keyPath(call)}.pub`, machineKey);
+}
+
+/** Prints why the cluster cannot be used and how to start it. Returns the exception with `code`. */
+export function exitWithTip(call: MinikubeCall, problem: string, code: number): MinikubeExitError {
+  call.say('shrug', problem);
+  call.say('workaround', 'To start a cluster, run: "minikube start"');
+  return new MinikubeExitError(code);
+}
+
+/** Returns the add-ons of the profile. Ends the command if there is no profile. */
+export function requireProfile(call: MinikubeCall): AddonStates {
+  const addons = readProfile(call);
+  if (addons !== undefined) return addons;
+  const problem = `Profile "${profileName}" not found. Run "minikube profile list" to view all profiles.`;
+  throw exitWithTip(call, problem, 85);
+}
+
+export const serverUrl = `https://${nodeIp}:${apiPort}`;
+
+/** Returns the user's merged kubeconfig. Ends the command if it is invalid. */
+export function readKubeconfig(call: MinikubeCall): Kubeconfig {
+  try {
+    return loadConfig(call.process, '');
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    throw call.exit('HOST_KUBECONFIG_UPDATE', error.message.replace(/^error: /, ''));
+  }
+}
+
+function formatRfc1123(epochMs: number): string {
+  const { weekday, month, year } = civilTime(epochMs);
+  const text = formatTime(epochMs);
+  return `${weekdayNames[weekday]}, ${text.slice(8, 10)} ${monthNames[month - 1]} ${year} ${text.slice(11, 19)} UTC`;
+}
+
+const withoutProfile = (entries: readonly NamedEntry[]): readonly NamedEntry[] =>
+  entries.filter(({ name }) => name !== profileName);
+
+/** Adds the cluster, the user and the context to the kubeconfig, and keeps its other entries. */
+export function addContext(call: MinikubeCall, makesCurrent: boolean): void {
+  const before = readKubeconfig(call);
+  const extension = {
+    'last-update': formatRfc1123(call.process.site.clock),
+    provider: 'minikube.sigs.k8s.io',
+    version: minikubeVersion,
+  };
+  const add = (entries: readonly NamedEntry[], value: JsonObject) => [
+    ...withoutProfile(entries),
+    { name: profileName, value },
+  ];
+  const after = {
+    clusters: add(before.clusters, {
+      server: serverUrl,
+      'certificate-authority': `${minikubeHome(call)}/ca.crt`,
+      extensions: [{ name: 'cluster_info', extension }],
+    }),
+    users: add(before.users, {
+      'client-certificate': `${profileFolder(call)}/client.crt`,
+      'client-key': `${profileFolder(call)}/client.key`,
+    }),
+    contexts: add(before.contexts, {
+      cluster: profileName,
+      user: profileName,
+      namespace: call.value('namespace') ?? 'default',
+      extensions: [{ name: 'context_info', extension }],
+    }),
+    currentContext: makesCurrent ? profileName : before.currentContext,
+  };
+  saveConfig(call.process, '', { before, after });
+}
+
+/** Removes what `addContext` added. */
+export function removeContext(call: MinikubeCall): void {
+  const before = readKubeconfig(call);
+  const after = {
+    clusters: withoutProfile(before.clusters),
+    users: withoutProfile(before.users),
+    contexts: withoutProfile(before.contexts),
+    currentContext: before.currentContext === profileName ? '' : before.currentContext,
+  };
+  saveConfig(call.process, '', { before, after });
+}

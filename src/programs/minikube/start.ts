@@ -1,0 +1,241 @@
+/**
+ * `minikube start`: powers the machine on, runs kubeadm on it unless it has a cluster, and configures
+ * kubectl. Follows pkg/minikube/node/start.go and pkg/minikube/bootstrapper/kubeadm.
+ */
+import type { Node } from '../../api/types.gen.ts';
+import { sleep } from '../../host/index.ts';
+import { containerdRelease } from '../../host/runtime/containerd/releases.ts';
+import { kubernetesVersion } from '../../k8s/client/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
+import { applyAddons, checkAddon, defaultAddons } from './addons.ts';
+import type { MinikubeCall } from './call.ts';
+import { Cluster } from './cluster.ts';
+import {
+  apiPort,
+  minikubeCommit,
+  minikubeVersion,
+  nodeIp,
+  nodeKubeconfig,
+  podCidr,
+  profileName,
+  serviceCidr,
+} from './constants.ts';
+import { type ChildOptions, describeFailure, earlierRuns, power, runOnNode } from './driver.ts';
+import {
+  addContext,
+  minikubeHome,
+  profileFolder,
+  readKubeconfig,
+  readProfile,
+  writeProfile,
+} from './profile.ts';
+
+const kubeadmConfigPath = '/var/tmp/minikube/kubeadm.yaml';
+
+/** Unlike kubeadm's default, it leaves the control plane node without a taint. */
+const kubeadmConfig = (): string => `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+localAPIEndpoint:
+  advertiseAddress: ${nodeIp}
+  bindPort: ${apiPort}
+nodeRegistration:
+  criSocket: unix:///run/containerd/containerd.sock
+  name: ${profileName}
+  taints: []
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+apiServer:
+  certSANs: [127.0.0.1, localhost, control-plane.minikube.internal]
+certificatesDir: /var/lib/minikube/certs
+clusterName: mk
+etcd:
+  local:
+    dataDir: /var/lib/minikube/etcd
+kubernetesVersion: ${kubernetesVersion}
+networking:
+  podSubnet: ${podCidr}
+  serviceSubnet: ${serviceCidr}
+`;
+
+const bridgeConfig = (): string =>
+  JSON.stringify(
+    {
+      cniVersion: '0.4.0',
+      name: 'bridge',
+      plugins: [
+        { type: 'bridge', isDefaultGateway: true, ipam: { type: 'host-local', subnet: podCidr } },
+        { type: 'portmap', capabilities: { portMappings: true } },
+      ],
+    },
+    undefined,
+    2,
+  );
+
+export function* start(call: MinikubeCall): Coroutine<number> {
+  const wanted = (call.flags.get('addons') ?? []).flatMap((list) => list.split(','));
+  for (const name of wanted) checkAddon(call, name);
+  call.say('happy', `minikube ${minikubeVersion} on Ubuntu 24.04`);
+  // minikube locks the machine while it starts it.
+  while (earlierRuns(call, 'start').length > 0) yield* sleep(500);
+  const known = readProfile(call);
+  announceDriver(call, known !== undefined);
+  readKubeconfig(call);
+  const addons = { ...defaultAddons, ...known };
+  for (const name of wanted) addons[name] = true;
+  writeProfile(call, addons);
+  yield* startMachine(call, known !== undefined);
+  call.say(
+    'containerd',
+    `Preparing Kubernetes ${kubernetesVersion} on containerd ${containerdRelease} ...`,
+  );
+  const check = yield* runOnNode(call, `ls ${nodeKubeconfig} /etc/kubernetes/admin.conf`);
+  if (check.code !== 0) yield* createCluster(call);
+  yield* run(call, 'systemctl start containerd kubelet');
+  yield* copyCredentials(call);
+  const keepsContext = call.isSet('keep-context');
+  addContext(call, !keepsContext);
+  call.say('healthCheck', 'Verifying Kubernetes components...');
+  const cluster = new Cluster(call);
+  yield* waitFor(call, 'wait for healthy API server', () => cluster.isHealthy());
+  yield* applyAddons(call, addons);
+  yield* waitFor(call, 'waiting for node to be ready', () => isNodeReady(cluster));
+  const namespace = call.value('namespace') ?? 'default';
+  if (keepsContext)
+    call.say('kubectl', `To connect to this cluster, use:  --context=${profileName}`);
+  else
+    call.say(
+      'ready',
+      `Done! kubectl is now configured to use "${profileName}" cluster and "${namespace}" namespace by default`,
+    );
+  return 0;
+}
+
+function announceDriver(call: MinikubeCall, hasProfile: boolean): void {
+  const isChosen = call.flags.has('driver') || call.flags.has('vm-driver');
+  const reason = hasProfile ? 'existing profile' : isChosen ? 'user configuration' : undefined;
+  call.say(
+    'sparkle',
+    reason
+      ? `Using the docker driver based on ${reason}`
+      : 'Automatically selected the docker driver',
+  );
+  if (call.process.user === 'root')
+    throw call.exit('DRV_AS_ROOT', 'The "docker" driver should not be used with root privileges.');
+  if (!hasProfile) call.say('notice', 'Using Docker driver with root privileges');
+}
+
+function* startMachine(call: MinikubeCall, hasProfile: boolean): Coroutine {
+  const name = `"${profileName}"`;
+  call.say('thumbsUp', `Starting ${name} primary control-plane node in ${name} cluster`);
+  call.say('pulling', 'Pulling base image v0.0.47 ...');
+  if (!hasProfile) call.say('fire', 'Creating docker container (CPUs=2, Memory=4096MB) ...');
+  else if (yield* power(call, 'status'))
+    call.say('running', `Updating the running docker ${name} container ...`);
+  else call.say('restarting', `Restarting existing docker container for ${name} ...`);
+  // Repeating the command covers a machine that was still shutting down.
+  yield* waitFor(call, 'waiting for SSH', function* () {
+    yield* power(call, 'on');
+    return (yield* runOnNode(call, 'true')).code === 0;
+  });
+}
+
+/** Runs a script on the node and returns its output. Ends the command if it fails. */
+function* run(call: MinikubeCall, script: string, options?: ChildOptions): Coroutine<string> {
+  const result = yield* runOnNode(call, script, options);
+  if (result.code === 0) return result.stdout;
+  throw call.exit(
+    'GUEST_START',
+    `failed to start node: ${describeFailure(script, result)}`,
+    advice,
+  );
+}
+
+const advice = 'Run "minikube start" again, or "minikube delete" to start from scratch.';
+
+/** Polls for six minutes, which is minikube's `--wait-timeout`. */
+function* waitFor(call: MinikubeCall, what: string, isDone: () => Coroutine<boolean>): Coroutine {
+  const { site } = call.process;
+  const deadline = site.now + 360_000;
+  while (!(yield* isDone())) {
+    if (!(yield* power(call, 'status')))
+      throw call.exit('GUEST_START', `failed to start node: ${what}: the host has stopped`, advice);
+    if (site.now > deadline)
+      throw call.exit(
+        'GUEST_START',
+        `failed to start node: wait 6m0s for node: ${what}: context deadline exceeded`,
+        advice,
+      );
+    yield* sleep(1_000);
+  }
+}
+
+/** The steps that minikube prints when a line of kubeadm starts with their phase. */
+const steps = {
+  '[certs]': 'Generating certificates and keys ...',
+  '[control-plane]': 'Booting up control plane ...',
+  '[bootstrap-token]': 'Configuring RBAC rules ...',
+};
+
+function* createCluster(call: MinikubeCall): Coroutine {
+  // An interrupted start may have left a part of a cluster.
+  const reset =
+    'pkill kubeadm || true; kubeadm reset --force; rm -rf /var/lib/minikube/certs /var/lib/minikube/etcd';
+  yield* run(
+    call,
+    `systemctl start containerd; if [ -e ${kubeadmConfigPath} ]; then ${reset}; fi; ` +
+      `mkdir -p /var/tmp/minikube /var/lib/minikube; systemctl enable kubelet; cat > ${kubeadmConfigPath}`,
+    { input: kubeadmConfig() },
+  );
+  const pending = new Map(Object.entries(steps));
+  const onOutput = (text: string) => {
+    for (const [phase, step] of pending) {
+      if (text.includes(phase) && pending.delete(phase)) call.say('subStep', step);
+    }
+  };
+  yield* run(call, `kubeadm init --config ${kubeadmConfigPath}`, { onOutput });
+  call.say('cni', 'Configuring bridge CNI (Container Networking Interface) ...');
+  const labels = Object.entries({
+    commit: minikubeCommit,
+    name: profileName,
+    primary: 'true',
+    version: minikubeVersion,
+  }).map(([key, value]) => `minikube.k8s.io/${key}=${value}`);
+  const commands = [
+    'cat > /etc/cni/net.d/1-k8s.conflist',
+    'export KUBECONFIG=/etc/kubernetes/admin.conf',
+    'kubectl create clusterrolebinding minikube-rbac --clusterrole=cluster-admin --serviceaccount=kube-system:default',
+    `kubectl label --overwrite node ${profileName} ${labels.join(' ')}`,
+    'kubectl -n kube-system scale deployment coredns --replicas=1',
+    `cp /etc/kubernetes/admin.conf ${nodeKubeconfig}`,
+  ];
+  yield* run(call, commands.join('; '), { input: `${bridgeConfig()}\n` });
+}
+
+/** Has the cluster's CA sign a certificate for the user, and saves it with its key and the CA's. */
+function* copyCredentials(call: MinikubeCall): Coroutine {
+  const kubeconfig = yield* run(
+    call,
+    `kubeadm kubeconfig user --config ${kubeadmConfigPath} --client-name minikube-user --org system:masters`,
+  );
+  const paths = {
+    'certificate-authority': `${minikubeHome(call)}/ca.crt`,
+    'client-certificate': `${profileFolder(call)}/client.crt`,
+    'client-key': `${profileFolder(call)}/client.key`,
+  };
+  for (const [field, path] of Object.entries(paths)) {
+    const data = kubeconfig.split(`${field}-data: `)[1]?.split('\n')[0] ?? '';
+    call.process.files.write(
+      path,
+      decodeBase64(data) ?? '',
+      field === 'client-key' ? 0o600 : 0o644,
+    );
+  }
+}
+
+function* isNodeReady(cluster: Cluster): Coroutine<boolean> {
+  const [node] = (yield* cluster.list<Node>('/api/v1/nodes')) ?? [];
+  const conditions = node?.status?.conditions ?? [];
+  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}
