@@ -173,13 +173,6 @@
     overflow-wrap: anywhere;
   }
   dd[data-look],
-  .stand-in {
-    padding: 0 6px;
-    border: 1px dashed var(--quiet);
-    border-radius: 4px;
-    font-size: var(--type-small);
-    white-space: nowrap;
-  }
   .state {
     color: var(--state, var(--ink));
   }
@@ -208,6 +201,13 @@
   .container {
     padding: 8px 0;
     border-top: 1px solid var(--hairline);
+  }
+  .stand-in {
+    padding: 0 6px;
+    border: 1px dashed var(--quiet);
+    border-radius: 4px;
+    font-size: var(--type-small);
+    white-space: nowrap;
   }
   .container code {
     color: var(--quiet);
