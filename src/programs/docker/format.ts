@@ -2,8 +2,7 @@
 import { CommandError } from '../../lib/command-error.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { TabWriter } from '../../lib/go/tab-writer.ts';
-import { parseTemplate, TemplateError } from '../../lib/go/template-parser.ts';
-import { TemplateRunner } from '../../lib/go/template-runner.ts';
+import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Flavor } from './engine/errors.ts';
 
