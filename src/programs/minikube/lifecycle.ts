@@ -1,8 +1,8 @@
 /** `minikube status`, `stop`, `delete`, `ip` and `profile`. */
 import { sleep } from '../../host/index.ts';
 import { kubernetesVersion } from '../../k8s/client/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
 import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
-import { TemplateRunner } from '../../lib/go/template-runner.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { MinikubeCall } from './call.ts';
 import { Cluster, runningCluster } from './cluster.ts';
