@@ -36,6 +36,7 @@ import { pause } from './pause.ts';
 import { perl } from './perl.ts';
 import { memcached, mongo, rabbitmq } from './port-only-servers.ts';
 import { postgres } from './databases/postgres.ts';
+import { registryImage } from './registry/image.ts';
 import { pythonImage } from './python.ts';
 import { guestbookFollower, redis } from './databases/redis.ts';
 import {
@@ -131,6 +132,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   goStress,
   goProxy,
   etcdExample,
+  registryImage,
 ];
 
 /** The same images under k8s.gcr.io, the registry's name until 2022, which older tutorials use. */

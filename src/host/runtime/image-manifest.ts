@@ -2,7 +2,9 @@
 import { byteLength } from '../../kernel/bytes.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import type { Image } from './image.ts';
 import type { ImageConfig, ImageStep } from './image-data.ts';
+import { configOf, historyOf } from './image-history.ts';
 import { blobDigestOf } from './layer.ts';
 
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
@@ -29,7 +31,7 @@ export function dockerConfigOf(config: ImageConfig): JsonObject {
 
 /** Returns the text of the configuration blob. Its digest is a built image's id. */
 export function configBlobOf(config: ImageConfig, history: readonly ImageStep[]): string {
-  const time = (ms: number): string => formatMicroTime(ms).replace(/\.?0*Z$/, 'Z');
+  const time = (ms: number): string => formatMicroTime(Math.floor(ms)).replace(/\.?0*Z$/, 'Z');
   return JSON.stringify({
     architecture: 'amd64',
     config: dockerConfigOf(config),
@@ -63,3 +65,17 @@ export const manifestOf = (configBlob: string, history: readonly ImageStep[]): s
         size,
       })),
   });
+
+/** An image as a registry stores it, except for its layers. */
+export interface EncodedImage {
+  readonly configBlob: string;
+  readonly manifest: string;
+  readonly manifestDigest: string;
+}
+
+export function encodeImage(image: Image): EncodedImage {
+  const history = historyOf(image);
+  const configBlob = configBlobOf(configOf(image), history);
+  const manifest = manifestOf(configBlob, history);
+  return { configBlob, manifest, manifestDigest: blobDigestOf(manifest) };
+}

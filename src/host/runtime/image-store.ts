@@ -20,6 +20,11 @@ export class ImageStore {
     return [...this.byName].flatMap(([name, image]) => (image.digest === digest ? name : []));
   }
 
+  /** Whether it has a built-in image, or one that was built on it. */
+  hasLayersOf({ digest }: Image): boolean {
+    return this.images.some((image) => (image.base ?? image).digest === digest);
+  }
+
   /** Removes an image with all its names. */
   remove(image: Image): void {
     for (const name of this.namesOf(image)) this.byName.delete(name);

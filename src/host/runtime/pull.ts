@@ -4,9 +4,10 @@ import { reportNotSimulated } from '../not-simulated.ts';
 import type { Process } from '../process.ts';
 import type { RegistryConfig } from './containerd/config.ts';
 import { logRecord } from './containerd/log.ts';
-import { registryHostsOf } from './containerd/registry-hosts.ts';
+import { type RegistryHost, registryHostsOf } from './containerd/registry-hosts.ts';
 import { type Resolution, mainError, resolveImage } from './containerd/resolver.ts';
 import { registryHostSettings } from './containerd/settings.ts';
+import type { Credentials } from './distribution/credentials.ts';
 import { type Image, renameImage } from './image.ts';
 import type { ImageStore } from './image-store.ts';
 import { pullChart } from './pull-chart.ts';
@@ -31,36 +32,51 @@ export interface PullRequest {
   readonly store: ImageStore;
   /** The download speed, in bytes per second. */
   readonly bandwidth: number;
+  readonly credentials?: Credentials | undefined;
 }
 
 /** The start of the error for an image that the real registry may have. */
 export const lackingImageNote = 'Kubarium does not have this image';
 
 /** The error for a call that was in progress when `containerd` exited. */
-const connectionLost = failure('Unavailable', 'error reading from server: EOF');
+export const connectionLost = failure('Unavailable', 'error reading from server: EOF');
 
-function resolve(
-  { process, registry, hosts: config }: PullRequest,
+/** Returns the hosts to ask for an image, and logs the problems of their hosts.toml. */
+export function hostsFor(
+  { process, hosts: config }: PullRequest,
   reference: ImageReference,
-): Resolution {
-  const { machine, env } = process;
-  const { hosts, file } = registryHostsOf(machine.files, config, reference.domain);
+): readonly RegistryHost[] {
+  const { hosts, file } = registryHostsOf(process.machine.files, config, reference.domain);
   if (file?.error !== undefined)
     logRecord(
       process,
       `level=error msg="failed to decode ${file.path}" error=${JSON.stringify(file.error)}`,
     );
   if (file !== undefined) reportNotSimulated(process, registryHostSettings, file.given, file.path);
-  const resolution = resolveImage({ machine, env, registry }, hosts, reference);
-  const skipped = resolution.errors.slice(0, resolution.image === undefined ? -1 : undefined);
+  return hosts;
+}
+
+export function logSkippedHosts(process: Process, skipped: Resolution['errors']): void {
   for (const { kind, message, host } of skipped) {
     const error = JSON.stringify(kind === 'lacking' ? `${lackingImageNote} at this host` : message);
     logRecord(process, `level=info msg="trying next host" error=${error} host=${host}`);
   }
+}
+
+function resolve(request: PullRequest, reference: ImageReference): Resolution {
+  const { process, registry } = request;
+  const { machine, env } = process;
+  const resolution = resolveImage(
+    { machine, env, registry },
+    hostsFor(request, reference),
+    reference,
+  );
+  const { image, errors } = resolution;
+  logSkippedHosts(process, image === undefined ? errors.slice(0, -1) : errors);
   return resolution;
 }
 
-function outcomeOf(resolution: Resolution, reference: ImageReference): RuntimeResult<Image> {
+export function outcomeOf(resolution: Resolution, reference: ImageReference): RuntimeResult<Image> {
   const { image } = resolution;
   if (image?.standInFor === fullNameOf(reference)) return success(image);
   if (image !== undefined)
@@ -90,8 +106,7 @@ export function startPull(
     typeof reference === 'string'
       ? failure('Unknown', `failed to parse image reference "${name}": ${reference}`)
       : outcomeOf(resolution, reference);
-  const size =
-    resolved.ok && store.namesOf(resolved.value).length === 0 ? resolved.value.sizeBytes : 0;
+  const size = resolved.ok && !store.hasLayersOf(resolved.value) ? resolved.value.sizeBytes : 0;
   const waitedMs = resolution.errors.reduce((sum, error) => sum + error.waitedMs, 0);
   const resolveMs = waitedMs + (waitedMs > 0 && !resolved.ok ? 0 : site.random.between(350, 700));
   const downloadMs = site.random.jitter((size / bandwidth) * 1000, 0.3);

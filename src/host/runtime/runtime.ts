@@ -10,9 +10,11 @@ import { type Daemon, endOnSignal } from '../program.ts';
 import type { ContainerConfig, PodNetworks, SandboxConfig } from './config.ts';
 import type { ContainerdConfig, RegistryConfig, RuntimeHandler } from './containerd/config.ts';
 import { binaryProblem, taskProblem } from './containerd/oci-runtime.ts';
+import { needsRequests, startRegistryPull } from './containerd/registry-pull.ts';
 import { containerdRelease, defaultSandboxImage } from './containerd/releases.ts';
 import { addWork, keepBusy } from './cpu.ts';
 import { Container } from './container.ts';
+import type { Credentials } from './distribution/credentials.ts';
 import { type ExecOptions, startExec } from './exec.ts';
 import type { Image } from './image.ts';
 import { ImageStore } from './image-store.ts';
@@ -273,11 +275,13 @@ export class ContainerRuntime {
     name: string,
     done: (outcome: RuntimeResult<PullResult>) => void,
     options?: PullOptions,
+    credentials?: Credentials,
   ): void {
     const { registry, bandwidth, config } = this;
     if (this.process === undefined || config === undefined || !this.isUp) return done(unavailable);
     const { store = this.images, hosts = config.registry, process = this.process } = options ?? {};
-    const abort = startPull({ name, process, registry, hosts, store, bandwidth }, (outcome) => {
+    const request = { name, process, registry, hosts, store, bandwidth, credentials };
+    const abort = (needsRequests(request) ? startRegistryPull : startPull)(request, (outcome) => {
       this.pulls.delete(abort);
       if (outcome.ok && options === undefined) this.loadImage(outcome.value.image);
       done(outcome);

@@ -3,9 +3,11 @@
  * (serializeImagePulls), backoff after failures, and their Events. Upstream:
  * pkg/kubelet/images/image_manager.go, puller.go, types.go.
  */
-import type { Container, Pod } from '../../api/types.gen.ts';
+import type { Container, Pod, Secret } from '../../api/types.gen.ts';
+import { type Credentials, credentialsIn } from '../../host/runtime/distribution/credentials.ts';
 import {
   type ContainerRuntime,
+  type ImageReference,
   type RuntimeResult,
   parseReference,
   type PullResult,
@@ -18,15 +20,27 @@ import { BackOff } from './back-off.ts';
 import { events } from './events.ts';
 import type { StartFailure } from './status.ts';
 import { waitFor } from './task.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
 type Done = (outcome: RuntimeResult<PullResult>) => void;
+
+interface ImagePull {
+  readonly image: string;
+  readonly credentials: Credentials | undefined;
+}
+
+/** Returns the credentials that an image pull Secret has for an image's registry. */
+function credentialsOf({ type, data }: Secret, image: ImageReference): Credentials | undefined {
+  if (type !== 'kubernetes.io/dockerconfigjson') return undefined;
+  return credentialsIn(decodeBase64(data?.['.dockerconfigjson'] ?? '') ?? '', image.domain);
+}
 
 export class ImageManager {
   readonly backOff = new BackOff();
   private readonly runtime: ContainerRuntime;
   private readonly lastErrors = new Map<string, string>();
-  private readonly queue: { readonly image: string; readonly done: Done }[] = [];
+  private readonly queue: (ImagePull & { readonly done: Done })[] = [];
   /** How many more pulls may start now. */
   private freeSlots: number;
 
@@ -40,6 +54,7 @@ export class ImageManager {
     pod: Pod,
     container: Container,
     recordEvent: (draft: EventDraft) => void,
+    pullSecrets: readonly Secret[] = [],
   ): Coroutine<StartFailure | undefined> {
     const { image = '', imagePullPolicy } = container;
     const parsed = parseReference(image);
@@ -66,15 +81,17 @@ export class ImageManager {
       recordEvent(draft);
       return { reason: 'ErrImageNeverPull', message: draft.message };
     }
-    return yield* this.pull(key, image, recordEvent);
+    const [credentials] = pullSecrets.flatMap((secret) => credentialsOf(secret, parsed) ?? []);
+    return yield* this.pull(key, { image, credentials }, recordEvent);
   }
 
   private *pull(
     key: string,
-    image: string,
+    request: ImagePull,
     recordEvent: (draft: EventDraft) => void,
   ): Coroutine<StartFailure | undefined> {
     const { site } = this.runtime.machine;
+    const { image } = request;
     if (this.backOff.isInBackOffSinceUpdate(key, site.now)) {
       const draft = events.pullBackOff(image);
       recordEvent(draft);
@@ -85,7 +102,9 @@ export class ImageManager {
     this.lastErrors.delete(key);
     recordEvent(events.pulling(image));
     const startedAt = site.now;
-    const outcome = yield* waitFor<RuntimeResult<PullResult>>((done) => this.enqueue(image, done));
+    const outcome = yield* waitFor<RuntimeResult<PullResult>>((done) =>
+      this.enqueue(request, done),
+    );
     if (!outcome.ok) {
       const message = rpcText(outcome.error);
       recordEvent(events.pullFailed(image, message));
@@ -102,8 +121,8 @@ export class ImageManager {
     return undefined;
   }
 
-  private enqueue(image: string, done: Done): void {
-    this.queue.push({ image, done });
+  private enqueue(request: ImagePull, done: Done): void {
+    this.queue.push({ ...request, done });
     this.pullNext();
   }
 
@@ -112,10 +131,11 @@ export class ImageManager {
     if (this.freeSlots === 0 || next === undefined) return;
     this.freeSlots -= 1;
     this.queue.shift();
-    this.runtime.pullImage(next.image, (outcome) => {
+    const done: Done = (outcome) => {
       this.freeSlots += 1;
       next.done(outcome);
       this.pullNext();
-    });
+    };
+    this.runtime.pullImage(next.image, done, undefined, next.credentials);
   }
 }

@@ -144,7 +144,11 @@ function imagesOf(runtime: ContainerRuntime): NonNullable<NodeStatus['images']> 
     .sort((a, b) => b.sizeBytes - a.sizeBytes || (referenceOf(a) < referenceOf(b) ? -1 : 1))
     .slice(0, 50)
     .map((image) => ({
-      names: [imageIdOf(image), referenceOf(image)],
+      // An image loses its tag when another one is pulled under it.
+      names:
+        runtime.findImage(referenceOf(image))?.digest === image.digest
+          ? [imageIdOf(image), referenceOf(image)]
+          : [imageIdOf(image)],
       sizeBytes: image.sizeBytes,
     }));
 }

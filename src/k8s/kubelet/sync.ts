@@ -4,7 +4,12 @@
  * pkg/kubelet/kuberuntime/kuberuntime_manager.go (SyncPod), kuberuntime_container.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
-import type { Container as ContainerSpec, EphemeralContainer, Pod } from '../../api/types.gen.ts';
+import type {
+  Container as ContainerSpec,
+  EphemeralContainer,
+  Pod,
+  Secret,
+} from '../../api/types.gen.ts';
 import {
   type Container,
   type ContainerConfig,
@@ -76,6 +81,7 @@ export interface PodSyncState {
   volumes: ReadonlyMap<string, MountedVolume> | undefined;
   /** Whether the content of a mounted volume may change. */
   hasLiveVolumes: boolean;
+  pullSecrets?: readonly Secret[];
 }
 
 /** Syncs a Pod's containers. Returns false if something failed and must be retried. */
@@ -101,7 +107,8 @@ export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Corou
     }
   }
   const { imagePullSecrets = [] } = pod.spec ?? {};
-  if (imagePullSecrets.length > 0) yield* checkPullSecrets(kubelet, pod, imagePullSecrets);
+  if (imagePullSecrets.length > 0)
+    work.pullSecrets = yield* readPullSecrets(kubelet, pod, imagePullSecrets);
   const sandbox = actions.createsSandbox
     ? yield* createSandbox(kubelet, work, actions.attempt)
     : view.sandbox;
@@ -230,7 +237,7 @@ function* createAndStart(
   record: (draft: EventDraft) => void,
 ): Coroutine<StartFailure | undefined> {
   const { pod } = work;
-  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, record);
+  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, record, work.pullSecrets);
   if (unpulled !== undefined) {
     record(events.startError(unpulled.reason));
     return unpulled;
@@ -443,20 +450,23 @@ function* preStop(
   return Math.floor((kubelet.machine.site.now - startedAt) / 1000) * 1000;
 }
 
-/** Records an Event for missing image pull Secrets. The pulls may still succeed. */
-function* checkPullSecrets(
+/** Returns the image pull Secrets, and records an Event for missing ones. The pulls may still succeed. */
+function* readPullSecrets(
   kubelet: SyncContext,
   pod: Pod,
   secrets: readonly { readonly name?: string }[],
-): Coroutine {
+): Coroutine<readonly Secret[]> {
   const { secret } = kubelet.environmentInputs(pod, '');
+  const present: Secret[] = [];
   const missing: string[] = [];
   for (const { name = '' } of secrets) {
     if (name === '') continue;
     const found = yield* secret(pod.metadata.namespace ?? 'default', name);
     if (typeof found === 'string') missing.push(name);
+    else present.push(found);
   }
   if (missing.length > 0) kubelet.recordEvent(pod, events.pullSecretsMissing(missing.join(', ')));
+  return present;
 }
 
 /** Mounts all volumes. Records an Event for each failure and then returns false. */

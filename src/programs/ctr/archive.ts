@@ -1,25 +1,31 @@
 /**
  * `ctr images export` and `import`.
  *
- * Simplified (Container images): An archive from `ctr images export` has only the index that names
- * its images, and no layers. `ctr images import` reads only such archives.
+ * Simplified (Container images): If `ctr images export` is given only built-in images, its archive
+ * has just the index that names them.
  */
 import { normalizePath } from '../../host/index.ts';
-import { bytesOf, textOf } from '../../kernel/bytes.ts';
+import {
+  type ArchivedImage,
+  ArchiveError,
+  indexType,
+  nameAnnotation,
+  readImageArchive,
+  writeImageArchive,
+} from '../../host/runtime/distribution/archive.ts';
+import { layersByDigest } from '../../host/runtime/distribution/download.ts';
+import { type Image, parseReference, reportTransfer } from '../../host/runtime/index.ts';
+import { fullNameOf } from '../../host/runtime/reference.ts';
+import { textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { type TarEntry, readTar, writeTar } from '../../lib/tar-archive.ts';
+import { type TarEntry, writeTar } from '../../lib/tar-archive.ts';
 import { readInput } from '../../shell/command.ts';
+import { decompress } from '../../shell/commands/gzip.ts';
 import { errnoMessage } from '../../shell/streams.ts';
 import { type CtrCall, CtrError } from './call.ts';
-import { getImage, indexType, isLocal, savedText, storeImage } from './images.ts';
+import { getImage, isLocal, savedText, storeImage, storeOf, targetOf } from './images.ts';
 
-const nameAnnotation = 'io.containerd.image.name';
-
-export function exportImages(call: CtrCall): string {
-  const { process, words } = call;
-  const [path, ...names] = words.operands;
-  if (path === undefined || names.length === 0)
-    throw new CtrError('please provide both an output filename and an image reference to export');
+function writeIndex(call: CtrCall, names: readonly string[]): string {
   const manifests = names.map((name) => ({
     mediaType: indexType,
     digest: getImage(call, name).digest,
@@ -32,12 +38,29 @@ export function exportImages(call: CtrCall): string {
     text: JSON.stringify(content),
     time: 0,
   });
-  const archive = textOf(
+  return textOf(
     writeTar([
       file('index.json', { schemaVersion: 2, mediaType: indexType, manifests }),
       file('oci-layout', { imageLayoutVersion: '1.0.0' }),
     ]),
   );
+}
+
+export function exportImages(call: CtrCall): string {
+  const { process, words } = call;
+  const [path, ...names] = words.operands;
+  if (path === undefined || names.length === 0)
+    throw new CtrError('please provide both an output filename and an image reference to export');
+  const images = names.map((name) => {
+    const reference = parseReference(name);
+    const isTag =
+      typeof reference !== 'string' &&
+      reference.digest === undefined &&
+      !name.startsWith('sha256:');
+    return { image: getImage(call, name), names: isTag ? [reference] : [] };
+  });
+  const isBuiltIn = images.every(({ image }) => image.built === undefined);
+  const archive = isBuiltIn ? writeIndex(call, names) : writeImageArchive(images);
   if (path === '-') return archive;
   const error = process.files.write(normalizePath(path, process.cwd), archive);
   if (error !== undefined) throw new CtrError(`open ${path}: ${errnoMessage(error).toLowerCase()}`);
@@ -50,18 +73,37 @@ export function* importImages(call: CtrCall): Coroutine<string> {
   const text =
     path === '-' ? yield* readInput(process) : process.files.read(normalizePath(path, process.cwd));
   if (text === undefined) throw new CtrError(`open ${path}: no such file or directory`);
-  const entries = text === '' ? [] : readTar(bytesOf(text));
-  if (entries === undefined) throw new CtrError('archive/tar: invalid tar header');
-  const index = entries.find(({ name }) => name === 'index.json');
-  if (index === undefined) throw new CtrError('unrecognized image format');
-  const listed = index.text.matchAll(/"digest":"([^"]+)","annotations":\{"[^"]+":"([^"]+)"/g);
-  const reports = [...listed].map(([, digest, name = '']) => {
-    const image = runtime.registry.images.find((one) => one.digest === digest);
-    if (image === undefined) throw new CtrError(`Kubarium does not have this image: "${name}"`);
-    storeImage(call, name, image);
-    return isLocal(call) ? `unpacking ${name} (${digest})...done\n` : savedText(name, image);
+  const reports = readArchive(call, text).flatMap(({ image, names }) => {
+    if (names.length === 0 && storeOf(call) === runtime.images)
+      storeImage(call, image.digest, image);
+    return names.map(fullNameOf).map((name) => {
+      if (image.built !== undefined) reportImport(call, name, image);
+      storeImage(call, name, image);
+      return isLocal(call)
+        ? `unpacking ${name} (${targetOf(image)[1]})...done\n`
+        : savedText(name, image);
+    });
   });
-  if (reports.length === 0)
-    throw new CtrError('archives of other programs are not simulated in Kubarium');
   return reports.join('');
+}
+
+function readArchive({ runtime }: CtrCall, text: string): readonly ArchivedImage[] {
+  try {
+    return readImageArchive(text, runtime.registry, decompress);
+  } catch (error) {
+    if (!(error instanceof ArchiveError)) throw error;
+    if (error.kind === 'invalid') throw new CtrError(error.message);
+    throw new CtrError(
+      error.message === 'manifest.json'
+        ? 'unrecognized image format'
+        : `image ${error.message}: not found`,
+    );
+  }
+}
+
+function reportImport(call: CtrCall, name: string, image: Image): void {
+  const present = layersByDigest(storeOf(call).images);
+  const added = [...layersByDigest([image]).keys()].filter((digest) => !present.has(digest));
+  const transfer = { direction: 'import', client: 'containerd', image: name } as const;
+  reportTransfer(call.process.machine, transfer, image, new Set(added));
 }

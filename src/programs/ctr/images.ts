@@ -1,7 +1,10 @@
 /** `ctr images list`, `check`, `pull`, `tag` and `delete`. Names are used exactly as they are typed. */
 import { Inbox, normalizePath, take } from '../../host/index.ts';
 import { earlierContainerd } from '../../host/runtime/containerd/releases.ts';
+import { indexType } from '../../host/runtime/distribution/archive.ts';
+import { parseCredentials } from '../../host/runtime/distribution/credentials.ts';
 import { renameImage } from '../../host/runtime/image.ts';
+import { manifestType } from '../../host/runtime/image-manifest.ts';
 import { ImageStore } from '../../host/runtime/image-store.ts';
 import {
   type Image,
@@ -12,9 +15,11 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { type CtrCall, CtrError, formatRows } from './call.ts';
 
-export const indexType = 'application/vnd.oci.image.index.v1+json';
+/** Returns the media type and the digest of the blob that an image's names point to. */
+export const targetOf = ({ digest, manifestDigest }: Image): readonly [string, string] =>
+  manifestDigest === undefined ? [indexType, digest] : [manifestType, manifestDigest];
 
-const storeOf = ({ runtime, namespace }: CtrCall): ImageStore =>
+export const storeOf = ({ runtime, namespace }: CtrCall): ImageStore =>
   runtime.namespaces.get(namespace) ?? new ImageStore();
 
 export function getImage(call: CtrCall, name: string): Image {
@@ -63,12 +68,12 @@ export function listImages(call: CtrCall): string {
   const { runtime, namespace } = call;
   const managed = 'io.cri-containerd.image=managed';
   const pinned = runtime.findImage(runtime.sandboxImage)?.digest;
-  const rows = selectImages(call).map(([name, { digest, sizeBytes }]) => {
+  const rows = selectImages(call).map(([name, image]) => {
+    const { digest, sizeBytes } = image;
     const labels = digest === pinned ? `${managed},io.cri-containerd.pinned=pinned` : managed;
     return [
       name,
-      indexType,
-      digest,
+      ...targetOf(image),
       sizeText(sizeBytes),
       'linux/amd64',
       namespace === 'k8s.io' ? labels : '-',
@@ -78,9 +83,9 @@ export function listImages(call: CtrCall): string {
 }
 
 export function checkImages(call: CtrCall): string {
-  const rows = selectImages(call).map(([name, { digest, layers, sizeBytes }]) => {
-    const [blobs, size] = [layers + 1, sizeText(sizeBytes)];
-    return [name, indexType, digest, `complete (${blobs}/${blobs})`, `${size}/${size}`, 'true'];
+  const rows = selectImages(call).map(([name, image]) => {
+    const [blobs, size] = [image.layers + 1, sizeText(image.sizeBytes)];
+    return [name, ...targetOf(image), `complete (${blobs}/${blobs})`, `${size}/${size}`, 'true'];
   });
   if (rows.length === 0) return '';
   return formatRows(call, [['REF', 'TYPE', 'DIGEST', 'STATUS', 'SIZE', 'UNPACKED'], ...rows], 1);
@@ -123,7 +128,13 @@ export function* pullImage(call: CtrCall): Coroutine<string> {
   };
   const answer = new Inbox<RuntimeResult<PullResult>>();
   const options = { store: storeOf(call), hosts, process: isLocal(call) ? process : undefined };
-  runtime.pullImage(name, (outcome) => answer.push(outcome), options);
+  const user = words.value('user');
+  const credentials = parseCredentials(user ?? '');
+  if (user !== undefined && credentials === undefined)
+    throw new CtrError(
+      'the password prompt is not simulated in Kubarium: use --user NAME:PASSWORD',
+    );
+  runtime.pullImage(name, (outcome) => answer.push(outcome), options, credentials);
   const outcome = (yield* take(answer)) as RuntimeResult<PullResult>;
   if (!outcome.ok)
     throw new CtrError(
@@ -132,13 +143,13 @@ export function* pullImage(call: CtrCall): Coroutine<string> {
   const { image, tookMs } = outcome.value;
   storeImage(call, name, image);
   const seconds = (tookMs / 1000).toFixed(1);
-  if (isLocal(call)) return `unpacking linux/amd64 ${image.digest}...\ndone: ${seconds}s\n`;
+  if (isLocal(call)) return `unpacking linux/amd64 ${targetOf(image)[1]}...\ndone: ${seconds}s\n`;
   return `${savedText(name, image)}Completed pull from OCI Registry (${name})\telapsed: ${seconds} s\ttotal: ${sizeText(image.sizeBytes)}\n`;
 }
 
 /** Returns the transfer service's report of a stored image. */
-export const savedText = (name: string, { digest }: Image): string =>
-  `${name.slice(0, 40).padEnd(40)}\tsaved\n${indexType} ${digest}\n`;
+export const savedText = (name: string, image: Image): string =>
+  `${name.slice(0, 40).padEnd(40)}\tsaved\n${targetOf(image).join(' ')}\n`;
 
 export function tagImage(call: CtrCall): string {
   const [source, ...targets] = call.words.operands;

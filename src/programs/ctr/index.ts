@@ -33,8 +33,8 @@ const commands: Readonly<Record<string, CtrCommand>> = {
   },
   'images list': { flags: 'quiet,q', run: listImages },
   'images pull': {
-    flags: `${platforms} hosts-dir= plain-http skip-verify,k`,
-    notSimulated: `user,u= refresh= tlscacert= tlscert= tlskey= http-dump http-trace snapshotter=
+    flags: `${platforms} hosts-dir= plain-http skip-verify,k user,u=`,
+    notSimulated: `refresh= tlscacert= tlscert= tlskey= http-dump http-trace snapshotter=
       snapshotter-label= label= all-metadata skip-metadata print-chainid sync-fs
       max-concurrent-downloads=`,
     run: pullImage,

@@ -2,12 +2,13 @@
  * Resolves an image name by asking a registry's hosts in turn, directly or through a proxy.
  * Upstream: core/remotes/docker/resolver.go.
  *
- * Simplified (Container images): There are no private registries and no HTTP proxies. A pull from
- * an address in the local network, or through a proxy, fails as if nothing listened there.
+ * Simplified (Container images): There are no HTTP proxies. A pull through one fails as if nothing
+ * listened there.
  */
 import type { Machine } from '../../machine.ts';
 import { isInCidr, isIp, isPublic } from '../../net/address.ts';
 import { readHosts } from '../../net/hosts-file.ts';
+import { findPushedImage, userRepositoryAt } from '../distribution/hub.ts';
 import type { Image } from '../image.ts';
 import { type ImageReference, fullNameOf } from '../reference.ts';
 import type { ImageRegistry } from '../registry.ts';
@@ -97,7 +98,11 @@ function connectProblem(client: RegistryClient, target: RegistryHost): string | 
   return `proxyconnect tcp: ${problem ?? `the proxy ${proxy} is not simulated in Kubarium`}`;
 }
 
-function askHost(
+export const accessDenied =
+  'pull access denied, repository does not exist or may require authorization';
+
+/** Returns the answer of a registry on the internet, without sending a packet. */
+export function askHost(
   client: RegistryClient,
   target: RegistryHost,
   reference: ImageReference,
@@ -118,18 +123,24 @@ function askHost(
   }
   // What follows `/v2` in the root is the start of the repository's path.
   const repository = `${host.replace(/:(80|443)$/, '')}${root.slice('/v2'.length)}/${path}`;
-  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root)
-    ? client.registry.find(repository, reference)
-    : 'not-found';
+  const owned = userRepositoryAt(client.machine, repository);
+  const find = () =>
+    owned === undefined
+      ? client.registry.find(repository, reference)
+      : findPushedImage(client.machine, owned, reference);
+  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root) ? find() : 'not-found';
   if (typeof found !== 'string') return found;
   if (found === 'denied')
     return fail(
       'request',
-      'pull access denied, repository does not exist or may require authorization: ' +
-        'server message: insufficient_scope: authorization failed',
+      `${accessDenied}: server message: insufficient_scope: authorization failed`,
     );
   return fail(found, `${fullNameOf(reference)}: not found`);
 }
+
+/** Whether a host's capabilities allow it to answer for a tag or a digest. */
+export const mayResolve = ({ capabilities }: RegistryHost, { digest }: ImageReference): boolean =>
+  capabilities.includes('pull') && (digest !== undefined || capabilities.includes('resolve'));
 
 /**
  * Asks each host that may resolve the reference, until one has the image.
@@ -141,9 +152,8 @@ export function resolveImage(
   reference: ImageReference,
 ): Resolution {
   const errors: ResolveError[] = [];
-  const needed = reference.digest === undefined ? ['pull', 'resolve'] : ['pull'];
   for (const host of hosts) {
-    if (!needed.every((name) => host.capabilities.includes(name))) continue;
+    if (!mayResolve(host, reference)) continue;
     const answer = askHost(client, host, reference);
     if (!('kind' in answer)) return { image: answer, errors };
     errors.push(answer);

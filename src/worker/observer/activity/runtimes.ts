@@ -121,13 +121,13 @@ function sandboxActivity(at: number, record: SandboxRecord, pod: Pod): ActivityD
 }
 
 function pullActivity(at: number, record: PullRecord, by: string): ActivityDraft | undefined {
-  const { machine, image, state, sizeBytes, startedAt, dueAt } = record;
+  const { machine, image, state, sizeBytes, dueAt } = record;
   const options = { things: [narratedMachine(machine)], about: image };
   if (state === 'failed') {
     return draft(at, by, 'unpullable', { ...options, facts: { image } });
   }
-  // Every state of a pull is traced; only the first one starts a sentence.
-  if (state === 'done' || sizeBytes === 0 || Math.abs(at - startedAt) > 1) return undefined;
+  // A pull of a pushed image has no size until it has fetched the manifest.
+  if (state === 'done' || sizeBytes === 0) return undefined;
   const facts = { image, megabytes: Math.max(1, Math.round(sizeBytes / 1e6)) };
   return draft(at, by, 'pulling', { ...options, facts, dueAt });
 }
