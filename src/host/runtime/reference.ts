@@ -50,6 +50,10 @@ export function normalizeReference(name: string): string | undefined {
 export const fullNameOf = ({ repository, tag = 'latest', digest }: ImageReference): string =>
   digest === undefined ? `${repository}:${tag}` : `${repository}@${digest}`;
 
+/** Shortens a full reference as Docker shows it: `nginx:latest`, `jane/shop:v1`. */
+export const familiarName = (name: string): string =>
+  name.replace(/^docker\.io\/(library\/(?=[^/]+$))?/, '');
+
 function parse(name: string): ImageReference | string {
   if (/^[0-9a-f]{64}$/.test(name)) {
     return `invalid repository name (${name}), cannot specify 64-byte hexadecimal strings`;

@@ -60,7 +60,7 @@ function describeError(error: RegistryError, reference: ImageReference): string 
       return `${accessDenied}: authorization failed: ${error.message}`;
     case 'status':
       return `unexpected status from ${error.method} request to ${error.url}: ${error.message}`;
-    case 'invalid':
+    default:
       return error.message;
   }
 }

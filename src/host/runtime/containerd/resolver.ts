@@ -8,7 +8,7 @@
 import type { Machine } from '../../machine.ts';
 import { isInCidr, isIp, isPublic } from '../../net/address.ts';
 import { readHosts } from '../../net/hosts-file.ts';
-import { findPushedImage, userRepositoryAt } from '../distribution/hub.ts';
+import { findPublicImage } from '../distribution/hub.ts';
 import type { Image } from '../image.ts';
 import { type ImageReference, fullNameOf } from '../reference.ts';
 import type { ImageRegistry } from '../registry.ts';
@@ -123,12 +123,7 @@ export function askHost(
   }
   // What follows `/v2` in the root is the start of the repository's path.
   const repository = `${host.replace(/:(80|443)$/, '')}${root.slice('/v2'.length)}/${path}`;
-  const owned = userRepositoryAt(client.machine, repository);
-  const find = () =>
-    owned === undefined
-      ? client.registry.find(repository, reference)
-      : findPushedImage(client.machine, owned, reference);
-  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root) ? find() : 'not-found';
+  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root) ? findPublicImage(client, repository, reference) : 'not-found';
   if (typeof found !== 'string') return found;
   if (found === 'denied')
     return fail(

@@ -14,7 +14,7 @@ import type { Image } from '../image.ts';
 import { layersOf } from '../image-history.ts';
 import { encodeImage, manifestType } from '../image-manifest.ts';
 import { blobDigestOf, layerArchiveOf, parseLayer } from '../layer.ts';
-import { type ImageReference, fullNameOf, parseReference } from '../reference.ts';
+import { type ImageReference, familiarName, fullNameOf, parseReference } from '../reference.ts';
 import type { ImageRegistry } from '../registry.ts';
 import { decodeImage, maxLayers, parseManifest } from './decode.ts';
 import { listIn, objectIn, textIn, tryJson } from './json-fields.ts';
@@ -40,10 +40,6 @@ export const indexType = 'application/vnd.oci.image.index.v1+json';
 export const nameAnnotation = 'io.containerd.image.name';
 
 const blobPath = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
-
-/** Returns a repository as Docker shows it: without `docker.io/` and `library/`. */
-export const familiarName = (repository: string): string =>
-  repository.replace(/^docker\.io\/(library\/(?=[^/]+$))?/, '');
 
 export function writeImageArchive(images: readonly ArchivedImage[]): string {
   const files = new Map<string, string>();

@@ -26,19 +26,19 @@ export interface RemoteImage {
 export const localBandwidth = 100_000_000;
 export const internetBandwidth = 25_000_000;
 
-/** Returns an image that a registry on the internet has. */
-export function publicImage(
-  endpoint: RegistryEndpoint,
-  { path }: ImageReference,
-  image: Image,
-): RemoteImage {
+/**
+ * Returns an image whose data this machine can read without a request.
+ *
+ * @param request does what the download of a layer needs besides time.
+ */
+export function knownImage(image: Image, request?: (digest: string) => Coroutine): RemoteImage {
   const layers = layersOf(image);
   return {
     manifestDigest: image.manifestDigest ?? image.digest,
     layers: layers.map(({ digest, downloadBytes }) => ({ digest, bytes: downloadBytes })),
     bandwidth: internetBandwidth,
     *fetchLayer(digest) {
-      yield* contactPublicRegistry(endpoint, { method: 'GET', path: `/${path}/blobs/${digest}` });
+      if (request !== undefined) yield* request(digest);
       return layers.find((layer) => layer.digest === digest) as Layer;
     },
     *assemble() {
@@ -46,6 +46,10 @@ export function publicImage(
     },
   };
 }
+
+/** Returns an image that a registry on the internet has. */
+export const publicImage = (endpoint: RegistryEndpoint, { path }: ImageReference, image: Image): RemoteImage =>
+  knownImage(image, (digest) => contactPublicRegistry(endpoint, { method: 'GET', path: `/${path}/blobs/${digest}` }));
 
 /** Asks a registry in the local network for an image's manifest. */
 export function* resolveLocalImage(

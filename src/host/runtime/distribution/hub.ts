@@ -12,6 +12,7 @@ import { layersOf } from '../image-history.ts';
 import { originsOf } from '../known-images.ts';
 import { publishedOf } from '../published.ts';
 import type { ImageReference } from '../reference.ts';
+import type { ImageRegistry, MissingImage } from '../registry.ts';
 import { imageOfData, withManifestDigest } from './decode.ts';
 
 export const hubHost = 'registry-1.docker.io';
@@ -55,11 +56,11 @@ export function userRepositoryAt(machine: Machine, location: string): string | u
 }
 
 /** Returns the tags that were pushed to a repository, sorted. */
-export const pushedTagsOf = (machine: Machine, repository: string): readonly string[] =>
+const pushedTagsOf = (machine: Machine, repository: string): readonly string[] =>
   (publishedOf(machine)?.list(`${tagPrefix}${repository}:`) ?? []).map(([tag]) => tag);
 
 /** Returns an image of a user's repository, without a name, or why there is none. */
-export function findPushedImage(
+function findPushedImage(
   machine: Machine,
   repository: string,
   { tag = 'latest', digest }: ImageReference,
@@ -70,6 +71,17 @@ export function findPushedImage(
   const pushed = published.get(`${imagePrefix}${repository}@${wanted}`) as PushedImage | undefined;
   if (pushed === undefined) return 'not-found';
   return withManifestDigest(imageOfData(pushed.built, published.registry), wanted);
+}
+
+/** Returns the pushed or built-in image that a registry on the internet has at a location. */
+export function findPublicImage(
+  { machine, registry }: { readonly machine: Machine; readonly registry: ImageRegistry },
+  location: string,
+  reference: ImageReference,
+): Image | MissingImage {
+  const owned = userRepositoryAt(machine, location);
+  if (owned === undefined) return registry.find(location, reference);
+  return findPushedImage(machine, owned, reference);
 }
 
 /** Returns the users' repositories that have a layer. */

@@ -4,6 +4,10 @@ export type RegistryFailure =
   /** No response arrived. The message is Go's, such as `dial tcp …: connect: connection refused`. */
   | 'request'
   | 'not-found'
+  /** Docker Hub's answer for a repository that does not exist, or is another user's. */
+  | 'denied'
+  /** The real registry may have the image, but Kubarium does not. */
+  | 'lacking'
   /** The registry wants credentials, and the client has none. */
   | 'no-credentials'
   /** Another status than the expected one. The message is the status, such as `401 Unauthorized`. */

@@ -1,6 +1,6 @@
 /** The images of one engine. No other engine sees them, and neither does a kubelet's containerd. */
 import { type Image, renameImage } from '../../../host/runtime/image.ts';
-import { fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
+import { familiarName, fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
 import { EngineError, type Flavor } from './errors.ts';
 
 /** An image with its names. One without a name is dangling. */
@@ -17,9 +17,7 @@ export interface StoredImage {
 /** Whether a name starts with a registry's host. */
 export const hasRegistry = (name: string): boolean => /^([^/]*[.:][^/]*|localhost)\//.test(name);
 
-/** Shortens a full reference as Docker shows it: `nginx:latest`, `jane/shop:v1`. */
-export const familiarName = (name: string): string =>
-  name.replace(/^docker\.io\/(library\/(?=[^/]+$))?/, '');
+export { familiarName };
 
 export class EngineImageStore {
   /** The images by id, in the order in which they were added. */

@@ -1,0 +1,15 @@
+/** The commands for images and registries. */
+import type { DockerCommand } from '../command.ts';
+import { archiveCommands } from './archive.ts';
+import { loginCommands } from './login.ts';
+import { podmanPullCommand, pullCommand } from './pull.ts';
+import { podmanPushCommand, pushCommand } from './push.ts';
+
+export const imageCommands: readonly DockerCommand[] = [
+  pullCommand,
+  podmanPullCommand(),
+  pushCommand,
+  podmanPushCommand(),
+  ...loginCommands(),
+  ...archiveCommands,
+];
