@@ -7,7 +7,7 @@ import { type Image, renameImage } from '../../../host/runtime/image.ts';
 import { layersOf } from '../../../host/runtime/image-history.ts';
 import { reportTransfer } from '../../../host/runtime/image-transfer.ts';
 import { fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
-import { isStdoutTerminal } from '../../../host/terminal.ts';
+import { Terminal, isStdoutTerminal } from '../../../host/terminal.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readInput } from '../../../shell/command.ts';
 import { decompress } from '../../../shell/commands/gzip.ts';
@@ -70,7 +70,8 @@ function save(context: CommandContext): void {
 function* readArchiveText({ process, flavor, flags }: CommandContext): Coroutine<string> {
   const path = flags.value('input');
   if (path === undefined) {
-    if (!isStdinTerminal(process)) return yield* readInput(process);
+    const { tty, stdin } = process;
+    if (!(tty instanceof Terminal && tty.input === stdin)) return yield* readInput(process);
     throw clientError(flavor, 'requested load from stdin, but stdin is empty', 'cannot read from terminal, use command-line redirection or the --input flag');
   }
   const entry = process.files.stat(normalizePath(path, process.cwd));
