@@ -123,7 +123,9 @@ export function askHost(
   }
   // What follows `/v2` in the root is the start of the repository's path.
   const repository = `${host.replace(/:(80|443)$/, '')}${root.slice('/v2'.length)}/${path}`;
-  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root) ? findPublicImage(client, repository, reference) : 'not-found';
+  const found = /^\/v2($|\/(?!.*\/v2$))/.test(root)
+    ? findPublicImage(client, repository, reference)
+    : 'not-found';
   if (typeof found !== 'string') return found;
   if (found === 'denied')
     return fail(

@@ -5,10 +5,24 @@
  * Registry mirrors and proxies are not used.
  */
 import { isInCidr, isIp } from '../../../host/net/address.ts';
-import { type RegistryEndpoint, contactPublicRegistry, isLocalRegistry, sendRequest } from '../../../host/runtime/distribution/client.ts';
-import { type Credentials, domainOfServer, parseCredentials } from '../../../host/runtime/distribution/credentials.ts';
+import {
+  type RegistryEndpoint,
+  contactPublicRegistry,
+  isLocalRegistry,
+  sendRequest,
+} from '../../../host/runtime/distribution/client.ts';
+import {
+  type Credentials,
+  domainOfServer,
+  parseCredentials,
+} from '../../../host/runtime/distribution/credentials.ts';
 import { hubHost } from '../../../host/runtime/distribution/hub.ts';
-import { listIn, objectIn, textIn, tryJson } from '../../../host/runtime/distribution/json-fields.ts';
+import {
+  listIn,
+  objectIn,
+  textIn,
+  tryJson,
+} from '../../../host/runtime/distribution/json-fields.ts';
 import type { RegistryError } from '../../../host/runtime/distribution/registry-error.ts';
 import { publishedOf } from '../../../host/runtime/published.ts';
 import { type ImageReference, parseReference } from '../../../host/runtime/reference.ts';
@@ -53,27 +67,41 @@ export function checkPlatform({ flags }: RegistryContext): void {
 /** Whether Docker may use plain HTTP: on the loopback network, and where daemon.json allows it. */
 function isInsecureForDocker({ process: { machine } }: RegistryContext, domain: string): boolean {
   const [name = ''] = domain.split(':');
-  const ip = name === 'localhost' ? '127.0.0.1' : isIp(name) ? name : (machine.reach(name).ip ?? '');
+  const ip =
+    name === 'localhost' ? '127.0.0.1' : isIp(name) ? name : (machine.reach(name).ip ?? '');
   if (ip.startsWith('127.')) return true;
   const path = '/etc/docker/daemon.json';
-  const text = machine.files.read(path)?.replace(/^\ufeff/, '').trim() || '{}';
+  const text =
+    machine.files
+      .read(path)
+      ?.replace(/^\ufeff/, '')
+      .trim() || '{}';
   const config = tryJson(text);
   if (config === undefined)
-    throw new EngineError(`unable to configure the Docker daemon with file ${path}: ${findJsonError(text).problem}`);
+    throw new EngineError(
+      `unable to configure the Docker daemon with file ${path}: ${findJsonError(text).problem}`,
+    );
   return listIn(objectIn(config)['insecure-registries'])
     .map(textIn)
-    .some((entry) => (/^[\d.]+\/\d+$/.test(entry) ? isInCidr(ip, entry) : domainOfServer(entry) === domain));
+    .some((entry) =>
+      /^[\d.]+\/\d+$/.test(entry) ? isInCidr(ip, entry) : domainOfServer(entry) === domain,
+    );
 }
 
 /** Whether Podman may use plain HTTP. Unlike Docker, it makes no exception for localhost. */
-function isInsecureForPodman({ process: { files, env }, flags }: RegistryContext, domain: string): boolean {
+function isInsecureForPodman(
+  { process: { files, env }, flags }: RegistryContext,
+  domain: string,
+): boolean {
   if (flags?.value('tls-verify') !== undefined) return !flags.has('tls-verify');
-  const paths = ['/etc/containers', `${env['HOME'] ?? ''}/.config/containers`].flatMap((directory) => [
-    `${directory}/registries.conf`,
-    ...(files.list(`${directory}/registries.conf.d`) ?? [])
-      .filter((name) => name.endsWith('.conf'))
-      .map((name) => `${directory}/registries.conf.d/${name}`),
-  ]);
+  const paths = ['/etc/containers', `${env['HOME'] ?? ''}/.config/containers`].flatMap(
+    (directory) => [
+      `${directory}/registries.conf`,
+      ...(files.list(`${directory}/registries.conf.d`) ?? [])
+        .filter((name) => name.endsWith('.conf'))
+        .map((name) => `${directory}/registries.conf.d/${name}`),
+    ],
+  );
   const tables = paths.flatMap((path) => {
     const parsed = parseToml(files.read(path) ?? '');
     if (parsed instanceof TomlError)
@@ -127,11 +155,15 @@ export function describeFailure(error: RegistryError): readonly [docker: string,
   const { kind, message, url, withRequest } = error;
   if (kind === 'request') {
     const ping = /\/\/([^/]+)\/v2\/$/.exec(url)?.[1];
-    return [withRequest, ping === undefined ? withRequest : `pinging container registry ${ping}: ${withRequest}`];
+    return [
+      withRequest,
+      ping === undefined ? withRequest : `pinging container registry ${ping}: ${withRequest}`,
+    ];
   }
   if (kind === 'no-credentials') return [message, 'authentication required'];
   if (kind === 'denied') return [`denied: ${message}`, message];
-  if (message.startsWith('401')) return ['unauthorized: authentication required', 'authentication required'];
+  if (message.startsWith('401'))
+    return ['unauthorized: authentication required', 'authentication required'];
   const text = url === '' ? message : `received unexpected HTTP status: ${message}`;
   return [text, text];
 }

@@ -1,5 +1,10 @@
 /** `image inspect`, and Podman's `image tree` and `image exists`. */
-import { configOf, historyOf, layersOf, unpackedBytesOf } from '../../../host/runtime/image-history.ts';
+import {
+  configOf,
+  historyOf,
+  layersOf,
+  unpackedBytesOf,
+} from '../../../host/runtime/image-history.ts';
 import { dockerConfigOf, manifestType } from '../../../host/runtime/image-manifest.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -12,11 +17,15 @@ import { checkPlatform, shortDigest } from './connect.ts';
 import { createdAtOf } from './list.ts';
 
 /** Returns the object that `inspect` prints for an image. */
-export function inspectImage({ flavor, images }: Engine, { id, image, names, repoDigests }: StoredImage): JsonObject {
+export function inspectImage(
+  { flavor, images }: Engine,
+  { id, image, names, repoDigests }: StoredImage,
+): JsonObject {
   const config = configOf(image);
   const shown = (list: ReadonlySet<string>) => [...list].map((name) => images.displayName(name));
   const Labels = Object.keys(config.labels).length > 0 ? config.labels : null;
-  const defaults = flavor === 'docker' ? { Cmd: null, Entrypoint: null, Labels, User: '', Volumes: null } : {};
+  const defaults =
+    flavor === 'docker' ? { Cmd: null, Entrypoint: null, Labels, User: '', Volumes: null } : {};
   const fields = Object.entries({ ...defaults, ...dockerConfigOf(config) });
   return {
     Id: flavor === 'docker' ? id : id.slice(7),
@@ -43,7 +52,13 @@ function* inspect(context: CommandContext): Coroutine<number> {
   const { process, flavor, engine, flags, args } = context;
   checkPlatform(context);
   const found = args.flatMap((name) => engine.images.find(name) ?? []);
-  process.print(formatInspected(flavor, flags.value('format'), found.map((one) => inspectImage(engine, one))));
+  process.print(
+    formatInspected(
+      flavor,
+      flags.value('format'),
+      found.map((one) => inspectImage(engine, one)),
+    ),
+  );
   return yield* forEachArgument(context, (name) => void engine.images.get(name));
 }
 

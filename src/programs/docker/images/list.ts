@@ -23,18 +23,29 @@ export function splitName(name: string): readonly [repository: string, version: 
 
 /** Whether a name matches a pattern such as `jane/*` or `nginx:1.27`. */
 function matchesName({ flavor }: CommandContext, pattern: string, name: string): boolean {
-  const forms = [familiarName(name), ...(flavor === 'podman' ? [name, name.replace(/^[^/]*\//, ''), name.replace(/^.*\//, '')] : [])];
+  const forms = [
+    familiarName(name),
+    ...(flavor === 'podman' ? [name, name.replace(/^[^/]*\//, ''), name.replace(/^.*\//, '')] : []),
+  ];
   const parts = pattern.split('/');
   return forms
     .flatMap((form) => [form, splitName(form)[0]].map((one) => one.split('/')))
-    .some((words) => words.length === parts.length && words.every((word, i) => matchesWildcard(word, parts[i] ?? '')));
+    .some(
+      (words) =>
+        words.length === parts.length &&
+        words.every((word, i) => matchesWildcard(word, parts[i] ?? '')),
+    );
 }
 
 /** Returns the test of a `--filter`. */
-export function parseImageFilter(context: CommandContext, filter: string): (stored: StoredImage) => boolean {
+export function parseImageFilter(
+  context: CommandContext,
+  filter: string,
+): (stored: StoredImage) => boolean {
   const { engine, process } = context;
   const [key = '', value = ''] = filter.split(/=(.*)/s);
-  const invalid = (text: string) => new EngineError(`invalid filter '${text}'`, `invalid image filter "${text}"`);
+  const invalid = (text: string) =>
+    new EngineError(`invalid filter '${text}'`, `invalid image filter "${text}"`);
   const timeOf = (name: string) => createdAtOf(engine.images.get(name).image);
   switch (key) {
     case 'dangling': {
@@ -49,7 +60,10 @@ export function parseImageFilter(context: CommandContext, filter: string): (stor
       const [name = '', wanted] = value.split(/=(.*)/s);
       return ({ image }) => {
         const { labels } = configOf(image);
-        return (Object.hasOwn(labels, name) && (wanted ?? labels[name]) === labels[name]) === (key === 'label');
+        return (
+          (Object.hasOwn(labels, name) && (wanted ?? labels[name]) === labels[name]) ===
+          (key === 'label')
+        );
       };
     }
     case 'before':
@@ -58,7 +72,8 @@ export function parseImageFilter(context: CommandContext, filter: string): (stor
       return ({ image }) => createdAtOf(image) > timeOf(value);
     case 'until': {
       const ms = parseGoDuration(value);
-      if (ms === undefined) throw new NotSimulatedError(`the filter ${filter}`, 'Give a duration, such as until=24h.');
+      if (ms === undefined)
+        throw new NotSimulatedError(`the filter ${filter}`, 'Give a duration, such as until=24h.');
       return ({ image }) => createdAtOf(image) < process.site.clock - ms;
     }
     default:
@@ -67,7 +82,11 @@ export function parseImageFilter(context: CommandContext, filter: string): (stor
 }
 
 /** Returns the fields for a time and an id that `images` and `history` share. */
-function commonFields({ process, flavor, flags }: CommandContext, id: string, createdAt: number): JsonObject {
+function commonFields(
+  { process, flavor, flags }: CommandContext,
+  id: string,
+  createdAt: number,
+): JsonObject {
   const age = `${humanDuration(process.site.clock - createdAt)} ago`;
   return {
     CreatedAt: formatTime(createdAt).replace('T', ' ').replace('Z', ' +0000 UTC'),
@@ -81,20 +100,30 @@ const sizeText = ({ flavor }: CommandContext, bytes: number): string =>
   flavor === 'docker' ? humanSize(bytes) : humanSize(bytes).replace(/[kMGT]?B$/, ' $&');
 
 /** Returns one row for each tag of an image. Without any tag, the repository or both are `<none>`. */
-function rowsOf(context: CommandContext, stored: StoredImage, patterns: readonly string[]): JsonObject[] {
+function rowsOf(
+  context: CommandContext,
+  stored: StoredImage,
+  patterns: readonly string[],
+): JsonObject[] {
   const { engine } = context;
   const { id, image, names, repoDigests } = stored;
   const digests = new Map([...repoDigests].map(splitName));
-  const tagged = [...names].filter((name) => patterns.length === 0 || patterns.some((one) => matchesName(context, one, name)));
-  const untagged = [...digests.keys(), '<none>'].slice(0, 1).map((repository) => [repository, '<none>'] as const);
-  return (names.size === 0 && patterns.length === 0 ? untagged : tagged.map(splitName)).map(([repository, Tag]) => ({
-    Containers: engine.flavor === 'docker' ? 'N/A' : engine.containersOf(id).length,
-    ...commonFields(context, id, createdAtOf(image)),
-    Digest: digests.get(repository) ?? '<none>',
-    Repository: engine.images.displayName(repository),
-    Size: sizeText(context, unpackedBytesOf(image)),
-    Tag,
-  }));
+  const tagged = [...names].filter(
+    (name) => patterns.length === 0 || patterns.some((one) => matchesName(context, one, name)),
+  );
+  const untagged = [...digests.keys(), '<none>']
+    .slice(0, 1)
+    .map((repository) => [repository, '<none>'] as const);
+  return (names.size === 0 && patterns.length === 0 ? untagged : tagged.map(splitName)).map(
+    ([repository, Tag]) => ({
+      Containers: engine.flavor === 'docker' ? 'N/A' : engine.containersOf(id).length,
+      ...commonFields(context, id, createdAtOf(image)),
+      Digest: digests.get(repository) ?? '<none>',
+      Repository: engine.images.displayName(repository),
+      Size: sizeText(context, unpackedBytesOf(image)),
+      Tag,
+    }),
+  );
 }
 
 const headings = {
@@ -110,26 +139,45 @@ const headings = {
   Tag: 'TAG',
 };
 
-function printRows(context: CommandContext, idHeading: string, fields: string, rows: readonly JsonObject[]): void {
+function printRows(
+  context: CommandContext,
+  idHeading: string,
+  fields: string,
+  rows: readonly JsonObject[],
+): void {
   const { process, flavor, flags } = context;
   const given = flags.value('format') || 'table';
   const format = given === 'table' ? (flags.has('quiet') ? '{{.ID}}' : tableOf(fields)) : given;
   const text = formatList(flavor, format, { ...headings, ID: idHeading }, rows);
-  process.print(flags.has('noheading') && format.startsWith('table') ? text.slice(text.indexOf('\n') + 1) : text);
+  process.print(
+    flags.has('noheading') && format.startsWith('table')
+      ? text.slice(text.indexOf('\n') + 1)
+      : text,
+  );
 }
 
 function listImages(context: CommandContext): void {
   const { engine, flags, args } = context;
   const isReference = (filter: string) => filter.startsWith('reference=');
   const filters = flags.values('filter');
-  const patterns = [...args, ...filters.filter(isReference).map((filter) => filter.slice('reference='.length))];
-  const tests = filters.filter((filter) => !isReference(filter)).map((filter) => parseImageFilter(context, filter));
+  const patterns = [
+    ...args,
+    ...filters.filter(isReference).map((filter) => filter.slice('reference='.length)),
+  ];
+  const tests = filters
+    .filter((filter) => !isReference(filter))
+    .map((filter) => parseImageFilter(context, filter));
   const rows = engine.images.all
     .filter((stored) => tests.every((test) => test(stored)))
     .toReversed()
     .sort((a, b) => createdAtOf(b.image) - createdAtOf(a.image))
     .flatMap((stored) => rowsOf(context, stored, patterns));
-  printRows(context, 'IMAGE ID', `Repository Tag ${flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size`, rows);
+  printRows(
+    context,
+    'IMAGE ID',
+    `Repository Tag ${flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size`,
+    rows,
+  );
 }
 
 function showHistory(context: CommandContext): void {
@@ -141,7 +189,8 @@ function showHistory(context: CommandContext): void {
     .toReversed()
     .map(({ createdAt, createdBy, comment, layer }, index): JsonObject => {
       const line = [...createdBy.replaceAll(/[\t\n]/g, ' ')];
-      const cut = flavor === 'docker' ? `${line.slice(0, 44).join('')}…` : `${line.slice(0, 42).join('')}...`;
+      const cut =
+        flavor === 'docker' ? `${line.slice(0, 44).join('')}…` : `${line.slice(0, 42).join('')}...`;
       const bytes = layer?.sizeBytes ?? 0;
       return {
         Comment: comment,
@@ -151,7 +200,12 @@ function showHistory(context: CommandContext): void {
         Size: isRaw ? String(bytes) : humanSize(bytes),
       };
     });
-  printRows(context, flavor === 'docker' ? 'IMAGE' : 'ID', 'ID CreatedSince CreatedBy Size Comment', rows);
+  printRows(
+    context,
+    flavor === 'docker' ? 'IMAGE' : 'ID',
+    'ID CreatedSince CreatedBy Size Comment',
+    rows,
+  );
 }
 
 const outputFlags = {
@@ -182,7 +236,10 @@ export const listCommands: readonly DockerCommand[] = [
     names: ['history', 'image history'],
     usage: '[OPTIONS] IMAGE',
     summary: 'Show the history of an image',
-    flags: { ...outputFlags, 'H,human': 'Print sizes and dates in human readable format (default true)' },
+    flags: {
+      ...outputFlags,
+      'H,human': 'Print sizes and dates in human readable format (default true)',
+    },
     dockerFlags: { 'platform=string': 'Show history for the given platform' },
     argumentCount: [1, 1],
     completes: 'images',

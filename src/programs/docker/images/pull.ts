@@ -1,5 +1,12 @@
 /** `pull`, and the pulls that `run` and `build` do. The output follows moby 28 and Podman 4.9. */
-import { type RemoteImage, downloadImage, knownImage, layersByDigest, publicImage, resolveLocalImage } from '../../../host/runtime/distribution/download.ts';
+import {
+  type RemoteImage,
+  downloadImage,
+  knownImage,
+  layersByDigest,
+  publicImage,
+  resolveLocalImage,
+} from '../../../host/runtime/distribution/download.ts';
 import { findPublicImage } from '../../../host/runtime/distribution/hub.ts';
 import { RegistryError } from '../../../host/runtime/distribution/registry-error.ts';
 import { type Image, renameImage } from '../../../host/runtime/image.ts';
@@ -12,7 +19,18 @@ import { type DockerCommand, forEachArgument } from '../command.ts';
 import { EngineError } from '../engine/errors.ts';
 import { hasRegistry } from '../engine/image-store.ts';
 import type { RegistryContext } from './auth-file.ts';
-import { builtInImagesOf, checkPlatform, connectToRegistry, credentialsFlag, credentialsFor, deniedMessage, describeFailure, podmanRegistryFlags, requireReference, shortDigest } from './connect.ts';
+import {
+  builtInImagesOf,
+  checkPlatform,
+  connectToRegistry,
+  credentialsFlag,
+  credentialsFor,
+  deniedMessage,
+  describeFailure,
+  podmanRegistryFlags,
+  requireReference,
+  shortDigest,
+} from './connect.ts';
 
 /** A pull that failed. `failure` is for a caller that has its own words, such as BuildKit. */
 export class PullError extends EngineError {
@@ -24,7 +42,10 @@ export class PullError extends EngineError {
   }
 }
 
-function describePullFailure(error: RegistryError, reference: ImageReference): readonly [string, string] {
+function describePullFailure(
+  error: RegistryError,
+  reference: ImageReference,
+): readonly [string, string] {
   const { repository, tag = 'latest', digest = tag } = reference;
   const name = fullNameOf(reference);
   if (error.kind === 'lacking') {
@@ -41,7 +62,10 @@ function describePullFailure(error: RegistryError, reference: ImageReference): r
         `${reading}: ${podman}`,
       ];
     case 'not-found':
-      return [`manifest for ${familiarName(name)} not found: manifest unknown: manifest unknown`, `${reading}: manifest unknown`];
+      return [
+        `manifest for ${familiarName(name)} not found: manifest unknown: manifest unknown`,
+        `${reading}: manifest unknown`,
+      ];
     case 'no-credentials':
       return [error.withRequest, `${reading}: ${podman}`];
     default:
@@ -54,19 +78,29 @@ function* askRegistry(context: RegistryContext, reference: ImageReference): Coro
   const registry = builtInImagesOf(context);
   const connection = yield* connectToRegistry(context, domain, credentialsFor(context, domain));
   if (connection.isLocal) return yield* resolveLocalImage(connection, reference, registry);
-  const found = findPublicImage({ machine: context.process.machine, registry }, repository, reference);
+  const found = findPublicImage(
+    { machine: context.process.machine, registry },
+    repository,
+    reference,
+  );
   if (typeof found === 'string') throw new RegistryError(found, deniedMessage);
   return publicImage(connection, reference, found);
 }
 
 /** Returns a stand-in as a registry would. Its download needs no connection. */
-function standInFor({ process }: RegistryContext, reference: ImageReference): RemoteImage | undefined {
+function standInFor(
+  { process }: RegistryContext,
+  reference: ImageReference,
+): RemoteImage | undefined {
   const image = findStandIn(process.machine, reference);
   return image && knownImage(image);
 }
 
 /** Asks an image's registry for its manifest. Throws a `PullError` unless there is a stand-in. */
-export function* resolveRemoteImage(context: RegistryContext, reference: ImageReference): Coroutine<RemoteImage> {
+export function* resolveRemoteImage(
+  context: RegistryContext,
+  reference: ImageReference,
+): Coroutine<RemoteImage> {
   try {
     return yield* askRegistry(context, reference);
   } catch (error) {
@@ -107,7 +141,11 @@ export function* fetchImage(
 
 type Print = (text: string) => void;
 
-function* pullWithDocker(context: RegistryContext, reference: ImageReference, print: Print): Coroutine<Image> {
+function* pullWithDocker(
+  context: RegistryContext,
+  reference: ImageReference,
+  print: Print,
+): Coroutine<Image> {
   const { repository, path, tag = 'latest', digest } = reference;
   const { images } = context.engine;
   const name = fullNameOf(reference);
@@ -116,7 +154,8 @@ function* pullWithDocker(context: RegistryContext, reference: ImageReference, pr
   const [before, known] = [images.find(name), images.find(pinned)];
   print(`${digest === undefined ? tag : name}: Pulling from ${path}\n`);
   const image = yield* fetchImage(context, reference, remote, (layer, isDownloaded) => {
-    if (known === undefined) print(`${shortDigest(layer)}: ${isDownloaded ? 'Pull complete' : 'Already exists'}\n`);
+    if (known === undefined)
+      print(`${shortDigest(layer)}: ${isDownloaded ? 'Pull complete' : 'Already exists'}\n`);
   });
   images.add(image, [name, pinned]);
   const status = before?.id === image.digest ? 'Image is up to date' : 'Downloaded newer image';
@@ -132,12 +171,18 @@ export const copyingBlobLine = (digest: string, isCopied: boolean): string =>
 export const copyingConfigLines = ({ digest }: Image): string =>
   `Copying config ${shortDigest(digest, 10)} done   |\nWriting manifest to image destination\n`;
 
-function* pullWithPodman(context: RegistryContext, reference: ImageReference, print: Print): Coroutine<Image> {
+function* pullWithPodman(
+  context: RegistryContext,
+  reference: ImageReference,
+  print: Print,
+): Coroutine<Image> {
   const name = fullNameOf(reference);
   print(`Trying to pull ${name}...\n`);
   const remote = yield* resolveRemoteImage(context, reference);
   print('Getting image source signatures\n');
-  const image = yield* fetchImage(context, reference, remote, (layer, isDownloaded) => print(copyingBlobLine(layer, isDownloaded)));
+  const image = yield* fetchImage(context, reference, remote, (layer, isDownloaded) =>
+    print(copyingBlobLine(layer, isDownloaded)),
+  );
   context.engine.images.add(image, [name, `${reference.repository}@${remote.manifestDigest}`]);
   print(copyingConfigLines(image));
   return image;
@@ -152,7 +197,9 @@ export function* pullImage(context: RegistryContext, name: string, print: Print)
   const reference = requireReference(context, name);
   if (context.flavor === 'docker') return yield* pullWithDocker(context, reference, print);
   if (!hasRegistry(name))
-    print(`Resolving "${name}" using unqualified-search registries (/etc/containers/registries.conf)\n`);
+    print(
+      `Resolving "${name}" using unqualified-search registries (/etc/containers/registries.conf)\n`,
+    );
   return yield* pullWithPodman(context, reference, print);
 }
 
@@ -161,11 +208,18 @@ export const pullCommand: DockerCommand = {
   usage: '[OPTIONS] NAME[:TAG|@DIGEST]',
   summary: 'Download an image from a registry',
   only: 'docker',
-  flags: { 'q,quiet': 'Suppress verbose output', 'platform=string': 'Set platform if server is multi-platform capable' },
+  flags: {
+    'q,quiet': 'Suppress verbose output',
+    'platform=string': 'Set platform if server is multi-platform capable',
+  },
   notSimulated: 'a,all-tags disable-content-trust',
   argumentCount: [1, 1],
   *run(context) {
-    const { process, flags, args: [name = ''] } = context;
+    const {
+      process,
+      flags,
+      args: [name = ''],
+    } = context;
     checkPlatform(context);
     const reference = requireReference(context, name);
     const print: Print = (text) => flags.has('quiet') || process.print(text);

@@ -1,7 +1,12 @@
 /** `push`. The output follows moby 28 and Podman 4.9. */
 import { isAvailableAccount, ownerOf } from '../../../host/runtime/distribution/hub.ts';
 import { RegistryError } from '../../../host/runtime/distribution/registry-error.ts';
-import { type LayerUpload, type UploadTarget, hubTarget, localTarget } from '../../../host/runtime/distribution/upload.ts';
+import {
+  type LayerUpload,
+  type UploadTarget,
+  hubTarget,
+  localTarget,
+} from '../../../host/runtime/distribution/upload.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { layersOf } from '../../../host/runtime/image-history.ts';
 import type { EncodedImage } from '../../../host/runtime/image-manifest.ts';
@@ -11,11 +16,24 @@ import { byteLength } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type CommandContext, type DockerCommand, clientError } from '../command.ts';
 import { NotSimulatedError } from '../engine/errors.ts';
-import { connectToRegistry, credentialsFlag, credentialsFor, deniedMessage, describeFailure, podmanRegistryFlags, requireReference, shortDigest } from './connect.ts';
+import {
+  connectToRegistry,
+  credentialsFlag,
+  credentialsFor,
+  deniedMessage,
+  describeFailure,
+  podmanRegistryFlags,
+  requireReference,
+  shortDigest,
+} from './connect.ts';
 import { copyingBlobLine, copyingConfigLines } from './pull.ts';
 
 /** Returns the path of another repository in the same registry that is known to have a layer. */
-function otherPathWith({ engine }: CommandContext, { domain, repository }: ImageReference, digest: string): string | undefined {
+function otherPathWith(
+  { engine }: CommandContext,
+  { domain, repository }: ImageReference,
+  digest: string,
+): string | undefined {
   return engine.images.all
     .filter(({ image }) => layersOf(image).some((layer) => layer.digest === digest))
     .flatMap(({ repoDigests }) => [...repoDigests].map((name) => name.replace(/@.*/, '')))
@@ -26,14 +44,23 @@ function otherPathWith({ engine }: CommandContext, { domain, repository }: Image
 /** Refuses a registry on the internet other than Docker Hub. */
 export function requireHub(domain: string, action: string): void {
   if (domain !== 'docker.io')
-    throw new NotSimulatedError(`${action} ${domain}`, 'Use Docker Hub, or run the image registry:2.');
+    throw new NotSimulatedError(
+      `${action} ${domain}`,
+      'Use Docker Hub, or run the image registry:2.',
+    );
 }
 
-function* openTarget(context: CommandContext, reference: ImageReference, image: Image): Coroutine<UploadTarget> {
+function* openTarget(
+  context: CommandContext,
+  reference: ImageReference,
+  image: Image,
+): Coroutine<UploadTarget> {
   const { domain, repository } = reference;
   const connection = yield* connectToRegistry(context, domain, credentialsFor(context, domain));
   if (connection.isLocal)
-    return localTarget(connection, reference, image, (digest) => otherPathWith(context, reference, digest));
+    return localTarget(connection, reference, image, (digest) =>
+      otherPathWith(context, reference, digest),
+    );
   requireHub(domain, 'a push to');
   const user = connection.credentials?.username.toLowerCase() ?? '';
   if (user !== ownerOf(repository) || !isAvailableAccount(context.process.machine, user))
@@ -59,7 +86,9 @@ function* pushImage(
       progress(layer.digest, upload);
     }
     const encoded = yield* target.commit();
-    engine.images.byId.get(image.digest)?.repoDigests.add(`${reference.repository}@${encoded.manifestDigest}`);
+    engine.images.byId
+      .get(image.digest)
+      ?.repoDigests.add(`${reference.repository}@${encoded.manifestDigest}`);
     const transfer = { direction: 'push', client: flavor, image: fullNameOf(reference) } as const;
     reportTransfer(process.machine, transfer, image, transferred);
     return encoded;
@@ -75,7 +104,11 @@ function* pushImage(
 }
 
 const describeUpload = (upload: LayerUpload): string =>
-  upload.type === 'mounted' ? `Mounted from ${upload.from}` : upload.type === 'exists' ? 'Layer already exists' : 'Pushed';
+  upload.type === 'mounted'
+    ? `Mounted from ${upload.from}`
+    : upload.type === 'exists'
+      ? 'Layer already exists'
+      : 'Pushed';
 
 function* pushWithDocker(context: CommandContext): Coroutine {
   const { process, engine, flags, args } = context;
@@ -83,35 +116,49 @@ function* pushWithDocker(context: CommandContext): Coroutine {
   const { repository, tag, digest } = reference;
   const print = (text: string) => flags.has('quiet') || process.print(text);
   if (digest !== undefined) throw clientError('docker', 'cannot push a digest reference');
-  if (flags.has('all-tags') && tag !== undefined) throw clientError('docker', "tag can't be used with --all-tags/-a");
+  if (flags.has('all-tags') && tag !== undefined)
+    throw clientError('docker', "tag can't be used with --all-tags/-a");
   if (!flags.has('all-tags') && tag === undefined) print('Using default tag: latest\n');
   print(`The push refers to repository [${repository}]\n`);
-  const known = engine.images.all.flatMap(({ names }) => [...names]).filter((name) => name.replace(/:[^:/]*$/, '') === repository);
+  const known = engine.images.all
+    .flatMap(({ names }) => [...names])
+    .filter((name) => name.replace(/:[^:/]*$/, '') === repository);
   if (known.length === 0)
-    throw clientError('docker', `An image does not exist locally with the tag: ${familiarName(repository)}`);
+    throw clientError(
+      'docker',
+      `An image does not exist locally with the tag: ${familiarName(repository)}`,
+    );
   for (const name of flags.has('all-tags') ? known.sort() : [fullNameOf(reference)]) {
     const image = engine.images.find(name)?.image;
-    if (image === undefined) throw clientError('docker', `tag does not exist: ${familiarName(name)}`);
+    if (image === undefined)
+      throw clientError('docker', `tag does not exist: ${familiarName(name)}`);
     const tagged = requireReference(context, name);
     const { manifest, manifestDigest } = yield* pushImage(context, tagged, image, (layer, upload) =>
       print(`${shortDigest(layer)}: ${describeUpload(upload)}\n`),
     );
     print(`${tagged.tag}: digest: ${manifestDigest} size: ${byteLength(manifest)}\n`);
   }
-  if (flags.has('quiet')) process.print(`${flags.has('all-tags') ? repository : fullNameOf(reference)}\n`);
+  if (flags.has('quiet'))
+    process.print(`${flags.has('all-tags') ? repository : fullNameOf(reference)}\n`);
 }
 
 function* pushWithPodman(context: CommandContext): Coroutine {
   const { process, engine, flags, args } = context;
   const [source = '', destination = engine.images.resolveName(source) ?? source] = args;
   const { image } = engine.images.get(source);
-  const transport = /^(containers-storage|dir|docker-archive|docker-daemon|oci|oci-archive):/.exec(destination)?.[1];
-  if (transport !== undefined) throw new NotSimulatedError(`the transport ${transport}`, 'Use podman save.');
+  const transport = /^(containers-storage|dir|docker-archive|docker-daemon|oci|oci-archive):/.exec(
+    destination,
+  )?.[1];
+  if (transport !== undefined)
+    throw new NotSimulatedError(`the transport ${transport}`, 'Use podman save.');
   const reference = requireReference(context, destination.replace(/^docker:\/\//, ''));
-  if (reference.digest !== undefined) throw new NotSimulatedError('a push to a digest', 'Use a tag.');
+  if (reference.digest !== undefined)
+    throw new NotSimulatedError('a push to a digest', 'Use a tag.');
   const print = (text: string) => flags.has('quiet') || process.printError(text);
   print('Getting image source signatures\n');
-  yield* pushImage(context, reference, image, (layer, { type }) => print(copyingBlobLine(layer, type === 'pushed')));
+  yield* pushImage(context, reference, image, (layer, { type }) =>
+    print(copyingBlobLine(layer, type === 'pushed')),
+  );
   print(copyingConfigLines(image));
 }
 

@@ -3,7 +3,12 @@ import { layersByDigest } from '../../../host/runtime/distribution/download.ts';
 import { parseReference } from '../../../host/runtime/reference.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { type CommandContext, type DockerCommand, clientError, forEachArgument } from '../command.ts';
+import {
+  type CommandContext,
+  type DockerCommand,
+  clientError,
+  forEachArgument,
+} from '../command.ts';
 import type { Engine } from '../engine/engine.ts';
 import { EngineError } from '../engine/errors.ts';
 import type { StoredImage } from '../engine/image-store.ts';
@@ -17,17 +22,30 @@ function tag({ engine, flavor, args }: CommandContext): void {
   for (const name of flavor === 'docker' ? args : targets) {
     const parsed = parseReference(name);
     if (typeof parsed === 'string' && engine.images.find(name) === undefined)
-      throw clientError(flavor, `error parsing reference: "${name}" is not a valid repository/tag: ${parsed}`, `normalizing name ${name}: ${parsed}`);
+      throw clientError(
+        flavor,
+        `error parsing reference: "${name}" is not a valid repository/tag: ${parsed}`,
+        `normalizing name ${name}: ${parsed}`,
+      );
   }
   if (targets.some((name) => name.includes('@')))
-    throw clientError(flavor, 'refusing to create a tag with a digest reference', 'tag by digest not supported');
-  engine.images.add(engine.images.get(source).image, targets.map((name) => engine.images.qualify(name)));
+    throw clientError(
+      flavor,
+      'refusing to create a tag with a digest reference',
+      'tag by digest not supported',
+    );
+  engine.images.add(
+    engine.images.get(source).image,
+    targets.map((name) => engine.images.qualify(name)),
+  );
 }
 
 /** Removes names of an image, and returns the lines that say so. */
 function untag({ images, flavor }: Engine, names: readonly string[]): string[] {
   for (const name of names) images.untag(name);
-  return names.filter((name) => flavor === 'docker' || !name.includes('@')).map((name) => `Untagged: ${images.displayName(name)}\n`);
+  return names
+    .filter((name) => flavor === 'docker' || !name.includes('@'))
+    .map((name) => `Untagged: ${images.displayName(name)}\n`);
 }
 
 /** Removes an image with all its names, and returns the lines that say so. */
@@ -44,11 +62,15 @@ function removeWithDocker({ engine, flags }: CommandContext, given: string): str
   const users = engine.containersOf(stored.id);
   const running = users.find(({ isActive }) => isActive);
   const user = (running ?? users[0])?.id.slice(0, 12);
-  const conflict = (how: string, why: string) => new EngineError(`conflict: unable to delete ${id} (${how} be forced) - ${why}`);
+  const conflict = (how: string, why: string) =>
+    new EngineError(`conflict: unable to delete ${id} (${how} be forced) - ${why}`);
   if (name === undefined) {
-    if (running !== undefined) throw conflict('cannot', `image is being used by running container ${user}`);
-    if (!isForced && stored.names.size > 1) throw conflict('must', 'image is referenced in multiple repositories');
-    if (!isForced && user !== undefined) throw conflict('must', `image is being used by stopped container ${user}`);
+    if (running !== undefined)
+      throw conflict('cannot', `image is being used by running container ${user}`);
+    if (!isForced && stored.names.size > 1)
+      throw conflict('must', 'image is referenced in multiple repositories');
+    if (!isForced && user !== undefined)
+      throw conflict('must', `image is being used by stopped container ${user}`);
     return deleteImage(engine, stored);
   }
   const others = [...stored.names].filter((other) => other !== name);
@@ -60,7 +82,9 @@ function removeWithDocker({ engine, flags }: CommandContext, given: string): str
   // A repository's digests go with its last tag.
   const [repository] = splitName(name);
   const isLast = !others.some((other) => splitName(other)[0] === repository);
-  const digests = [...stored.repoDigests].filter((other) => isLast && other !== name && splitName(other)[0] === repository);
+  const digests = [...stored.repoDigests].filter(
+    (other) => isLast && other !== name && splitName(other)[0] === repository,
+  );
   return untag(engine, [name, ...digests]);
 }
 
@@ -71,7 +95,9 @@ function removeWithPodman({ engine, flags }: CommandContext, given: string): str
   const name = engine.images.resolveName(given);
   if (stored.names.size > 1 && name !== undefined) return untag(engine, [name]);
   if (stored.names.size > 1 && !flags.has('force') && !flags.has('all'))
-    throw new EngineError(`unable to delete image "${stored.id.slice(7)}" by ID with more than one tag ([${[...stored.names].join(' ')}]): please force removal`);
+    throw new EngineError(
+      `unable to delete image "${stored.id.slice(7)}" by ID with more than one tag ([${[...stored.names].join(' ')}]): please force removal`,
+    );
   for (const container of engine.containersOf(stored.id)) {
     if (!flags.has('force'))
       throw new CommandError(
@@ -86,7 +112,12 @@ function removeWithPodman({ engine, flags }: CommandContext, given: string): str
 function* removeImages(context: CommandContext): Coroutine<number> {
   const { process, flavor, engine, flags } = context;
   if (flags.has('all') === context.args.length > 0)
-    throw clientError(flavor, flags.has('all') ? 'when using the --all switch, you may not pass any images names or IDs' : 'image name or ID must be specified');
+    throw clientError(
+      flavor,
+      flags.has('all')
+        ? 'when using the --all switch, you may not pass any images names or IDs'
+        : 'image name or ID must be specified',
+    );
   const args = flags.has('all') ? [...engine.images.byId.keys()] : context.args;
   const remove = flavor === 'docker' ? removeWithDocker : removeWithPodman;
   return yield* forEachArgument({ ...context, args }, (name) => {
@@ -106,12 +137,21 @@ export function pruneImages(
   matches: (stored: StoredImage) => boolean = () => true,
 ): { readonly text: string; readonly bytes: number } {
   const usedBytes = () =>
-    [...layersByDigest(engine.images.all.map(({ image }) => image)).values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    [...layersByDigest(engine.images.all.map(({ image }) => image)).values()].reduce(
+      (sum, { sizeBytes }) => sum + sizeBytes,
+      0,
+    );
   const before = usedBytes();
-  const unused = engine.images.all.filter((stored) => (isAll || stored.names.size === 0) && engine.containersOf(stored.id).length === 0 && matches(stored));
+  const unused = engine.images.all.filter(
+    (stored) =>
+      (isAll || stored.names.size === 0) &&
+      engine.containersOf(stored.id).length === 0 &&
+      matches(stored),
+  );
   const lines = unused.flatMap((stored) => deleteImage(engine, stored));
   const bytes = before - usedBytes();
-  if (engine.flavor === 'podman') return { text: unused.map(({ id }) => `${id.slice(7)}\n`).join(''), bytes };
+  if (engine.flavor === 'podman')
+    return { text: unused.map(({ id }) => `${id.slice(7)}\n`).join(''), bytes };
   const listed = lines.map((line) => line.charAt(0).toLowerCase() + line.slice(1)).join('');
   return { text: listed === '' ? '' : `Deleted Images:\n${listed}\n`, bytes };
 }
@@ -121,12 +161,21 @@ function* prune(context: CommandContext): Coroutine {
   const tests = flags.values('filter').map((filter) => parseImageFilter(context, filter));
   if (!flags.has('force')) {
     const verb = flavor === 'docker' ? 'This will remove' : 'This command removes';
-    const which = flags.has('all') ? 'images without at least one container associated to them' : 'dangling images';
-    const answer = yield* ask(process, `WARNING! ${verb} all ${which}.\nAre you sure you want to continue? [y/N] `);
+    const which = flags.has('all')
+      ? 'images without at least one container associated to them'
+      : 'dangling images';
+    const answer = yield* ask(
+      process,
+      `WARNING! ${verb} all ${which}.\nAre you sure you want to continue? [y/N] `,
+    );
     if (!/^y(es)?$/i.test(answer)) return;
   }
-  const { text, bytes } = pruneImages(engine, flags.has('all'), (stored) => tests.every((test) => test(stored)));
-  process.print(flavor === 'docker' ? `${text}Total reclaimed space: ${humanSize(bytes, 4)}\n` : text);
+  const { text, bytes } = pruneImages(engine, flags.has('all'), (stored) =>
+    tests.every((test) => test(stored)),
+  );
+  process.print(
+    flavor === 'docker' ? `${text}Total reclaimed space: ${humanSize(bytes, 4)}\n` : text,
+  );
 }
 
 const tagCommand: DockerCommand = {
@@ -146,7 +195,10 @@ const removeCommand: DockerCommand = {
   only: 'docker',
   // A build stores no parent images, so there is never one to prune.
   flags: { 'f,force': 'Force removal of the image', 'no-prune': 'Do not delete untagged parents' },
-  podmanFlags: { 'a,all': 'Remove all images', 'i,ignore': 'Ignore errors if a specified image does not exist' },
+  podmanFlags: {
+    'a,all': 'Remove all images',
+    'i,ignore': 'Ignore errors if a specified image does not exist',
+  },
   notSimulated: 'platform',
   argumentCount: [1, Infinity],
   completes: 'images',
