@@ -17,7 +17,7 @@ import { checkPlatform, shortDigest } from './connect.ts';
 import { createdAtOf } from './list.ts';
 
 /** Returns the object that `inspect` prints for an image. */
-export function inspectImage(
+export function describeImage(
   { flavor, images }: Engine,
   { id, image, names, repoDigests }: StoredImage,
 ): JsonObject {
@@ -56,7 +56,7 @@ function* inspect(context: CommandContext): Coroutine<number> {
     formatInspected(
       flavor,
       flags.value('format'),
-      found.map((one) => inspectImage(engine, one)),
+      found.map((one) => describeImage(engine, one)),
     ),
   );
   return yield* forEachArgument(context, (name) => void engine.images.get(name));

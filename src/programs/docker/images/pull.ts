@@ -17,7 +17,7 @@ import { findStandIn } from '../../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type DockerCommand, forEachArgument } from '../command.ts';
 import { EngineError } from '../engine/errors.ts';
-import { hasRegistry } from '../engine/image-store.ts';
+import { type StoredImage, hasRegistry } from '../engine/image-store.ts';
 import type { RegistryContext } from './auth-file.ts';
 import {
   builtInImagesOf,
@@ -201,6 +201,13 @@ export function* pullImage(context: RegistryContext, name: string, print: Print)
       `Resolving "${name}" using unqualified-search registries (/etc/containers/registries.conf)\n`,
     );
   return yield* pullWithPodman(context, reference, print);
+}
+
+/** Pulls the image of `run` or `create`, which show the progress on standard error. */
+export function* pullForContainer(context: RegistryContext, name: string): Coroutine<StoredImage> {
+  const { process, engine, flags } = context;
+  const print: Print = (text) => flags?.has('quiet') || process.printError(text);
+  return engine.images.add(yield* pullImage(context, name, print));
 }
 
 export const pullCommand: DockerCommand = {
