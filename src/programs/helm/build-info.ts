@@ -6,3 +6,5 @@ export const buildInfo = {
   GoVersion: 'go1.26.3',
   KubeClientVersion: 'v1.36',
 };
+
+export const userAgent = 'Helm/4.2.0';

@@ -8,11 +8,28 @@ import { parseBool } from '../../lib/go/strconv.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { errnoMessage } from '../../shell/streams.ts';
 import type { GlobalFlags } from '../kubectl/command.ts';
-import { Context } from '../kubectl/context.ts';
+import { Context, type RequestOptions } from '../kubectl/context.ts';
 import { globalFlags as kubectlFlags } from '../kubectl/help/flags.gen.ts';
 import { homeOf } from '../kubectl/kubeconfig.ts';
+import { userAgent } from './build-info.ts';
 import { HelmError, messageOf } from './errors.ts';
 import type { FlagValues, globalFlags } from './flags.ts';
+
+const withUserAgent = (options: RequestOptions): RequestOptions => ({
+  ...options,
+  headers: { 'user-agent': userAgent, ...options.headers },
+});
+
+/** kubectl's API client, with Helm's user agent. */
+class KubeClient extends Context {
+  override rawRequest(options: RequestOptions) {
+    return super.rawRequest(withUserAgent(options));
+  }
+
+  override stream(options: RequestOptions) {
+    return super.stream(withUserAgent(options));
+  }
+}
 
 export class HelmContext {
   readonly process: Process;
@@ -87,7 +104,7 @@ export class HelmContext {
       'tls-server-name': settings.KUBETLS_SERVER_NAME,
       token: settings.KUBETOKEN,
     };
-    return (this.knownKube = new Context(this.process, flags, () => undefined));
+    return (this.knownKube = new KubeClient(this.process, flags, () => undefined));
   }
 
   /** Returns the release namespace. A broken kubeconfig is an error only for a request. */
@@ -112,6 +129,9 @@ export class HelmContext {
   printError(text: string): void {
     this.process.printError(text);
   }
+
+  /** Writes a line to standard error. Charts and values report their warnings to it. */
+  readonly warn = (line: string): void => this.printError(`${line}\n`);
 
   /** Writes a line to standard error in the text format of Go's slog. */
   log(level: string, msg: string, fields: Readonly<Record<string, string>> = {}): void {

@@ -99,8 +99,9 @@ export const restrictedFlags: SettingsDeclaration = {
   program: 'helm',
   kind: 'flag',
   simulated: `bool verify=false prov=false sign=false plain-http=false enable-dns=false
+    bool disable-openapi-validation=false
     int burst-limit=100
     text color=auto|never colour=auto|never qps= registry-config= keyring= cert-file= key-file=
-    text post-renderer= post-renderer-args=`,
+    text wait=watcher|hookOnly|true|false post-renderer= post-renderer-args= name-template= template= time-format=`,
   notSimulated: () => '',
 };

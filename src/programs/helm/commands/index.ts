@@ -1,9 +1,20 @@
 /** The table of Helm's commands. */
 import { type Command, command, commandGroup } from '../command.ts';
 import { notSimulatedError } from '../errors.ts';
+import { dependency } from './dependency.ts';
 import { env } from './env.ts';
+import { get } from './get.ts';
+import { history } from './history.ts';
+import { install, upgrade } from './install.ts';
+import { list } from './list.ts';
 import { pull } from './pull.ts';
+import { repo } from './repo.ts';
+import { rollback } from './rollback.ts';
+import { test } from './run-tests.ts';
+import { search } from './search.ts';
+import { status } from './status.ts';
 import { template } from './template.ts';
+import { uninstall } from './uninstall.ts';
 import { version } from './version.ts';
 
 const notSimulated = (use: string, short: string): Command =>
@@ -25,13 +36,25 @@ Common actions for Helm:
   },
   [
     notSimulated('completion', 'generate autocompletion scripts for the specified shell'),
+    dependency,
     env,
+    get,
     { use: 'help', short: 'Help about any command' },
+    history,
+    install,
+    list,
     notSimulated('plugin', 'install, list, or uninstall Helm plugins'),
     pull,
     notSimulated('push', 'push a chart to remote'),
     notSimulated('registry', 'login to or logout from a registry'),
+    repo,
+    rollback,
+    search,
+    status,
     template,
+    test,
+    uninstall,
+    upgrade,
     notSimulated('verify', 'verify that a chart at the given path has been signed and is valid'),
     version,
   ],

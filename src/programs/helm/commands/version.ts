@@ -1,14 +1,17 @@
 /** `helm version`. */
 import { buildInfo } from '../build-info.ts';
 import { command } from '../command.ts';
-import { boolFlag } from '../flags.ts';
+import { boolFlag, stringFlag } from '../flags.ts';
 
 export const version = command(
   {
     use: 'version',
     short: 'print the helm version information',
     args: [0, 0],
-    flags: { short: boolFlag('print the version number') },
+    flags: {
+      short: boolFlag('print the version number'),
+      template: stringFlag('template for version string format'),
+    },
   },
   (helm, _, { short }) => {
     const fields = Object.entries(buildInfo).map(([name, value]) => `${name}:"${value}"`);

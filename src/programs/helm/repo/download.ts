@@ -1,9 +1,11 @@
 /** Downloads a file over HTTP or HTTPS. Follows helm/helm pkg/getter/httpgetter.go. */
+import { isPublic } from '../../../host/net/address.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import type { HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
+import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import {
   isPlainResponseToTls,
   requestTo,
@@ -11,13 +13,17 @@ import {
 } from '../../../shell/commands/net/http-messages.ts';
 import { parseUrl } from '../../../shell/commands/net/url.ts';
 import { resolveUrl } from '../../browser/page-load.ts';
+import { userAgent } from '../build-info.ts';
 import type { HelmContext } from '../context.ts';
-import { HelmError, notSimulatedError } from '../errors.ts';
+import { HelmError, notSimulatedError, withErrorPrefix } from '../errors.ts';
 
+/** The settings of a connection, with the names that they have in repositories.yaml. */
 export interface DownloadOptions {
   readonly username?: string;
   readonly password?: string;
-  readonly timeoutMs?: number;
+  readonly caFile?: string;
+  readonly insecure_skip_tls_verify?: boolean;
+  readonly timeoutMs?: number | undefined;
 }
 
 const maxRedirects = 10;
@@ -48,11 +54,9 @@ export const ociError = (reference: string): HelmError =>
       'Use a chart repository: helm repo add bitnami https://charts.bitnami.com/bitnami',
   );
 
-function* get(
-  { process }: HelmContext,
-  url: string,
-  { username, password, timeoutMs = 120_000 }: DownloadOptions,
-): Coroutine<HttpResponse> {
+function* get(helm: HelmContext, url: string, options: DownloadOptions): Coroutine<HttpResponse> {
+  const { process } = helm;
+  const { username, password, caFile, timeoutMs = 120_000 } = options;
   const failure = (text: string) => new HelmError(`Get "${url}": ${text}`);
   const address = parseUrl(url);
   if (address === undefined) throw failure('invalid URL');
@@ -60,8 +64,13 @@ function* get(
   const ip = yield* resolve(process, host);
   if (ip === undefined) throw failure(`dial tcp: lookup ${host}: no such host`);
   const login = username && password ? encodeBase64(`${username}:${password}`) : undefined;
-  const headers = { 'user-agent': 'Helm/4.2.0', ...(login && { authorization: `Basic ${login}` }) };
-  const request = requestTo(address, { method: 'GET', headers });
+  const headers = { 'user-agent': userAgent, ...(login && { authorization: `Basic ${login}` }) };
+  const authority = caFile
+    ? withErrorPrefix(`can't read CA file: "${caFile}"`, () => helm.readFile(caFile))
+    : undefined;
+  const trust = verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host);
+  const handshake = options.insecure_skip_tls_verify === true ? {} : { trust };
+  const request = requestTo(address, { method: 'GET', headers }, handshake);
   const result = yield* exchange(process, { ip, port }, request, {
     note: `GET ${path}`,
     timeoutMs,
@@ -77,5 +86,11 @@ function* get(
     throw failure('http: server gave HTTP response to HTTPS client');
   const response = responseOf(result.payload);
   if (response === undefined) throw failure('malformed HTTP response');
+  if (response.status === 0) throw failure(response.body);
+  // Only servers on the internet have publicly trusted certificates.
+  if (address.scheme === 'https' && 'trust' in handshake && !authority && !isPublic(ip))
+    throw failure(
+      'tls: failed to verify certificate: x509: certificate signed by unknown authority',
+    );
   return response;
 }

@@ -13,18 +13,22 @@ import { lastAppliedKey } from '../three-way.ts';
 
 const clientSide = 'kubectl-client-side-apply';
 
-/** Migrates the field ownership. Returns true if it changed; then the caller must apply again. */
+/**
+ * Migrates the field ownership. Returns true if it changed; then the caller must apply again.
+ * @param options `from` is the manager that gives up its fields, if it is not kubectl's.
+ */
 export function* migrateToServerSideApply(
   context: Context,
   info: Info,
-  { object, manager }: { object: JsonObject; manager: string },
+  options: { object: JsonObject; manager: string; from?: string },
 ): Coroutine<boolean> {
+  const { object, manager, from } = options;
   const { managedFields = [], resourceVersion } = metadataOf(object);
   const owners = new Set([
     clientSide,
     ...managedFields.filter(ownsAnnotation).map((entry) => entry.manager ?? ''),
   ]);
-  const upgraded = [...owners].reduce(
+  const upgraded = (from === undefined ? [...owners] : [from]).reduce(
     (entries, owner) => upgrade(entries, owner, manager),
     managedFields,
   );
