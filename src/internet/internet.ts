@@ -3,7 +3,7 @@
  * the pages of `web.ts`, and reply to other URLs that they are not simulated.
  *
  * Simplified (The internet and the browser): Nothing reaches the real internet. The simulated one
- * has package repositories, the manifests of a few add-ons, and the examples of the Kubernetes
+ * has package and chart repositories, the manifests of a few add-ons, and the examples of the Kubernetes
  * documentation.
  */
 import type { Machine, Reachability } from '../host/machine.ts';

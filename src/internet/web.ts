@@ -12,6 +12,7 @@ import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
 import { versions } from '../k8s/client/component-versions.ts';
+import { chartRepositoryFile, helmDownload } from './charts/index.ts';
 import { moreExamples } from './more-examples.ts';
 import { repositoryFile } from './repositories/index.ts';
 import { addons } from '../addons/index.ts';
@@ -71,6 +72,10 @@ export function webPage(url: string, choices?: Choices): string | undefined {
   if (/^https:\/\/raw\.githubusercontent\.com\/bmuschko\/ckad-.*\/config\.json$/.test(url))
     return `${JSON.stringify({ dbConfig: { host: 'localhost', port: 5432, dbName: 'customers' } }, null, 2)}\n`;
   if (isFlannel.test(url)) return flannelObjects.map((object) => yamlText(object)).join('---\n');
+  const chartFile = /(\/index\.yaml|\.tgz)$/.test(url) ? chartRepositoryFile(url) : undefined;
+  if (chartFile !== undefined) return chartFile;
+  if (/^https:\/\/(get\.helm\.sh|raw\.githubusercontent\.com\/helm)\//.test(url))
+    return helmDownload(url);
   const packaged = repositoryFile(url);
   if (packaged !== undefined) return packaged;
   const downloaded = download(url);

@@ -2,6 +2,7 @@
  * The manifest of the NGINX Ingress controller, written after github.com/kubernetes/ingress-nginx
  * deploy/static/provider/*.
  */
+import { assert } from '../../kernel/assert.ts';
 import type { Choices } from '../../kernel/choices.ts';
 import { admissionManifest } from './admission-manifest.ts';
 import { type IngressRelease, ingressReleases } from './releases.ts';
@@ -33,6 +34,13 @@ export const minikubeIngressManifest = (): string =>
     'minikube',
     true,
   );
+
+/** Returns the manifest of a known release for a cloud, without the admission webhook. */
+export function controllerManifest(version: string): string {
+  const release = ingressReleases.find(({ controller }) => controller === version);
+  assert(release !== undefined, 'the release exists');
+  return manifest(release, 'cloud', false);
+}
 
 /**
  * Returns the manifest for a provider: `cloud` uses a LoadBalancer, `kind` and `minikube` the node's

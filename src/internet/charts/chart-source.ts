@@ -1,0 +1,14 @@
+/** A chart of the simulated internet. All are Kubarium's own text, and simpler than the real ones. */
+export interface ChartSource {
+  readonly name: string;
+  readonly description: string;
+  readonly keywords: readonly string[];
+  /** The chart's versions with their application versions, the newest first. */
+  readonly versions: readonly (readonly [chart: string, app: string])[];
+  /** Returns the files besides Chart.yaml and README.md, by path. */
+  files(appVersion: string): Readonly<Record<string, string>>;
+}
+
+export const valuesHeader = `# This is Kubarium's simplified chart. It has only the values below.
+# As in any chart, a value that no template reads has no effect.
+`;

@@ -1,0 +1,123 @@
+/**
+ * The chart repositories of the simulated internet, and Helm's own downloads.
+ *
+ * Simplified (Helm): The simulated internet has three chart repositories: `https://charts.bitnami.com/bitnami`
+ * (apache, nginx, node, redis), `https://kubernetes.github.io/ingress-nginx` and
+ * `https://kubernetes-sigs.github.io/metrics-server`. Their charts are Kubarium's own, with few
+ * values. `helm show values` lists them.
+ */
+import { gzipSync } from 'fflate';
+import { executable } from '../../host/index.ts';
+import { bytesOf, textOf } from '../../kernel/bytes.ts';
+import { formatTime } from '../../kernel/calendar.ts';
+import { hexDigest } from '../../lib/sha256.ts';
+import { writeTar } from '../../lib/tar-archive.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
+import { ingressNginxChart, metricsServerChart } from './add-ons.ts';
+import type { ChartSource } from './chart-source.ts';
+import { redisChart } from './redis.ts';
+import { webServerCharts } from './web-servers.ts';
+
+/** The time of all files, in seconds since 1970. */
+const publishedAt = 1_765_000_000;
+
+function chartsAt(repository: string): readonly ChartSource[] {
+  switch (repository) {
+    case 'https://charts.bitnami.com/bitnami':
+      return [...webServerCharts(), redisChart()];
+    case 'https://kubernetes.github.io/ingress-nginx':
+      return [ingressNginxChart()];
+    case 'https://kubernetes-sigs.github.io/metrics-server':
+      return [metricsServerChart()];
+    default:
+      return [];
+  }
+}
+
+/** Returns a repository's index.yaml or one of its archives, or undefined if there is none. */
+export function chartRepositoryFile(url: string): string | undefined {
+  const slash = url.lastIndexOf('/');
+  const [repository, file] = [url.slice(0, slash), url.slice(slash + 1)];
+  const charts = chartsAt(repository);
+  if (charts.length > 0 && file === 'index.yaml') return indexOf(repository, charts);
+  for (const chart of charts) {
+    const version = chart.versions.find(([own]) => file === `${chart.name}-${own}.tgz`);
+    if (version !== undefined) return archiveOf(chart, version);
+  }
+  return undefined;
+}
+
+type Version = ChartSource['versions'][number];
+
+const metadataOf = ({ name, description, keywords }: ChartSource, [version, app]: Version) => ({
+  apiVersion: 'v2',
+  appVersion: app,
+  description: `Kubarium's simplified chart: ${description}`,
+  keywords,
+  name,
+  version,
+});
+
+/** The archives that have been built, by file name. All worlds share them. */
+const archives = new Map<string, string>();
+
+function archiveOf(chart: ChartSource, version: Version): string {
+  const key = `${chart.name}-${version[0]}`;
+  const metadata = metadataOf(chart, version);
+  const archive =
+    archives.get(key) ??
+    pack(chart.name, 0o644, {
+      'Chart.yaml': yamlText(metadata),
+      'README.md': `# ${chart.name}\n\n${metadata.description}.\nIt is not the chart that this address has on the real internet. Its values are in values.yaml.\n`,
+      ...chart.files(version[1]),
+    });
+  archives.set(key, archive);
+  return archive;
+}
+
+function pack(folder: string, mode: number, files: Readonly<Record<string, string>>): string {
+  const entries = Object.entries(files).map(([name, text]) => ({
+    name: `${folder}/${name}`,
+    type: 'file' as const,
+    mode,
+    text,
+    time: publishedAt,
+  }));
+  return textOf(gzipSync(writeTar(entries), { mtime: 0 }));
+}
+
+function indexOf(repository: string, charts: readonly ChartSource[]): string {
+  const created = formatTime(publishedAt * 1000);
+  const entries = charts.map((chart) => [
+    chart.name,
+    chart.versions.map((version) => ({
+      ...metadataOf(chart, version),
+      created,
+      digest: hexDigest([...bytesOf(archiveOf(chart, version))]),
+      urls: [`${repository}/${chart.name}-${version[0]}.tgz`],
+    })),
+  ]);
+  return yamlText({ apiVersion: 'v1', entries: Object.fromEntries(entries), generated: created });
+}
+
+const installScript = `#!/usr/bin/env bash
+# Installs Helm. This is Kubarium's short version of the script, and it always installs v4.2.0.
+set -e
+target=\${HELM_INSTALL_DIR:-/usr/local/bin}
+url=https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz
+work=$(mktemp -d)
+echo "Downloading $url"
+curl -fsSL "$url" | tar -xzf - -C "$work"
+echo "Preparing to install helm into $target"
+sudo install -m 755 "$work/linux-amd64/helm" "$target/helm"
+rm -r "$work"
+echo "helm installed into $target/helm"
+`;
+
+/** Returns Helm's release archive or its installation script, or undefined for another URL. */
+export function helmDownload(url: string): string | undefined {
+  if (url === 'https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz')
+    return pack('linux-amd64', 0o755, { helm: executable('helm') });
+  const script = /^https:\/\/raw\.githubusercontent\.com\/helm\/helm\/\w+\/scripts\/get-helm-[34]$/;
+  return script.test(url) ? installScript : undefined;
+}
