@@ -14,6 +14,7 @@ const TICKS: Readonly<Record<Tick['kind'], string>> = {
 };
 
 const TABLES: Readonly<Record<string, string>> = {
+  'Helm release': '所属的 Helm Release',
   Probes: '探针',
   Scheduling: '调度',
   Processes: '进程',

@@ -8,6 +8,7 @@ import type { Json } from '../../lib/json.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import type { Engine } from '../engine.ts';
+import { helmReleaseTables } from './inspect/helm-release.ts';
 import { objectTables } from './inspect/object-tables.ts';
 import { podTables } from './inspect/tables.ts';
 import { causesOf } from './inspect/causes.ts';
@@ -89,7 +90,7 @@ function inspectObject(
     events: eventsOf(context, object),
     charts: details?.charts ?? [],
     why: causesOf(observer, object),
-    tables: details?.tables ?? tables,
+    tables: [...(details?.tables ?? tables), ...helmReleaseTables(object, observer.objects)],
   };
 }
 
