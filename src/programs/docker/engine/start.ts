@@ -14,6 +14,7 @@ import { nameServerAddress, serveNames, upstreamServers } from './name-server.ts
 import type { Network, Networks } from './networks.ts';
 import { publishPort } from './ports.ts';
 import type { PortBinding } from './spec.ts';
+import { standInPlanOf } from './stand-in.ts';
 import type { Volumes } from './volumes.ts';
 
 /** The parts of an engine that a start needs. */
@@ -93,6 +94,8 @@ export function prepareRun(engine: StartingEngine, container: EngineContainer): 
     .map((path) => ({ containerPath: path, files: own, from: path, isReadOnly }));
   const sharedMemory = new Files({}, () => machine.site.clock);
   const common = { name, attempt: container.endedRuns, labels: container.labels };
+  // A build's steps are not listed, and run their commands.
+  const standIn = engine.containers.has(id) ? standInPlanOf(machine, container) : undefined;
   return {
     sandbox: {
       id,
@@ -103,6 +106,7 @@ export function prepareRun(engine: StartingEngine, container: EngineContainer): 
     config: {
       ...common,
       ...user,
+      ...(standIn !== undefined && { standIn }),
       image: spec.imageName,
       command: container.args,
       args: [],

@@ -1,0 +1,36 @@
+/** How Docker and Podman run a stand-in, or an image that was built from one. */
+import { defaultPath, type Machine } from '../../../host/index.ts';
+import { findExecutable } from '../../../host/runtime/executables.ts';
+import { type StandInPlan, standInPath } from '../../../host/runtime/stand-ins.ts';
+import type { EngineContainer } from './container.ts';
+
+/**
+ * Returns the plan for a stand-in's container. Returns undefined for any other image, and for a
+ * command that the user typed and that the image has, as in `docker run IMAGE ls`.
+ */
+export function standInPlanOf(
+  machine: Machine,
+  container: EngineContainer,
+): StandInPlan | undefined {
+  const { image, spec, root, args, workingDir, exposedPorts, name } = container;
+  if (image.standInFor === undefined) return undefined;
+  const command = args[0] === standInPath ? [] : args;
+  const isTyped = spec.entrypoint !== undefined || (spec.command ?? []).length > 0;
+  const path = spec.env?.['PATH'] ?? image.env['PATH'] ?? defaultPath;
+  const found = findExecutable(image.programs, machine.programs, root, args, path, workingDir);
+  if (isTyped && command.length > 0 && typeof found !== 'string') return undefined;
+  const portsOf = (protocol: string) =>
+    exposedPorts.filter((port) => port.endsWith(protocol)).map((port) => parseInt(port, 10));
+  return {
+    completes: false,
+    tcpPorts: portsOf('tcp'),
+    udpPorts: portsOf('udp'),
+    mayGuessPorts: spec.network !== 'host',
+    command,
+    secretVariables: [],
+    facts: [
+      ['Name', name],
+      ['Machine', machine.name],
+    ],
+  };
+}
