@@ -7,7 +7,11 @@ import { ImageRegistry } from './registry.ts';
 /** Returns the replicas of three machines, which are all powered off. */
 function createReplicas() {
   const sites = ['a', 'b', 'c'];
-  const shard = new Shard({ seed: 1, sites, lookahead: 1, epoch: 0 }, () => true, () => undefined);
+  const shard = new Shard(
+    { seed: 1, sites, lookahead: 1, epoch: 0 },
+    () => true,
+    () => undefined,
+  );
   const replicas = sites.map((name) => {
     const site = shard.site(name);
     const hardware = { ip: '', mac: '', cpus: 1, memoryBytes: 1, diskBytes: 1, disk: {} };
