@@ -5,7 +5,8 @@ import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
 import { podInfo } from './node-info.ts';
 import { preempt } from './preemption.ts';
-import { numFeasibleNodesToFind, schedulePod } from './schedule.ts';
+import { numFeasibleNodesToFind } from './schedule.ts';
+import { schedulePod } from './testing.ts';
 
 const node = (name: string, spec: object = {}, more: { zone?: string; cpu?: string } = {}) =>
   ({

@@ -29,7 +29,7 @@ export interface ScoreColumn {
 }
 
 export interface SchedulingDecision {
-  /** Undefined if no node fits. */
+  /** Undefined if no node fits, or if several fit and have not been scored yet. */
   readonly node: NodeInfo | undefined;
   readonly nodes: readonly NodeInfo[];
   readonly columns: readonly ScoreColumn[];
@@ -40,26 +40,38 @@ export interface SchedulingDecision {
 }
 
 /**
+ * Returns the nodes that a Pod fits on. If there is exactly one, the decision is complete.
+ *
  * @param start the index of the first node to try.
- * @param pick returns a random integer below `bound`.
  */
-export function schedulePod(
+export function findNodesThatFitPod(
   pod: PodInfo,
   snapshot: SchedulerSnapshot,
   view: ReconcileView,
   start: number,
-  pick: (bound: number) => number,
 ): SchedulingDecision {
   const { feasible, rejected, evaluated } =
     nominatedNode(pod, snapshot, view) ?? filterNodes(pod, snapshot, view, start);
-  if (feasible.length <= 1) {
-    const [node] = feasible;
-    return { node, nodes: feasible, columns: [], totals: [], rejected, evaluated };
-  }
-  const columns = scoreNodes(pod, snapshot, feasible, view);
-  const totals = sumUp(columns, feasible.length);
-  const node = feasible[selectHost(totals, pick)];
-  return { node, nodes: feasible, columns, totals, rejected, evaluated };
+  const node = feasible.length === 1 ? feasible[0] : undefined;
+  return { node, nodes: feasible, columns: [], totals: [], rejected, evaluated };
+}
+
+/**
+ * Scores the nodes that fit, and completes the decision with the best one.
+ *
+ * @param pick returns a random integer below `bound`.
+ */
+export function prioritizeNodes(
+  pod: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: ReconcileView,
+  filtered: SchedulingDecision,
+  pick: (bound: number) => number,
+): SchedulingDecision {
+  const { nodes } = filtered;
+  const columns = scoreNodes(pod, snapshot, nodes, view);
+  const totals = sumUp(columns, nodes.length);
+  return { ...filtered, node: nodes[selectHost(totals, pick)], columns, totals };
 }
 
 const pluginsFor = (

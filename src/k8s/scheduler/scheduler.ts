@@ -20,11 +20,13 @@ import {
   resources,
   type EventDraft,
 } from '../client/index.ts';
+import { toWriteFailure } from '../client/controller.ts';
 import { SchedulerCache } from './cache.ts';
 import { decisionTable } from './decision-table.ts';
 import { fitError } from './fit-error.ts';
-import type { NodeInfo } from './node-info.ts';
+import { type NodeInfo, podInfo } from './node-info.ts';
 import { defaultSchedulerName, type Profiles } from './plugin.ts';
+import type { CycleEffect } from './pod-chart.ts';
 import { areVolumesUsable, findVolumeMatches } from './plugins/volume-binding.ts';
 import {
   type PreemptionCandidate,
@@ -32,7 +34,12 @@ import {
   preemptionReason,
   type PreemptionResult,
 } from './preemption.ts';
-import { applyRecordedChoice, type SchedulingDecision, schedulePod } from './schedule.ts';
+import {
+  applyRecordedChoice,
+  findNodesThatFitPod,
+  prioritizeNodes,
+  type SchedulingDecision,
+} from './schedule.ts';
 import { type QueuedPodInfo, SchedulingQueue } from './scheduling-queue.ts';
 import { VolumeBinder } from './volume-binder.ts';
 
@@ -74,6 +81,8 @@ export class Scheduler {
   private readonly recorders = new Map<string, EventRecorder>();
   private readonly volumes: VolumeBinder;
   private readonly address: number;
+  /** The decision of each Pod that is in a scheduling or binding cycle. */
+  private readonly decisions = new Map<QueuedPodInfo, SchedulingDecision>();
   private isLeading = false;
   private isArmed = false;
   private nextStart = 0;
@@ -93,7 +102,11 @@ export class Scheduler {
         component,
         new EventRecorder(events, { component, instance: machine.name }),
       );
-    this.queue = new SchedulingQueue(site, () => this.scheduleCycle());
+    this.queue = new SchedulingQueue(site, {
+      wake: () => this.scheduleCycle(),
+      perform: (effect, pod) => this.perform(effect, pod),
+    });
+    this.process.onExit(() => this.queue.stop());
     this.volumes = new VolumeBinder(client, this.informers);
     this.addEventHandlers();
     this.informers.start();
@@ -109,14 +122,12 @@ export class Scheduler {
   receive(): void {
     this.isArmed = false;
     if (!this.isLeading || !this.informers.hasSynced) return;
-    const queued = this.queue.pop();
-    if (queued === undefined) return;
-    this.scheduleOne(queued);
+    this.queue.scheduleNext();
     this.scheduleCycle();
   }
 
   private scheduleCycle(): void {
-    if (this.isArmed || !this.isLeading || this.queue.sizes.active === 0) return;
+    if (this.isArmed || !this.isLeading || !this.queue.hasActivePods) return;
     this.isArmed = true;
     this.process.site.after(cycleMs, this.address, {});
   }
@@ -184,39 +195,70 @@ export class Scheduler {
     if (pod.spec.nodeName) this.queue.onClusterChange('pod deleted');
   }
 
-  private scheduleOne(queued: QueuedPodInfo): void {
-    const { info } = queued;
+  /** Executes a step of the scheduling or binding cycle, as the Pod's statechart asks. */
+  private perform(effect: CycleEffect, queued: QueuedPodInfo): void {
+    if (effect === 'filter') return this.filter(queued);
+    const decision = this.decisions.get(queued) as SchedulingDecision;
+    if (effect === 'score') return this.score(queued, decision);
+    if (effect === 'bind') return this.bind(queued, decision);
+    this.decisions.delete(queued);
+    if (effect === 'preempt') return this.handleSchedulingFailure(queued, decision);
+    const { pod } = queued.info;
+    if (effect === 'unassume') return this.unassume(queued);
+    const event = schedulerEvents.scheduled(pod, decision.node?.name ?? '');
+    this.recorders.get(schedulerNameOf(pod))?.record(pod, event);
+  }
+
+  private filter(queued: QueuedPodInfo): void {
     const { snapshot } = this.cache;
-    const { random, choices } = this.process.site;
-    const drawn = schedulePod(info, snapshot, this.view, this.nextStart, (n) => random.below(n));
-    const decision = applyRecordedChoice(drawn, info.key, choices);
+    const decision = findNodesThatFitPod(queued.info, snapshot, this.view, this.nextStart);
     const count = snapshot.nodes.length;
     if (count > 0) this.nextStart = (this.nextStart + decision.evaluated) % count;
+    this.decisions.set(queued, decision);
+    const feasible = decision.nodes.length;
+    queued.chart.send({
+      type: 'filtered',
+      feasible,
+      detail: `${feasible}/${count} nodes are available`,
+    });
+  }
+
+  private score(queued: QueuedPodInfo, filtered: SchedulingDecision): void {
+    const { info } = queued;
+    const { random, choices } = this.process.site;
+    const drawn = prioritizeNodes(info, this.cache.snapshot, this.view, filtered, (n) =>
+      random.below(n),
+    );
+    const decision = applyRecordedChoice(drawn, info.key, choices);
+    this.decisions.set(queued, decision);
+    queued.chart.send({ type: 'scored', detail: decision.node?.name ?? '' });
+  }
+
+  private traceDecision({ info }: QueuedPodInfo, decision: SchedulingDecision): void {
     this.process.site.trace({
       type: 'decision',
       pod: info.key,
       node: decision.node?.name ?? '',
       table: decisionTable(decision),
     });
-    if (decision.node === undefined) this.handleSchedulingFailure(queued, decision);
-    else this.bind(queued, decision.node);
   }
 
-  private bind(queued: QueuedPodInfo, node: NodeInfo): void {
+  private bind(queued: QueuedPodInfo, decision: SchedulingDecision): void {
+    this.traceDecision(queued, decision);
     const { pod, key } = queued.info;
+    const node = decision.node as NodeInfo;
     this.cache.addPod(pod, node.name);
     this.cache.nominations.delete(key);
     const matches = findVolumeMatches(pod, node.node, this.view);
-    if (matches.length === 0) return this.sendBinding(pod, key, node);
+    if (matches.length === 0) return this.sendBinding(queued, pod, node);
     this.volumes.bind(matches, pod.metadata.name, node.name, (isBound) => {
       if (isBound && areVolumesUsable(matches, node.node, this.view))
-        return this.sendBinding(pod, key, node);
-      this.queue.done(key);
-      this.unassume(pod);
+        return this.sendBinding(queued, pod, node);
+      this.bindFailed(queued, 'VolumeBinding');
     });
   }
 
-  private sendBinding(pod: Pod, key: string, node: NodeInfo): void {
+  private sendBinding(queued: QueuedPodInfo, pod: Pod, node: NodeInfo): void {
     const body = {
       apiVersion: 'v1',
       kind: 'Binding',
@@ -227,31 +269,33 @@ export class Scheduler {
       },
       target: { kind: 'Node', name: node.name },
     };
-    const path = objectPath(resources.Pod, key, 'binding');
+    const path = objectPath(resources.Pod, queued.info.key, 'binding');
     const because: Reason = ['{} is the best node for {}', node.name, pod.metadata.name];
     this.client.request({ method: 'POST', path, body, because }, (response) => {
-      this.queue.done(key);
-      if (isOk(response)) {
-        this.recorders
-          .get(schedulerNameOf(pod))
-          ?.record(pod, schedulerEvents.scheduled(pod, node.name));
-        return;
-      }
-      this.unassume(pod);
+      if (isOk(response)) queued.chart.send({ type: 'bindSucceeded', detail: node.name });
+      else this.bindFailed(queued, toWriteFailure(response.status, response.body ?? '').message);
     });
   }
 
-  /** Removes an assumed Pod from the cache after its binding failed, and requeues it. */
-  private unassume(pod: Pod): void {
-    const key = keyOf(pod);
+  private bindFailed({ chart, info }: QueuedPodInfo, detail: string): void {
+    const now = this.informers.of('Pod').store.get(info.key);
+    const isPending = now !== undefined && !now.spec.nodeName && this.isSchedulableHere(now);
+    chart.send({ type: 'bindFailed', isPending, detail });
+  }
+
+  /** Removes an assumed Pod from the cache after its binding failed. */
+  private unassume(queued: QueuedPodInfo): void {
+    const { key } = queued.info;
     const now = this.informers.of('Pod').store.get(key);
     if (now?.spec.nodeName) return;
     this.cache.removePod(key);
     this.queue.onClusterChange('pod deleted');
-    if (now !== undefined && this.isSchedulableHere(now)) this.queue.add(now);
+    if (now !== undefined) queued.info = podInfo(now);
   }
 
-  private handleSchedulingFailure(queued: QueuedPodInfo, { rejected }: SchedulingDecision): void {
+  private handleSchedulingFailure(queued: QueuedPodInfo, decision: SchedulingDecision): void {
+    this.traceDecision(queued, decision);
+    const { rejected } = decision;
     const { info } = queued;
     const { snapshot } = this.cache;
     const result =
@@ -264,7 +308,9 @@ export class Scheduler {
     const { pod } = info;
     const nominated = nominationOf(pod, result);
     if (result?.eviction !== undefined) this.evict(pod, result.eviction);
-    this.queue.addUnschedulable(queued, [...new Set(rejected.map(({ plugin }) => plugin))]);
+    const rejectedBy = [...new Set(rejected.map(({ plugin }) => plugin))];
+    const detail = nominated ? `nominatedNodeName: ${nominated}` : message;
+    queued.chart.send({ type: 'attemptFailed', rejectedBy, detail });
     if (nominated !== undefined) this.cache.nominations.set(pod, nominated ?? '');
     this.recorders.get(schedulerNameOf(pod))?.record(pod, schedulerEvents.failed(message));
     this.patchCondition(pod, message, nominated);

@@ -1,209 +1,146 @@
 /**
  * The Pods that wait for a node: to be scheduled now (active), after a delay (backoff), or after a
  * change that may help (unschedulable). Upstream: pkg/scheduler/backend/queue/scheduling_queue.go.
- *
- * Simplified (Scheduling): An unschedulable Pod is retried after any change of a kind that could
- * help it. The real scheduler looks at the changed object first (QueueingHints).
  */
-import type { Pod } from '../../api/types.gen.ts';
-import type { Site, TimerHandle } from '../../kernel/index.ts';
 import { keyOf } from '../../api/object.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { ChartGroup, type ChartInstance, type Site } from '../../kernel/index.ts';
 import { podInfo, type PodInfo } from './node-info.ts';
 import type { ClusterChange } from './plugin.ts';
-import { plugins } from './plugins/index.ts';
+import {
+  type CycleEffect,
+  type QueueEffect,
+  schedulerPodChart,
+  type schedulerPodMachine,
+} from './pod-chart.ts';
 
-const initialBackoffMs = 1_000;
-const maxBackoffMs = 10_000;
-const unschedulableMaxMs = 300_000;
 const flushEveryMs = 30_000;
 
 /** A Pod in the queue. */
-export interface QueuedPodInfo {
+export class QueuedPodInfo {
   info: PodInfo;
-  /** The time at which it was last queued. Older Pods go first. */
-  since: number;
-  attempts: number;
-  /** The plugins that rejected it last time. */
-  rejectedBy: readonly string[];
-  /** The order of arrival, to break ties. */
-  seq: number;
+  /** The order of arrival in the active queue, to break ties. */
+  seq = 0;
+  readonly chart: ChartInstance<typeof schedulerPodMachine, QueuedPodInfo>;
+
+  constructor(pod: Pod, group: ChartGroup<typeof schedulerPodMachine, QueuedPodInfo>) {
+    this.info = podInfo(pod);
+    this.chart = group.start(this.info.key, this, { clock: () => group.site.now });
+  }
 }
 
-type QueueEvent = { readonly type: 'ready'; readonly key: string } | { readonly type: 'flush' };
-
-const requeueEvents = new Map(plugins.map(({ name, requeueOn = [] }) => [name, requeueOn]));
+/** The scheduling loop, which the queue calls. */
+export interface QueueConsumer {
+  /** Called when a Pod enters the active queue. */
+  wake(): void;
+  perform(effect: CycleEffect, pod: QueuedPodInfo): void;
+}
 
 export class SchedulingQueue {
   private readonly site: Site;
   private readonly address: number;
-  private readonly wake: () => void;
+  private readonly consumer: QueueConsumer;
+  private readonly group: ChartGroup<typeof schedulerPodMachine, QueuedPodInfo>;
+  private readonly byKey = new Map<string, QueuedPodInfo>();
   private readonly active: QueuedPodInfo[] = [];
-  private readonly backoff = new Map<
-    string,
-    { readonly pod: QueuedPodInfo; readonly ticket: TimerHandle }
-  >();
-  private readonly unschedulable = new Map<string, QueuedPodInfo>();
-  /** The Pods being scheduled or bound. Cluster changes in the meantime are recorded for them. */
-  private readonly inFlight = new Map<
-    string,
-    { readonly pod: QueuedPodInfo; readonly from: number }
-  >();
-  /** The cluster changes since the oldest in-flight Pod was popped. */
-  private changes: ClusterChange[] = [];
+  private readonly unschedulable = new Set<QueuedPodInfo>();
   private isFlushing = false;
   private sequence = 0;
 
-  /** @param wake called when a Pod enters the active queue. */
-  constructor(site: Site, wake: () => void) {
+  constructor(site: Site, consumer: QueueConsumer) {
     this.site = site;
-    this.wake = wake;
+    this.consumer = consumer;
     this.address = site.register(this);
+    this.group = new ChartGroup(site, {
+      chart: schedulerPodChart,
+      subject: 'scheduler',
+      keeps: 256,
+      perform: ({ type }, pod) => this.perform(type, pod),
+    });
   }
 
-  /** Sizes of the three parts: active, back-off, unschedulable. */
-  get sizes(): {
-    readonly active: number;
-    readonly backoff: number;
-    readonly unschedulable: number;
-  } {
-    return {
-      active: this.active.length,
-      backoff: this.backoff.size,
-      unschedulable: this.unschedulable.size,
-    };
+  get hasActivePods(): boolean {
+    return this.active.length > 0;
   }
 
   add(pod: Pod): void {
-    this.remove(keyOf(pod));
-    this.activate({
-      info: podInfo(pod),
-      since: this.site.now,
-      attempts: 0,
-      rejectedBy: [],
-      seq: 0,
-    });
+    const key = keyOf(pod);
+    this.remove(key);
+    const queued = new QueuedPodInfo(pod, this.group);
+    this.byKey.set(key, queued);
+    queued.chart.send({ type: 'add' });
   }
 
   /** Updates a queued Pod. An unschedulable Pod is retried if its spec or labels changed. */
   update(pod: Pod, old: Pod): void {
-    const key = keyOf(pod);
-    const info = podInfo(pod);
-    const waiting =
-      this.active.find((queued) => queued.info.key === key) ??
-      this.backoff.get(key)?.pod ??
-      this.inFlight.get(key)?.pod;
-    if (waiting !== undefined) {
-      waiting.info = info;
-      return;
-    }
-    const parked = this.unschedulable.get(key);
-    if (parked === undefined) return this.add(pod);
-    parked.info = info;
+    const queued = this.byKey.get(keyOf(pod));
+    if (queued === undefined || queued.chart.isDone) return this.add(pod);
+    queued.info = podInfo(pod);
     if (pod.spec === old.spec && pod.metadata.labels === old.metadata.labels) return;
     if (
-      JSON.stringify([pod.spec, pod.metadata.labels]) ===
+      JSON.stringify([pod.spec, pod.metadata.labels]) !==
       JSON.stringify([old.spec, old.metadata.labels])
     )
-      return;
-    this.unschedulable.delete(key);
-    this.backOffOrActivate(parked);
+      queued.chart.send({ type: 'podUpdated' });
   }
 
   remove(key: string): void {
-    const at = this.active.findIndex(({ info }) => info.key === key);
-    if (at >= 0) {
-      const rest = this.active.splice(0).filter(({ info }) => info.key !== key);
-      for (const queued of rest) push(this.active, queued);
-    }
-    const waiting = this.backoff.get(key);
-    if (waiting !== undefined) this.site.cancel(waiting.ticket);
-    this.backoff.delete(key);
-    this.unschedulable.delete(key);
-    this.inFlight.delete(key);
+    this.byKey.get(key)?.chart.send({ type: 'remove' });
+    this.byKey.delete(key);
   }
 
-  /** Returns the next Pod to schedule. It is in flight until `done` or `addUnschedulable`. */
-  pop(): QueuedPodInfo | undefined {
-    const pod = popFirst(this.active);
-    if (pod === undefined) return undefined;
-    pod.attempts += 1;
-    if (this.inFlight.size === 0) this.changes = [];
-    this.inFlight.set(pod.info.key, { pod, from: this.changes.length });
-    return pod;
-  }
-
-  /** Marks a Pod as no longer in flight, because it was bound or deleted. */
-  done(key: string): void {
-    this.inFlight.delete(key);
-  }
-
-  /** Requeues a Pod that fit no node. It only backs off if a change in the meantime may help. */
-  addUnschedulable(pod: QueuedPodInfo, rejectedBy: readonly string[]): void {
-    const flight = this.inFlight.get(pod.info.key);
-    this.inFlight.delete(pod.info.key);
-    if (flight === undefined) return;
-    pod.rejectedBy = rejectedBy;
-    pod.since = this.site.now;
-    const isHelped = this.changes.slice(flight.from).some((change) => this.helps(pod, change));
-    if (isHelped || rejectedBy.length === 0) return this.backOffOrActivate(pod);
-    this.unschedulable.set(pod.info.key, pod);
-    this.flushLater();
+  /** Starts a scheduling cycle for the first active Pod. */
+  scheduleNext(): void {
+    popFirst(this.active)?.chart.send({ type: 'pop' });
   }
 
   /** Requeues the unschedulable Pods that a cluster change may help. */
   onClusterChange(change: ClusterChange): void {
-    if (this.inFlight.size > 0) this.changes.push(change);
-    for (const [key, pod] of this.unschedulable) {
-      if (!this.helps(pod, change)) continue;
-      this.unschedulable.delete(key);
-      this.backOffOrActivate(pod);
-    }
+    for (const { chart } of this.unschedulable)
+      chart.send({ type: 'clusterChanged', change, detail: change });
   }
 
-  /** Called by the kernel only. */
-  receive(event: QueueEvent): void {
-    if (event.type === 'flush') return this.flush();
-    const waiting = this.backoff.get(event.key);
-    if (waiting === undefined) return;
-    this.backoff.delete(event.key);
-    this.activate(waiting.pod);
+  stop(): void {
+    this.group.stop();
+    this.site.unregister(this.address);
   }
 
-  private helps({ rejectedBy }: QueuedPodInfo, change: ClusterChange): boolean {
-    return rejectedBy.some((name) => requeueEvents.get(name)?.includes(change) ?? true);
-  }
-
-  private activate(pod: QueuedPodInfo): void {
-    pod.seq = ++this.sequence;
-    push(this.active, pod);
-    this.wake();
-  }
-
-  private backOffOrActivate(pod: QueuedPodInfo): void {
-    const wait =
-      pod.attempts === 0 ? 0 : Math.min(maxBackoffMs, initialBackoffMs * 2 ** (pod.attempts - 1));
-    const left = pod.since + wait - this.site.now;
-    if (left <= 0) return this.activate(pod);
-    const { key } = pod.info;
-    const ticket = this.site.after(left, this.address, { type: 'ready', key });
-    this.backoff.set(key, { pod, ticket });
-  }
-
-  /** Retries the Pods that have been unschedulable for five minutes, even without a change. */
-  private flush(): void {
+  /** Called by the kernel only. Retries the Pods that have been unschedulable for five minutes. */
+  receive(): void {
     this.isFlushing = false;
-    for (const [key, pod] of this.unschedulable) {
-      if (this.site.now - pod.since < unschedulableMaxMs) continue;
-      this.unschedulable.delete(key);
-      this.backOffOrActivate(pod);
-    }
+    for (const { chart } of this.unschedulable) chart.send({ type: 'flush' });
     this.flushLater();
+  }
+
+  private perform(effect: QueueEffect | CycleEffect, pod: QueuedPodInfo): void {
+    switch (effect) {
+      case 'enqueue':
+        pod.seq = ++this.sequence;
+        push(this.active, pod);
+        return this.consumer.wake();
+      case 'dequeue':
+        for (const other of this.active.splice(0)) if (other !== pod) push(this.active, other);
+        return;
+      case 'park':
+        this.unschedulable.add(pod);
+        return this.flushLater();
+      case 'unpark':
+        this.unschedulable.delete(pod);
+        return;
+      case 'requeue':
+        // A new Pod with the same name may have been added while this one was being bound.
+        if (this.byKey.get(pod.info.key) !== pod) this.remove(pod.info.key);
+        this.byKey.set(pod.info.key, pod);
+        return;
+      default:
+        this.consumer.perform(effect, pod);
+    }
   }
 
   private flushLater(): void {
     if (this.isFlushing || this.unschedulable.size === 0) return;
     this.isFlushing = true;
-    this.site.after(flushEveryMs, this.address, { type: 'flush' });
+    this.site.after(flushEveryMs, this.address, {});
   }
 }
 
@@ -211,8 +148,8 @@ export class SchedulingQueue {
 const isBefore = (a: QueuedPodInfo, b: QueuedPodInfo): boolean =>
   a.info.priority !== b.info.priority
     ? a.info.priority > b.info.priority
-    : a.since !== b.since
-      ? a.since < b.since
+    : a.chart.context.since !== b.chart.context.since
+      ? a.chart.context.since < b.chart.context.since
       : a.seq < b.seq;
 
 /** A binary heap in an array. */

@@ -5,7 +5,7 @@ import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
 import { podInfo } from './node-info.ts';
 import { areVolumesUsable, findVolumeMatches } from './plugins/volume-binding.ts';
-import { schedulePod } from './schedule.ts';
+import { schedulePod } from './testing.ts';
 
 const node = (name: string): Node =>
   ({
