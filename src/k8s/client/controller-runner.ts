@@ -36,7 +36,6 @@ export class ControllerRunner {
   private readonly client: ApiClient;
   private readonly informers: InformerFactory;
   private readonly expectations: Expectations;
-  private readonly parked = new Set<string>();
 
   constructor({ client, informers }: ControllerContext, controller: Controller) {
     const { site } = client.process;
@@ -45,8 +44,13 @@ export class ControllerRunner {
     this.informers = informers;
     this.view = new CacheView(informers, () => site.clock);
     this.recorder = new EventRecorder(client, { component: controller.name });
-    this.expectations = new Expectations((key) => this.unpark(key));
-    this.queue = new WorkQueue(site, controller.workers ?? 5, (key) => this.processKey(key));
+    this.expectations = new Expectations((key) => this.queue.resume(key));
+    this.queue = new WorkQueue(site, {
+      name: controller.name,
+      workers: controller.workers ?? 5,
+      work: (key) => this.processKey(key),
+      isReady: (key) => this.hasSynced && this.expectations.areMet(key),
+    });
     client.process.onExit(() => this.queue.shutDown());
   }
 
@@ -69,16 +73,16 @@ export class ControllerRunner {
     informer.on({
       added: (object) => {
         this.expectations.observe(object);
-        this.enqueue(keysOf, object);
+        this.enqueue(keysOf, object, 'ADDED');
       },
       updated: (object, old) => {
         this.expectations.observe(object);
-        this.enqueue(keysOf, old);
-        this.enqueue(keysOf, object);
+        this.enqueue(keysOf, old, 'MODIFIED');
+        this.enqueue(keysOf, object, 'MODIFIED');
       },
       deleted: (object) => {
         this.expectations.observeDeletion(object);
-        this.enqueue(keysOf, object);
+        this.enqueue(keysOf, object, 'DELETED');
       },
       replaced: () => {
         const has = (key: string) => informer.store.get(key) !== undefined;
@@ -88,16 +92,12 @@ export class ControllerRunner {
     });
   }
 
-  private enqueue(keysOf: KeysOf<ApiObject>, object: ApiObject): void {
-    for (const key of keysOf(object, this.view)) this.queue.add(key);
+  private enqueue(keysOf: KeysOf<ApiObject>, object: ApiObject, change: string): void {
+    for (const key of keysOf(object, this.view))
+      this.queue.add(key, `${change} ${object.kind} ${object.metadata.name}`);
   }
 
   private processKey(key: string): void {
-    if (!this.hasSynced || !this.expectations.areMet(key)) {
-      this.parked.add(key);
-      this.queue.done(key);
-      return;
-    }
     const result = this.controller.reconcile(this.view, key);
     this.recordEvents(result.events);
     const listener = this.writeListener(key);
@@ -117,7 +117,7 @@ export class ControllerRunner {
     } else if (!failure.causes.includes('NamespaceTerminating')) {
       this.queue.addRateLimited(key);
     }
-    this.queue.done(key);
+    this.queue.done(key, failure?.message ?? summarize(result.writes));
   }
 
   private writeListener(key: string): WriteListener {
@@ -165,17 +165,23 @@ export class ControllerRunner {
   }
 
   private synced(): void {
-    if (!this.hasSynced) return;
-    for (const key of [...this.parked]) if (this.expectations.areMet(key)) this.unpark(key);
-  }
-
-  private unpark(key: string): void {
-    if (this.parked.delete(key)) this.queue.add(key);
+    if (this.hasSynced) this.queue.resumeAll();
   }
 
   private recordEvents(events: readonly ObjectEvent[] = []): void {
     for (const { about, draft } of events) this.recorder.record(about, draft);
   }
+}
+
+/** Returns a list such as `create Pod ×3`. */
+function summarize(writes: readonly ApiWrite[]): string {
+  if (writes.length === 0) return '';
+  const counts = new Map<string, number>();
+  for (const write of writes) {
+    const text = `${write.verb} ${resourceOfWrite(write).kind}`;
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+  }
+  return [...counts].map(([text, count]) => (count > 1 ? `${text} ×${count}` : text)).join(', ');
 }
 
 /** Whether the object in a delete response is gone: it has no grace period or finalizers left. */

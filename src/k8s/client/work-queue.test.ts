@@ -12,7 +12,11 @@ function setUp(workers = 1) {
     () => undefined,
   );
   const worked: string[] = [];
-  const queue: WorkQueue = new WorkQueue(shard.site('a'), workers, (key) => worked.push(key));
+  const queue: WorkQueue = new WorkQueue(shard.site('a'), {
+    name: 'test',
+    workers,
+    work: (key) => worked.push(key),
+  });
   return { shard, worked, queue, run: (ms: number) => shard.runUntil(shard.now + ms) };
 }
 
@@ -37,10 +41,14 @@ it('holds a key once, and reruns it if it was added while being processed', () =
 it('backs off 5, 10, 20 and 40 ms after failures, and forget resets the backoff', () => {
   const { shard, queue, run } = setUp();
   const times: number[] = [];
-  const failing: WorkQueue = new WorkQueue(shard.site('a'), 1, (key) => {
-    times.push(shard.now);
-    if (times.length < 5) failing.addRateLimited(key);
-    failing.done(key);
+  const failing: WorkQueue = new WorkQueue(shard.site('a'), {
+    name: 'test',
+    workers: 1,
+    work: (key) => {
+      times.push(shard.now);
+      if (times.length < 5) failing.addRateLimited(key);
+      failing.done(key);
+    },
   });
   failing.add('x');
   run(1_000);

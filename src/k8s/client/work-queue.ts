@@ -3,7 +3,14 @@
  * while it is being processed runs again afterwards, and failed keys are retried with backoff.
  * Upstream: client-go/util/workqueue (queue.go, delaying_queue.go, default_rate_limiters.go).
  */
-import { type Site, type TimerHandle, assert } from '../../kernel/index.ts';
+import {
+  ChartGroup,
+  type ChartInstance,
+  type Site,
+  type TimerHandle,
+  assert,
+} from '../../kernel/index.ts';
+import { keyChart, type KeyEffect, type KeyEvent, type keyMachine } from './key-chart.ts';
 import { TokenBucket } from './token-bucket.ts';
 
 /** DefaultControllerRateLimiter: each key's own back-off, and one bucket for all. */
@@ -14,31 +21,43 @@ const overallBurst = 100;
 
 type QueueEvent = { readonly type: 'work' } | { readonly type: 'due'; readonly key: string };
 
+export interface WorkQueueOptions {
+  /** The controller's name. */
+  readonly name: string;
+  /** How many keys may be processed at once. */
+  readonly workers: number;
+  /** Starts processing a key, and must call `done(key)` at the end. */
+  work(key: string): void;
+  /** Whether the caches are current for a key. If not, it waits for `resume(key)`. */
+  isReady?(key: string): boolean;
+}
+
+type Key = ChartInstance<typeof keyMachine, string>;
+
 export class WorkQueue {
   private readonly site: Site;
   private readonly address: number;
-  private readonly workers: number;
-  private readonly work: (key: string) => void;
+  private readonly options: WorkQueueOptions;
+  private readonly group: ChartGroup<typeof keyMachine, string>;
+  private readonly keys = new Map<string, Key>();
   private readonly waiting: string[] = [];
-  private readonly dirty = new Set<string>();
-  private readonly processing = new Set<string>();
   private readonly due = new Map<string, TimerHandle>();
   private readonly failures = new Map<string, number>();
   private readonly bucket = new TokenBucket(overallQps, overallBurst);
+  private busyWorkers = 0;
   private isPumping = false;
   private isShutDown = false;
 
-  /**
-   * Creates a queue.
-   *
-   * @param workers how many keys may be processed at once.
-   * @param work starts processing a key, and must call `done(key)` at the end.
-   */
-  constructor(site: Site, workers: number, work: (key: string) => void) {
+  constructor(site: Site, options: WorkQueueOptions) {
     this.site = site;
-    this.workers = workers;
-    this.work = work;
+    this.options = options;
     this.address = site.register(this);
+    this.group = new ChartGroup(site, {
+      chart: keyChart,
+      subject: `controller ${options.name}`,
+      keeps: 64,
+      perform: (effect, key) => this.perform(effect, key),
+    });
   }
 
   /** The number of keys that wait for a worker, excluding delayed keys. */
@@ -46,12 +65,19 @@ export class WorkQueue {
     return this.waiting.length;
   }
 
-  add(key: string): void {
-    if (this.isShutDown || this.dirty.has(key)) return;
-    this.dirty.add(key);
-    if (this.processing.has(key)) return;
-    this.waiting.push(key);
-    this.pump();
+  /** @param detail what has changed, for display. */
+  add(key: string, detail?: string): void {
+    if (!this.isShutDown) this.chartOf(key).send({ type: 'add', detail });
+  }
+
+  /** Queues a key again if it waits for its caches. */
+  resume(key: string): void {
+    this.keys.get(key)?.send({ type: 'expectationsMet' });
+  }
+
+  /** Resumes every waiting key that is ready now. */
+  resumeAll(): void {
+    for (const key of this.keys.keys()) if (this.isReady(key)) this.resume(key);
   }
 
   /** Adds the key after `ms`. If it is already scheduled, the earlier time wins. */
@@ -64,6 +90,7 @@ export class WorkQueue {
       this.site.cancel(known);
     }
     this.due.set(key, this.site.after(ms, this.address, { type: 'due', key }));
+    this.chartOf(key).send({ type: 'addAfter', detail: `${ms} ms` });
   }
 
   /** Adds the key after its back-off: 5 ms, 10 ms, 20 ms… 1,000 s. */
@@ -84,16 +111,27 @@ export class WorkQueue {
     return this.failures.get(key) ?? 0;
   }
 
-  /** Marks a key as processed. If it was added in the meantime, it runs again. */
-  done(key: string): void {
-    assert(this.processing.delete(key), 'only what is in work can be done:', key);
-    if (this.dirty.has(key)) this.waiting.push(key);
-    this.pump();
+  /**
+   * Marks a key as processed. If it was added in the meantime, it runs again.
+   *
+   * @param detail the outcome, for display.
+   */
+  done(key: string, detail?: string): void {
+    const chart = this.chartOf(key);
+    const event: KeyEvent = {
+      type: 'done',
+      isScheduled: this.due.has(key),
+      failures: this.retries(key),
+      detail,
+    };
+    assert(chart.send(event), 'only a key that is being processed can be done:', key);
+    if (chart.isDone) this.keys.delete(key);
   }
 
   shutDown(): void {
     this.isShutDown = true;
     this.waiting.length = 0;
+    this.group.stop();
     this.site.unregister(this.address);
   }
 
@@ -101,22 +139,41 @@ export class WorkQueue {
   receive(event: QueueEvent): void {
     if (event.type === 'due') {
       this.due.delete(event.key);
-      this.add(event.key);
+      const chart = this.chartOf(event.key);
+      // A change may have queued the key before its timer. Then the timer counts as another change.
+      const isAwaited = chart.value === 'backoff' || chart.value === 'delayed';
+      chart.send({ type: isAwaited ? 'due' : 'add' });
       return;
     }
     this.isPumping = false;
-    while (this.processing.size < this.workers) {
+    while (this.busyWorkers < this.options.workers) {
       const key = this.waiting.shift();
       if (key === undefined) return;
-      this.dirty.delete(key);
-      this.processing.add(key);
-      this.work(key);
+      this.busyWorkers += 1;
+      this.chartOf(key).send({ type: 'get', isReady: this.isReady(key) });
     }
+  }
+
+  private isReady(key: string): boolean {
+    return this.options.isReady?.(key) ?? true;
+  }
+
+  private chartOf(key: string): Key {
+    let chart = this.keys.get(key);
+    if (chart === undefined) this.keys.set(key, (chart = this.group.start(key, key, {})));
+    return chart;
+  }
+
+  private perform({ type }: KeyEffect, key: string): void {
+    if (type === 'reconcile') return this.options.work(key);
+    if (type === 'enqueue') this.waiting.push(key);
+    else this.busyWorkers -= 1;
+    this.pump();
   }
 
   private pump(): void {
     if (this.isPumping || this.isShutDown || this.waiting.length === 0) return;
-    if (this.processing.size >= this.workers) return;
+    if (this.busyWorkers >= this.options.workers) return;
     this.isPumping = true;
     this.site.after(0, this.address, { type: 'work' });
   }

@@ -62,7 +62,11 @@ class NamespaceController {
     this.contents = this.builtIn;
     const definitions = served.find(({ kind }) => kind === 'CustomResourceDefinition');
     if (definitions !== undefined) this.definitions = informers.select(definitions);
-    this.queue = new WorkQueue(client.process.site, workers, (name) => this.sync(name));
+    this.queue = new WorkQueue(client.process.site, {
+      name: 'namespace-controller',
+      workers,
+      work: (name) => this.sync(name),
+    });
     client.process.onExit(() => this.queue.shutDown());
   }
 

@@ -53,12 +53,18 @@ class GarbageCollector {
     this.client = context.client;
     this.served = served;
     const { process } = this.client;
-    this.toDelete = new WorkQueue(process.site, workers, (uid) =>
-      this.attempt(this.toDelete, uid, (node, done) => this.attemptToDeleteItem(node, done)),
-    );
-    this.toOrphan = new WorkQueue(process.site, workers, (uid) =>
-      this.attempt(this.toOrphan, uid, (node, done) => this.orphanDependents(node, done)),
-    );
+    this.toDelete = new WorkQueue(process.site, {
+      name: 'garbage-collector-attempt-to-delete',
+      workers,
+      work: (uid) =>
+        this.attempt(this.toDelete, uid, (node, done) => this.attemptToDeleteItem(node, done)),
+    });
+    this.toOrphan = new WorkQueue(process.site, {
+      name: 'garbage-collector-attempt-to-orphan',
+      workers,
+      work: (uid) =>
+        this.attempt(this.toOrphan, uid, (node, done) => this.orphanDependents(node, done)),
+    });
     process.onExit(() => {
       this.toDelete.shutDown();
       this.toOrphan.shutDown();

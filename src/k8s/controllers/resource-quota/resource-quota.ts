@@ -70,7 +70,11 @@ class QuotaController {
     this.quotas = context.informers.of('ResourceQuota');
     const { process } = this.client;
     this.address = process.site.register(this);
-    this.queue = new WorkQueue(process.site, workers, (key) => this.sync(key));
+    this.queue = new WorkQueue(process.site, {
+      name: 'resourcequota-controller',
+      workers,
+      work: (key) => this.sync(key),
+    });
     process.onExit(() => {
       this.queue.shutDown();
       process.site.unregister(this.address);
