@@ -1,11 +1,19 @@
 /** One request on one connection, from its arrival to its response or the end of its stream. */
 import { StatusError, serviceUnavailable, timeout } from '../../api/status.ts';
-import { CoroutineRunner, assert, blocked } from '../../kernel/index.ts';
+import {
+  ChartGroup,
+  type ChartInstance,
+  CoroutineRunner,
+  type Site,
+  assert,
+  blocked,
+} from '../../kernel/index.ts';
 import { formatReason } from '../client/reason.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from '../client/wire.ts';
 import { anonymous, authenticate } from './authentication.ts';
 import { type AccessAttributes, accessAttributesOf } from './authorization.ts';
-import { handleRequest } from './dispatch.ts';
+import { authorizeRequest, handleRequest } from './dispatch.ts';
+import { requestChart, type RequestEffect, type requestMachine } from './request-chart.ts';
 import {
   type EtcdReply,
   type RequestContext,
@@ -29,6 +37,17 @@ export interface RequestConnection {
   done(active: ActiveRequest): void;
 }
 
+export type RequestCharts = ChartGroup<typeof requestMachine, ActiveRequest>;
+
+/** Returns the group that runs the statecharts of one server's requests. */
+export const requestCharts = (site: Site): RequestCharts =>
+  new ChartGroup(site, {
+    chart: requestChart,
+    subject: 'kube-apiserver',
+    keeps: 64,
+    perform: (effect, request: ActiveRequest) => request.perform(effect),
+  });
+
 export class ActiveRequest implements StreamPort {
   readonly context: RequestContext;
   readonly startedAt: number;
@@ -40,14 +59,15 @@ export class ActiveRequest implements StreamPort {
   private runner: CoroutineRunner | undefined;
   private address = 0;
   private etcdRequestId = 0;
-  private hasResponded = false;
-  private isStream = false;
-  private isOver = false;
+  private readonly chart: ChartInstance<typeof requestMachine, ActiveRequest>;
+  /** The response that the chart's next effect sends. */
+  private response: ApiResponse | undefined;
   /** The authenticated user, before any impersonation. */
   private caller = anonymous;
 
   constructor(
     server: Server,
+    charts: RequestCharts,
     id: number,
     wireId: number,
     request: ApiRequest,
@@ -59,12 +79,14 @@ export class ActiveRequest implements StreamPort {
     line.firstId ??= id;
     this.startedAt = server.site.now;
     const route = routeOf(request, server.registry);
+    this.chart = charts.start(`${request.method} ${request.path}`, this, {}, false);
     this.context = {
       server,
       id,
       request,
       route,
       stream: this,
+      stages: this.chart,
       user: anonymous,
       progress: undefined,
       warnings: [],
@@ -73,36 +95,38 @@ export class ActiveRequest implements StreamPort {
   }
 
   start(): void {
-    const { context } = this;
-    try {
-      context.user = authenticate(this.server, context.request);
-    } catch (problem) {
-      if (!(problem instanceof StatusError)) throw problem;
-      this.trace();
-      this.respond(statusResponse(context, problem.status));
-      return;
+    this.chart.send({ type: 'receive' });
+  }
+
+  /** Executes an effect of the request's statechart. */
+  perform({ type }: RequestEffect): void {
+    switch (type) {
+      case 'authenticate':
+        return this.authenticate();
+      case 'authorize':
+        return this.authorize();
+      case 'handle':
+        return this.handle();
+      case 'respond':
+        return this.sendResponse(this.response as ApiResponse);
+      case 'begin':
+        return this.beginStream(this.response as ApiResponse);
+      case 'end':
+        return this.endStream();
+      case 'abort':
+        this.stop();
+        this.cleanUp();
     }
-    this.trace();
-    this.caller = context.user;
-    if (this.isReported) context.progress = { stage: 'impersonation', admission: [] };
-    this.runner = new CoroutineRunner(
-      handleRequest(context),
-      (request, runner) => this.serve(request as ServerRequest, runner),
-      (result) => {
-        if (result !== undefined) this.respond(result as ApiResponse);
-      },
-    );
-    this.runner.start();
   }
 
   /** Whether the request has not finished yet. */
   get isLive(): boolean {
-    return !this.isOver;
+    return !this.chart.isDone;
   }
 
   /** Whether no response has been sent yet, so that the request can still time out. */
   get isWaiting(): boolean {
-    return !this.hasResponded && !this.isOver;
+    return this.response === undefined && this.isLive;
   }
 
   /** Fails the request with a timeout. */
@@ -124,53 +148,38 @@ export class ActiveRequest implements StreamPort {
 
   /** Ends the request because the client has disconnected or cancelled it. */
   cancel(): void {
-    if (this.isOver) return;
-    this.isOver = true;
-    this.stop();
-    this.cleanUp();
+    this.chart.send({ type: 'cancel' });
   }
 
   respond(response: ApiResponse): void {
-    if (this.hasResponded || this.isOver) return;
-    this.hasResponded = true;
-    const { context } = this;
-    this.server.site.trace({ type: 'response', id: context.id, status: response.status });
-    this.report(response);
-    this.server.audit?.record(context, 'ResponseComplete', this.startedAt, response);
-    this.connection.send({ type: 'response', id: this.wireId, response });
-    this.isOver = true;
-    this.cleanUp();
+    if (!this.isWaiting) return;
+    this.response = response;
+    const { status, body } = response;
+    const message = status < 400 ? undefined : (body as { message?: unknown } | undefined)?.message;
+    const detail = typeof message === 'string' ? `${status}: ${message}` : String(status);
+    const isTaken = this.chart.send({ type: status < 400 ? 'succeed' : 'fail', detail });
+    assert(isTaken, 'a request cannot be answered in this state:', this.chart.value);
   }
 
   begin(response: ApiResponse): void {
-    if (this.hasResponded || this.isOver) return;
-    this.hasResponded = true;
-    this.isStream = true;
-    this.report(response);
-    this.server.audit?.record(this.context, 'ResponseStarted', this.startedAt, response);
-    this.connection.send({ type: 'response', id: this.wireId, response, isStream: true });
+    if (!this.isWaiting) return;
+    this.response = response;
+    this.chart.send({ type: 'stream' });
   }
 
   event(event: WatchEvent): void {
-    if (this.isOver) return;
-    assert(this.isStream, 'a stream begins before its first event:', event.type);
-    this.connection.send({ type: 'event', id: this.wireId, event });
+    if (this.isStreaming) this.connection.send({ type: 'event', id: this.wireId, event });
   }
 
   data(channel: number, text: string, isEnd = false): void {
-    if (this.isOver) return;
-    assert(this.isStream, 'a stream begins before its first piece:', channel);
+    if (!this.isStreaming) return;
     const end = isEnd ? { isEnd } : {};
     this.connection.send({ type: 'data', id: this.wireId, channel, text, ...end });
   }
 
   end(): void {
-    if (this.isOver) return;
-    this.isOver = true;
-    this.server.site.trace({ type: 'response', id: this.context.id, status: 200 });
-    this.server.audit?.record(this.context, 'ResponseComplete', this.startedAt, { status: 200 });
-    if (this.isStream) this.connection.send({ type: 'end', id: this.wireId });
-    this.cleanUp();
+    if (this.isWaiting) this.cancel();
+    else this.chart.send({ type: 'end' });
   }
 
   endAfter(ms: number): void {
@@ -181,6 +190,68 @@ export class ActiveRequest implements StreamPort {
   receive(event: { readonly type: 'end' | 'wake' }): void {
     if (event.type === 'end') this.end();
     else this.runner?.resume(undefined);
+  }
+
+  private get isStreaming(): boolean {
+    if (this.chart.value === 'streaming') return true;
+    assert(!this.isLive, 'a stream must begin before it sends anything');
+    return false;
+  }
+
+  private authenticate(): void {
+    const { context } = this;
+    let refusal: ApiResponse | undefined;
+    try {
+      this.caller = context.user = authenticate(this.server, context.request);
+    } catch (problem) {
+      if (!(problem instanceof StatusError)) throw problem;
+      refusal = statusResponse(context, problem.status);
+    }
+    this.trace();
+    this.chart.isKept = this.isReported;
+    if (refusal !== undefined) return this.respond(refusal);
+    if (this.chart.isKept) context.progress = { stage: 'impersonation', admission: [] };
+    this.chart.send({ type: 'authenticated', detail: this.caller.name });
+  }
+
+  private authorize(): void {
+    const refusal = authorizeRequest(this.context);
+    if (refusal === undefined)
+      this.chart.send({ type: 'allowed', detail: this.context.route.verb });
+    else this.respond(refusal);
+  }
+
+  private handle(): void {
+    this.runner = new CoroutineRunner(
+      handleRequest(this.context),
+      (request, runner) => this.serve(request as ServerRequest, runner),
+      (result) => {
+        if (result !== undefined) this.respond(result as ApiResponse);
+      },
+    );
+    this.runner.start();
+  }
+
+  private sendResponse(response: ApiResponse): void {
+    const { context } = this;
+    this.server.site.trace({ type: 'response', id: context.id, status: response.status });
+    this.report(response);
+    this.server.audit?.record(context, 'ResponseComplete', this.startedAt, response);
+    this.connection.send({ type: 'response', id: this.wireId, response });
+    this.cleanUp();
+  }
+
+  private beginStream(response: ApiResponse): void {
+    this.report(response);
+    this.server.audit?.record(this.context, 'ResponseStarted', this.startedAt, response);
+    this.connection.send({ type: 'response', id: this.wireId, response, isStream: true });
+  }
+
+  private endStream(): void {
+    this.server.site.trace({ type: 'response', id: this.context.id, status: 200 });
+    this.server.audit?.record(this.context, 'ResponseComplete', this.startedAt, { status: 200 });
+    this.connection.send({ type: 'end', id: this.wireId });
+    this.cleanUp();
   }
 
   private serve(request: ServerRequest, runner: CoroutineRunner): unknown {

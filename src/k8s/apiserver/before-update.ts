@@ -7,11 +7,11 @@ import type { ApiObject, ObjectMeta } from '../../api/object.ts';
 import { type FieldError, invalid } from '../../api/field.ts';
 import { StatusError, conflict, invalidObject } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { runAdmission, runValidation } from './admission/index.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Resource } from './resource.ts';
 import type { StoredEntry } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
+import { admitWrite } from './write-stages.ts';
 import { type UpdateResult } from './updating.ts';
 
 /** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
@@ -38,19 +38,27 @@ export function* beforeUpdate(
   current: StoredEntry,
   options: WriteOptions,
 ): Coroutine<UpdateResult> {
-  const { kind } = resource;
   const previous = current.object;
   checkVersion(resource, wanted, previous);
   const subresource = context.route.subresource === 'status' ? 'status' : '';
-  const admitted = yield* runAdmission({
-    context,
-    resource,
-    operation: 'UPDATE',
-    subresource,
-    object: wanted,
+  const object = yield* admitWrite(
+    { context, resource, operation: 'UPDATE', subresource, object: wanted, previous, options },
+    (admitted) => validateUpdate(context, resource, { admitted, previous, subresource }, options),
+  );
+  return { object, tracked: wanted };
+}
+
+function* validateUpdate(
+  context: RequestContext,
+  resource: Resource,
+  {
+    admitted,
     previous,
-    options,
-  });
+    subresource,
+  }: { admitted: ApiObject; previous: ApiObject; subresource: 'status' | '' },
+  options: WriteOptions,
+): Coroutine<ApiObject> {
+  const { kind } = resource;
   const complete = {
     ...admitted,
     metadata: withServerMetadata(admitted.metadata, previous.metadata),
@@ -74,16 +82,7 @@ export function* beforeUpdate(
   }
   if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
     context.warnings.push(...kind.warnings(prepared));
-  yield* runValidation({
-    context,
-    resource,
-    operation: 'UPDATE',
-    subresource,
-    object: prepared,
-    previous,
-    options,
-  });
-  return { object: prepared, tracked: wanted };
+  return prepared;
 }
 
 const isService = ({ kind }: Resource): boolean => kind.kind === 'Service' && kind.group === '';

@@ -15,7 +15,6 @@ import {
 import { hexIdFrom, uuidFrom } from '../../host/machine-id.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { runAdmission, runValidation } from './admission/index.ts';
 import { writeContext } from './before-update.ts';
 import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory } from './field-history.ts';
@@ -24,6 +23,7 @@ import { warnOfNoEffect } from './no-effect-warnings.ts';
 import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
+import { admitWrite } from './write-stages.ts';
 
 /** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
 const nameTries = 8;
@@ -54,18 +54,23 @@ function* prepareNew(
   body: ApiObject,
   options: WriteOptions,
 ): Coroutine<ApiObject> {
-  const { kind } = resource;
   const named = {
     ...body,
     metadata: newMetadata(context, resource, body.metadata, options.isDryRun),
   };
-  const admitted = yield* runAdmission({
-    context,
-    resource,
-    operation: 'CREATE',
-    object: named,
-    options,
-  });
+  return yield* admitWrite(
+    { context, resource, operation: 'CREATE', object: named, options },
+    (admitted) => validateNew(context, resource, admitted, options),
+  );
+}
+
+function* validateNew(
+  context: RequestContext,
+  resource: Resource,
+  admitted: ApiObject,
+  options: WriteOptions,
+): Coroutine<ApiObject> {
+  const { kind } = resource;
   const allocated =
     kind.kind === 'Service' && kind.group === ''
       ? yield* context.server.addresses.allocate(
@@ -84,7 +89,6 @@ function* prepareNew(
   }
   if (kind.warnings !== undefined) context.warnings.push(...kind.warnings(prepared));
   warnOfNoEffect(context, prepared);
-  yield* runValidation({ context, resource, operation: 'CREATE', object: prepared, options });
   return prepared;
 }
 

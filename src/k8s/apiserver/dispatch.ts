@@ -32,14 +32,24 @@ import { respondNotFound } from './not-found.ts';
 import { verbs } from './verbs/index.ts';
 import { virtualKinds } from './virtual/index.ts';
 
-/** Handles a request. Returns its response, or undefined if a stream was started instead. */
-export function* handleRequest(context: RequestContext): Coroutine<ApiResponse | undefined> {
+/** Applies impersonation and authorizes a request. Returns the error response if it is refused. */
+export function authorizeRequest(context: RequestContext): ApiResponse | undefined {
   const { progress } = context;
   try {
     handleImpersonation(context);
     if (progress) progress.stage = 'authorization';
     authorize(context);
     if (progress) progress.stage = 'handler';
+    return undefined;
+  } catch (problem) {
+    if (!(problem instanceof StatusError) && !isPanic(problem)) throw problem;
+    return failureResponse(context, problem);
+  }
+}
+
+/** Handles a request. Returns its response, or undefined if a stream was started instead. */
+export function* handleRequest(context: RequestContext): Coroutine<ApiResponse | undefined> {
+  try {
     const deprecated = context.route.resource?.kind.deprecated;
     if (deprecated !== undefined) context.warnings.push(deprecated);
     if (context.route.resource?.kind.custom !== undefined)
@@ -51,11 +61,15 @@ export function* handleRequest(context: RequestContext): Coroutine<ApiResponse |
       const work = revert();
       if (work !== undefined) yield* work;
     }
-    if (problem instanceof StatusError) return statusResponse(context, problem.status);
-    if (!(problem instanceof LimitError))
-      context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
-    return statusResponse(context, internalError(describePanic(problem)));
+    return failureResponse(context, problem);
   }
+}
+
+function failureResponse(context: RequestContext, problem: Error): ApiResponse {
+  if (problem instanceof StatusError) return statusResponse(context, problem.status);
+  if (!(problem instanceof LimitError))
+    context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
+  return statusResponse(context, internalError(describePanic(problem)));
 }
 
 function handlerOf(context: RequestContext): RequestHandler {

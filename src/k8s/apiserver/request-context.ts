@@ -22,6 +22,7 @@ import type { ServerOptions } from './options.ts';
 import { type Route, firstValue } from './paths.ts';
 import type { ResourceRegistry, Resource } from './resource.ts';
 import type { AuditLog } from './audit.ts';
+import type { RequestEvent } from './request-chart.ts';
 import type { RequestProgress } from './request-report.ts';
 import type { EntryReader } from './stored.ts';
 import { strconvError } from '../../lib/go/strconv.ts';
@@ -93,12 +94,19 @@ export interface StreamPort {
   endAfter(ms: number): void;
 }
 
+/** The statechart of a request, as its handler sees it. */
+export interface RequestStages {
+  readonly value: string;
+  send(event: RequestEvent): boolean;
+}
+
 export interface RequestContext {
   readonly server: Server;
   readonly id: number;
   readonly request: ApiRequest;
   readonly route: Route;
   readonly stream: StreamPort;
+  readonly stages: RequestStages;
   user: User;
   /** Set for an authenticated request that will be reported. */
   progress: RequestProgress | undefined;

@@ -24,7 +24,12 @@ import { AddressRepair } from './address-repair.ts';
 import { Bootstrap } from './bootstrap.ts';
 import { Cacher } from './cacher.ts';
 import { Compactor } from './compactor.ts';
-import { ActiveRequest, type RequestConnection } from './active-request.ts';
+import {
+  ActiveRequest,
+  type RequestCharts,
+  requestCharts,
+  type RequestConnection,
+} from './active-request.ts';
 import { applyConfigFiles } from './config-files.ts';
 import { CrdController } from './crd/controller.ts';
 import { EtcdClient } from './etcd-client.ts';
@@ -129,6 +134,7 @@ class ApiServer implements Daemon, Server {
   private readonly compactor: Compactor;
   private readonly definitions: CrdController;
   private readonly waiting = new Set<ActiveRequest>();
+  private readonly charts: RequestCharts;
   private readonly address: number;
   private readonly loadDescriptions: () => Descriptions | undefined;
   private isSweeping = false;
@@ -146,6 +152,7 @@ class ApiServer implements Daemon, Server {
     this.process = process;
     this.site = process.site;
     this.address = process.site.register(this);
+    this.charts = requestCharts(process.site);
     this.options = options;
     this.registry = new ResourceRegistry(options.kinds);
     this.addresses = new ServiceAddresses(options.serviceRange, options.nodePorts);
@@ -211,6 +218,7 @@ class ApiServer implements Daemon, Server {
     for (const { cache } of this.stores) cache.stop();
     for (const active of [...this.waiting]) active.cancel();
     this.repair.stop();
+    this.charts.stop();
   }
 
   /** Called by the kernel only. */
@@ -238,7 +246,14 @@ class ApiServer implements Daemon, Server {
     message: ClientMessage & { type: 'request' },
     line: RequestConnection,
   ): ActiveRequest {
-    const active = new ActiveRequest(this, (this.lastId += 1), message.id, message.request, line);
+    const active = new ActiveRequest(
+      this,
+      this.charts,
+      (this.lastId += 1),
+      message.id,
+      message.request,
+      line,
+    );
     this.waiting.add(active);
     active.start();
     this.sweepLater();

@@ -5,7 +5,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Service } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
+import { type Coroutine, type TraceRecord, assert } from '../../kernel/index.ts';
 import { type Reason, formatReason } from '../client/reason.ts';
 import type { Operation } from '../etcd/index.ts';
 import { nodePortGuard } from './node-port-guard.ts';
@@ -27,7 +27,7 @@ export function* removeEntry(
   entry: StoredEntry,
 ): Coroutine<boolean> {
   const { key, modRevision } = entry;
-  const note = noteOf(context, 'delete', key, entry.object);
+  const note = beginWrite(context, 'delete', key, entry.object);
   const { succeeded } = yield* transact({
     compare: [{ key, target: 'modRevision', equals: modRevision }],
     success: [{ op: 'delete', key }],
@@ -89,7 +89,7 @@ export function* putEntry(
   { key, modRevision }: Pick<StoredEntry, 'key' | 'modRevision'>,
   value: StoredValue,
 ): Coroutine<StoredEntry | undefined> {
-  const note = noteOf(context, modRevision === 0 ? 'create' : 'update', key, value.object);
+  const note = beginWrite(context, modRevision === 0 ? 'create' : 'update', key, value.object);
   const { kind, cache } = resource;
   const isContested = context.server.etcd.hasPeers && kind.kind === 'Service' && kind.group === '';
   const guard = isContested ? nodePortGuard(resource, key, value.object as Service) : [];
@@ -119,7 +119,16 @@ export interface WriteNote {
   readonly object: ApiObject;
 }
 
-function noteOf(context: RequestContext, verb: string, key: string, object: ApiObject): WriteNote {
+/** Moves the request to storage if it needed no admission, and returns the note for its write. */
+function beginWrite(
+  context: RequestContext,
+  verb: string,
+  key: string,
+  object: ApiObject,
+): WriteNote {
+  const { stages } = context;
+  if (stages.value === 'handling')
+    assert(stages.send({ type: 'write' }), 'a request must reach storage');
   const { server, user, request, id } = context;
   const { because } = request;
   return { site: server.site.index, key, verb, user: user.name, because, request: id, object };

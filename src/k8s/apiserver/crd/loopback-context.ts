@@ -3,6 +3,7 @@ import { type Coroutine, CoroutineRunner, blocked } from '../../../kernel/index.
 import type { Reason } from '../../client/reason.ts';
 import type { RequestContext, Server, StreamPort, ServerRequest } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
+import { loopbackStages } from '../write-stages.ts';
 import type { WriteOptions } from '../write-options.ts';
 
 const noStream: StreamPort = {
@@ -43,6 +44,7 @@ export function loopbackContext(
     server,
     id: 0,
     stream: noStream,
+    stages: loopbackStages(),
     progress: undefined,
     warnings: [],
     reverts: [],

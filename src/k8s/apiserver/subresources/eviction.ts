@@ -10,7 +10,7 @@ import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { runValidation } from '../admission/index.ts';
+import { admitRemoval } from '../write-stages.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import {
   type RequestContext,
@@ -45,7 +45,7 @@ const retries = { steps: 20, ms: 500 };
 
 export function* createEviction(context: RequestContext): Coroutine<ApiResponse> {
   const options = readEviction(context);
-  yield* runValidation({
+  yield* admitRemoval({
     context,
     resource: context.route.resource as Resource,
     operation: 'CREATE',

@@ -7,7 +7,7 @@ import { type FieldError, invalid, notSupported } from '../../../api/field.ts';
 import { StatusError, invalidObject, success } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { runValidation } from '../admission/index.ts';
+import { admitRemoval } from '../write-stages.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import { type RequestContext, jsonResponse, intParam, param } from '../request-context.ts';
 import { present, presentList } from '../present.ts';
@@ -37,7 +37,7 @@ export function* deleteOne(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
   const { namespace, name } = context.route;
   const options = readOptions(context);
-  yield* runValidation({ context, resource, operation: 'DELETE' });
+  yield* admitRemoval({ context, resource, operation: 'DELETE' });
   const { entry, isGone } = yield* deleteObject(
     context,
     resource,
@@ -79,7 +79,7 @@ export function* deleteCollection(context: RequestContext): Coroutine<ApiRespons
     // Admission checks each object as if it were deleted alone.
     const { name, namespace = '' } = object.metadata;
     const one = { ...context, route: { ...context.route, name, namespace, verb: 'delete' } };
-    yield* runValidation({ context: one, resource, operation: 'DELETE' });
+    yield* admitRemoval({ context: one, resource, operation: 'DELETE' });
     try {
       yield* deleteObject(context, resource, target, options);
     } catch (problem) {
