@@ -1,6 +1,7 @@
 import type { Site } from '../../kernel/index.ts';
 import type { Endpoint } from '../socket.ts';
 import type { IcmpErrorInfo, Packet, Protocol } from './packet.ts';
+import { type ServiceConnection, ServiceConnections } from './service-connections.ts';
 
 /** One direction of a flow. */
 export interface Tuple {
@@ -18,7 +19,11 @@ export interface Flow {
   /** Whether a reply has been seen. */
   isAnswered: boolean;
   expiresAt: number;
+  /** For a flow to a Service, the statechart that marks it as answered and removes it. */
+  readonly connection: ServiceConnection | undefined;
 }
+
+type EndCause = 'timeout' | 'deleted';
 
 /** Linux's timeouts, in ms (net.netfilter.nf_conntrack_*_timeout). */
 const lifetime = {
@@ -38,9 +43,15 @@ export class Conntrack {
   private readonly site: Site;
   private readonly byTuple = new Map<string, { readonly flow: Flow; readonly isReply: boolean }>();
   private sweepSize = sweepAt;
+  private services: ServiceConnections | undefined;
 
   constructor(site: Site) {
     this.site = site;
+  }
+
+  /** Returns the connections to Services. Most network namespaces never have any. */
+  serviceConnections(): ServiceConnections {
+    return (this.services ??= new ServiceConnections(this.site));
   }
 
   /** Returns the unexpired flow that a packet belongs to. */
@@ -49,12 +60,12 @@ export class Conntrack {
     const found = this.byTuple.get(key);
     if (found === undefined) return undefined;
     if (found.flow.expiresAt >= this.site.now) return found;
-    this.remove(found.flow);
-    return undefined;
+    this.end(found.flow, 'timeout');
+    return this.byTuple.get(key);
   }
 
   /** Adds a flow. Changes the source port if another flow has the same reply tuple. */
-  add(packet: Packet, original: Tuple): Flow {
+  add(packet: Packet, original: Tuple, connection?: ServiceConnection): Flow {
     while (this.isTaken(packet)) packet.sport = packet.sport >= 65_535 ? 1_024 : packet.sport + 1;
     const flow: Flow = {
       protocol: packet.protocol,
@@ -63,7 +74,15 @@ export class Conntrack {
       isAnswered: false,
       // The flow has not been touched yet, but the sweep below must keep it.
       expiresAt: this.site.now,
+      connection,
     };
+    if (connection !== undefined) {
+      connection.item.expiresAt = () => flow.expiresAt;
+      connection.item.perform = (effect) => {
+        if (effect === 'markAnswered') flow.isAnswered = true;
+        else if (effect === 'forget') this.remove(flow);
+      };
+    }
     const { protocol } = flow;
     this.byTuple.set(keyOf(protocol, original), { flow, isReply: false });
     this.byTuple.set(keyOf(protocol, flow.reply), { flow, isReply: true });
@@ -73,8 +92,11 @@ export class Conntrack {
 
   /** Keeps a flow alive for as long as Linux would after this packet. */
   touch(flow: Flow, packet: Packet, isReply: boolean): void {
-    if (isReply) flow.isAnswered = true;
-    flow.expiresAt = this.site.now + lifetimeOf(flow, packet);
+    if (isReply && !flow.isAnswered) {
+      if (flow.connection === undefined) flow.isAnswered = true;
+      else flow.connection.send({ type: 'reply', detail: `${flow.reply.src}:${flow.reply.sport}` });
+    }
+    this.keep(flow, lifetimeOf(flow, packet));
   }
 
   /** Undoes NAT in an ICMP error, so that it has the addresses that the original sender used. */
@@ -99,13 +121,13 @@ export class Conntrack {
         dport: remote.port,
       }),
     );
-    if (found !== undefined) found.flow.expiresAt = this.site.now + lifetime.tcpClosing;
+    if (found !== undefined) this.keep(found.flow, lifetime.tcpClosing);
   }
 
   /** Deletes flows, as `conntrack -D` does. */
-  delete(isGone: (flow: Flow) => boolean): void {
+  delete(isGone: (flow: Flow) => boolean, cause: EndCause = 'deleted'): void {
     for (const { flow, isReply } of [...this.byTuple.values()]) {
-      if (!isReply && isGone(flow)) this.remove(flow);
+      if (!isReply && isGone(flow)) this.end(flow, cause);
     }
   }
 
@@ -118,6 +140,7 @@ export class Conntrack {
   }
 
   clear(): void {
+    if (this.services !== undefined) this.delete(() => true);
     this.byTuple.clear();
     this.sweepSize = sweepAt;
   }
@@ -127,14 +150,27 @@ export class Conntrack {
     return other !== undefined && other.flow.expiresAt >= this.site.now;
   }
 
+  private keep(flow: Flow, ms: number): void {
+    flow.expiresAt = this.site.now + ms;
+    if (flow.connection !== undefined) this.services?.checkAfter(flow.expiresAt);
+  }
+
+  private end(flow: Flow, type: EndCause): void {
+    if (flow.connection === undefined) this.remove(flow);
+    else flow.connection.send({ type });
+  }
+
+  /** Removes a flow's two entries. A newer flow may have taken the place of an expired one. */
   private remove(flow: Flow): void {
-    this.byTuple.delete(keyOf(flow.protocol, flow.original));
-    this.byTuple.delete(keyOf(flow.protocol, flow.reply));
+    for (const tuple of [flow.original, flow.reply]) {
+      const key = keyOf(flow.protocol, tuple);
+      if (this.byTuple.get(key)?.flow === flow) this.byTuple.delete(key);
+    }
   }
 
   private sweep(): void {
     const { now } = this.site;
-    this.delete((flow) => flow.expiresAt < now);
+    this.delete((flow) => flow.expiresAt < now, 'timeout');
     this.sweepSize = Math.max(sweepAt, this.byTuple.size * 2);
   }
 }

@@ -9,6 +9,7 @@ import {
   type TableName,
   Iptables,
 } from './rule.ts';
+import type { ServiceConnection } from './service-connections.ts';
 
 /** The state of a packet as it passes one namespace's netfilter hooks. */
 export interface HookState {
@@ -20,6 +21,8 @@ export interface HookState {
   /** The chains that chose the packet's destination. */
   readonly chains: readonly string[];
   readonly inDevice: string | undefined;
+  /** Set for the first packet to a Service. */
+  readonly connection?: ServiceConnection;
 }
 
 /** REJECT gives the sender "connection refused", and PROHIBIT gives "no route to host". */
@@ -101,8 +104,30 @@ export class Netfilter {
     }
     const decision = this.walk('nat', hook, packet, { in: inDevice, out: undefined }, 'NEW');
     const target = decision.rule?.target;
-    if (target?.type === 'DNAT') applyDnat(packet, target.to);
-    else if (target?.type === 'REDIRECT') {
+    if (target?.type === 'DNAT') {
+      const apply = (): void => applyDnat(packet, target.to);
+      if (decision.chains.at(-1)?.startsWith('KUBE-SEP-')) {
+        const connection = this.conntrack
+          .serviceConnections()
+          .start(
+            packet,
+            decision.rule?.comment ?? '',
+            (effect) => effect === 'translate' && apply(),
+          );
+        connection.send({ type: 'ruleMatched', hasEndpoint: true, detail: `DNAT ${target.to}` });
+        const { chains } = decision;
+        return {
+          state: 'NEW',
+          flow: undefined,
+          isReply: false,
+          original,
+          chains,
+          inDevice,
+          connection,
+        };
+      }
+      apply();
+    } else if (target?.type === 'REDIRECT') {
       packet.dst = this.addresses.addressOf(inDevice ?? 'lo') ?? packet.dst;
       packet.dport = target.port ?? packet.dport;
     }
@@ -122,6 +147,8 @@ export class Netfilter {
     const verdict = rule?.target.type ?? this.tables.chain('filter', hook)?.policy ?? 'ACCEPT';
     if (rule?.target.type === 'REJECT' && /host|admin/.test(rule.target.with ?? ''))
       return 'PROHIBIT';
+    if (verdict === 'REJECT' && rule?.comment?.endsWith(' has no endpoints'))
+      return this.refuseForService(packet, rule.comment);
     if (verdict === 'DROP' || verdict === 'REJECT') return verdict;
     if (this.firewall === undefined || hook === 'OUTPUT' || hookState.state !== 'NEW')
       return 'ACCEPT';
@@ -169,7 +196,8 @@ export class Netfilter {
   /** Records a new flow in conntrack. */
   confirm(packet: Packet, hookState: HookState): void {
     if (hookState.state !== 'NEW' || hookState.flow !== undefined) return;
-    this.conntrack.touch(this.conntrack.add(packet, hookState.original), packet, false);
+    const flow = this.conntrack.add(packet, hookState.original, hookState.connection);
+    this.conntrack.touch(flow, packet, false);
   }
 
   /** Resets all rules and flows, as at power-off. */
@@ -179,6 +207,16 @@ export class Netfilter {
     this.recent.clear();
     this.isStrict = false;
     this.firewall = undefined;
+  }
+
+  /** Returns the verdict of a connection's statechart, for a Service without endpoints. */
+  private refuseForService(packet: Packet, comment: string): Verdict {
+    let verdict: Verdict = 'DROP';
+    this.conntrack
+      .serviceConnections()
+      .start(packet, comment, (effect) => effect === 'reject' && (verdict = 'REJECT'))
+      .send({ type: 'ruleMatched', hasEndpoint: false, detail: comment });
+    return verdict;
   }
 
   private walk(

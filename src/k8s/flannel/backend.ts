@@ -19,11 +19,14 @@ export interface Backend {
   register(): string;
   /** Configures this node's subnet. */
   configure(subnet: string): void;
-  /** Adds or updates the way to another node. */
-  put(name: string, lease: SubnetLease): void;
-  remove(name: string): void;
+  /** Adds the routes to another node. */
+  add(lease: SubnetLease): void;
+  remove(lease: SubnetLease): void;
   /** Restores what the real backend restores after it was deleted, and returns lines for the log. */
-  repair(subnet: string): readonly (readonly [location: string, message: string])[];
+  repair(
+    subnet: string,
+    leases: readonly SubnetLease[],
+  ): readonly (readonly [location: string, message: string])[];
   /** How long the real backend takes to notice a deletion, in ms. */
   readonly repairDelayMs: number;
 }
@@ -45,8 +48,12 @@ export function leaseOf({ metadata, spec }: Node, { type }: Backend): SubnetLeas
   const publicIP = annotations[`${prefix}public-ip`];
   const subnet = spec?.podCIDR;
   if (publicIP === undefined || subnet === undefined) return undefined;
-  return { subnet, publicIP, data: annotations[`${prefix}backend-data`] ?? '' };
+  const lease = { subnet, publicIP, data: annotations[`${prefix}backend-data`] ?? '' };
+  return type === 'vxlan' && vtepMacOf(lease) === undefined ? undefined : lease;
 }
+
+export const vtepMacOf = ({ data }: SubnetLease): string | undefined =>
+  /"VtepMAC":"([0-9a-f:]+)"/.exec(data)?.[1];
 
 export const isSameLease = (a: SubnetLease | undefined, b: SubnetLease): boolean =>
   a?.subnet === b.subnet && a.publicIP === b.publicIP && a.data === b.data;

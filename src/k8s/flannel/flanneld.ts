@@ -27,11 +27,12 @@ import {
   resources,
 } from '../client/index.ts';
 import { klog } from '../client/klog.ts';
-import { type Backend, annotationsOf, leaseOf } from './backend.ts';
+import { type Backend, annotationsOf } from './backend.ts';
 import { flanneldChart, type FlannelEffect, type flanneldMachine } from './flanneld-chart.ts';
 import { HostGatewayBackend } from './host-gw.ts';
 import { setUpForwarding, setUpMasquerade } from './masquerade.ts';
 import type { NetConf } from './net-conf.ts';
+import { Peers } from './peers.ts';
 import { VxlanBackend } from './vxlan.ts';
 
 export interface FlannelOptions extends NetConf {
@@ -59,6 +60,7 @@ export class Flanneld implements Daemon {
   private readonly client: ApiClient;
   private readonly nodes: Informer<Node>;
   private readonly backend: Backend;
+  private readonly peers: Peers;
   private readonly actor: Actor<typeof flanneldMachine>;
   private readonly dueRepairs = new Set<RepairEvent['type']>();
   private nodeName = '';
@@ -81,13 +83,9 @@ export class Flanneld implements Daemon {
       options.backendType === 'host-gw'
         ? new HostGatewayBackend(stack.host)
         : new VxlanBackend(stack, options.isDirectRouting);
-    this.actor = new Actor(
-      process.site,
-      flanneldChart,
-      `flanneld ${process.machine.name}`,
-      {},
-      (e) => this.perform(e),
-    );
+    const subject = `flanneld ${process.machine.name}`;
+    this.peers = new Peers(process.site, subject, this.backend);
+    this.actor = new Actor(process.site, flanneldChart, subject, {}, (e) => this.perform(e));
     if (options.health.port > 0) this.serveHealth();
     this.actor.send({ type: 'begin' });
   }
@@ -100,13 +98,15 @@ export class Flanneld implements Daemon {
 
   ended(): void {
     this.actor.stop();
+    this.peers.stop();
     stackOf(this.process).editListeners.delete(this.scheduleRepairs);
   }
 
   receive({ type }: RepairEvent): void {
     this.dueRepairs.delete(type);
     if (type === 'rules') return this.setUpRules();
-    for (const [location, line] of this.backend.repair(this.subnet)) this.log('I', location, line);
+    for (const [location, line] of this.backend.repair(this.subnet, this.peers.leases))
+      this.log('I', location, line);
   }
 
   /** The real flanneld checks periodically. This one needs no timer until something changes. */
@@ -233,12 +233,10 @@ export class Flanneld implements Daemon {
     if (hasForwardRules)
       this.log('I', 'iptables.go:212', 'Changing default FORWARD chain policy to ACCEPT');
     this.writeSubnetFile(subnetFile, network, subnet, isMasquerading);
-    const put = (node: Node) => this.syncRemoteNode(node);
-    this.nodes.on({
-      added: put,
-      updated: put,
-      deleted: ({ metadata }) => this.backend.remove(metadata.name ?? ''),
-    });
+    const put = (node: Node): void => {
+      if (node.metadata.name !== this.nodeName) this.peers.update(node);
+    };
+    this.nodes.on({ added: put, updated: put, deleted: (node) => this.peers.delete(node) });
     if (setsCondition) this.setNetworkAvailable();
     this.log('I', 'main.go:488', 'Running backend.');
   }
@@ -261,13 +259,6 @@ export class Flanneld implements Daemon {
         `FLANNEL_MTU=${this.backend.mtu}\nFLANNEL_IPMASQ=${String(isMasq)}\n`,
     );
     this.log('I', 'main.go:481', `Wrote subnet file to ${path}`);
-  }
-
-  private syncRemoteNode(node: Node): void {
-    const name = node.metadata.name ?? '';
-    const lease = leaseOf(node, this.backend);
-    if (name === this.nodeName || lease === undefined) return;
-    this.backend.put(name, lease);
   }
 
   private setNetworkAvailable(): void {

@@ -3,7 +3,7 @@
  * Nothing is encapsulated. Upstream: pkg/backend/hostgw, pkg/backend/route_network.go.
  */
 import type { Links } from '../../host/net/links.ts';
-import { type Backend, type SubnetLease, isSameLease } from './backend.ts';
+import type { Backend, SubnetLease } from './backend.ts';
 
 /** Replaces the route to a node's subnet by one through that node. */
 export function routeDirectly(host: Links, { subnet, publicIP }: SubnetLease): void {
@@ -15,7 +15,6 @@ export class HostGatewayBackend implements Backend {
   readonly type = 'host-gw';
   readonly repairDelayMs = 10_000;
   private readonly host: Links;
-  private readonly leases = new Map<string, SubnetLease>();
 
   constructor(host: Links) {
     this.host = host;
@@ -33,22 +32,17 @@ export class HostGatewayBackend implements Backend {
     // The bridge plugin adds the route to this node's own subnet.
   }
 
-  put(name: string, lease: SubnetLease): void {
-    if (isSameLease(this.leases.get(name), lease)) return;
-    this.remove(name);
-    this.leases.set(name, lease);
+  add(lease: SubnetLease): void {
     routeDirectly(this.host, lease);
   }
 
-  remove(name: string): void {
-    const lease = this.leases.get(name);
-    if (lease !== undefined) this.host.removeRoute(lease.subnet);
-    this.leases.delete(name);
+  remove({ subnet }: SubnetLease): void {
+    this.host.removeRoute(subnet);
   }
 
-  repair(): (readonly [string, string])[] {
+  repair(_: string, leases: readonly SubnetLease[]): (readonly [string, string])[] {
     const present = new Set(this.host.routes.map(({ destination }) => destination));
-    const missing = [...this.leases.values()].filter(({ subnet }) => !present.has(subnet));
+    const missing = leases.filter(({ subnet }) => !present.has(subnet));
     for (const lease of missing) routeDirectly(this.host, lease);
     return missing.map(({ subnet, publicIP }) => [
       'route_network.go:254',

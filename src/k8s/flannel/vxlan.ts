@@ -6,7 +6,7 @@
 import { randomMac } from '../../host/net/bridge.ts';
 import type { Device } from '../../host/net/device.ts';
 import type { NetStack } from '../../host/net/stack.ts';
-import { type Backend, type SubnetLease, isSameLease } from './backend.ts';
+import { type Backend, type SubnetLease, vtepMacOf } from './backend.ts';
 import { routeDirectly } from './host-gw.ts';
 
 const vni = 1;
@@ -20,7 +20,6 @@ export class VxlanBackend implements Backend {
   private readonly stack: NetStack;
   /** Whether nodes in the same subnet, which here are all of them, get a route without VXLAN. */
   private readonly isDirectRouting: boolean;
-  private readonly leases = new Map<string, SubnetLease>();
   private mac: string | undefined;
 
   constructor(stack: NetStack, isDirectRouting: boolean) {
@@ -47,12 +46,8 @@ export class VxlanBackend implements Backend {
     host.setDeviceUp(device, true);
   }
 
-  put(name: string, lease: SubnetLease): void {
-    if (isSameLease(this.leases.get(name), lease)) return;
-    const mac = vtepMacOf(lease);
-    if (mac === undefined) return;
-    this.remove(name);
-    this.leases.set(name, lease);
+  add(lease: SubnetLease): void {
+    const mac = vtepMacOf(lease) ?? '';
     const { host } = this.stack;
     if (this.isDirectRouting) return routeDirectly(host, lease);
     const { subnet, publicIP } = lease;
@@ -64,10 +59,7 @@ export class VxlanBackend implements Backend {
     host.addRoute({ destination: subnet, via, device: deviceName, isOnLink: true });
   }
 
-  remove(name: string): void {
-    const lease = this.leases.get(name);
-    if (lease === undefined) return;
-    this.leases.delete(name);
+  remove(lease: SubnetLease): void {
     const { host } = this.stack;
     host.removeRoute(lease.subnet);
     host.unlearn(networkAddress(lease.subnet), deviceName);
@@ -101,8 +93,5 @@ export class VxlanBackend implements Backend {
     return device;
   }
 }
-
-const vtepMacOf = ({ data }: SubnetLease): string | undefined =>
-  /"VtepMAC":"([0-9a-f:]+)"/.exec(data)?.[1];
 
 const networkAddress = (subnet: string): string => subnet.slice(0, subnet.indexOf('/'));

@@ -46,6 +46,8 @@ export class Proxier {
     this.services = informers.of('Service').store;
     this.slices = informers.of('EndpointSlice').store;
     const { site } = stack;
+    // From now on the node has a chart of its connections to Services, even while there are none.
+    stack.filter.conntrack.serviceConnections();
     this.actor = new Actor(
       site,
       syncChart,
