@@ -9,6 +9,7 @@ const commands: Readonly<Record<keyof typeof usages, () => Promise<CliCommand>>>
   serve: () => import('./commands/serve.ts'),
   exec: () => import('./commands/exec.ts'),
   lesson: () => import('./commands/lesson.ts'),
+  charts: () => import('./commands/charts.ts'),
   chaos: () => import('./commands/chaos.ts'),
   bench: () => import('./commands/bench.ts'),
 };

@@ -69,6 +69,11 @@ export const usages = {
       seeds: 'the number of seeds to run each solution with',
     },
   },
+  charts: {
+    usage: 'charts [--json]',
+    about: "List the components' statecharts. With --json, print their definitions for XState.",
+    flags: { json: true },
+  },
   chaos: {
     usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--save FILE]',
     about:

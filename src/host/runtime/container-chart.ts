@@ -40,6 +40,9 @@ export const containerMachine = setup({
     start: ({ context }) => context.startMs,
     grace: ({ context }) => context.graceMs,
   },
+  guards: {
+    isSooner: ({ context, event }) => event.type === 'stop' && event.graceMs < context.graceMs,
+  },
 }).createMachine({
   id: 'container',
   context: ({ input }) => input,
@@ -78,7 +81,7 @@ export const containerMachine = setup({
         lost: 'exited',
         // A second request can shorten the grace period, but not extend it.
         stop: {
-          guard: ({ context, event }) => event.graceMs < context.graceMs,
+          guard: 'isSooner',
           target: 'stopping',
           reenter: true,
           actions: assign({ graceMs: ({ event }) => event.graceMs }),

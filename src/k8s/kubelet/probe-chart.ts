@@ -62,6 +62,10 @@ export const probeMachine = setup({
     isOver: ({ context: { verdict, endsOnFailure, endsOnSuccess } }) =>
       verdict === 'failure' ? endsOnFailure : endsOnSuccess,
   },
+  actions: {
+    countSuccess: assign(({ context }) => count(context, 'success')),
+    countFailure: assign(({ context }) => count(context, 'failure')),
+  },
 }).createMachine({
   id: 'probe',
   context: ({ input }) => ({ ...input, verdict: 'unknown', run: 0, last: 'none' }),
@@ -73,9 +77,9 @@ export const probeMachine = setup({
       on: {
         succeeded: {
           target: 'judging',
-          actions: assign(({ context }) => count(context, 'success')),
+          actions: 'countSuccess',
         },
-        failed: { target: 'judging', actions: assign(({ context }) => count(context, 'failure')) },
+        failed: { target: 'judging', actions: 'countFailure' },
         errored: 'waiting',
       },
     },
