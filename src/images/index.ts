@@ -25,6 +25,7 @@ import { guestbookFrontend, oldFrontend, olderFrontend } from './guestbook.ts';
 import { helloBackend, helloFrontend } from './hello-tiers.ts';
 import { hellok8s } from './hellok8s.ts';
 import { helloKubernetes, nginxHello, webappColor } from './hello-pages.ts';
+import { helloDocker } from './hello-docker.ts';
 import { helloWorld } from './hello-world.ts';
 import { httpd } from './httpd.ts';
 import { mariadb, mysqlImage } from './databases/mysql.ts';
@@ -113,6 +114,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   whoamiImage,
   helloAppImage,
   helloAppNew,
+  helloDocker,
   helloWorld,
   ...courseServers,
   ...courseTools,

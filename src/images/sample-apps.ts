@@ -2,7 +2,7 @@
 import { type ConnectionHandler, type Process, type Program, endOnSignal } from '../host/index.ts';
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
 import { errnoMessage, errnoNumber } from '../host/errno.ts';
-import { runtimeOf } from '../host/runtime/index.ts';
+import { usageRecorderOf } from '../host/runtime/standalone.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
 import { defineImage } from './define-image.ts';
 import { listenOrExit, pathOf, serveHttp } from './http-server.ts';
@@ -286,7 +286,7 @@ const hpaExample: Program = {
   start: (process) =>
     startDebianApache(process, '2.4.10 (Debian) PHP/5.6.14', () => {
       // The page computes a million square roots for every request.
-      runtimeOf(process.machine)?.useCpu(process, 12);
+      usageRecorderOf(process)?.useCpu(process, 12);
       return httpResponse(200, 'OK!', { 'Content-Type': 'text/html' });
     }),
 };

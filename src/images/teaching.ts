@@ -1,7 +1,7 @@
 /** Images that fail on purpose, made for Kubarium's lessons, and stress tools. */
 import { type Program, sleep } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
-import { runtimeOf } from '../host/runtime/index.ts';
+import { usageRecorderOf } from '../host/runtime/standalone.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { slashTime } from './log-times.ts';
@@ -134,8 +134,8 @@ const stressProgram: Program = {
       'stress: info: [1] dispatching hogs: ' + `${cpus} cpu, 0 io, ${workers} vm, 0 hdd\n`,
     );
     yield* sleep(500);
-    runtimeOf(process.machine)?.useMemory(process, bytes);
-    runtimeOf(process.machine)?.keepBusy(process, cpus * 1000);
+    usageRecorderOf(process)?.useMemory(process, bytes);
+    usageRecorderOf(process)?.keepBusy(process, cpus * 1000);
     const timeout = /^(\d+)([smh]?)$/.exec(
       args[args.findIndex((word) => /^(-t|--timeout)$/.test(word)) + 1] ?? '',
     );
@@ -173,7 +173,7 @@ const goStressProgram: Program = {
         `with a ${value('-mem-alloc-sleep', '1ms')} sleep between allocations`,
     );
     for (let i = 0; i < cpus; i++) log(29, 'Spawning a thread to consume CPU');
-    const runtime = runtimeOf(process.machine);
+    const runtime = usageRecorderOf(process);
     runtime?.keepBusy(process, cpus * 1000);
     yield* sleep(500);
     const [, count = '0', unit = ''] = /^(\d+)(\w?)i?$/.exec(memory) ?? [];

@@ -4,7 +4,7 @@
  */
 import { countRegExpSteps } from '../kernel/regexp/linear.ts';
 import { type Machine, type Process, sleep } from '../host/index.ts';
-import { runtimeOf } from '../host/runtime/index.ts';
+import { usageRecorderOf } from '../host/runtime/standalone.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
 /** The steps that take no time. Hand-written scripts stay below this. */
@@ -41,7 +41,7 @@ export function* throttle(process: Process): Coroutine {
 
 /** Reports that the process uses one core for as long as it waits. */
 export function* whileBusy<Result>(process: Process, wait: Coroutine<Result>): Coroutine<Result> {
-  const runtime = runtimeOf(process.machine);
+  const runtime = usageRecorderOf(process);
   runtime?.keepBusy(process, 1_000);
   const result = yield* wait;
   runtime?.keepBusy(process, 0);

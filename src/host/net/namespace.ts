@@ -150,10 +150,12 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
 
   connect(
     owner: Process,
-    remote: Endpoint,
+    to: Endpoint,
     handler: ConnectionHandler,
     options: ConnectOptions = {},
   ): Connection {
+    // Linux takes the address 0.0.0.0 for the loopback address.
+    const remote = to.ip === '0.0.0.0' ? { ip: '127.0.0.1', port: to.port } : to;
     const ip = this.sourceFor(remote.ip) ?? '0.0.0.0';
     const ends = { local: { ip, port: this.ephemeralPort() }, remote };
     const connection = new TcpConnection(this, owner, ends, options.detail === 'brief');

@@ -2,7 +2,8 @@ import type { Inbox } from '../inbox.ts';
 import type { Machine } from '../machine.ts';
 import type { Process, OutputSink } from '../process.ts';
 import type { Tty } from '../terminal.ts';
-import type { Container } from './container.ts';
+import type { Identity } from '../identity.ts';
+import type { Container, ContainerSandbox } from './container.ts';
 import { defaultPath } from '../login.ts';
 import { findExecutable } from './executables.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
@@ -15,23 +16,31 @@ export interface ExecOptions {
   readonly stderr: OutputSink;
   /** The terminal that it is attached to. */
   readonly tty?: Tty;
+  /** The settings that `docker exec` gives in place of the container's. */
+  readonly overrides?: {
+    readonly cwd: string;
+    readonly user: string;
+    readonly identity: Identity;
+    readonly env: Readonly<Record<string, string>>;
+  };
 }
 
 /** The setup time: the shim starts runc, which re-executes itself to enter the namespaces. */
 const runcExecMs = 40;
 
 /** Starts a command in a container, next to its own processes. */
-export function startExec(
+export function startExec<S extends ContainerSandbox>(
   machine: Machine,
-  container: Container,
-  { command, stdin, stdout, stderr, tty }: ExecOptions,
+  container: Container<S>,
+  { command, stdin, stdout, stderr, tty, overrides }: ExecOptions,
 ): RuntimeResult<Process> {
-  const { config, env, files, image, sandbox } = container;
+  const { config, files, image, sandbox } = container;
+  const { env, identity } = overrides ?? container;
   if (container.state !== 'running') {
     const state = container.state === 'exited' ? 'CONTAINER_EXITED' : 'CONTAINER_CREATED';
     return failure('Unknown', `container is in ${state} state`);
   }
-  const cwd = config.workingDir ?? image.workingDir;
+  const cwd = overrides?.cwd ?? config.workingDir ?? image.workingDir;
   const found = findExecutable(
     image.programs,
     machine.programs,
@@ -54,8 +63,8 @@ export function startExec(
       setUpMs: runcExecMs,
       env: tty === undefined ? env : withTerminal(env),
       cwd,
-      user: config.user ?? (image.user === '' ? 'root' : image.user),
-      identity: container.identity,
+      user: overrides?.user ?? config.user ?? (image.user === '' ? 'root' : image.user),
+      identity,
       files,
       programs: image.programs,
       net: sandbox.net ?? machine.net,

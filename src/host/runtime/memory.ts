@@ -1,11 +1,17 @@
 /** Adds up the memory that the processes of a container have allocated. */
 import type { Process } from '../process.ts';
-import type { Container } from './container.ts';
+import type { Image } from './image.ts';
 
-const allocations = new WeakMap<Container, Map<Process, number>>();
+/** The fields of a container that account for its memory. */
+interface MemoryAccount {
+  readonly image: Image;
+  memoryBytes: number;
+}
+
+const allocations = new WeakMap<MemoryAccount, Map<Process, number>>();
 
 /** Sets a process's memory usage, which counts for its container until the process exits. */
-export function recordMemory(container: Container, process: Process, bytes: number): void {
+export function recordMemory(container: MemoryAccount, process: Process, bytes: number): void {
   const processes = allocations.get(container) ?? new Map<Process, number>();
   allocations.set(container, processes);
   const update = () => {

@@ -1,6 +1,6 @@
 /** The main process of a stand-in. It follows the options that `standin` publishes for its image. */
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
-import { runtimeOf } from '../../host/runtime/index.ts';
+import { usageRecorderOf } from '../../host/runtime/standalone.ts';
 import { publishedOf } from '../../host/runtime/published.ts';
 import {
   type StandInOptions,
@@ -88,7 +88,7 @@ class StandIn implements Daemon {
     if (memoryBytes === before.memoryBytes) return;
     const bytes = memoryBytes ?? idleMemoryBytes;
     this.log(`Using ${bytes} bytes of memory${memoryBytes === undefined ? '' : ' (--memory)'}`);
-    runtimeOf(process.machine)?.useMemory(process, bytes);
+    usageRecorderOf(process)?.useMemory(process, bytes);
   }
 
   private exit(code: number, message: string): void {

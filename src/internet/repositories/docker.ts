@@ -1,6 +1,6 @@
 /**
  * Docker's packages. Its containerd is the one that nodes use, but is configured with the CRI
- * plugin disabled. Docker itself is only a service that turns on IP forwarding.
+ * plugin disabled.
  */
 import { executable, type FileTable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd/releases.ts';
@@ -98,6 +98,7 @@ export function dockerPackages(isRpm: boolean): Repository {
         depends: ['containerd.io', 'docker-ce-cli'],
         files: dockerdFiles(),
         units: ['docker'],
+        groups: ['docker'],
       },
       { name: 'docker-buildx-plugin', version: `0.24.0-1${ending}`, size: [16_100, 62_000] },
       { name: 'docker-compose-plugin', version: `2.36.2-1${ending}`, size: [14_200, 70_800] },

@@ -17,6 +17,8 @@ export interface Package {
   readonly units?: readonly string[];
   /** Configuration files, which are not overwritten since the user may have changed them. */
   readonly settings?: readonly string[];
+  /** The system groups that its installation creates. */
+  readonly groups?: readonly string[];
   /** Set for a package that exists in reality but is not simulated. */
   readonly isAbsent?: boolean;
 }
@@ -53,7 +55,7 @@ export function controlText(entry: Package, isRpm: boolean): string {
  * @param url the archive's URL.
  */
 export function archiveText(entry: Package, url: string): string {
-  const { files = {}, units = [], settings = [] } = entry;
+  const { files = {}, units = [], settings = [], groups } = entry;
   const control = controlText(entry, false).replace(/^Filename: .*/m, () => `Filename: ${url}`);
-  return JSON.stringify({ control, files, units, settings });
+  return JSON.stringify({ control, files, units, settings, groups });
 }

@@ -1,5 +1,5 @@
 /**
- * The packages of Rocky Linux 9's repositories that a node needs. There is no container runtime.
+ * The packages of Rocky Linux 9's repositories that a node needs. They have no runtime for a kubelet.
  */
 import { executable } from '../../host/index.ts';
 import { firewalldPackage } from './node-packages.ts';
@@ -42,6 +42,12 @@ const appStream = (): readonly Package[] => [
   { name: 'libnetfilter_cthelper', version: '1.0.0-22.el9', size: [23, 38] },
   { name: 'libnetfilter_cttimeout', version: '1.0.0-19.el9', size: [23, 39] },
   { name: 'libnetfilter_queue', version: '1.0.5-1.el9', size: [28, 50] },
+  {
+    name: 'podman',
+    version: '4:4.9.3-1.el9',
+    size: [15_600, 53_000],
+    files: { '/usr/bin/podman': executable('podman') },
+  },
   { name: 'vim-enhanced', version: '2:8.2.2637-22.el9_6', size: [1_790, 3_900], provides: ['vim'] },
 ];
 

@@ -66,6 +66,13 @@ export const ubuntuPackages = (): Repository => ({
       depends: ['containerd'],
       files: { ...dockerdFiles(), '/usr/bin/docker': executable('docker') },
       units: ['docker'],
+      groups: ['docker'],
+    },
+    {
+      name: 'podman',
+      version: '4.9.3+ds1-1ubuntu0.2',
+      size: [13_400, 43_500],
+      files: { '/usr/bin/podman': executable('podman') },
     },
   ],
 });

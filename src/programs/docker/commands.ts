@@ -1,13 +1,29 @@
 /** The subcommands of `docker` and `podman`. */
 import type { DockerCommand } from './command.ts';
+import { copyCommands } from './containers/copy.ts';
+import { lifecycleCommands } from './containers/lifecycle.ts';
+import { listCommands } from './containers/list.ts';
+import { processCommands } from './containers/logs-exec.ts';
+import { runCommands } from './containers/run.ts';
 import type { Flavor } from './engine/errors.ts';
 import { imageCommands } from './images/index.ts';
+import { inspectCommands } from './inspect.ts';
+import { networkCommands } from './networks.ts';
 import { systemCommands } from './system.ts';
+import { volumeCommands } from './volumes.ts';
 
 const groups = (): readonly (readonly DockerCommand[])[] => [
   // One list for each area.
   imageCommands,
   systemCommands,
+  runCommands,
+  lifecycleCommands,
+  listCommands,
+  processCommands,
+  copyCommands,
+  inspectCommands(),
+  volumeCommands,
+  networkCommands,
 ];
 
 /** Returns the commands of one of the programs. */

@@ -113,7 +113,9 @@ function* runCommand(
       return 0;
     }
     const [min, max] = command.argumentCount;
-    if (args.length < min || args.length > max)
+    // Podman's `--all` takes the place of the arguments.
+    const isAll = flavor === 'podman' && flags.has('all');
+    if ((args.length < min && !isAll) || args.length > max)
       throw argumentCountError(flavor, path, command, args.length);
     const host = process.env['DOCKER_HOST'] ?? '';
     if (flavor === 'docker' && !/^(unix:\/\/(\/var)?\/run\/docker\.sock)?$/.test(host))

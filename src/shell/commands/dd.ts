@@ -5,7 +5,7 @@
  */
 import { type Process, normalizePath, sleep } from '../../host/index.ts';
 import { fileSize, maxStoredBytes } from '../../host/large-files.ts';
-import { runtimeOf } from '../../host/runtime/index.ts';
+import { usageRecorderOf } from '../../host/runtime/standalone.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
@@ -87,7 +87,7 @@ function* copy(process: Process, { operands }: ParsedArgs): Coroutine<number> {
 
 /** An endless copy to /dev/null keeps one core busy. */
 function* discard(process: Process, bytes: number): Coroutine {
-  if (bytes === Infinity) runtimeOf(process.machine)?.keepBusy(process, 1_000);
+  if (bytes === Infinity) usageRecorderOf(process)?.keepBusy(process, 1_000);
   yield* sleep(Math.min(1e12, Math.ceil(bytes / bytesPerMs)));
 }
 

@@ -1,10 +1,11 @@
 /**
- * Tab completion for commands, paths and kubectl. It only reads the world and runs no process, so
+ * Tab completion for commands, paths, kubectl and Docker. It only reads the world and runs no process, so
  * it does not change the history.
  */
 import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { builtins } from '../../shell/builtins.ts';
+import { completeDocker } from '../../programs/docker/complete.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { completeKubectl } from './complete-kubectl.ts';
 import type { Completion } from '../protocol.ts';
@@ -83,6 +84,8 @@ function choices(
     const offer = kubectlCompleter?.(shell, objects, words.slice(1)) ?? [];
     return offer === 'paths' ? paths(shell, word) : offer;
   }
+  if (command === 'docker' || command === 'podman')
+    return completeDocker(shell, command, words.slice(1)) ?? paths(shell, word);
   // In `if=FILE` and `--file=FILE`, the path follows the equals sign.
   const at = word.lastIndexOf('=') + 1;
   return paths(shell, word.slice(at)).map((path) => word.slice(0, at) + path);

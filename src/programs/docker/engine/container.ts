@@ -16,7 +16,7 @@ export class ContainerTty implements Tty {
   columns = 80;
   foreground: readonly Process[] = [];
   status = 0;
-  attached: Tty | undefined;
+  private attached: Tty | undefined;
   private isPrompting = false;
 
   get isAtPrompt(): boolean {
@@ -28,6 +28,15 @@ export class ContainerTty implements Tty {
     if (this.attached === undefined) return;
     this.attached.status = this.status;
     this.attached.isAtPrompt = isAtPrompt;
+  }
+
+  /** Connects a client's terminal, or disconnects the current one. */
+  attach(terminal: Tty | undefined): void {
+    if (this.attached !== undefined) this.attached.isAtPrompt = false;
+    this.attached = terminal;
+    if (terminal === undefined) return;
+    this.columns = terminal.columns;
+    terminal.isAtPrompt = this.isPrompting;
   }
 }
 

@@ -1,15 +1,42 @@
 /** `dockerd`, and how a client reaches it. */
 import { type Machine, type Process, type Program, sleep } from '../../../host/index.ts';
 import { loadModule, setParameter, startParameters } from '../../../host/kernel-facts/index.ts';
+import { reportNotSimulated } from '../../../host/not-simulated.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
+import { goJsonError } from '../../../lib/go/json-syntax.ts';
+import { isObject } from '../../../lib/json.ts';
+import { settingType } from '../../../lib/settings.ts';
 import { type Engine, engineOf, findEngine } from './engine.ts';
 import type { Flavor } from './errors.ts';
+import { daemonConfigPath, daemonSettings } from './settings.ts';
 
 const socketPath = '/run/docker.sock';
 const socketUrl = 'unix:///var/run/docker.sock';
 /** The time that a client waits for a daemon that is starting. */
 const activationMs = 400;
+
+/** Reports the settings of daemon.json that have no effect. Returns the error if it is invalid. */
+function readConfig(process: Process): string | undefined {
+  const text = process.files.read(daemonConfigPath)?.trim() || '{}';
+  const prefix = `unable to configure the Docker daemon with file ${daemonConfigPath}`;
+  let config: unknown;
+  try {
+    config = JSON.parse(text);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return `${prefix}: ${goJsonError(text)}`;
+  }
+  if (!isObject(config)) return `${prefix}: the file must contain a JSON object`;
+  const unknown = Object.keys(config).filter((key) => !settingType(daemonSettings, key));
+  if (unknown.length > 0)
+    return `${prefix}: the following directives don't match any configuration option: ${unknown.join(', ')}`;
+  const given = Object.entries(config).map(
+    ([key, value]) => [key, [value].flat().join(',')] as const,
+  );
+  reportNotSimulated(process, daemonSettings, given);
+  return undefined;
+}
 
 export const dockerd: Program = {
   name: 'dockerd',
@@ -17,17 +44,19 @@ export const dockerd: Program = {
     const { machine } = process;
     const { files } = machine;
     const engine = engineOf(machine, 'docker');
-    if (engine.daemon?.isRunning === true) {
-      process.printError(
-        `failed to start daemon, ensure docker is not running or delete /var/run/docker.pid: process with PID ${engine.daemon.pid} is still running\n`,
-      );
-      process.after(0, undefined);
-      return { receive: () => process.end(1) };
-    }
     startParameters(files);
     setParameter(files, 'net.ipv4.ip_forward', '1');
     loadModule(files, 'overlay');
     loadModule(files, 'br_netfilter');
+    const problem =
+      engine.daemon?.isRunning === true
+        ? `failed to start daemon, ensure docker is not running or delete /var/run/docker.pid: process with PID ${engine.daemon.pid} is still running`
+        : readConfig(process);
+    if (problem !== undefined) {
+      process.printError(`${problem}\n`);
+      process.after(0, undefined);
+      return { receive: () => process.end(1) };
+    }
     files.write(socketPath, '', 0o660);
     engine.restore(process);
     return {

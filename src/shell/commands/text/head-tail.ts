@@ -1,7 +1,7 @@
 /** head and tail, following POSIX, GNU and BusyBox. */
 import { maxStoredBytes } from '../../../host/large-files.ts';
 import { type Process, normalizePath, sleep, take } from '../../../host/index.ts';
-import { runtimeOf } from '../../../host/runtime/index.ts';
+import { usageRecorderOf } from '../../../host/runtime/standalone.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import {
@@ -148,7 +148,7 @@ function* exhaustMemory(process: Process): Coroutine<never> {
   const { container, machine } = process;
   for (let bytes = 1_000_000; ; bytes *= 2) {
     yield* sleep(50);
-    if (container !== undefined) runtimeOf(machine)?.useMemory(process, bytes);
+    if (container !== undefined) usageRecorderOf(process)?.useMemory(process, bytes);
     else if (bytes > machine.description.memoryBytes) process.kill('SIGKILL');
   }
 }

@@ -25,6 +25,7 @@ export interface PackageArchive {
   readonly files: Readonly<Record<string, string>>;
   readonly units: readonly string[];
   readonly settings: readonly string[];
+  readonly groups?: readonly string[];
 }
 
 /** Returns a field such as `Version: 1.2` from a control paragraph. */

@@ -23,7 +23,7 @@ export function unpackPackage(process: Process, { offer, old, isWanted }: Packag
   const { files } = process.machine;
   const isAutomatic = old?.isAutomatic ?? !isWanted;
   recordPackage(files, offer.name, { ...offer, isHeld: false, isAutomatic });
-  const { files: table, settings } = archiveOf(process, offer);
+  const { files: table, settings, groups = [] } = archiveOf(process, offer);
   for (const [path, text] of Object.entries(table)) {
     if (path.endsWith('/')) files.makeDirectory(path);
     else if (!settings.includes(path) || files.read(path) === undefined) {
@@ -31,7 +31,18 @@ export function unpackPackage(process: Process, { offer, old, isWanted }: Packag
       files.write(path, text, programIn(text) === undefined ? 0o644 : 0o755);
     }
   }
+  for (const name of groups) addSystemGroup(process, name);
   systemdOf(process.machine)?.reload();
+}
+
+/** Adds a group with the highest free id below 1000, unless it exists. */
+function addSystemGroup({ machine: { files } }: Process, name: string): void {
+  const rows = (files.read('/etc/group') ?? '').split('\n').map((line) => line.split(':'));
+  if (rows.some(([first]) => first === name)) return;
+  const taken = rows.map(([, , id]) => Number(id));
+  let id = 999;
+  while (taken.includes(id)) id--;
+  files.append('/etc/group', `${name}:x:${id}:\n`);
 }
 
 /**
