@@ -164,7 +164,11 @@ export class ActiveRequest implements StreamPort {
   begin(response: ApiResponse): void {
     if (!this.isWaiting) return;
     this.response = response;
-    this.chart.send({ type: 'stream' });
+    assert(
+      this.chart.send({ type: 'stream' }),
+      'a stream cannot begin in this state:',
+      this.chart.value,
+    );
   }
 
   event(event: WatchEvent): void {

@@ -141,8 +141,8 @@ export class WorkQueue {
       this.due.delete(event.key);
       const chart = this.chartOf(event.key);
       // A change may have queued the key before its timer. Then the timer counts as another change.
-      const isAwaited = chart.value === 'backoff' || chart.value === 'delayed';
-      chart.send({ type: isAwaited ? 'due' : 'add' });
+      const isOvertaken = chart.value === 'reconciling' || chart.value === 'waitingForExpectations';
+      chart.send({ type: isOvertaken ? 'add' : 'due' });
       return;
     }
     this.isPumping = false;
