@@ -163,9 +163,10 @@ export class PacedWorld implements ApiLink {
   }
 
   private tick(): void {
-    const { world, target } = this;
+    const { world, target, rate } = this;
     const until = performance.now() + budgetMs;
-    while (world.now < roundTime(target) && performance.now() < until) {
+    // A breakpoint may change the speed meanwhile.
+    while (world.now < roundTime(target) && performance.now() < until && this.rate === rate) {
       world.runUntil(Math.min(roundTime(target), world.now + sliceMs));
     }
     if (target - world.now > maxLagMs * this.rate) this.setAnchor();

@@ -1,3 +1,4 @@
+import { controllerByKind } from './chart-subjects.ts';
 import type { DiagramKind, ObjectName } from './lesson.ts';
 import { resolveKindName } from './resources.ts';
 
@@ -21,12 +22,16 @@ export const diagramSubjects: Readonly<Record<DiagramKind, readonly string[]>> =
   'api-request': ['ServiceAccount', 'Role', 'RoleBinding', 'kube-apiserver', ...podOrOwner],
   autoscaler: ['HorizontalPodAutoscaler', 'Deployment', 'ReplicaSet', 'StatefulSet'],
   machine: ['machine', 'Node'],
+  statechart: ['component', 'controller', 'machine', 'Pod', ...Object.keys(controllerByKind)],
 };
+
+/** The subjects that are no objects. */
+const namedSubjects: readonly string[] = ['machine', 'component', 'controller'];
 
 /** Parses `pvc/data` or `machine/worker-1`. Returns undefined for `{name}` or an unknown kind. */
 export function parseSubject(target: string): ObjectName | undefined {
   const [type = '', name] = target.split('/');
-  const kind = type === 'machine' ? type : resolveKindName(type);
+  const kind = namedSubjects.includes(type) ? type : resolveKindName(type);
   return kind === undefined || name === undefined ? undefined : { kind, name };
 }
 
@@ -39,4 +44,5 @@ export interface ResolvedDiagram {
   readonly named: ObjectName | undefined;
   /** Undefined while it does not exist. */
   readonly subject: ObjectName | undefined;
+  readonly chart: string | undefined;
 }

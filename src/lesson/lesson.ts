@@ -108,13 +108,16 @@ export type DiagramKind =
   | 'volume'
   | 'api-request'
   | 'autoscaler'
-  | 'machine';
+  | 'machine'
+  | 'statechart';
 
 /** The diagram that the cluster view shows during a step. */
 export interface StepDiagram {
   readonly show: DiagramKind;
   /** Its subject, written as a cue's target. Without one, it shows the latest of its kind. */
   readonly of?: string;
+  /** For a statechart: the id of the one to show first, if not the subject's main one. */
+  readonly chart?: string;
 }
 
 /** The commands that the console accepts until the step is solved, written as in `CommandRule`. */

@@ -64,10 +64,12 @@ export class StepScene {
   }
 
   get diagram(): ResolvedDiagram | undefined {
-    const { show, of = '' } = this.scene.diagram ?? {};
+    const { show, of = '', chart } = this.scene.diagram ?? {};
     const needsSubject = of !== '';
-    const subject = needsSubject ? resolveCueTarget(of, this.context) : undefined;
-    return show && { show, needsSubject, named: parseSubject(of), subject };
+    const named = parseSubject(of);
+    const isProgram = named?.kind === 'component' || named?.kind === 'controller';
+    const subject = isProgram || !needsSubject ? named : resolveCueTarget(of, this.context);
+    return show && { show, needsSubject, named, subject, chart };
   }
 
   /** The newest cue. On a tie, the last one in the lesson. */

@@ -1,9 +1,9 @@
 /** Runs a session (play, pause, seek, undo, fork) and publishes updates. It decides only pacing. */
-import { type TraceEntry, timeResolution } from '../kernel/index.ts';
+import { timeResolution } from '../kernel/index.ts';
 import { defaultWorld } from '../world/without-kubectl.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
 import { Queries } from './queries/queries.ts';
-import { hitBreakpoint } from './playback/breakpoints.ts';
+import { Breakpoints } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
 import { diffIn } from './queries/diff.ts';
 import { type Engine, InlineEngine } from './engine.ts';
@@ -71,8 +71,7 @@ export class SessionDirector extends Queries implements Director {
   private readonly convergence = new ConvergenceCheck();
   private lastGood = 0;
   private lastSeek = 0;
-  private stoppedBy: string | undefined;
-  private breakpoints: readonly Breakpoint[] = [];
+  private readonly breakpoints = new Breakpoints();
   private isCrashed = false;
   readonly seeking = new Seek();
   private previews = 0;
@@ -138,7 +137,7 @@ export class SessionDirector extends Queries implements Director {
 
   async play(): Promise<void> {
     this.isPlaying = true;
-    this.stoppedBy = undefined;
+    this.breakpoints.stop = undefined;
     this.publisher.markDirty();
   }
 
@@ -158,7 +157,7 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
-    this.breakpoints = breakpoints;
+    this.breakpoints.wanted = breakpoints;
   }
 
   async seek(at: number): Promise<void> {
@@ -169,6 +168,7 @@ export class SessionDirector extends Queries implements Director {
     const engine = await this.loadedEngine();
     if (engine === undefined) return;
     this.isPlaying = false;
+    this.breakpoints.stop = undefined;
     engine.halt();
     await this.advancing;
     const { now, observer } = engine;
@@ -286,7 +286,7 @@ export class SessionDirector extends Queries implements Director {
   private async goTo(wanted: number, isFar = (_now: number) => false): Promise<void> {
     this.isPlaying = false;
     this.isCrashed = false;
-    this.stoppedBy = undefined;
+    this.breakpoints.stop = undefined;
     const began = this.environment.now();
     const replay = async (isCurrent: () => boolean): Promise<void> => {
       const { inputs } = this.timeline.current;
@@ -350,7 +350,11 @@ export class SessionDirector extends Queries implements Director {
 
   private install(engine: Engine): void {
     this.engine = engine;
-    engine.onEntry = (entry) => this.checkBreakpoints(entry);
+    engine.onEntry = (entry) => {
+      if (!this.breakpoints.check(entry, engine.definition)) return;
+      this.isPlaying = false;
+      this.engine?.halt();
+    };
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
     this.pacer.reset(engine.observer.narrator.newest);
@@ -377,14 +381,6 @@ export class SessionDirector extends Queries implements Director {
   protected async loadedEngine(): Promise<Engine | undefined> {
     await this.recover();
     return this.engine;
-  }
-
-  private checkBreakpoints(entry: TraceEntry): void {
-    const hit = hitBreakpoint(entry, this.breakpoints);
-    if (hit === undefined) return;
-    this.stoppedBy = hit;
-    this.isPlaying = false;
-    this.engine?.halt();
   }
 
   private tick(): void {
@@ -451,14 +447,18 @@ export class SessionDirector extends Queries implements Director {
     if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;
     this.afterAdvance();
     enterFaults(engine, this.timeline);
+    const { stop } = this.breakpoints;
+    if (!(engine instanceof ParallelEngine) || stop?.stateHit === undefined) return;
+    // The shards have run ahead, and their charts must show the time of the pause.
+    void this.goTo(engine.now);
+    this.breakpoints.stop = stop;
   }
 
   private afterAdvance(): void {
-    const now = this.engine?.now ?? 0;
-    this.timeline.reach(now);
-    this.lastGood = now;
+    this.lastGood = this.engine?.now ?? 0;
+    this.timeline.reach(this.lastGood);
     this.publisher.markDirty();
-    this.pacer.reach(now, this.environment.now());
+    this.pacer.reach(this.lastGood, this.environment.now());
   }
 
   private workOnCheckpoints(real: number): void {
@@ -468,14 +468,14 @@ export class SessionDirector extends Queries implements Director {
   }
 
   private get playback(): Playback {
-    const { timeline, isPlaying, pacer, stoppedBy, engine } = this;
+    const { timeline, isPlaying, pacer, engine } = this;
     return {
       isPlaying,
       pace: pacer.pace,
       factor: isPlaying && pacer.allowance > 0 ? pacer.displayedFactor : 0,
       ...timeline.playbackAt(engine?.now ?? 0),
       isSeeking: this.seeking.isRunning,
-      ...(stoppedBy === undefined ? {} : { stoppedBy }),
+      ...this.breakpoints.stop,
     };
   }
 

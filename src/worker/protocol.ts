@@ -8,7 +8,7 @@ import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
-import type { DiagramRequest, DiagramView } from './diagrams/types.ts';
+import type { DiagramRequest, DiagramView, StateBreakpoint, StateHit } from './diagrams/types.ts';
 import type { Activity } from './activity.ts';
 import type { MachineView, Wait } from './machine-views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
@@ -280,12 +280,15 @@ export interface Playback {
   readonly isSeeking: boolean;
   /** The breakpoint that paused playback. */
   readonly stoppedBy?: string;
+  /** The details, if that was a breakpoint on a statechart's state. */
+  readonly stateHit?: StateHit;
   /** The world is shared with other clients, so it has one branch and no undo. */
   readonly isServed?: true;
 }
 
 /** `pod-failed`: stop when a Pod fails or crashes; and so on. */
-export type Breakpoint = 'pod-failed' | 'pod-ready' | 'node-not-ready' | 'warning-event';
+export type Breakpoint =
+  'pod-failed' | 'pod-ready' | 'node-not-ready' | 'warning-event' | StateBreakpoint;
 
 /**
  * A short summary of the cluster at some time of the shown branch, for a preview without seeking.
@@ -321,22 +324,6 @@ export interface EventLine {
   readonly count: number;
 }
 
-/** A statechart as data, with its current state. */
-export interface ChartView {
-  /** `container`, `podWorker`, `nodeLease`… */
-  readonly id: string;
-  readonly subject: string;
-  readonly value: string;
-  readonly states: readonly { readonly path: string; readonly isFinal: boolean }[];
-  readonly arrows: readonly {
-    readonly from: string;
-    readonly to: string;
-    readonly on: string;
-    /** Present on arrows that a running timer will take. */
-    readonly dueAt?: number;
-  }[];
-}
-
 /** One write in an object's chain of causes. Chains are ordered newest first. */
 export interface Cause {
   readonly at: number;
@@ -352,7 +339,8 @@ export interface Inspection {
   readonly kind: string;
   readonly yaml: string;
   readonly events: readonly EventLine[];
-  readonly charts: readonly ChartView[];
+  /** Whether the statechart diagram has something to show for it. */
+  readonly hasCharts: boolean;
   readonly why: readonly Cause[];
   /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
   readonly tables: readonly {

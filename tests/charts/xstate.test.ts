@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { type AnyStateMachine, type AnyStateNode, createActor, createMachine } from 'xstate';
 import { jsonConfigOf } from '../../src/cli/charts/json-config.ts';
-import { charts } from '../../src/cli/charts/list.ts';
+import { charts } from '../../src/world/chart-list.ts';
 import { Chart, SeededRandom } from '../../src/kernel/index.ts';
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })

@@ -12,7 +12,13 @@ import { appServer } from '../../src/cli/bridge/app-server.ts';
 import { LivePlayback } from '../../src/cli/live/live-playback.ts';
 import { SharedWorld } from '../../src/cli/live/shared-world.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
-import type { Playback, ServedMessage, ViewUpdate } from '../../src/worker/protocol.ts';
+import type {
+  DiagramView,
+  StatechartData,
+  Playback,
+  ServedMessage,
+  ViewUpdate,
+} from '../../src/worker/protocol.ts';
 import { worldByName } from '../../src/world/index.ts';
 
 const dist = mkdtempSync(path.join(tmpdir(), 'kubarium-dist-'));
@@ -158,6 +164,28 @@ describe('a served simulation', () => {
     await expect(anne.call('undo')).rejects.toThrow('undo is not available');
     await expect(anne.call('act', { type: 'api', client: 1 })).rejects.toThrow('invalid input');
     await expect(anne.call('act', 'nonsense')).rejects.toThrow('invalid input');
+  });
+
+  it('pauses on an armed state of a statechart, and rejects a malformed breakpoint', async () => {
+    const { address } = await served();
+    const anne = new Page(address);
+    await until(() => anne.pods.size > 0);
+    const request = { selected: 'component/kube-scheduler', preferred: 'statechart' };
+    const chart = async () =>
+      ((await anne.call('diagram', request)) as DiagramView).data as StatechartData;
+    const { scope, owner } = await chart();
+    await expect(anne.call('setBreakpoints', [{ scope: { ...scope, keys: 1 } }])).rejects.toThrow(
+      'invalid breakpoint',
+    );
+    await anne.call('setBreakpoints', [{ scope, owner, state: 'binding' }]);
+    await anne.type(
+      `kubectl run web --image=nginx --overrides='{"spec":{"tolerations":[{"operator":"Exists"}]}}'`,
+    );
+    await until(() => anne.playback?.isPlaying === false);
+    expect(anne.playback?.stateHit?.instance.name).toBe('default/web');
+    expect((await chart()).counts).toEqual({ binding: 1 });
+    await anne.call('play');
+    await until(() => anne.has(/^web Running/) && anne.playback?.stateHit === undefined);
   });
 
   it.each(['nonsense', '{"id":1,"call":"constructor","with":[]}', '[]', '{"id":1}'])(

@@ -4,6 +4,7 @@
   import type { DiagramView } from '../../worker/protocol.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { world } from '../state/world.svelte.ts';
+  import { chartChoices } from '../statecharts/choices.svelte.ts';
   import Icon from '../ui/Icon.svelte';
   import { choices } from './choices.svelte.ts';
   import Frame from './Frame.svelte';
@@ -41,7 +42,11 @@
 
   async function refresh(): Promise<void> {
     const turn = (requestCount += 1);
-    const request = { selected: world.selected, preferred: choices.preferred };
+    const request = {
+      selected: world.selected,
+      preferred: choices.preferred,
+      chart: chartChoices.of(undefined),
+    };
     isAsking = true;
     // The page reports a lost connection elsewhere.
     const answer = await world.director?.diagram(request).catch(() => view);
@@ -74,7 +79,18 @@
     choices.option = undefined;
   });
   $effect(() => {
-    void [world.selected, choices.preferred, place, isOpen, world.resets];
+    void place;
+    untrack(() => chartChoices.clear(undefined));
+  });
+  $effect(() => {
+    void [
+      world.selected,
+      choices.preferred,
+      place,
+      isOpen,
+      world.resets,
+      chartChoices.of(undefined),
+    ];
     void untrack(refresh);
   });
   $effect(() => {

@@ -52,6 +52,7 @@
   <section
     class="diagram"
     class:legend-only={words.isLegend}
+    class:interactive={words.isInteractive}
     class:below={width - covered < BESIDE_WIDTH}
     style:--room="{width - covered}px"
     style:--height="{share * height}px"
@@ -100,6 +101,12 @@
     >
       {#if view.data === undefined}
         <p class="empty">{words.empty}</p>
+      {:else if words.isInteractive}
+        <definition.Drawing
+          data={view.data}
+          now={view.now}
+          frame={{ isText, isReadOnly: !onclose, maxHeight: Math.max(340, contentHeight - 16) }}
+        />
       {:else}
         {#if !isText}
           <div
@@ -147,6 +154,9 @@
     background: var(--paper);
     font-size: var(--letter, 13px);
     line-height: 1.35;
+  }
+  .interactive {
+    width: clamp(min(350px, var(--room)), 0.58 * var(--room), 52em);
   }
   .legend-only {
     width: min(21em, 0.44 * var(--room));

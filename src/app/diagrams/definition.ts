@@ -8,12 +8,20 @@ export interface DrawingProps<Data> {
   readonly now: number;
   /** The chosen key of the messages' `options`. */
   readonly option?: string | undefined;
+  /** The frame's state, for an interactive drawing. `maxHeight` is in pixels. */
+  readonly frame?: {
+    readonly isText: boolean;
+    readonly isReadOnly: boolean;
+    readonly maxHeight: number;
+  };
 }
 
 export interface DiagramMessages<Data> {
   readonly title: string;
   /** Whether it is only the legend of a drawing in the cluster view, and needs little width. */
   readonly isLegend?: boolean;
+  /** Whether the drawing has its own controls and text form, so that screen readers must reach it. */
+  readonly isInteractive?: boolean;
   /** One sentence that says what to do, while there is nothing to draw. */
   readonly empty: string;
   /** The labels of buttons below the drawing, of which the user can choose one or none. */

@@ -14,6 +14,8 @@ import RequestPath from './RequestPath.svelte';
 import { requestPathMessages } from './request-path-messages.ts';
 import Scheduling from './Scheduling.svelte';
 import { schedulingMessages } from './scheduling-messages.ts';
+import Statechart from './Statechart.svelte';
+import { statechartMessages } from './statechart-messages.ts';
 import Volume from './Volume.svelte';
 import { volumeMessages } from './volume-messages.ts';
 
@@ -26,4 +28,5 @@ export const diagrams: Readonly<Record<DiagramKind, DiagramDefinition>> = {
   'request-path': defineDiagram(RequestPath, requestPathMessages),
   'api-request': defineDiagram(ApiRequest, apiRequestMessages),
   scheduling: defineDiagram(Scheduling, schedulingMessages),
+  statechart: defineDiagram(Statechart, statechartMessages),
 };

@@ -8,6 +8,8 @@ export interface OpenDiagram {
 
 class ShownDiagram {
   current = $state.raw<OpenDiagram | undefined>();
+  /** An enlarged statechart, which the audience sees instead. */
+  enlarged = $state.raw<OpenDiagram | undefined>();
 }
 
 export const shownDiagram = new ShownDiagram();

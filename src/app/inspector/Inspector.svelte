@@ -5,6 +5,7 @@
   import type { Action } from '../state/actions.ts';
   import { actionsFor } from '../state/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
+  import { chartChoices } from '../statecharts/choices.svelte.ts';
   import Icon from '../ui/Icon.svelte';
   import { nameOf, subjectOf, termOf } from '../state/subject.ts';
   import { cardMeanings } from '../words/card-meanings.ts';
@@ -13,8 +14,6 @@
   import { inspectorMessages } from '../words/inspector.ts';
   import { world } from '../state/world.svelte.ts';
   import Card from './Card.svelte';
-  import Chart from './Chart.svelte';
-  import { newestOf } from './chart-layout.ts';
   import Summary from './Summary.svelte';
   import Causes from './Causes.svelte';
   import Yaml from './Yaml.svelte';
@@ -64,6 +63,12 @@
   });
   $effect(() => () => clearTimeout(timer));
 
+  $effect(() => {
+    if (chartChoices.requested !== key) return;
+    tab = 'chart';
+    chartChoices.requested = undefined;
+  });
+
   onMount(onInspectorMounted);
 
   const actions = $derived.by(() => {
@@ -89,7 +94,7 @@
         each === 'summary' ||
         (each === 'why' && (found?.why.length ?? 0) > 0) ||
         (each === 'events' && (found?.events.length ?? 0) > 0) ||
-        (each === 'chart' && (found?.charts.length ?? 0) > 0) ||
+        (each === 'chart' && (found?.hasCharts ?? chartChoices.of(key) !== undefined)) ||
         (each === 'yaml' && (found?.yaml ?? '') !== ''),
     ),
   );
@@ -183,9 +188,9 @@
         {/each}
       </ul>
     {:else if shown === 'chart'}
-      {#each newestOf(found?.charts ?? []) as chart (chart.id + chart.subject)}<Chart
-          {chart}
-        />{/each}
+      {#await import('../statecharts/ChartTab.svelte') then { default: ChartTab }}
+        {#key key}<ChartTab selected={key} />{/key}
+      {/await}
     {:else if found}
       <Yaml yaml={found.yaml} onedit={() => onedit(`${name}.yaml`, found?.yaml ?? '')} />
     {/if}

@@ -5,7 +5,6 @@ import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../../worker/protocol.ts';
 import { actionsFor } from '../state/actions.ts';
 import { formatClock, formatSpeed } from '../ui/format-time.ts';
-import { planChart } from '../inspector/chart-layout.ts';
 import { flatten, outline } from '../cluster-view/outline.ts';
 import { bucketsOf } from '../timeline/buckets.ts';
 import { marksOf, timeScale } from '../timeline/scale.ts';
@@ -121,34 +120,6 @@ describe('the cluster view as text', () => {
       for (const name of model.machines.keys()) expect(keys).toContain(`machine/${name}`);
       expect(rows.find((row) => row.key === 'machine/worker-1')?.text).toContain(words.poweredOff);
     }
-  });
-});
-
-describe('the statechart layout', () => {
-  const chart = {
-    id: 'container',
-    subject: 'nginx',
-    value: 'running',
-    states: ['waiting', 'running', 'exited', 'backoff'].map((path) => ({ path, isFinal: false })),
-    arrows: [
-      { from: 'waiting', to: 'running', on: 'START' },
-      { from: 'running', to: 'exited', on: 'EXIT' },
-      { from: 'exited', to: 'backoff', on: 'RESTART' },
-      { from: 'backoff', to: 'waiting', on: 'after', dueAt: 9 },
-    ],
-  };
-
-  it('keeps all states inside the width, without overlap, and draws every arrow', () => {
-    const plan = planChart(chart, 330);
-    expect(plan.states).toHaveLength(4);
-    expect(plan.arrows).toHaveLength(4);
-    for (const state of plan.states) {
-      expect(state.x).toBeGreaterThanOrEqual(0);
-      expect(state.x + state.width).toBeLessThanOrEqual(330);
-    }
-    expect(new Set(plan.states.map((state) => `${state.x},${state.y}`)).size).toBe(4);
-    const next = plan.arrows.filter((arrow) => arrow.isNext);
-    expect(next.map(({ key }) => key)).toEqual(['running>exited>EXIT>1']);
   });
 });
 

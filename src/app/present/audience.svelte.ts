@@ -80,7 +80,13 @@ class Audience {
     const { hovered } = world;
     return {
       ...{ language: i18n.language, theme: settings.theme },
-      ...{ isBlack, isAtEnd, hovered, line: this.#line, diagram: shownDiagram.current },
+      ...{
+        isBlack,
+        isAtEnd,
+        hovered,
+        line: this.#line,
+        diagram: shownDiagram.enlarged ?? shownDiagram.current,
+      },
     };
   }
 

@@ -18,6 +18,8 @@
     ['warning-event', 'breakWarning'],
   ];
 
+  const stateHit = $derived(world.playback.stateHit);
+  const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
   // Others share a served world's present, so explain speed is offered only in its past.
   const paces = $derived(world.playback.isServed && !isBehind ? PACES.slice(1) : PACES);
@@ -84,6 +86,10 @@
   <Track />
   <div class="controls">
     {#if world.playback.isSeeking}<span class="said">{i18n.current.seeking}</span>
+    {:else if stateHit}
+      {#await import('../statecharts/StatePause.svelte') then { default: StatePause }}
+        {#if stateHit}<StatePause hit={stateHit} />{/if}
+      {/await}
     {:else if world.playback.stoppedBy}<span class="said"
         >{i18n.current.stoppedBy(world.playback.stoppedBy)}</span
       >
@@ -124,10 +130,10 @@
         {/each}
       </Popover>
     {/if}
-    {#if !world.playback.isServed}
+    {#if !world.playback.isServed || hasArmedStates}
       <Popover label={i18n.current.breakpoints} icon="stop" isMarked={world.breakpoints.length > 0}>
         <h3>{i18n.current.breakpoints}</h3>
-        {#each BREAKS as [breakpoint, word] (breakpoint)}
+        {#each world.playback.isServed ? [] : BREAKS as [breakpoint, word] (breakpoint)}
           <label class="item">
             <input
               type="checkbox"
@@ -137,6 +143,10 @@
             <span>{i18n.current[word]}</span>
           </label>
         {/each}
+        {#if hasArmedStates}
+          {#await import('../statecharts/ArmedStates.svelte') then { default: ArmedStates }}<ArmedStates
+            />{/await}
+        {/if}
       </Popover>
     {/if}
   </div>

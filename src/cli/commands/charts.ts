@@ -1,7 +1,7 @@
 /** `kubarium charts`: lists the statecharts of the simulated components. */
 import type { AnyStateNode } from 'xstate';
 import { jsonConfigOf } from '../charts/json-config.ts';
-import { charts } from '../charts/list.ts';
+import { charts } from '../../world/chart-list.ts';
 import { UsageError, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 
@@ -23,11 +23,19 @@ function json(): string {
 function table(): string {
   const rows = [
     ['COMPONENT', 'CHART', 'STATES'],
-    ...charts.map(({ component, machine }) => [component, machine.id, leavesOf(machine.root).join(', ')]),
+    ...charts.map(({ component, machine }) => [
+      component,
+      machine.id,
+      leavesOf(machine.root).join(', '),
+    ]),
   ];
-  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0)) + 3;
+  const width = (column: number): number =>
+    Math.max(...rows.map((row) => row[column]?.length ?? 0)) + 3;
   return rows
-    .map(([component = '', id = '', states]) => component.padEnd(width(0)) + id.padEnd(width(1)) + states)
+    .map(
+      ([component = '', id = '', states]) =>
+        component.padEnd(width(0)) + id.padEnd(width(1)) + states,
+    )
     .join('\n');
 }
 

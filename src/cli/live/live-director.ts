@@ -4,13 +4,14 @@
  * history.
  */
 import { findStuckObject } from '../../worker/queries/stuck.ts';
-import { timeResolution } from '../../kernel/index.ts';
+import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { queryDiagram } from '../../worker/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../worker/diagrams/types.ts';
 import { inspect } from '../../worker/queries/inspect.ts';
 import { completeAt, filesAt, readFileAt } from '../../worker/queries/console-queries.ts';
 import { diffOf } from '../../worker/queries/diff.ts';
+import { Breakpoints } from '../../worker/playback/breakpoints.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import { editorSchema } from '../../worker/queries/editor-schema.ts';
 import { descriptions } from '../descriptions.ts';
@@ -50,6 +51,7 @@ export class LiveDirector implements Director {
   private past: { readonly director: SessionDirector; close(): void } | undefined;
   /** The error from replaying the past, if any. */
   private problem: string | undefined;
+  private readonly breakpoints = new Breakpoints();
 
   /** @param isReady returns whether the page has acknowledged its updates. */
   constructor(live: LivePlayback, environment: DirectorEnvironment, isReady: () => boolean) {
@@ -99,6 +101,8 @@ export class LiveDirector implements Director {
   }
 
   async setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
+    if (!breakpoints.every(isBreakpoint)) throw new Error('invalid breakpoint');
+    this.breakpoints.wanted = breakpoints;
     await this.past?.director.setBreakpoints(breakpoints);
   }
 
@@ -206,10 +210,26 @@ export class LiveDirector implements Director {
   private returnToPresent(): void {
     this.close();
     this.sentUntil = Infinity;
+    this.breakpoints.stop = undefined;
     this.unfollow = this.live.world.subscribe({
       isReady: () => this.isReady(),
-      onUpdate: (update, playback) => void this.listener?.(update, playback),
+      onUpdate: (update, playback) => {
+        if (playback.isPlaying) this.breakpoints.stop = undefined;
+        void this.listener?.(update, { ...playback, ...this.breakpoints.stop });
+      },
+      onEntry: (entry) => this.checkBreakpoints(entry),
     });
+  }
+
+  /** Pauses the present for all pages, as the Pause button does, if an entry hits a breakpoint. */
+  private checkBreakpoints(entry: TraceEntry): void {
+    const { breakpoints, live } = this;
+    const { engine } = live.world;
+    if (entry.record.type !== 'transition' || breakpoints.wanted.length === 0) return;
+    if (live.playback.isPlaying) breakpoints.stop = undefined;
+    if (!breakpoints.check(entry, engine.definition)) return;
+    engine.halt();
+    live.pause();
   }
 
   /** Creates a director for the history so far, whose updates replace those of the present. */
@@ -229,6 +249,7 @@ export class LiveDirector implements Director {
     await director.subscribe(() => undefined, crashed);
     await director.open({ session });
     await director.pause();
+    await director.setBreakpoints(this.breakpoints.wanted);
     await director.subscribe(
       (update, playback) => this.onPastUpdate(past, update, playback, session.until),
       crashed,
@@ -256,6 +277,15 @@ export class LiveDirector implements Director {
     this.sentUntil = until;
     return this.listener?.(update, { ...playback, ...oneHistory, until });
   }
+}
+
+/** Whether a page has sent a well-formed breakpoint. The shared world must not fail on another. */
+function isBreakpoint(breakpoint: Breakpoint): boolean {
+  if (typeof breakpoint === 'string') return true;
+  const { chart, subjects = [], keys = [] } = breakpoint?.scope ?? {};
+  const isTexts = (list: unknown): boolean =>
+    Array.isArray(list) && list.every((each) => typeof each === 'string');
+  return isTexts([chart, breakpoint?.state]) && isTexts(subjects) && isTexts(keys);
 }
 
 /** Wraps an environment so that all its timers can be stopped at once. */

@@ -15,6 +15,7 @@ export interface Subscriber {
   /** False while it has unacknowledged updates. It then gets a full update later. */
   isReady(): boolean;
   onUpdate(update: ViewUpdate, playback: Playback): void;
+  onEntry?(entry: TraceEntry): void;
 }
 
 /** Beyond this many inputs the history is dropped, and the past cannot be shown. */
@@ -52,7 +53,10 @@ export class SharedWorld implements Simulation {
       inputs: this.inputs,
       ...(descriptions === undefined ? {} : { descriptions }),
     });
-    this.engine.onEntry = sink;
+    this.engine.onEntry = (entry) => {
+      sink(entry);
+      for (const subscriber of this.subscribers.keys()) subscriber.onEntry?.(entry);
+    };
     this.runUntil(definition.openAt);
   }
 

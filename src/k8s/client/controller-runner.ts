@@ -37,7 +37,12 @@ export class ControllerRunner {
   private readonly informers: InformerFactory;
   private readonly expectations: Expectations;
 
-  constructor({ client, informers }: ControllerContext, controller: Controller) {
+  /** @param queueName the name for display. A controller's own name is the source of its Events. */
+  constructor(
+    { client, informers }: ControllerContext,
+    controller: Controller,
+    queueName = controller.name,
+  ) {
     const { site } = client.process;
     this.controller = controller;
     this.client = client;
@@ -46,7 +51,7 @@ export class ControllerRunner {
     this.recorder = new EventRecorder(client, { component: controller.name });
     this.expectations = new Expectations((key) => this.queue.resume(key));
     this.queue = new WorkQueue(site, {
-      name: controller.name,
+      name: queueName,
       workers: controller.workers ?? 5,
       work: (key) => this.processKey(key),
       isReady: (key) => this.hasSynced && this.expectations.areMet(key),

@@ -111,7 +111,7 @@ function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: Is
     if (controller === undefined || !isEnabled(name, isOnRequest)) continue;
     const kinds = [...Object.keys(controller.watches), ...(controller.reads ?? [])] as KindName[];
     if (!servesAll(options.served, kinds)) continue;
-    startController(account, (context) => new ControllerRunner(context, controller).start());
+    startController(account, (context) => new ControllerRunner(context, controller, name).start());
   }
   for (const [name, { account, loop, rateFactor }] of Object.entries(loops)) {
     if (isEnabled(name)) startController(account, (context) => loop(context, options), rateFactor);

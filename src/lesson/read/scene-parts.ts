@@ -1,4 +1,6 @@
 /** Parses a step's camera cues, diagram and scripted faults. */
+import { reconcilers } from '../../k8s/controllers/list.ts';
+import { chartsByComponent, chartsOfSubject, controllerByKind } from '../chart-subjects.ts';
 import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
 import type { Cue, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
 import { readFault } from './proofs.ts';
@@ -32,8 +34,10 @@ export function readCue(part: YamlPart): Cue {
 
 /** `{show: probes, of: deploy/web}` */
 export function readDiagram(part: YamlPart): StepDiagram {
-  const { show, of } = part.fields(['show'], ['of']);
+  const { show, of, chart } = part.fields(['show'], ['of', 'chart']);
   const kind = show.oneOf(Object.keys(diagramSubjects) as DiagramKind[]);
+  if (kind !== 'statechart') chart?.report('only the diagram statechart has the key "chart"');
+  else if (of === undefined) part.report('the diagram statechart needs the key "of"');
   if (of === undefined) return { show: kind };
   const target = readTarget(of);
   const kinds = diagramSubjects[kind];
@@ -42,7 +46,23 @@ export function readDiagram(part: YamlPart): StepDiagram {
       `the diagram ${kind} cannot show "${target}"; its subject is one of: ${kinds.join(', ')}`,
     );
   }
-  return { show: kind, of: target };
+  if (kind !== 'statechart') return { show: kind, of: target };
+  return { show: kind, of: target, ...readChartChoice(target, of, chart) };
+}
+
+/** Checks a statechart's component or controller, and that it has the chosen chart. */
+function readChartChoice(target: string, of: YamlPart, chart: YamlPart | undefined) {
+  const { kind = '', name = '' } = parseSubject(target) ?? {};
+  const controllers = new Set([...Object.values(controllerByKind), ...Object.keys(reconcilers)]);
+  const names = { component: Object.keys(chartsByComponent), controller: [...controllers] }[kind];
+  if (names?.includes(name) === false)
+    of.report(`the ${kind} "${name}" has no statechart; write one of: ${names.join(', ')}`);
+  else if (chart !== undefined) {
+    // The kind of `{name}` is not known yet.
+    const kinds = kind === '' ? ['Pod', 'Node'] : [kind];
+    return { chart: chart.oneOf(kinds.flatMap((each) => chartsOfSubject(each, name))) };
+  }
+  return {};
 }
 
 function readTarget(part: YamlPart): string {

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Engine } from '../engine.ts';
 import type { Observer } from '../observer/observer.ts';
-import type { PodSummary } from './types.ts';
+import type { ChartChoice, PodSummary } from './types.ts';
 
 /** The parts of an engine that a builder may read. */
 export type DiagramSource = Pick<Engine, 'observer' | 'now' | 'epoch' | 'queryMachine' | 'lesson'>;
@@ -30,6 +30,7 @@ export interface DiagramBuilder<Data> {
   build(
     subject: DiagramSubject | undefined,
     source: DiagramSource,
+    choice?: ChartChoice,
   ): Data | undefined | Promise<Data | undefined>;
 }
 

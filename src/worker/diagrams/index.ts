@@ -7,6 +7,7 @@ import { machine } from './machine.ts';
 import { probes } from './probes.ts';
 import { requestPath } from './request-path.ts';
 import { scheduling } from './scheduling.ts';
+import { statechart } from './statechart.ts';
 import { volume } from './volume.ts';
 
 /** The builders. A selection shows the first diagram that applies to it. */
@@ -19,4 +20,5 @@ export const builders: Readonly<Record<DiagramKind, DiagramBuilder<unknown>>> = 
   'request-path': requestPath,
   'api-request': apiRequest,
   scheduling,
+  statechart,
 };

@@ -3,16 +3,20 @@ import { diagramSubjects, type ResolvedDiagram } from '../../lesson/diagram-subj
 import type { DiagramKind } from '../../lesson/lesson.ts';
 import type { DiagramSource, DiagramSubject } from './builder.ts';
 import { builders } from './index.ts';
-import type { DiagramRequest, DiagramView } from './types.ts';
+import type { ChartChoice, DiagramRequest, DiagramView } from './types.ts';
 
 /** Returns the selection's diagram, else the step's, else undefined. */
 export async function queryDiagram(
   engine: DiagramSource,
-  { selected, preferred }: DiagramRequest,
+  { selected, preferred, chart }: DiagramRequest,
 ): Promise<DiagramView | undefined> {
   const { now } = engine;
   const step = engine.lesson?.diagram;
   const subject = selected === undefined ? undefined : subjectOf(selected, engine);
+  if (preferred === 'statechart') {
+    const data = await builders.statechart.build(subject, engine, chart);
+    return { kind: preferred, kinds: [preferred], now, data };
+  }
   const kinds = subject === undefined ? [] : kindsFor(subject, engine);
   const first = subject && kinds.find((each) => builders[each].isFirstFor?.(subject, engine));
   const kind = [preferred, step?.show, first, ...kinds].find(
@@ -23,25 +27,32 @@ export async function queryDiagram(
     return { kind, kinds, now, data };
   }
   if (step === undefined) return undefined;
-  const data = await buildForStep(step, engine);
+  const data = await buildForStep(step, engine, chart);
   return { kind: step.show, kinds: [step.show], now, data };
 }
 
 function buildForStep(
-  { show, needsSubject, subject, named }: ResolvedDiagram,
+  { show, needsSubject, subject, named, chart }: ResolvedDiagram,
   source: DiagramSource,
+  choice: ChartChoice | undefined,
 ) {
   const builder = builders[show];
   if (!needsSubject) return builder.build(undefined, source);
-  const existing = subject && subjectOf(subject.uid ?? `machine/${subject.name}`, source);
+  const existing = subject && subjectOf(subject.uid ?? `${subject.kind}/${subject.name}`, source);
   const found = existing ?? (builder.acceptsMissingSubject && named);
   if (found === undefined || !diagramSubjects[show].includes(found.kind)) return undefined;
-  return builder.build(found, source);
+  // A lesson is about the learner's own requests.
+  return builder.build(found, source, {
+    isOwnOnly: true,
+    ...choice,
+    chart: choice?.chart ?? chart,
+  });
 }
 
 function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | undefined {
   const [type, name = '', part] = key.split('/');
   if (type === 'component' && part !== undefined) return { kind: part, name };
+  if (type === 'component' || type === 'controller') return { kind: type, name };
   if (type === 'machine') {
     return part === undefined && observer.machines.has(name) ? { kind: type, name } : undefined;
   }

@@ -1,5 +1,6 @@
 /** The data of the diagrams, as the page receives it. */
 import type { DiagramKind } from '../../lesson/lesson.ts';
+import type { ChartChoice } from './statechart-data.ts';
 
 export type * from './api-request-data.ts';
 export type * from './autoscaler-data.ts';
@@ -9,6 +10,7 @@ export type * from './pod-summary-data.ts';
 export type * from './probes-data.ts';
 export type * from './request-path-data.ts';
 export type * from './scheduling-data.ts';
+export type * from './statechart-data.ts';
 export type * from './volume-data.ts';
 
 export interface DiagramRequest {
@@ -16,6 +18,8 @@ export interface DiagramRequest {
   readonly selected?: string | undefined;
   /** The diagram to show, if it applies to the selection. */
   readonly preferred?: DiagramKind | undefined;
+  /** The choices within a statechart. With `preferred: 'statechart'`, it is the selection's. */
+  readonly chart?: ChartChoice | undefined;
 }
 
 export interface DiagramView {

@@ -73,7 +73,7 @@ export class Observer {
   readonly narrator: Narrator;
   readonly definition: WorldDefinition;
   private readonly epoch: number;
-  private readonly runtime = new Map<string, RuntimeFacts>();
+  readonly runtime = new Map<string, RuntimeFacts>();
   private readonly pulls = new Map<string, PullFacts>();
   /** Nodes by machine name, and machine names by Node name. */
   private readonly nodes = new Map<string, Node>();
@@ -481,7 +481,7 @@ export class Observer {
 }
 
 /** Normalizes an image reference, so that a Pod's image can be matched with a pull. */
-function normalizeImage(image: string): string {
+export function normalizeImage(image: string): string {
   const short = image.replace(/^docker\.io\/(library\/)?/, '');
   return /:[^/]*$|@/.test(short) ? short : `${short}:latest`;
 }

@@ -7,6 +7,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
+import { chartOwnerOf } from '../diagrams/statechart/owners.ts';
 import type { Engine } from '../engine.ts';
 import { helmReleaseTables } from './inspect/helm-release.ts';
 import { objectTables } from './inspect/object-tables.ts';
@@ -88,7 +89,7 @@ function inspectObject(
     kind: object.kind,
     yaml: yamlOf(object),
     events: eventsOf(context, object),
-    charts: details?.charts ?? [],
+    hasCharts: chartOwnerOf({ kind: object.kind, name, object }, observer) !== undefined,
     why: causesOf(observer, object),
     tables: [...(details?.tables ?? tables), ...helmReleaseTables(object, observer.objects)],
   };
@@ -141,7 +142,7 @@ function inspectMachine(
     kind: node === undefined ? 'Machine' : 'Node',
     yaml: node === undefined ? '' : yamlOf(node),
     events: node === undefined ? [] : eventsOf(context, node),
-    charts: details?.charts ?? [],
+    hasCharts: true,
     why: node === undefined ? [] : causesOf(observer, node),
     tables: details?.tables ?? [],
   };
@@ -162,7 +163,7 @@ function inspectComponent(
     kind: pod === undefined ? 'Component' : 'Pod',
     yaml: pod === undefined ? '' : yamlOf(pod),
     events: pod === undefined ? [] : eventsOf(context, pod),
-    charts: details?.charts ?? [],
+    hasCharts: chartOwnerOf({ kind: subject.name, name: subject.machine }, observer) !== undefined,
     why: pod === undefined ? [] : causesOf(observer, pod),
     tables: details?.tables ?? [],
   };

@@ -75,27 +75,6 @@ describe('inspecting', () => {
     expect(scheduling!.rows.flat().join(' ')).toContain('control-plane TaintToleration');
   });
 
-  it('shows the live statecharts of a Pod with their timers', async () => {
-    const { charts } = await ofObject('Pod', /^probes$/);
-    expect(charts.map(({ subject }) => subject)).toEqual(
-      expect.arrayContaining([
-        'pod default/probes',
-        'sandbox default/probes',
-        'container default/probes/main',
-        'readiness default/probes/main',
-      ]),
-    );
-    for (const { states, arrows, value } of charts) {
-      const paths = states.map(({ path }) => path);
-      expect(paths).toContain(value);
-      for (const { from, to } of arrows) expect(paths).toEqual(expect.arrayContaining([from, to]));
-    }
-    const readiness = charts.find(({ subject }) => subject.startsWith('readiness'))!;
-    const due = readiness.arrows.filter(({ dueAt }) => dueAt !== undefined);
-    expect(due).toMatchObject([{ from: readiness.value, on: 'after period' }]);
-    expect(due[0]!.dueAt).toBeGreaterThan(world.now);
-  });
-
   it('shows a machine: units, processes, routes', async () => {
     const { kind, tables } = (await inspect(engine, { type: 'machine', name: 'worker-1' }))!;
     expect(kind).toBe('Node');
@@ -106,16 +85,14 @@ describe('inspecting', () => {
     expect(row('iptables -t nat')).toContain('KUBE-SERVICES');
   });
 
-  it.each([
-    ['kube-scheduler', 'leader-election'],
-    ['etcd', 'etcd-member'],
-    ['kube-apiserver', 'watch-cache'],
-    ['kubelet', 'node-lease'],
-  ])('shows the charts of %s', async (name, chart) => {
-    const found = (await inspect(engine, { type: 'component', machine: 'control-plane', name }))!;
-    expect(found.charts.map(({ id }) => id)).toContain(chart);
-    expect(found.tables[0]!.rows).toHaveLength(1);
-  });
+  it.each(['kube-scheduler', 'etcd', 'kube-apiserver', 'kubelet'])(
+    'shows the process of %s',
+    async (name) => {
+      const found = (await inspect(engine, { type: 'component', machine: 'control-plane', name }))!;
+      expect(found.hasCharts).toBe(true);
+      expect(found.tables[0]!.rows).toHaveLength(1);
+    },
+  );
 
   it("lists a Service's endpoints that are not Pods", () => {
     const { services } = observer.update(world.now, true);

@@ -12,14 +12,14 @@ import {
   readDirectory,
   readLayers,
 } from '../diagrams/machine-readers.ts';
-import type { DirectoryListing, MachineData } from '../diagrams/types.ts';
+import type { ChartScope, DirectoryListing, MachineData } from '../diagrams/types.ts';
+import { type ChartReading, readChart, readQueueActivity } from '../diagrams/statechart/reader.ts';
 import { completeOn } from './complete.ts';
-import { chartsOf } from './inspect/chart-view.ts';
-import { componentCharts, reflectorTable } from './inspect/component.ts';
+import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
 import { sampleUsage, type UsageSample } from '../diagrams/node-usage.ts';
 import type { DecisionFacts } from '../observer/observer.ts';
-import type { ChartView, Completion } from '../protocol.ts';
+import type { Completion } from '../protocol.ts';
 
 export type MachineQuery =
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
@@ -33,6 +33,8 @@ export type MachineQuery =
     }
   | { readonly type: 'directory'; readonly path: string; readonly hasText: boolean }
   | { readonly type: 'layers' }
+  | { readonly type: 'chart'; readonly scope: ChartScope; readonly instance: string | undefined }
+  | { readonly type: 'queues'; readonly since: number }
   /** Tab completion. `objects` are the objects that a command may name. */
   | {
       readonly type: 'complete';
@@ -42,31 +44,26 @@ export type MachineQuery =
     };
 
 export interface MachineDetails {
-  readonly charts: readonly ChartView[];
   readonly tables: readonly Table[];
   readonly usage?: UsageSample;
   readonly completion?: Completion;
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
   readonly layers?: MachineData;
+  readonly chart?: ChartReading;
+  readonly queues?: ReturnType<typeof readQueueActivity>;
 }
 
-const noDetails: MachineDetails = { charts: [], tables: [] };
+const noDetails: MachineDetails = { tables: [] };
 
 export function runMachineQuery(machine: Machine, request: MachineQuery): MachineDetails {
   switch (request.type) {
     case 'pod':
-      return {
-        charts: podCharts(request.pod, machine),
-        tables: podTables(request.pod, machine, request.decision),
-      };
+      return { tables: podTables(request.pod, machine, request.decision) };
     case 'machine':
-      return {
-        charts: chartsOf(machine.site, (about) => about === `lease ${machine.name}`),
-        tables: machine.isOn ? machineTables(machine) : [],
-      };
+      return { tables: machine.isOn ? machineTables(machine) : [] };
     case 'usage':
-      return { charts: [], tables: [], usage: sampleUsage(machine) };
+      return { ...noDetails, usage: sampleUsage(machine) };
     case 'component':
       return component(machine, request.name);
     case 'config-values':
@@ -78,6 +75,10 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, directory: readDirectory(machine, request.path, request.hasText) };
     case 'layers':
       return { ...noDetails, layers: readLayers(machine) };
+    case 'chart':
+      return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
+    case 'queues':
+      return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
     case 'complete': {
       const { line, cursor, objects } = request;
       return { ...noDetails, completion: completeOn(machine, objects, line, cursor) };
@@ -88,20 +89,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
 function component(machine: Machine, name: string): MachineDetails {
   const processes = [...machine.processes.values()].filter(({ program }) => program.name === name);
   return {
-    charts: processes.length === 0 ? [] : componentCharts(machine, name),
     tables: [processTable(processes), reflectorTable(machine, name)].filter(
       ({ rows }) => rows.length > 0,
     ),
   };
-}
-
-/** Returns the charts of a Pod's worker, sandboxes, containers, probes and image pulls. */
-function podCharts({ metadata, spec }: Pod, node: Machine): ChartView[] {
-  const key = `${metadata.namespace ?? ''}/${metadata.name}`;
-  const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
-  const pulls = new Set(containers.map(({ image }) => `pull ${image ?? ''}`));
-  return chartsOf(node.site, (subject) => {
-    const about = subject.slice(subject.indexOf(' ') + 1);
-    return about === key || about.startsWith(`${key}/`) || pulls.has(subject);
-  });
 }

@@ -40,7 +40,7 @@ interface NodeHealth {
 }
 
 export const nodeLifecycle: StartController = (context, options) => {
-  new ControllerRunner(context, nodeTaintController).start();
+  new ControllerRunner(context, nodeTaintController, 'node-lifecycle-controller').start();
   new NodeLifecycle(context, options).start();
 };
 

@@ -1,0 +1,66 @@
+/**
+ * The places of each chart's states: rows of up to two, where `.` leaves a place empty. The main
+ * path runs down the first column. States that are missing here get a row of their own at the end.
+ */
+export const placements: Readonly<Record<string, readonly string[]>> = {
+  'scheduler-pod': [
+    'unscheduled removed',
+    'active backoff',
+    'filtering unschedulable',
+    'scoring preempting',
+    'binding',
+    'bound',
+  ],
+  'work-queue-key': [
+    'idle waitingForExpectations',
+    'queued delayed',
+    'reconciling backoff',
+    'done changedMeanwhile',
+  ],
+  'api-request': [
+    'received rejected',
+    'authenticating cancelled',
+    'authorizing',
+    'handling writing.mutating',
+    '. writing.validating',
+    'streaming writing.admitting',
+    'answered writing.storing',
+  ],
+  'service-connection': ['matching noEndpoints', 'translated', 'established', 'expired'],
+  'flannel-peer': ['discovered', 'routesInstalled', 'removed'],
+  tcp: ['start', 'synSent synReceived', 'open.quiet open.busy', 'closing.waiting', 'closed'],
+  container: [
+    'creating',
+    'created',
+    'starting',
+    'spawning',
+    'running stopping',
+    'exited',
+    'removed',
+  ],
+  pull: ['resolving', 'downloading failed', 'done'],
+  sandbox: ['creating', 'settingUp failed', 'ready notReady', 'stopping', 'stopped', 'removed'],
+  'watch-cache': ['disconnected', 'listing waiting', 'watching'],
+  'etcd-link': ['dialing waiting', 'connected'],
+  'leader-election': [
+    'seeking.trying seeking.waiting',
+    'leading.resting',
+    'leading.renewing.trying leading.renewing.waiting',
+    'lost',
+  ],
+  reflector: ['listing resting', 'watching pausing'],
+  coredns: ['waiting', 'serving unsynced', 'ready', 'lameduck', 'stopped'],
+  'etcd-member': ['follower', 'preCandidate', 'candidate', 'leader'],
+  flanneld: ['created failed', 'starting', 'syncing', 'leasing.asking leasing.waiting', 'running'],
+  'kube-proxy-sync': ['waiting', 'syncing held', 'idle'],
+  'node-lease': ['renewing retrying', 'fresh'],
+  'pod-worker': [
+    'new',
+    'syncing waiting',
+    'settling resting',
+    'terminating',
+    'terminated',
+    'finished',
+  ],
+  probe: ['delaying', 'probing resting', 'judging waiting', 'settling', 'over'],
+};

@@ -1,0 +1,110 @@
+/** Builds the diagram of a statechart. The machines report its instances: see `statechart/reader.ts`. */
+import { charts } from '../../world/chart-list.ts';
+import type { DiagramBuilder, DiagramSource } from './builder.ts';
+import type {
+  ChartChoice,
+  ChartInstanceView,
+  ChartOwner,
+  ChartScope,
+  StatechartData,
+} from './statechart-data.ts';
+import { chartOwnerOf } from './statechart/owners.ts';
+import { maxInstances, sumByKey } from './statechart/reader.ts';
+import { shapeOf } from './statechart/shape.ts';
+
+/** The components of the charts that run on few machines, so that the others need not be asked. */
+const componentByChart: Readonly<Record<string, string>> = {
+  'scheduler-pod': 'kube-scheduler',
+  'api-request': 'kube-apiserver',
+};
+
+/** The order of controllers that are equally busy. */
+const commonControllers = ['deployment-controller', 'replicaset-controller', 'job-controller'];
+
+export const statechart: DiagramBuilder<StatechartData> = {
+  acceptsMissingSubject: true,
+  // A selection has its charts in the inspector.
+  appliesTo: () => false,
+
+  build(subject, source, choice = {}) {
+    const owner = (subject && chartOwnerOf(subject, source.observer)) ?? choice.owner;
+    return owner && buildStatechart(owner, choice, source);
+  },
+};
+
+async function buildStatechart(
+  owner: ChartOwner,
+  choice: ChartChoice,
+  source: DiagramSource,
+): Promise<StatechartData | undefined> {
+  const whole = owner.scopes.find(({ chart }) => chart === choice.chart) ?? owner.scopes[0];
+  const listed = charts.find(({ machine }) => machine.id === whole?.chart);
+  if (whole === undefined || listed === undefined) return undefined;
+  const controllers = await controllersIn(whole, source);
+  const controller = controllers.find((name) => name === choice.controller) ?? controllers[0];
+  const scope: ChartScope = {
+    ...whole,
+    ...(controller !== undefined && { subjects: [`controller ${controller}`] }),
+    ...(whole.chart === 'api-request' && { isOwnOnly: choice.isOwnOnly === true }),
+  };
+  const query = { type: 'chart', scope, instance: choice.instance } as const;
+  const answers = machinesOf(scope, source).map((name) => source.queryMachine(name, query));
+  const readings = (await Promise.all(answers)).flatMap((answer) => answer?.chart ?? []);
+  const instances = readings
+    .flatMap((reading) => reading.instances)
+    .toSorted((a, b) => movedAt(b) - movedAt(a))
+    .filter(({ id }, rank) => rank < maxInstances || id === choice.instance);
+  const shape = shapeOf(listed.machine);
+  // An instance outside a group stays in its final state until its owner stops it.
+  const isActive = (state: string) =>
+    shape.states.some(({ id, isFinal }) => id === state && !isFinal);
+  return {
+    owner,
+    scope,
+    shape,
+    controllers,
+    controller,
+    counts: sumByKey(
+      readings.flatMap(({ counts }) => Object.entries(counts)).filter(([state]) => isActive(state)),
+    ),
+    entries: sumByKey(readings.flatMap(({ entries }) => Object.entries(entries))),
+    isRecentOnly: readings.some(({ isRecentOnly }) => isRecentOnly),
+    // Ordered by their start, so that the list does not change with every transition.
+    instances: instances
+      .map((each) => ({
+        ...each,
+        isRunning: each.isRunning && isActive(each.steps.at(-1)?.to ?? ''),
+      }))
+      .toSorted((a, b) => b.id.localeCompare(a.id, 'en', { numeric: true })),
+    omitted: readings.reduce((sum, { total }) => sum + total, 0) - instances.length,
+    focus: (instances.find(({ id }) => id === choice.instance) ?? instances[0])?.id,
+  };
+}
+
+const movedAt = ({ steps }: ChartInstanceView): number => steps.at(-1)?.at ?? 0;
+
+function machinesOf({ site, chart }: ChartScope, { observer }: DiagramSource): string[] {
+  const component = componentByChart[chart];
+  return [...observer.machines]
+    .filter(
+      ([, { components }], index) =>
+        (site ?? index) === index && (!component || components.has(component)),
+    )
+    .map(([name]) => name);
+}
+
+/** Returns the controllers that a scope leaves to choose from, busiest first. */
+async function controllersIn(scope: ChartScope, source: DiagramSource): Promise<string[]> {
+  if (scope.chart !== 'work-queue-key' || scope.subjects !== undefined) return [];
+  const query = { type: 'queues', since: source.observer.definition.openAt } as const;
+  const answers = machinesOf(scope, source).map((name) => source.queryMachine(name, query));
+  const activity = sumByKey((await Promise.all(answers)).flatMap((answer) => answer?.queues ?? []));
+  const rankOf = (name: string): number =>
+    commonControllers.includes(name) ? commonControllers.indexOf(name) : commonControllers.length;
+  return Object.entries(activity)
+    .map(([subject, keys]) => ({ name: subject.replace('controller ', ''), keys }))
+    .toSorted(
+      (a, b) => b.keys - a.keys || rankOf(a.name) - rankOf(b.name) || (a.name < b.name ? -1 : 1),
+    )
+    .map(({ name }) => name);
+}
