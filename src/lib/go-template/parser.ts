@@ -1,369 +1,321 @@
-/** Parses Go's text/template syntax into a tree of actions, pipelines, variables and blocks. */
+/** Parses Go's template syntax. Follows Go's text/template/parse/parse.go. */
 import { Nesting } from '../../kernel/limits.ts';
-
-/** A template error, with its position. */
-export class TemplateError extends Error {
-  readonly at: number | undefined;
-  readonly source: string | undefined;
-  constructor(message: string, at?: number, source?: string) {
-    super(message);
-    this.at = at;
-    this.source = source;
-  }
-}
-
-export type Operand =
-  | { readonly type: 'dot' }
-  | { readonly type: 'nil' }
-  | { readonly type: 'value'; readonly value: string | number | boolean }
-  | { readonly type: 'function'; readonly name: string; readonly at: number }
-  | { readonly type: 'variable'; readonly name: string }
-  | { readonly type: 'pipeline'; readonly pipeline: Pipeline };
-
-/** An operand with its field accesses: `.metadata.name`, `$x.name`, `(index .a 0).b`. */
-export interface Term {
-  readonly operand: Operand;
-  readonly fields: readonly string[];
-  readonly at: number;
-  readonly source: string;
-}
-
-export type Command = readonly Term[];
-
-export interface Pipeline {
-  readonly variables: readonly string[];
-  readonly isAssignment: boolean;
-  readonly commands: readonly Command[];
-}
-
-export type TemplateNode =
-  | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'action'; readonly pipeline: Pipeline }
-  | { readonly type: 'break' | 'continue' }
-  | { readonly type: 'template'; readonly name: string; readonly pipeline: Pipeline | undefined }
-  | {
-      readonly type: 'if' | 'range' | 'with';
-      readonly pipeline: Pipeline;
-      readonly body: readonly TemplateNode[];
-      readonly otherwise: readonly TemplateNode[];
-    };
-
-export interface ParsedTemplate {
-  readonly nodes: readonly TemplateNode[];
-  readonly defined: ReadonlyMap<string, readonly TemplateNode[]>;
-}
-
-const functions = new Set([
-  'and',
-  'or',
-  'not',
-  'len',
-  'index',
-  'slice',
-  'print',
-  'printf',
-  'println',
-  'html',
-  'js',
-  'urlquery',
-  'eq',
-  'ne',
-  'lt',
-  'le',
-  'gt',
-  'ge',
-  'call',
-  'exists',
-  'base64decode',
-]);
-
-type Piece =
-  | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'action'; readonly text: string; readonly at: number };
-
-export const parseTemplate = (text: string): ParsedTemplate =>
-  new TemplateParser(splitTemplate(text)).parse();
+import { goQuote } from '../go/text.ts';
+import { parseNumber, unquote } from './constants.ts';
+import { TemplateError } from './errors.ts';
+import { type Token, type TokenType, tokenize } from './lexer.ts';
+import {
+  type Block,
+  type Command,
+  type Invocation,
+  type Operand,
+  type Pipeline,
+  type Source,
+  type Statement,
+  type Template,
+  isBlank,
+  lineAndColumn,
+  sourceOf,
+} from './tree.ts';
+import { type FunctionTable, GoInt, type Value } from './value.ts';
 
 /**
- * Splits a template into text and actions. Applies `{{-` and `-}}` trimming, and drops comments.
+ * Parses a text. Returns the templates that it defines, and itself under the name of the source.
+ * Throws a TemplateError.
  */
-function splitTemplate(text: string): readonly Piece[] {
-  const found: Piece[] = [];
-  let at = 0;
-  let trims = false;
-  for (;;) {
-    const open = text.indexOf('{{', at);
-    const end = open < 0 ? text.length : open;
-    let plain = text.slice(at, end);
-    if (trims) plain = plain.trimStart();
-    if (open >= 0 && /^\{\{-\s/.test(text.slice(open))) plain = plain.trimEnd();
-    if (plain !== '') found.push({ type: 'text', text: plain });
-    if (open < 0) return found;
-    const close = findActionEnd(text, open + 2);
-    if (close < 0) throw new TemplateError('unclosed action');
-    let inner = text.slice(open + 2, close);
-    let start = open + 2;
-    if (/^-\s/.test(inner)) {
-      inner = inner.slice(1);
-      start += 1;
-    }
-    trims = /\s-$/.test(inner);
-    if (trims) inner = inner.slice(0, -1);
-    if (!/^\s*\/\*[\s\S]*\*\/\s*$/.test(inner))
-      found.push({ type: 'action', text: inner, at: start });
-    at = close + 2;
-  }
+export const parse = (source: Source, functions: FunctionTable): ReadonlyMap<string, Template> =>
+  new Parser(source, functions).parse();
+
+/** The action that ends a list of statements. */
+type Ending = '{{end}}' | '{{else}}';
+
+const operandTypes = 'bool rune field identifier number string variable ('.split(' ');
+
+const startsOperand = ({ type, text }: Token): boolean =>
+  type === 'keyword' ? text === '.' || text === 'nil' : operandTypes.includes(type);
+
+function describe({ type, text }: Token): string {
+  if (type === 'eof') return 'EOF';
+  if (type === 'keyword') return `<${text}>`;
+  return text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text);
 }
 
-/** Returns the index of the action's closing `}}`, ignoring braces inside quotes. */
-function findActionEnd(text: string, from: number): number {
-  let quote = '';
-  for (let i = from; i < text.length; i += 1) {
-    const char = text[i] ?? '';
-    if (quote !== '') {
-      if (char === '\\' && quote !== '`') i += 1;
-      else if (char === quote) quote = '';
-    } else if (char === '"' || char === '`' || char === "'") quote = char;
-    else if (text.startsWith('}}', i)) return i;
-  }
-  return -1;
-}
-
-interface Token {
-  readonly text: string;
-  readonly at: number;
-  /** Whether white space precedes the token. */
-  readonly hasSpaceBefore: boolean;
-}
-
-const tokenPattern =
-  /("(?:[^"\\]|\\.)*"|`[^`]*`|'(?:[^'\\]|\\.)*'|:=|[$.]?[\p{L}_][\p{L}\p{N}_]*|\$|[-+]?\d[\w.]*|[().|,=])/uy;
-
-function tokenize(text: string, base: number): readonly Token[] {
-  const found: Token[] = [];
-  for (let at = 0; at < text.length;) {
-    const space = /^\s+/.exec(text.slice(at))?.[0].length ?? 0;
-    at += space;
-    if (at >= text.length) break;
-    tokenPattern.lastIndex = at;
-    const match = tokenPattern.exec(text)?.[0];
-    if (match === undefined) {
-      const char = text[at] ?? '';
-      if (char === '"') throw new TemplateError('unterminated quoted string');
-      throw new TemplateError(`unexpected bad character ${runeText(char)} in command`);
-    }
-    const previous = found.at(-1);
-    const isWord = /[\p{L}\p{N}_]$/u.test(previous?.text ?? '') && space === 0;
-    if (isWord && /^["$`]/.test(match))
-      throw new TemplateError(`bad character ${runeText(match[0] ?? '')}`);
-    found.push({ text: match, at: base + at, hasSpaceBefore: space > 0 || found.length === 0 });
-    at += match.length;
-  }
-  return found;
-}
-
-const runeText = (char: string): string =>
-  `U+${(char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')} '${char}'`;
-
-class TemplateParser {
+class Parser {
+  private readonly source: Source;
+  private readonly functions: FunctionTable;
+  private readonly tokens: readonly Token[];
+  private readonly templates = new Map<string, Template>();
   private readonly nesting = new Nesting();
-  private readonly pieces: readonly Piece[];
-  private readonly defined = new Map<string, readonly TemplateNode[]>();
+  private variables = ['$'];
+  private loops = 0;
   private at = 0;
+  /** The last token that was looked at. Errors name its line. */
+  private seen: Token;
+  private actionAt = 0;
 
-  constructor(list: readonly Piece[]) {
-    this.pieces = list;
+  constructor(source: Source, functions: FunctionTable) {
+    this.source = source;
+    this.functions = functions;
+    this.tokens = tokenize(source.text);
+    this.seen = this.tokens[0] as Token;
   }
 
-  parse(): ParsedTemplate {
-    const { nodes, end } = this.list();
-    if (end !== undefined) throw new TemplateError(`unexpected {{${end.split(' ')[0] ?? ''}}}`);
-    return { nodes, defined: this.defined };
-  }
-
-  /** Parses nodes up to an `end` or `else`. */
-  private list(): { nodes: readonly TemplateNode[]; end: string | undefined } {
-    const nodes: TemplateNode[] = [];
-    while (this.at < this.pieces.length) {
-      const piece = this.pieces[this.at] as Piece;
-      this.at += 1;
-      if (piece.type === 'text') {
-        nodes.push(piece);
+  parse(): ReadonlyMap<string, Template> {
+    const body: Statement[] = [];
+    while (this.peek().type !== 'eof') {
+      const start = this.at;
+      if (this.next().type === '{{' && this.takeKeyword('define')) {
+        const name = this.name('define clause');
+        this.expect('}}', 'define clause');
+        this.definition(name, 'define clause');
         continue;
       }
-      const words = tokenize(piece.text, piece.at);
-      const [first] = words;
-      if (first === undefined) throw new TemplateError('missing value for command');
-      if (first.text === 'end' || first.text === 'else') {
-        return { nodes, end: words.map(({ text }) => text).join(' ') };
-      }
-      const node = this.nesting.within(() => this.node(first.text, words));
-      if (node !== undefined) nodes.push(node);
+      this.at = start;
+      const statement = this.statement();
+      if (typeof statement === 'string') throw this.error(`unexpected ${statement}`);
+      body.push(statement);
     }
-    return { nodes, end: undefined };
+    this.add(this.source.name, body);
+    return this.templates;
   }
 
-  private node(word: string, words: readonly Token[]): TemplateNode | undefined {
-    switch (word) {
-      case 'if':
-      case 'range':
-      case 'with':
-        return this.block(word, words.slice(1));
-      case 'break':
-      case 'continue':
-        return { type: word };
-      case 'define': {
-        const { nodes } = this.list();
-        this.defined.set(String(literal(words[1]?.text ?? '')), nodes);
-        return undefined;
-      }
-      case 'template': {
-        const rest = words.slice(2);
-        const name = String(literal(words[1]?.text ?? ''));
-        return {
-          type: 'template',
-          name,
-          pipeline: rest.length === 0 ? undefined : parsePipeline(rest, word),
-        };
-      }
-      default:
-        return { type: 'action', pipeline: parsePipeline(words, 'command') };
-    }
+  private peek(): Token {
+    return (this.seen = this.tokens[this.at] ?? this.seen);
   }
 
-  private block(type: 'if' | 'range' | 'with', words: readonly Token[]): TemplateNode {
-    const pipeline = parsePipeline(words, type);
-    const { nodes: body, end } = this.list();
-    if (end === undefined) throw new TemplateError('unexpected EOF');
-    if (end === 'end') return { type, pipeline, body, otherwise: [] };
-    if (end !== 'else') {
-      // `else if x` is an `if` nested in the `else` branch, and shares its `end`.
-      const piece = this.pieces[this.at - 1] as Piece & { type: 'action' };
-      const again = tokenize(piece.text, piece.at).slice(1);
-      const [kind] = again;
-      return {
-        type,
-        pipeline,
-        body,
-        otherwise: [
-          this.nesting.within(() => this.block((kind?.text ?? 'if') as 'if', again.slice(1))),
-        ],
-      };
-    }
-    const rest = this.list();
-    if (rest.end === undefined) throw new TemplateError('unexpected EOF');
-    return { type, pipeline, body, otherwise: rest.nodes };
-  }
-}
-
-function parsePipeline(words: readonly Token[], context: string): Pipeline {
-  let rest = words;
-  const variables: string[] = [];
-  let isAssignment = false;
-  const sign = words.findIndex(({ text }) => text === ':=' || text === '=');
-  if (sign > 0) {
-    isAssignment = words[sign]?.text === '=';
-    variables.push(
-      ...words
-        .slice(0, sign)
-        .filter(({ text }) => text.startsWith('$'))
-        .map(({ text }) => text),
-    );
-    rest = words.slice(sign + 1);
-  }
-  if (rest.length === 0) throw new TemplateError(`missing value for ${context}`);
-  const reader = new PipelineParser(rest);
-  const commands = reader.commands();
-  return { variables, isAssignment, commands };
-}
-
-class PipelineParser {
-  private readonly nesting = new Nesting();
-  private readonly words: readonly Token[];
-  private at = 0;
-
-  constructor(words: readonly Token[]) {
-    this.words = words;
-  }
-
-  commands(isNested = false): readonly Command[] {
-    const commands: Command[] = [[]];
-    while (this.at < this.words.length) {
-      const word = this.words[this.at] as Token;
-      if (word.text === ')') {
-        if (!isNested) throw new TemplateError('unexpected ")" in command');
-        return commands;
-      }
-      if (word.text === '|') {
-        commands.push([]);
-        this.at += 1;
-        continue;
-      }
-      (commands.at(-1) as Term[]).push(this.term());
-    }
-    if (isNested) throw new TemplateError('unclosed left paren');
-    return commands;
-  }
-
-  private term(): Term {
-    const word = this.words[this.at] as Token;
+  private next(): Token {
+    const token = this.peek();
     this.at += 1;
-    const fields: string[] = [];
-    const operand = this.operand(word, fields);
-    let source = word.text;
+    return token;
+  }
+
+  private peekNonSpace(): Token {
+    while (this.peek().type === 'space') this.at += 1;
+    return this.peek();
+  }
+
+  private nextNonSpace(): Token {
+    this.peekNonSpace();
+    return this.next();
+  }
+
+  private takeKeyword(word: string): boolean {
+    const { type, text } = this.peekNonSpace();
+    const isFound = type === 'keyword' && text === word;
+    if (isFound) this.at += 1;
+    return isFound;
+  }
+
+  private expect(type: TokenType, context: string): Token {
+    const token = this.nextNonSpace();
+    if (token.type !== type) throw this.unexpected(token, context);
+    return token;
+  }
+
+  private locationOf(at: number): string {
+    return `${this.source.name}:${lineAndColumn(this.source, at)[0]}`;
+  }
+
+  private error(message: string): TemplateError {
+    return new TemplateError(message, { location: this.locationOf(this.seen.at) });
+  }
+
+  private unexpected(token: Token, context: string): TemplateError {
+    if (token.type !== 'error') return this.error(`unexpected ${describe(token)} in ${context}`);
+    const start = this.locationOf(this.actionAt);
+    if (context === 'input' || start === this.locationOf(token.at)) return this.error(token.text);
+    return this.error(
+      `${token.text}${token.text.endsWith(' action') ? '' : ' in action'} started at ${start}`,
+    );
+  }
+
+  private add(name: string, body: readonly Statement[]): void {
+    const [template, old] = [{ name, source: this.source, body }, this.templates.get(name)];
+    if (old === undefined || isBlank(old)) this.templates.set(name, template);
+    else if (!isBlank(template))
+      throw this.error(`template: multiple definition of template ${goQuote(name)}`);
+  }
+
+  private name(context: string): string {
+    return this.string(this.expect('string', context));
+  }
+
+  private string({ text }: Token): string {
+    const value = unquote(text);
+    if (value === undefined) throw this.error('invalid syntax');
+    return value;
+  }
+
+  /** Parses the body of a `define` or `block`, which sees no outer variables. */
+  private definition(name: string, context: string): void {
+    const { variables, loops } = this;
+    [this.variables, this.loops] = [['$'], 0];
+    const [body, ending] = this.list();
+    if (ending !== '{{end}}') throw this.error(`unexpected ${ending} in ${context}`);
+    this.add(name, body);
+    [this.variables, this.loops] = [variables, loops];
+  }
+
+  private list(): [Statement[], Ending] {
+    const body: Statement[] = [];
+    while (this.peek().type !== 'eof') {
+      const statement = this.nesting.within(() => this.statement());
+      if (typeof statement === 'string') return [body, statement];
+      body.push(statement);
+    }
+    throw this.error('unexpected EOF');
+  }
+
+  private statement(): Statement | Ending {
+    const token = this.next();
+    if (token.type === 'text') return { type: 'text', text: token.text };
+    if (token.type !== '{{') throw this.unexpected(token, 'input');
+    this.actionAt = token.at;
+    const { type, text } = this.peekNonSpace();
+    if (type !== 'keyword' || ['.', 'nil', 'define'].includes(text))
+      return this.pipeline('command');
+    this.at += 1;
+    if (text === 'if' || text === 'range' || text === 'with') return this.block(text);
+    if (text === 'template' || text === 'block') return this.invocation(text);
+    if (text === 'break' || text === 'continue') {
+      this.expect('}}', `{{${text}}}`);
+      if (this.loops === 0) throw this.error(`{{${text}}} outside {{range}}`);
+      return { type: text };
+    }
+    const isChained = text === 'else' && ['if', 'with'].includes(this.peekNonSpace().text);
+    if (!isChained) this.expect('}}', text);
+    return text === 'end' ? '{{end}}' : '{{else}}';
+  }
+
+  private invocation(keyword: 'template' | 'block'): Invocation {
+    const context = `${keyword} clause`;
+    const { at } = this.peekNonSpace();
+    const name = this.name(context);
+    const isBare = keyword === 'template' && this.peekNonSpace().type === '}}';
+    if (isBare) this.at += 1;
+    const pipeline = isBare ? undefined : this.pipeline(context);
+    if (keyword === 'block') this.definition(name, context);
+    return { type: 'template', at, name, pipeline };
+  }
+
+  private block(type: Block['type']): Block {
+    const { length } = this.variables;
+    const pipeline = this.pipeline(type);
+    this.loops += Number(type === 'range');
+    const [body, ending] = this.list();
+    this.loops -= Number(type === 'range');
+    const otherwise = ending === '{{else}}' ? this.elseBranch(type) : [];
+    this.variables.length = length;
+    return { type, pipeline, body, otherwise };
+  }
+
+  /** `else if` is an `if` inside the `else` branch, and shares its `end`. */
+  private elseBranch(type: Block['type']): Statement[] {
+    if (type !== 'range' && this.takeKeyword(type))
+      return [this.nesting.within(() => this.block(type))];
+    const [body, ending] = this.list();
+    if (ending !== '{{end}}') throw this.error(`expected end; found ${ending}`);
+    return body;
+  }
+
+  private declarations(context: string): Pick<Pipeline, 'variables' | 'isAssignment'> {
+    const variables: string[] = [];
+    while (this.peekNonSpace().type === 'variable') {
+      const start = this.at;
+      const name = this.next().text;
+      const { type, text } = this.nextNonSpace();
+      if (type !== '=' && type !== ':=' && text !== ',') {
+        this.at = start;
+        break;
+      }
+      variables.push(name);
+      this.variables.push(name);
+      if (text !== ',') return { variables, isAssignment: type === '=' };
+      if (context !== 'range' || variables.length > 1)
+        throw this.error(`too many declarations in ${context}`);
+      if (!['variable', '}}', ')'].includes(this.peekNonSpace().type))
+        throw this.error('range can only initialize variables');
+    }
+    return { variables, isAssignment: false };
+  }
+
+  private pipeline(context: string, end: TokenType = '}}'): Pipeline {
+    const { at } = this.peekNonSpace();
+    const { variables, isAssignment } = this.declarations(context);
+    const commands: Command[] = [];
+    while (startsOperand(this.peekNonSpace())) commands.push(this.command());
+    this.expect(end, context);
+    if (commands.length === 0) throw this.error(`missing value for ${context}`);
+    const stage = commands.findIndex(
+      ({ operands }, i) => i > 0 && ['constant', 'dot', 'nil'].includes(operands[0]?.type ?? ''),
+    );
+    if (stage > 0) throw this.error(`non executable command in pipeline stage ${stage + 1}`);
+    return { type: 'pipeline', at, variables, isAssignment, commands };
+  }
+
+  private command(): Command {
+    const { at } = this.peek();
+    const operands: Operand[] = [];
     for (;;) {
-      const next = this.words[this.at];
-      if (next === undefined || next.hasSpaceBefore || !/^\.[\p{L}_]/u.test(next.text)) break;
-      fields.push(next.text.slice(1));
-      source += next.text;
-      this.at += 1;
+      if (startsOperand(this.peekNonSpace())) operands.push(this.operand());
+      const token = this.next();
+      if (token.type === 'space') continue;
+      if (token.type === '}}' || token.type === ')') this.at -= 1;
+      else if (token.type !== '|') throw this.unexpected(token, 'operand');
+      return { type: 'command', at, operands };
     }
-    return { operand, fields, at: word.at, source };
   }
 
-  private operand({ text, at }: Token, fields: string[]): Operand {
-    if (text === '(') {
-      const commands = this.nesting.within(() => this.commands(true));
-      this.at += 1;
-      return { type: 'pipeline', pipeline: { variables: [], isAssignment: false, commands } };
-    }
-    if (text === '.') return { type: 'dot' };
-    if (text === 'nil') return { type: 'nil' };
-    if (text === 'true' || text === 'false') return { type: 'value', value: text === 'true' };
-    if (text.startsWith('.')) {
-      fields.push(text.slice(1));
-      return { type: 'dot' };
-    }
-    if (text.startsWith('$')) return { type: 'variable', name: text };
-    if (/^["`'\d+-]/.test(text)) return { type: 'value', value: literal(text) };
-    if (!functions.has(text))
-      throw new TemplateError(`function ${JSON.stringify(text)} not defined`);
-    return { type: 'function', name: text, at };
+  private operand(): Operand {
+    const term = this.term();
+    const { type, at } = this.peek();
+    if (type !== 'field') return term;
+    const names: string[] = [];
+    while (this.peek().type === 'field') names.push(this.next().text.slice(1));
+    if (['constant', 'dot', 'nil'].includes(term.type))
+      throw this.error(`unexpected . after term ${goQuote(sourceOf(term))}`);
+    // Go reports a chain at the position of its second part.
+    return term.type === 'fields'
+      ? { type: 'fields', at, of: term.of, names: [...term.names, ...names] }
+      : { type: 'fields', at, of: term, names };
   }
-}
 
-const escapes: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
-  a: '\x07',
-  '"': '"',
-  '\\': '\\',
-};
-
-function literal(text: string): string | number {
-  if (text.startsWith('`')) return text.slice(1, -1);
-  if (text.startsWith('"')) {
-    return text
-      .slice(1, -1)
-      .replace(
-        /\\(?:u([\da-f]{4})|x([\da-f]{2})|(.))/gi,
-        (_, wide?: string, short?: string, char = '') =>
-          wide === undefined && short === undefined
-            ? (escapes[char] ?? char)
-            : String.fromCharCode(Number.parseInt(wide ?? short ?? '', 16)),
-      );
+  private term(): Operand {
+    const token = this.next();
+    const { type, text, at } = token;
+    switch (type) {
+      case 'identifier':
+        if (!Object.hasOwn(this.functions, text))
+          throw this.error(`function ${goQuote(text)} not defined`);
+        return { type: 'function', at, name: text };
+      case 'variable':
+        if (!this.variables.includes(text)) throw this.error(`undefined variable ${goQuote(text)}`);
+        return { type, at, name: text };
+      case 'field':
+        return { type: 'fields', at, of: { type: 'dot', at }, names: [text.slice(1)] };
+      case 'keyword':
+        return { type: text === '.' ? 'dot' : 'nil', at };
+      case '(':
+        return this.nesting.within(() => this.pipeline('parenthesized pipeline', ')'));
+      default:
+        return { type: 'constant', at, text, value: this.constant(token) };
+    }
   }
-  if (text.startsWith("'")) return text.codePointAt(1) ?? 0;
-  return Number(text);
+
+  private constant(token: Token): Value {
+    const { type, text } = token;
+    if (type === 'bool') return text === 'true';
+    if (type === 'string') return this.string(token);
+    if (type === 'rune') {
+      const [rune, ...rest] = this.string(token);
+      if (rune === undefined) throw this.error('invalid syntax');
+      if (rest.length > 0) throw this.error(`malformed character constant: ${text}`);
+      return new GoInt(rune.codePointAt(0) ?? 0);
+    }
+    const number = parseNumber(text);
+    if (number !== undefined) return number;
+    throw this.error(
+      `${/^-?\d+$/.test(text) ? 'integer overflow' : 'illegal number syntax'}: ${goQuote(text)}`,
+    );
+  }
 }

@@ -1,329 +1,389 @@
-/** Runs Go templates. Follows Go's text/template exec.go and funcs.go. */
-import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../kernel/limits.ts';
-import { type Json, isList } from '../json.ts';
-import { decodeBase64 } from '../base64.ts';
-import { keysOf } from '../go/json.ts';
+/** Runs parsed templates. Follows Go's text/template/exec.go. */
 import {
+  type Nesting,
+  type StepBudget,
+  checkListLength,
+  checkTextLength,
+} from '../../kernel/limits.ts';
+import { goQuote } from '../go/text.ts';
+import { zeroItemOf } from './builtins.ts';
+import { FunctionError, TemplateError } from './errors.ts';
+import { formatValue } from './format.ts';
+import { parameterTypeNames } from './function.ts';
+import {
+  type Block,
   type Command,
-  type ParsedTemplate,
+  type Expression,
+  type Invocation,
+  type Operand,
   type Pipeline,
-  TemplateError,
-  type TemplateNode,
-  type Term,
-} from './parser.ts';
-import { goPlain } from '../go/text.ts';
-import { sprintf } from '../go/sprintf.ts';
+  type Statement,
+  type Template,
+  lineAndColumn,
+  sourceOf,
+} from './tree.ts';
+import {
+  type FunctionTable,
+  GoInt,
+  GoStruct,
+  type TemplateFunction,
+  type Value,
+  declaredTypeOf,
+  getKey,
+  integerOf,
+  isMap,
+  isNil,
+  isTrue,
+  sortedKeys,
+  typeNameOf,
+} from './value.ts';
 
-type Value = Json | undefined;
-type Scope = Map<string, Value>[];
-class LoopControlError extends Error {
-  readonly kind: 'break' | 'continue';
-  constructor(kind: 'break' | 'continue') {
-    super(kind);
-    this.kind = kind;
-  }
+/** The settings and limits that all templates of one run share. */
+export interface Environment {
+  readonly functions: FunctionTable;
+  readonly findTemplate: (name: string) => Template | undefined;
+  /**
+   * The result of a key that a map lacks, as in Go's option `missingkey`. With `zero` it is nil, so
+   * that a field of it is an error.
+   */
+  readonly missingKey: 'invalid' | 'zero' | 'error';
+  readonly nesting: Nesting;
+  readonly budget: StepBudget;
 }
 
-const maxSteps = 1_000_000;
+/** Returns a template's output. Throws a TemplateError or a LimitError. */
+export const execute = (template: Template, data: Value, environment: Environment): string =>
+  new Runner(template, data, environment).run();
 
-export class TemplateRunner {
-  private readonly template: ParsedTemplate;
-  private readonly allowMissingKeys: boolean;
-  private readonly nesting = new Nesting();
-  private readonly budget = new StepBudget(maxSteps);
+/** Dot or a variable. `isBoxed` says that its static type is `interface {}`, which errors show. */
+interface Slot {
+  readonly name: string;
+  value: Value;
+  isBoxed: boolean;
+}
+
+/** A command's place in its pipeline. */
+interface Stage {
+  readonly command: Command;
+  /** The result of the previous command, if there is one. */
+  readonly piped: readonly Value[];
+}
+
+type Jump = 'break' | 'continue' | undefined;
+
+const noSuchField: unique symbol = Symbol('no such field');
+
+const constantKinds: Readonly<Record<string, string>> = {
+  s: 'string',
+  i: 'integer',
+  f: 'float',
+  b: 'bool',
+};
+
+/** Whether the items of a list or a map have the static type `interface {}`. */
+const hasBoxedItems = (holder: Value): boolean =>
+  !(holder instanceof GoStruct) && !/\](string|int)$/.test(typeNameOf(holder));
+
+/** Returns the work that a function has with a value, in steps. */
+const costOf = (value: unknown): number =>
+  typeof value === 'string'
+    ? checkTextLength(value.length) >> 7
+    : Array.isArray(value)
+      ? checkListLength(value.length) >> 3
+      : 0;
+
+class Runner {
+  private readonly template: Template;
+  private readonly environment: Environment;
+  private readonly variables: Slot[];
+  private dot: Slot;
   private out = '';
+  /** The expression that an error names. */
+  private node: Expression = { type: 'dot', at: 0 };
 
-  constructor(template: ParsedTemplate, allowMissingKeys: boolean) {
+  constructor(template: Template, data: Value, environment: Environment) {
     this.template = template;
-    this.allowMissingKeys = allowMissingKeys;
+    this.environment = environment;
+    this.dot = { name: '.', value: data ?? undefined, isBoxed: false };
+    this.variables = [{ ...this.dot, name: '$' }];
   }
 
-  run(data: Json): string {
-    this.nodes(this.template.nodes, data, [new Map([['$', data]])]);
+  run(): string {
+    this.statements(this.template.body, this.dot);
     return this.out;
   }
 
-  private nodes(nodes: readonly TemplateNode[], dot: Value, scope: Scope): void {
-    this.budget.spend(1 + nodes.length);
-    checkTextLength(this.out.length);
-    this.nesting.within(() => {
-      for (const node of nodes) this.node(node, dot, scope);
+  private error(message: string, cause?: Error): TemplateError {
+    const { name, source } = this.template;
+    const location = [source.name, ...lineAndColumn(source, this.node.at)].join(':');
+    return new TemplateError(message, {
+      location,
+      executing: { name, source: sourceOf(this.node) },
+      cause,
     });
   }
 
-  private node(node: TemplateNode, dot: Value, scope: Scope): void {
+  /** Runs statements in a scope of their own. After an error, the runner is not used again. */
+  private statements(body: readonly Statement[], dot: Slot): Jump {
+    const { budget, nesting } = this.environment;
+    const [outer, { length }] = [this.dot, this.variables];
+    budget.spend(1 + body.length);
+    nesting.enter();
+    this.dot = dot;
+    let jump: Jump;
+    for (let i = 0; i < body.length && jump === undefined; i += 1)
+      jump = this.statement(body[i] as Statement);
+    checkTextLength(this.out.length);
+    this.dot = outer;
+    this.variables.length = length;
+    nesting.leave();
+    return jump;
+  }
+
+  private statement(node: Statement): Jump {
     switch (node.type) {
-      case 'text':
-        this.out += node.text;
-        return;
-      case 'action': {
-        const value = this.pipeline(node.pipeline, dot, scope);
-        if (node.pipeline.variables.length === 0) this.out += printedValue(value);
-        return;
-      }
       case 'break':
       case 'continue':
-        throw new LoopControlError(node.type);
-      case 'template': {
-        const nodes = this.template.defined.get(node.name);
-        if (nodes === undefined)
-          throw new TemplateError(`template ${JSON.stringify(node.name)} not defined`);
-        const value =
-          node.pipeline === undefined ? undefined : this.pipeline(node.pipeline, dot, scope);
-        this.nodes(nodes, value, [new Map([['$', value]])]);
-        return;
+        return node.type;
+      case 'text':
+        this.out += node.text;
+        return undefined;
+      case 'pipeline': {
+        const value = this.pipeline(node);
+        if (node.variables.length === 0) this.print(formatValue(value ?? '<no value>'));
+        return undefined;
       }
-      case 'range':
-        this.range(node, dot, scope);
-        return;
+      case 'template':
+        this.print(this.invoke(node));
+        return undefined;
       default: {
-        const inner = [...scope, new Map<string, Value>()];
-        const value = this.pipeline(node.pipeline, dot, inner);
-        if (isTrue(value)) this.nodes(node.body, node.type === 'with' ? value : dot, inner);
-        else this.nodes(node.otherwise, dot, inner);
+        const { length } = this.variables;
+        const jump = this.block(node, this.pipeline(node.pipeline));
+        this.variables.length = length;
+        return jump;
       }
     }
   }
 
-  private range(
-    node: TemplateNode & { type: 'range' | 'if' | 'with' },
-    dot: Value,
-    scope: Scope,
-  ): void {
-    const { variables, ...bare } = node.pipeline;
-    const over = this.pipeline({ ...bare, variables: [] }, dot, scope);
-    const entries = entriesOf(over);
-    if (entries.length === 0) return this.nodes(node.otherwise, dot, scope);
-    for (const [key, value] of entries) {
-      const inner = new Map<string, Value>();
-      if (variables.length === 1) inner.set(variables[0] ?? '', value);
-      if (variables.length === 2) {
-        inner.set(variables[0] ?? '', key);
-        inner.set(variables[1] ?? '', value);
-      }
-      try {
-        this.nodes(node.body, value, [...scope, inner]);
-      } catch (error) {
-        if (!(error instanceof LoopControlError)) throw error;
-        this.budget.spend(10);
-        if (error.kind === 'break') return;
-      }
-    }
+  private print(text: string): void {
+    checkTextLength(this.out.length + text.length);
+    this.out += text;
   }
 
-  private pipeline(
-    { commands, variables, isAssignment }: Pipeline,
-    dot: Value,
-    scope: Scope,
-  ): Value {
-    let value: Value;
-    commands.forEach((command, i) => {
-      value = this.command(command, {
-        dot,
-        scope,
-        ...(i === 0 ? {} : { piped: value }),
-        isPiped: i > 0,
-      });
-    });
-    for (const name of variables) {
-      const place = isAssignment ? scope.findLast((one) => one.has(name)) : scope.at(-1);
-      if (place === undefined)
-        throw new TemplateError(`undefined variable ${JSON.stringify(name)}`);
-      if (typeof value === 'string') checkTextLength(value.length);
-      place.set(name, value);
+  private invoke(node: Invocation): string {
+    this.node = node;
+    const template = this.environment.findTemplate(node.name);
+    if (template === undefined) throw this.error(`template ${goQuote(node.name)} not defined`);
+    return execute(template, node.pipeline && this.pipeline(node.pipeline), this.environment);
+  }
+
+  private block(node: Block, value: Value): Jump {
+    if (node.type === 'range') return this.range(node, value);
+    if (!isTrue(value)) return this.statements(node.otherwise, this.dot);
+    return this.statements(
+      node.body,
+      node.type === 'if' ? this.dot : { name: '.', value, isBoxed: false },
+    );
+  }
+
+  private range({ pipeline, body, otherwise }: Block, over: Value): Jump {
+    const slots = pipeline.variables.map((name) => this.variable(name));
+    const keys = isMap(over) ? sortedKeys(over) : undefined;
+    const count = keys?.length ?? this.countOf(over, slots.length);
+    if (count <= 0) return this.statements(otherwise, this.dot);
+    const isBoxed = integerOf(over) === undefined && hasBoxedItems(over);
+    const [keySlot, itemSlot] = slots.length === 2 ? slots : [undefined, slots[0]];
+    for (let i = 0; i < count; i += 1) {
+      const key = keys?.[i] ?? (typeof over === 'bigint' ? BigInt(i) : new GoInt(i));
+      const value = Array.isArray(over) ? over[i] : isMap(over) ? over[key as string] : key;
+      if (keySlot !== undefined) keySlot.value = key;
+      if (itemSlot !== undefined) Object.assign(itemSlot, { value, isBoxed });
+      if (this.statements(body, { name: '.', value, isBoxed }) === 'break') break;
     }
+    return undefined;
+  }
+
+  private countOf(over: Value, variables: number): number {
+    if (isNil(over)) return 0;
+    if (Array.isArray(over)) return over.length;
+    const count = integerOf(over);
+    if (count === undefined) throw this.error(`range can't iterate over ${formatValue(over)}`);
+    if (variables > 1)
+      throw this.error(`can't use ${count} to iterate over more than one variable`);
+    return checkListLength(Number(count));
+  }
+
+  private variable(name: string): Slot {
+    for (let i = this.variables.length - 1; i >= 0; i -= 1) {
+      if (this.variables[i]?.name === name) return this.variables[i] as Slot;
+    }
+    throw this.error(`undefined variable: ${name}`);
+  }
+
+  private pipeline(node: Pipeline): Value {
+    const { budget, nesting } = this.environment;
+    budget.spend(node.commands.length);
+    nesting.enter();
+    let piped: Value[] = [];
+    // A nil interface leaves a command as no value at all.
+    for (const command of node.commands) piped = [this.command({ command, piped }) ?? undefined];
+    const [value] = piped;
+    for (const name of node.variables) {
+      if (node.isAssignment) Object.assign(this.variable(name), { value, isBoxed: false });
+      else this.variables.push({ name, value, isBoxed: false });
+    }
+    nesting.leave();
     return value;
   }
 
-  private command(
-    command: Command,
-    run: { dot: Value; scope: Scope; piped?: Value; isPiped: boolean },
-  ): Value {
-    const [first, ...rest] = command;
-    if (first === undefined) throw new TemplateError('missing value for command');
-    if (first.operand.type !== 'function') {
-      if (rest.length > 0 || run.isPiped) {
-        throw new TemplateError(
-          `can't give argument to non-function ${first.source}`,
-          first.at,
-          first.source,
-        );
-      }
-      return this.term(first, run.dot, run.scope);
-    }
-    const { name } = first.operand;
-    const args = rest.map((term) => this.term(term, run.dot, run.scope));
-    if (run.isPiped) args.push(run.piped);
-    try {
-      return call(name, args);
-    } catch (error) {
-      if (!(error instanceof TemplateError)) throw error;
-      const source = command.map((term) => term.source).join(' ');
-      throw new TemplateError(`error calling ${name}: ${error.message}`, first.at, source);
-    }
+  private command(stage: Stage): Value {
+    const { operands } = stage.command;
+    const first = operands[0] as Operand;
+    if (first.type === 'function' || first.type === 'fields') return this.operand(first, stage);
+    if (first.type !== 'pipeline') this.node = first;
+    if (operands.length > 1 || stage.piped.length > 0)
+      throw this.error(`can't give argument to non-function ${sourceOf(first)}`);
+    if (first.type === 'nil') throw this.error('nil is not a command');
+    return this.operand(first);
   }
 
-  private term(term: Term, dot: Value, scope: Scope): Value {
-    let value = this.operand(term, dot, scope);
-    for (const field of term.fields) value = this.field(value, field, term);
-    return value;
-  }
-
-  private operand({ operand }: Term, dot: Value, scope: Scope): Value {
-    switch (operand.type) {
+  /** @param stage the command, if the operand is its first and so takes the others as arguments. */
+  private operand(node: Operand, stage?: Stage): Value {
+    this.node = node;
+    switch (node.type) {
+      case 'constant':
+        return node.value;
       case 'dot':
-        return dot;
+        return this.dot.value;
       case 'nil':
         return null;
-      case 'value':
-        return operand.value;
+      case 'variable':
+        return this.variable(node.name).value;
       case 'pipeline':
-        return this.pipeline(operand.pipeline, dot, scope);
+        return this.pipeline(node);
       case 'function':
-        return call(operand.name, []);
-      case 'variable': {
-        const place = scope.findLast((one) => one.has(operand.name));
-        if (place === undefined)
-          throw new TemplateError(`undefined variable ${JSON.stringify(operand.name)}`);
-        return place.get(operand.name);
+        return this.call(
+          this.environment.functions[node.name] as TemplateFunction,
+          node.name,
+          stage,
+        );
+      case 'fields':
+        return this.fields(node, stage);
+    }
+  }
+
+  private fields({ of, names }: Operand & { type: 'fields' }, stage: Stage | undefined): Value {
+    const slot =
+      of.type === 'dot' ? this.dot : of.type === 'variable' ? this.variable(of.name) : undefined;
+    let value = slot === undefined ? this.operand(of) : slot.value;
+    let holder: Value;
+    for (let i = 0; i < names.length; i += 1) {
+      const name = names[i] as string;
+      const found = this.field(value, name, i === names.length - 1 ? stage : undefined);
+      if (found === noSuchField) {
+        const isBoxed = i === 0 ? slot?.isBoxed : hasBoxedItems(holder);
+        throw this.error(
+          `can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : typeNameOf(value)}`,
+        );
       }
+      [holder, value] = [value, found];
     }
+    return value;
   }
 
-  private field(value: Value, field: string, { at: start, fields, source }: Term): Value {
-    // Go reports a chain of fields at the position of its second field.
-    const at = fields.length > 1 ? start + (fields[0]?.length ?? 0) + 1 : start;
-    if (value === undefined || value === null) return undefined;
-    if (typeof value !== 'object' || isList(value)) {
-      throw new TemplateError(`can't evaluate field ${field} in type interface {}`, at, source);
+  private field(
+    receiver: Value,
+    name: string,
+    stage: Stage | undefined,
+  ): Value | typeof noSuchField {
+    const { missingKey } = this.environment;
+    if (receiver === null && missingKey === 'zero')
+      throw this.error(`nil pointer evaluating interface {}.${name}`);
+    if (isNil(receiver)) return undefined;
+    const { methods } = declaredTypeOf(receiver) ?? {};
+    if (methods !== undefined && Object.hasOwn(methods, name))
+      return this.call(methods[name] as TemplateFunction, name, stage);
+    const hasArguments =
+      stage !== undefined && stage.command.operands.length + stage.piped.length > 1;
+    if (receiver instanceof GoStruct && Object.hasOwn(receiver.fields, name)) {
+      if (hasArguments) throw this.error(`${name} has arguments but cannot be invoked as function`);
+      return receiver.fields[name];
     }
-    const found = value[field];
-    if (found === undefined && !this.allowMissingKeys) {
-      throw new TemplateError(`map has no entry for key ${JSON.stringify(field)}`, at, source);
+    if (!isMap(receiver)) return noSuchField;
+    if (hasArguments) throw this.error(`${name} is not a method but has arguments`);
+    const value = getKey(receiver, name);
+    if (value !== undefined || missingKey === 'invalid') return value;
+    if (missingKey === 'zero') return zeroItemOf(receiver);
+    throw this.error(`map has no entry for key ${goQuote(name)}`);
+  }
+
+  private call(callee: TemplateFunction, name: string, stage: Stage | undefined): Value {
+    const site = stage?.command ?? this.node;
+    const { signature } = callee;
+    const operands = stage?.command.operands ?? [];
+    const written = Math.max(operands.length - 1, 0);
+    const count = written + (stage?.piped.length ?? 0);
+    const last = this.checkCount(signature, name, [written, count]);
+    const decider = name === 'and' ? false : name === 'or' ? true : undefined;
+    const args: unknown[] = [];
+    for (let i = 0; i < count; i += 1) {
+      const operand = operands[i + 1];
+      const value = operand === undefined ? stage?.piped[0] : this.operand(operand);
+      if (decider !== undefined && isTrue(value) === decider) return value;
+      args.push(this.convert(value, signature.charAt(Math.min(i, last)), operand));
+      this.environment.budget.spend(costOf(value));
     }
-    return found;
-  }
-}
-
-const printedValue = (value: Value): string =>
-  value === undefined || value === null ? '<no value>' : goPlain(value);
-
-function isTrue(value: Value): boolean {
-  if (value === undefined || value === null) return false;
-  if (typeof value !== 'object') return value !== '' && value !== 0 && value !== false;
-  return isList(value) ? value.length > 0 : keysOf(value).length > 0;
-}
-
-function entriesOf(value: Value): readonly (readonly [Value, Value])[] {
-  if (value === undefined || value === null) return [];
-  if (typeof value === 'number')
-    return Array.from({ length: checkListLength(value) }, (_, i) => [i, i] as const);
-  if (typeof value !== 'object') {
-    throw new TemplateError(`range can't iterate over ${goPlain(value)}`);
-  }
-  return isList(value)
-    ? value.map((item, i) => [i, item] as const)
-    : keysOf(value).map((key) => [key, value[key]] as const);
-}
-
-function call(name: string, args: readonly Value[]): Value {
-  const [first, second] = args;
-  switch (name) {
-    case 'and':
-      return args.find((arg) => !isTrue(arg)) ?? args.at(-1);
-    case 'or':
-      return args.find(isTrue) ?? args.at(-1);
-    case 'not':
-      return !isTrue(first);
-    case 'len':
-      return lengthOf(first);
-    case 'index':
-      return args.slice(1).reduce<Value>(itemAt, first);
-    case 'slice':
-      return sliceOf(args);
-    case 'print':
-      return printArgs(args);
-    case 'println':
-      return `${args.map(goPlain).join(' ')}\n`;
-    case 'printf':
-      return sprintf(String(first), args.slice(1));
-    case 'html':
-      return goPlain(first).replace(
-        /[&<>"']/g,
-        (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' })[c] ?? c,
+    try {
+      const result = callee.call(args);
+      this.environment.budget.spend(costOf(result));
+      return result;
+    } catch (error) {
+      if (!(error instanceof FunctionError || error instanceof TemplateError)) throw error;
+      this.node = site;
+      throw this.error(
+        `error calling ${name}: ${error instanceof TemplateError ? error.text : error.message}`,
+        error,
       );
-    case 'js':
-      return goPlain(first)
-        .replace(/[\\'"]/g, '\\$&')
-        .replaceAll('\n', '\\n');
-    case 'urlquery':
-      return encodeURIComponent(goPlain(first)).replaceAll('%20', '+');
-    case 'eq':
-      return args.slice(1).some((other) => isSame(first, other));
-    case 'ne':
-      return !isSame(first, second);
-    case 'lt':
-      return compare(first, second) < 0;
-    case 'le':
-      return compare(first, second) <= 0;
-    case 'gt':
-      return compare(first, second) > 0;
-    case 'ge':
-      return compare(first, second) >= 0;
-    case 'exists':
-      return args.slice(1).reduce<Value>(itemAt, first) !== undefined;
-    case 'base64decode': {
-      const text = decodeBase64(String(first));
-      if (text === undefined)
-        throw new TemplateError('base64 decode failed: illegal base64 data at input byte 0');
-      return text;
     }
-    default:
-      throw new TemplateError(`function ${JSON.stringify(name)} not defined`);
   }
-}
 
-function lengthOf(value: Value): number {
-  if (typeof value === 'string') return value.length;
-  if (value === undefined || value === null) throw new TemplateError('len of nil pointer');
-  if (typeof value !== 'object') throw new TemplateError(`len of type ${typeof value}`);
-  return isList(value) ? value.length : keysOf(value).length;
-}
+  /** Checks the number of arguments. Returns the index of the last parameter. */
+  private checkCount(signature: string, name: string, [written, count]: [number, number]): number {
+    const isVariadic = signature.endsWith('*');
+    const wanted = isVariadic ? signature.length - 2 : signature.length;
+    if (isVariadic ? count >= wanted : count === wanted) return isVariadic ? wanted : wanted - 1;
+    const rule = isVariadic ? `at least ${wanted} got ${written}` : `${wanted} got ${count}`;
+    throw this.error(`wrong number of args for ${name}: want ${rule}`);
+  }
 
-function itemAt(value: Value, key: Value): Value {
-  if (value === undefined || value === null) throw new TemplateError('index of untyped nil');
-  if (typeof value !== 'object')
-    throw new TemplateError(`can't index item of type ${typeof value}`);
-  if (!isList(value)) return value[String(key)];
-  const index = Number(key);
-  if (index < 0 || index >= value.length) throw new TemplateError(`index out of range: ${index}`);
-  return value[index];
-}
+  /** Checks an argument against its parameter's letter, and returns what the function receives. */
+  private convert(value: Value, letter: string, operand: Operand | undefined): unknown {
+    if (letter === 'a' || (letter === 's' && typeof value === 'string')) return value;
+    const wanted = parameterTypeNames[letter] ?? '';
+    if (operand?.type === 'constant') return this.convertConstant(value, letter, operand.text);
+    if (value === undefined || operand?.type === 'nil') {
+      if (letter === 'm' || letter === 'l') return letter === 'm' ? {} : [];
+      throw this.error(
+        value === null ? `cannot assign nil to ${wanted}` : `invalid value; expected ${wanted}`,
+      );
+    }
+    const actual = value === null ? 'interface {}' : typeNameOf(value);
+    // Helm's `Values` is a named map type, which Go assigns to a plain map.
+    if (actual === wanted || (letter === 'm' && actual.endsWith('.Values')))
+      return value instanceof GoInt ? Number(value.value) : value;
+    throw this.error(`wrong type for value; expected ${wanted}; got ${actual}`);
+  }
 
-function sliceOf([value, from = 0, to]: readonly Value[]): Value {
-  if (typeof value !== 'string' && !isList(value)) throw new TemplateError("can't slice item");
-  return value.slice(Number(from), to === undefined ? undefined : Number(to));
-}
-
-/** Like Go's Sprint: adds a space between operands when neither is a string. */
-function printArgs(args: readonly Value[]): string {
-  return args
-    .map((arg, i) => {
-      const isSpaced = i > 0 && typeof arg !== 'string' && typeof args[i - 1] !== 'string';
-      return (isSpaced ? ' ' : '') + goPlain(arg);
-    })
-    .join('');
-}
-
-function isSame(a: Value, b: Value): boolean {
-  if (a === undefined || a === null || b === undefined || b === null)
-    return (a ?? null) === (b ?? null);
-  if (typeof a !== typeof b) throw new TemplateError('incompatible types for comparison');
-  return a === b;
-}
-
-function compare(a: Value, b: Value): number {
-  if (typeof a === 'number' && typeof b === 'number') return a - b;
-  if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
-  throw new TemplateError('incompatible types for comparison');
+  private convertConstant(value: Value, letter: string, text: string): unknown {
+    const number = value instanceof GoInt ? Number(value.value) : value;
+    const isNumber = letter === 'f' || (letter === 'i' && Number.isInteger(number));
+    if (typeof number === 'number' ? isNumber : letter === 'b' && typeof value === 'boolean')
+      return number;
+    const kind = constantKinds[letter];
+    throw this.error(
+      kind === undefined
+        ? `can't handle ${text} for arg of type ${parameterTypeNames[letter]}`
+        : `expected ${kind}; found ${text}`,
+    );
+  }
 }

@@ -2,7 +2,7 @@
  * Go's values in a template. A JavaScript number is a float64, a bigint is an int64, `null` is a nil
  * interface, and `undefined` is the absence of a value (reflect's zero Value).
  */
-import { checkLimit } from '../../kernel/limits.ts';
+import { checkLimit, checkListLength } from '../../kernel/limits.ts';
 import { maxDepth } from '../depth.ts';
 
 export type Value =
@@ -40,7 +40,7 @@ export class GoBytes {
 
 /** A function or a method. */
 export interface TemplateFunction {
-  /** One letter for each parameter; `*` repeats the last. */
+  /** One letter for each parameter (see function.ts); `*` repeats the last. */
   readonly signature: string;
   readonly call: (args: readonly unknown[]) => Value;
 }
@@ -150,9 +150,17 @@ export function setKey(map: GoMap, key: string, value: Value): void {
 
 export const sortedKeys = (map: GoMap): string[] => Object.keys(map).sort();
 
-/** Returns the depth of a value's items. Throws a LimitError for a map that contains itself. */
-export const deeper = (depth: number): number =>
-  checkLimit(depth + 1, maxDepth, 'levels of nesting');
+/** The items that a walk has visited since it was last at the top of its value. */
+const walk = { items: 0 };
+
+/**
+ * Returns the depth of a value's item. Throws a LimitError for a map that contains itself, and for
+ * lists that share their items so often that a walk would not end.
+ */
+export function deeper(depth: number): number {
+  walk.items = depth === 0 ? 0 : checkListLength(walk.items + 1);
+  return checkLimit(depth + 1, maxDepth, 'levels of nesting');
+}
 
 /** Copies a value's lists and maps, with their types. */
 export function deepCopy<Copied extends Value>(value: Copied, depth = 0): Copied {

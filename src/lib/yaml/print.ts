@@ -7,11 +7,12 @@ import { digitsAt } from '../long-integers.ts';
 import { type Json, type JsonObject, isList } from '../json.ts';
 import { goNumber } from '../go/text.ts';
 
-const foldAfter = 80;
-
-/** Formats one document, ending with a newline. */
-export function yamlText(value: Json): string {
-  const writer = new YamlWriter();
+/**
+ * Formats one document, ending with a newline.
+ * @param foldAfter the column after which a long text continues on the next line.
+ */
+export function yamlText(value: Json, foldAfter = 80): string {
+  const writer = new YamlWriter(foldAfter);
   writer.node(value, 0, 'top');
   return writer.text.endsWith('\n') ? writer.text : `${writer.text}\n`;
 }
@@ -24,6 +25,11 @@ class YamlWriter {
    * The current column. It is tracked because searching the growing string would copy it each time.
    */
   private column = 0;
+  private readonly foldAfter: number;
+
+  constructor(foldAfter: number) {
+    this.foldAfter = foldAfter;
+  }
 
   private put(text: string): void {
     const at = text.lastIndexOf('\n');
@@ -114,7 +120,8 @@ class YamlWriter {
     chars.forEach((char, i) => {
       if (char === ' ') {
         const isInside = quote === '' || (i > 0 && i < chars.length - 1);
-        const folds = !isKey && !wasSpace && column > foldAfter && isInside && chars[i + 1] !== ' ';
+        const folds =
+          !isKey && !wasSpace && column > this.foldAfter && isInside && chars[i + 1] !== ' ';
         if (folds) {
           this.put(`\n${' '.repeat(indent)}`);
           column = indent;
@@ -137,7 +144,7 @@ class YamlWriter {
     chars.forEach((char, i) => {
       if (char === ' ') {
         const isInside = i > 0 && i < chars.length - 1;
-        if (!isKey && !wasSpace && column > foldAfter && isInside) {
+        if (!isKey && !wasSpace && column > this.foldAfter && isInside) {
           this.put(`\n${' '.repeat(indent)}`);
           column = indent;
           if (chars[i + 1] === ' ') {

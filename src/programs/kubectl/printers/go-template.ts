@@ -12,16 +12,14 @@ export function goTemplate(template: string, allowMissingKeys: boolean): (data: 
     parsed = parseTemplate(template);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
-    throw cmdError(`error parsing template ${template}, template: output:1: ${error.message}`);
+    throw cmdError(`error parsing template ${template}, ${error.text}`);
   }
   return (data) => {
     try {
       return new TemplateRunner(parsed, allowMissingKeys).run(data);
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
-      const at = error.at === undefined ? '' : `:${error.at}`;
-      const where = error.source === undefined ? '' : ` executing "output" at <${error.source}>:`;
-      const problem = `template: output:1${at}:${where} ${error.message}`;
+      const problem = error.text;
       const details =
         `Error executing template: ${problem}. Printing more information for debugging ` +
         `the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n` +

@@ -1,0 +1,182 @@
+/** The built-in objects of a template: `.Values`, `.Release`, `.Chart`, `.Files` and `.Capabilities`. */
+import { encodeBase64 } from '../../../lib/base64.ts';
+import { fn } from '../../../lib/go-template/function.ts';
+import {
+  GoBytes,
+  GoInt,
+  type GoMap,
+  GoStruct,
+  type Value,
+  deepCopy,
+  getKey,
+  isMap,
+  stringList,
+  stringMap,
+  typed,
+} from '../../../lib/go-template/value.ts';
+import { buildInfo } from '../build-info.ts';
+import type { Chart, ChartFile } from '../chart/chart.ts';
+import { compileGlob } from '../chart/glob.ts';
+import type { ChartMetadata } from '../chart/metadata.ts';
+import { toYaml } from '../functions/encodings.ts';
+import { baseOf } from '../functions/strings.ts';
+import type { Values } from '../values/values.ts';
+import { type Capabilities, normalizeKubeVersion } from './capabilities.ts';
+
+/** The facts that templates read in `.Release`. */
+export interface ReleaseOptions {
+  readonly name: string;
+  readonly namespace: string;
+  /** 0 for `helm lint`, which neither installs nor upgrades. */
+  readonly revision: number;
+  readonly isUpgrade: boolean;
+}
+
+/** A template file, with the value of its dot. */
+export interface Renderable {
+  /** The path from the top chart: `web/charts/db/templates/service.yaml`. */
+  readonly path: string;
+  readonly text: string;
+  readonly basePath: string;
+  readonly scope: GoMap;
+}
+
+/** Gives a map Helm's type `Values`. */
+export const asValues = (map: GoMap): GoMap =>
+  typed(map, {
+    name: 'common.Values',
+    methods: { AsMap: fn('', () => ({ ...map })), YAML: fn('', () => `${toYaml(map)}\n`) },
+  });
+
+/** Returns the templates of a chart and its subcharts. They may change `values`. */
+export function renderablesOf(
+  top: Chart,
+  topValues: Values,
+  { release, capabilities }: { release: ReleaseOptions; capabilities: Capabilities },
+): Renderable[] {
+  const shared = {
+    Release: releaseObject(release),
+    Capabilities: capabilitiesObject(capabilities),
+  };
+  const found: Renderable[] = [];
+  const visit = (chart: Chart, values: Value, path: string): GoMap => {
+    const own = isMap(values) ? values : {};
+    const subcharts = chart.subcharts.map((sub) => {
+      const { name } = sub.metadata;
+      return [name, visit(sub, getKey(own, name), `${path}/charts/${name}`)];
+    });
+    const scope = asValues({
+      ...shared,
+      Chart: { ...chartObject(chart.metadata), IsRoot: chart === top },
+      Files: filesObject(chart.files),
+      Values: asValues(own),
+      Subcharts: Object.fromEntries(subcharts) as GoMap,
+    });
+    for (const { name, data } of chart.templates) {
+      if (chart.metadata.type === 'library' && !baseOf(name).startsWith('_')) continue;
+      found.push({ path: `${path}/${name}`, text: data, basePath: `${path}/templates`, scope });
+    }
+    return scope;
+  };
+  visit(top, topValues, top.metadata.name);
+  return found;
+}
+
+const releaseObject = ({ name, namespace, revision, isUpgrade }: ReleaseOptions): GoMap => ({
+  Name: name,
+  Namespace: namespace,
+  Revision: new GoInt(revision),
+  IsUpgrade: isUpgrade,
+  IsInstall: !isUpgrade && revision > 0,
+  Service: 'Helm',
+});
+
+/** Returns the fields of a Go struct, from JSON whose keys are their names in another spelling. */
+function goFields(json: object, zeroValues: GoMap): GoMap {
+  const given = new Map(
+    Object.entries(json).map(([key, value]) => [
+      key.toLowerCase().replace('-', ''),
+      value as Value,
+    ]),
+  );
+  return Object.fromEntries(
+    Object.entries(zeroValues).map(([name, zero]) => [
+      name,
+      deepCopy(given.get(name.toLowerCase()) ?? zero),
+    ]),
+  );
+}
+
+const emptyStrings = (names: string): GoMap =>
+  Object.fromEntries(names.split(' ').map((name) => [name, '']));
+
+const chartObject = (metadata: ChartMetadata): GoMap => ({
+  ...goFields(metadata, {
+    ...emptyStrings(
+      'Name Home Version Description Icon APIVersion Condition Tags AppVersion KubeVersion Type',
+    ),
+    Sources: [],
+    Keywords: [],
+    Deprecated: false,
+  }),
+  Annotations: stringMap({ ...metadata.annotations }),
+  Maintainers: (metadata.maintainers ?? []).map((each) =>
+    goFields(each, emptyStrings('Name Email URL')),
+  ),
+  Dependencies: (metadata.dependencies ?? []).map((each) =>
+    goFields(each, {
+      ...emptyStrings('Name Version Repository Condition Alias'),
+      Tags: [],
+      ImportValues: [],
+      Enabled: false,
+    }),
+  ),
+});
+
+function filesObject(files: readonly ChartFile[]): GoMap {
+  const read = (path: string) => files.find(({ name }) => name === path)?.data ?? '';
+  const asYaml = (encode: (data: string) => string) =>
+    fn('', () =>
+      toYaml(Object.fromEntries(files.map(({ name, data }) => [baseOf(name), encode(data)]))),
+    );
+  const methods = {
+    Get: fn('s', read),
+    GetBytes: fn('s', (path) => new GoBytes(read(path))),
+    Lines: fn('s', (path) =>
+      stringList(read(path) === '' ? [] : read(path).replace(/\n$/, '').split('\n')),
+    ),
+    Glob: fn('s', (pattern) => {
+      const glob = compileGlob(pattern, true);
+      return filesObject(files.filter(({ name }) => glob?.test(name) ?? true));
+    }),
+    AsConfig: asYaml((data) => data),
+    AsSecrets: asYaml(encodeBase64),
+  };
+  const contents = Object.fromEntries(files.map(({ name, data }) => [name, new GoBytes(data)]));
+  return typed(contents, { name: 'engine.files', methods });
+}
+
+function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): GoStruct {
+  const text = normalizeKubeVersion(kubeVersion) ?? kubeVersion;
+  const [Major = '', Minor = ''] = text.slice(1).split('.');
+  const methods = { GitVersion: fn('', () => kubeVersion), String: fn('', () => text) };
+  const has = fn('s', (version) => apiVersions.includes(version));
+  const json = Object.fromEntries(
+    Object.entries(buildInfo).map(([key, value]) => [
+      key.replace(/\B[A-Z]/g, '_$&').toLowerCase(),
+      value,
+    ]),
+  );
+  return new GoStruct(
+    { name: '*common.Capabilities' },
+    {
+      KubeVersion: new GoStruct(
+        { name: 'common.KubeVersion', methods },
+        { Version: kubeVersion, Major, Minor },
+        { text },
+      ),
+      APIVersions: typed([...apiVersions], { name: 'common.VersionSet', methods: { Has: has } }),
+      HelmVersion: new GoStruct({ name: 'version.BuildInfo' }, buildInfo, { json }),
+    },
+  );
+}
