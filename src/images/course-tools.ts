@@ -8,6 +8,7 @@ import {
 } from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
+import { withAccount } from './user-lands.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
@@ -228,6 +229,8 @@ const nodeVersions = {
 const nodeImage = defineImage({
   repository: 'node',
   command: ['node'],
+  files: { ...withAccount('node', 1000, '/home/node'), '/home/node/': '' },
+  owners: { '/home/node': 1000 },
   sizeBytes: 390 * MB,
   layers: 8,
   userLand: 'debian',

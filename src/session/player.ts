@@ -1,6 +1,7 @@
 /**
  * A scripted user of a fresh cluster: types commands, waits for the prompt, and reads the output.
  */
+import { visitOf, type VisitRecord } from '../programs/browser/record.ts';
 import type { TraceSink } from '../kernel/index.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
 import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
@@ -32,6 +33,7 @@ export class Player {
   readonly inputs: TimedInput[] = [];
   private readonly printed = new Map<string, string>();
   private readonly prompts = new Map<string, boolean>();
+  private lastVisit: VisitRecord | undefined;
 
   constructor({ world: name, seed, epoch, sink }: PlayerOptions) {
     const definition = worldByName(name);
@@ -49,6 +51,7 @@ export class Player {
             this.prompts.set(terminal, entry.record['isAtPrompt'] === true);
           }
         }
+        this.lastVisit = visitOf(entry) ?? this.lastVisit;
         sink?.(entry);
       },
     });
@@ -116,6 +119,15 @@ export class Player {
   /** Saves a file as the editor does. A relative path is in the learner's home directory. */
   write(path: string, text: string): void {
     this.enter({ type: 'file', path, text });
+  }
+
+  /** Opens a URL in the laptop's browser. Returns the page's text or the error after a second. */
+  visit(url: string): string {
+    this.enter({ type: 'visit', url });
+    this.advance(1000);
+    const visit = this.lastVisit;
+    if (visit?.state === 'loaded') return visit.page.body;
+    return visit?.state === 'failed' ? visit.problem : stillRunning;
   }
 
   private enter(input: Input): void {

@@ -9,6 +9,7 @@
  *     control-plane/1$ ls                  typed in a shell of that machine
  *     advance 30s                          lets time pass
  *     fault power-off worker-2             also: fault kill-container web-0 nginx, fault kill-pause web-0
+ *     visit localhost:8080                 opens the address in the laptop's browser
  *     write broken.yaml                    saves a file in the editor; its lines follow, each with `| `
  *
  * All other lines are output. One second passes before each command, as if it were typed.
@@ -24,7 +25,8 @@ export interface TranscriptStep {
   readonly file?: readonly string[];
 }
 
-const stepLine = /^(< |([a-z0-9-]+\/\d+)?\$ |(advance|seed|world) \S+$|fault [a-z-]+ |write \S+$)/;
+const stepLine =
+  /^(< |([a-z0-9-]+\/\d+)?\$ |(advance|seed|visit|world) \S+$|fault [a-z-]+ |write \S+$)/;
 
 /** Returns a transcript's steps and comments, without the expected output. */
 export function stepsOf(text: string): TranscriptStep[] {
@@ -34,7 +36,8 @@ export function stepsOf(text: string): TranscriptStep[] {
     const file = steps.at(-1)?.file;
     if (file !== undefined && /^\|( |$)/.test(line)) file.push(line.slice(2));
     // Output can start with `#` too, so a comment must follow an empty line or another comment.
-    else if (line.startsWith('#') ? /^(#|$)/.test(before) : stepLine.test(line)) {
+    // BuildKit's lines, such as `#1 DONE`, are never comments.
+    else if (/^#(?!\d)/.test(line) ? /^(#|$)/.test(before) : stepLine.test(line)) {
       steps.push({ line, ...(line.startsWith('write ') ? { file: [] } : {}) });
     }
     before = line;
@@ -73,6 +76,7 @@ function outcome(player: Player, { line, file }: TranscriptStep): string {
   if (command !== undefined) return withNewline(player.command(terminal, command));
   if (line.startsWith('< ')) return withNewline(player.answer('console', line.slice(2)));
   const [verb, ...words] = line.split(' ');
+  if (verb === 'visit') return withNewline(player.visit(words[0] ?? ''));
   if (verb === 'advance') player.advance(durationMs(words[0] ?? ''));
   else if (verb === 'fault') player.fault(words.join(' '));
   else if (verb === 'write') {

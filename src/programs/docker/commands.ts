@@ -1,4 +1,5 @@
 /** The subcommands of `docker` and `podman`. */
+import { buildCommands } from './build/commands.ts';
 import type { DockerCommand } from './command.ts';
 import { copyCommands } from './containers/copy.ts';
 import { lifecycleCommands } from './containers/lifecycle.ts';
@@ -14,6 +15,7 @@ import { volumeCommands } from './volumes.ts';
 
 const groups = (): readonly (readonly DockerCommand[])[] => [
   // One list for each area.
+  buildCommands(),
   imageCommands,
   systemCommands,
   runCommands,

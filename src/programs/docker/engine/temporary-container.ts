@@ -11,7 +11,7 @@ import { networkFiles } from './start.ts';
 
 export interface TemporaryRun extends Pick<
   ContainerSpec,
-  'env' | 'workingDir' | 'user' | 'network' | 'hostname' | 'extraHosts'
+  'env' | 'workingDir' | 'user' | 'network' | 'hostname' | 'extraHosts' | 'mounts'
 > {
   /** The program and its arguments. The image's entry point is not used. */
   readonly command: readonly string[];

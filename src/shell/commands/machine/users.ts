@@ -218,7 +218,7 @@ export const userCommands: readonly Program[] = [
     'useradd',
     useradd,
     'c,comment= d,home-dir= g,gid= G,groups= m,create-home M,no-create-home r,system s,shell= u,uid=',
-    'U,user-group',
+    'l,no-log-init U,user-group',
   ),
   editor('usermod', usermod, 'a,append c,comment= d,home= g,gid= G,groups= s,shell='),
   editor('userdel', userdel, 'f,force r,remove'),

@@ -1,0 +1,100 @@
+/** Finds the images that `FROM` and `COPY --from` name: in the engine's store, or in a registry. */
+import type { RemoteImage } from '../../../host/runtime/distribution/download.ts';
+import type { Image } from '../../../host/runtime/image.ts';
+import { lackingImageNote } from '../../../host/runtime/pull.ts';
+import { fullNameOf, type ImageReference } from '../../../host/runtime/reference.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import type { CommandContext } from '../command.ts';
+import { requireReference } from '../images/connect.ts';
+import { fetchImage, PullError, pullImage, resolveRemoteImage } from '../images/pull.ts';
+import { BuildError } from './build-error.ts';
+import type { BaseImage, BuildCache } from './build-session.ts';
+import { formatTransferSize } from './buildkit-output.ts';
+import type { BuildOutput } from './output.ts';
+
+const storedBase = (image: Image, name: string): BaseImage => ({
+  name,
+  *fetch() {
+    return refuseStandIn(image, name);
+  },
+});
+
+/** A stand-in accepts any command, so a build on it would only pretend. */
+function refuseStandIn(image: Image, name: string): Image {
+  if (image.standInFor === undefined) return image;
+  const message = `${name.replace(/@.*/, '')} is a stand-in, and Kubarium cannot build on a stand-in`;
+  throw new BuildError(message, undefined, { isNotSimulated: true });
+}
+
+/** Words a failed pull as BuildKit does. */
+function toBuildError(problem: PullError, typed: string, reference: ImageReference): BuildError {
+  const { kind, message, withRequest } = problem.failure;
+  const name = fullNameOf(reference);
+  if (kind === 'lacking') {
+    const text = `${lackingImageNote}, but the real registry may have it: "${name}"`;
+    return new BuildError(text, undefined, { isNotSimulated: true });
+  }
+  const denied = 'pull access denied, repository does not exist or may require authorization';
+  const reasons: Partial<Record<typeof kind, string>> = {
+    denied: `${denied}: server message: insufficient_scope: authorization failed`,
+    'no-credentials': `${denied}: authorization failed: ${message}`,
+    'not-found': `${name}: not found`,
+    request: `failed to do request: ${withRequest}`,
+  };
+  const ofTask = reasons[kind] ?? message;
+  return new BuildError(
+    `${typed}: failed to resolve source metadata for ${name}: ${ofTask}`,
+    undefined,
+    {
+      ofTask,
+      podman: `creating build container: ${problem.podmanMessage}`,
+    },
+  );
+}
+
+export function* resolveBaseImage(
+  command: CommandContext,
+  cache: BuildCache,
+  typed: string,
+): Coroutine<BaseImage> {
+  const { engine, flags, flavor, process } = command;
+  const reference = requireReference(command, typed);
+  const name = fullNameOf(reference);
+  const stored = flags.has('pull') ? undefined : engine.images.named(typed);
+  if (stored !== undefined) return storedBase(stored, name);
+  function* pulling<Result>(work: Coroutine<Result>): Coroutine<Result> {
+    try {
+      return yield* work;
+    } catch (problem) {
+      throw problem instanceof PullError ? toBuildError(problem, typed, reference) : problem;
+    }
+  }
+  if (flavor === 'podman') {
+    const print = (text: string): void => void (flags.has('quiet') || process.printError(text));
+    return storedBase(yield* pulling(pullImage(command, typed, print)), name);
+  }
+  const remote = yield* pulling(resolveRemoteImage(command, reference));
+  const pinned = reference.digest === undefined ? `${name}@${remote.manifestDigest}` : name;
+  return {
+    name: pinned,
+    *fetch(output) {
+      const image =
+        cache.bases.get(pinned) ?? (yield* pulling(download(command, reference, remote, output)));
+      cache.bases.set(pinned, refuseStandIn(image, name));
+      return image;
+    },
+  };
+}
+
+const download = (
+  command: CommandContext,
+  reference: ImageReference,
+  remote: RemoteImage,
+  output: BuildOutput,
+): Coroutine<Image> =>
+  fetchImage(command, reference, remote, (digest, isDownloaded) => {
+    const size = formatTransferSize(
+      remote.layers.find((layer) => layer.digest === digest)?.bytes ?? 0,
+    );
+    if (isDownloaded) output.addStatus?.(digest, `${size} / ${size}`);
+  });
