@@ -23,6 +23,7 @@ export const diagramSubjects: Readonly<Record<DiagramKind, readonly string[]>> =
   autoscaler: ['HorizontalPodAutoscaler', 'Deployment', 'ReplicaSet', 'StatefulSet'],
   machine: ['machine', 'Node'],
   statechart: ['component', 'controller', 'machine', 'Pod', ...Object.keys(controllerByKind)],
+  'image-layers': ['machine', ...podOrOwner],
 };
 
 /** The subjects that are no objects. */

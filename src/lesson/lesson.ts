@@ -109,7 +109,8 @@ export type DiagramKind =
   | 'api-request'
   | 'autoscaler'
   | 'machine'
-  | 'statechart';
+  | 'statechart'
+  | 'image-layers';
 
 /** The diagram that the cluster view shows during a step. */
 export interface StepDiagram {

@@ -6,6 +6,8 @@ import { autoscalerMessages } from './autoscaler-messages.ts';
 import Config from './Config.svelte';
 import { configMessages } from './config-messages.ts';
 import { type DiagramDefinition, defineDiagram } from './definition.ts';
+import ImageLayers from './ImageLayers.svelte';
+import { imageLayersMessages } from './image-layers-messages.ts';
 import Machine from './Machine.svelte';
 import { machineMessages } from './machine-messages.ts';
 import Probes from './Probes.svelte';
@@ -22,6 +24,7 @@ import { volumeMessages } from './volume-messages.ts';
 export const diagrams: Readonly<Record<DiagramKind, DiagramDefinition>> = {
   autoscaler: defineDiagram(Autoscaler, autoscalerMessages),
   config: defineDiagram(Config, configMessages),
+  'image-layers': defineDiagram(ImageLayers, imageLayersMessages),
   machine: defineDiagram(Machine, machineMessages),
   probes: defineDiagram(Probes, probesMessages),
   volume: defineDiagram(Volume, volumeMessages),

@@ -2,7 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { queryDiagram } from './query.ts';
 import { DiagramHarness } from './testing.ts';
-import type { AutoscalerData, ConfigData, MachineData, ProbesData, VolumeData } from './types.ts';
+import type {
+  AutoscalerData,
+  ConfigData,
+  ImageLayersData,
+  MachineData,
+  ProbesData,
+  VolumeData,
+} from './types.ts';
 import { volume } from './volume.ts';
 
 describe('probes', () => {
@@ -264,4 +271,49 @@ describe('machine', () => {
     expect(await dataOf('worker-1')).toMatchObject({ isOn: false, containers: [], daemons: [] });
     expect(await queryDiagram(world.engine, { selected: 'machine/laptop' })).toBeUndefined();
   });
+});
+
+test('the layers of a built image are shown where they are, also after a rebuild', async () => {
+  const world = new DiagramHarness();
+  const shown = async (target: string) => {
+    const data = await world.dataOf<ImageLayersData>('image-layers', target);
+    return [
+      ...(data?.layers.map(({ origin, instruction }) => `${origin} ${instruction}`) ?? []),
+      ...(data?.places.map(
+        ({ name, has, pod }) => `${name} ${has.map(Number).join('')} ${pod?.status ?? '-'}`,
+      ) ?? []),
+    ];
+  };
+  expect(await shown('machine/laptop')).toEqual([]);
+  world.run(
+    'mkdir a; echo 1 > a/x; printf "FROM nginx:alpine\\nRUN rm /etc/group\\nCOPY x /" > a/Dockerfile',
+    'docker build -t jane/a:1 a',
+    `kubectl run a --image=jane/a:1 --overrides='{"spec":{"nodeName":"worker-2"}}'; sleep 4`,
+  );
+  expect(await shown('Pod/a')).toEqual([
+    'base FROM nginx:alpine',
+    'built RUN rm /etc/group',
+    'built COPY x /',
+    'laptop 111 -',
+    'worker-1 000 -',
+    'worker-2 000 ErrImagePull',
+  ]);
+  world.run(
+    'docker login -u jane -p x; docker push jane/a:1; kubectl wait --for=condition=Ready pod/a --timeout=1m',
+  );
+  world.run('echo 2 > a/x; docker build -t jane/a:2 a; docker rmi jane/a:1');
+  expect((await shown('Pod/a')).slice(3)).toEqual([
+    'laptop 110 -',
+    'docker.io 111 -',
+    'worker-1 000 -',
+    'worker-2 111 Running',
+  ]);
+  expect((await shown('machine/laptop')).slice(1)).toEqual([
+    'cached RUN rm /etc/group',
+    'built COPY x /',
+    'laptop 111 -',
+    'docker.io 110 -',
+    'worker-1 000 -',
+    'worker-2 110 -',
+  ]);
 });

@@ -3,6 +3,8 @@
  * is part of the first download, so it only stores them.
  */
 import type { ApiObject } from '../../api/object.ts';
+import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
+import type { ImageTransferReport } from '../../host/runtime/image-transfer.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 
@@ -16,6 +18,8 @@ export class DiagramHistory {
   readonly byObject = new Map<string, TraceEntry[]>();
   /** The reports on users' API requests, oldest first, each with the roles and bindings of its time. */
   readonly apiReports: (TraceEntry & { readonly rbac: ClusterState })[] = [];
+  /** The reports on builds and pushes, oldest first. */
+  readonly imageReports: (ImageBuildReport | ImageTransferReport)[] = [];
   private rbac: ClusterState | undefined;
 
   take(entry: TraceEntry, cluster: ClusterState): void {
@@ -25,6 +29,13 @@ export class DiagramHistory {
       this.rbac ??= cluster.copyOf(/Role/);
       if (this.apiReports.push({ ...entry, rbac: this.rbac }) > 2 * keptEntries)
         this.apiReports.shift();
+    }
+    if (
+      type === 'image-build' ||
+      (type === 'image-transfer' && entry.record['direction'] === 'push')
+    ) {
+      const report = entry.record as unknown as ImageBuildReport | ImageTransferReport;
+      if (this.imageReports.push(report) > 2 * keptEntries) this.imageReports.shift();
     }
     if (type !== 'write') return;
     const { kind, metadata } = object as ApiObject;

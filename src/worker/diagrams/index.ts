@@ -3,6 +3,7 @@ import { apiRequest } from './api-request.ts';
 import { autoscaler } from './autoscaler.ts';
 import type { DiagramBuilder } from './builder.ts';
 import { config } from './config.ts';
+import { imageLayers } from './image-layers.ts';
 import { machine } from './machine.ts';
 import { probes } from './probes.ts';
 import { requestPath } from './request-path.ts';
@@ -17,6 +18,7 @@ export const builders: Readonly<Record<DiagramKind, DiagramBuilder<unknown>>> = 
   probes,
   volume,
   config,
+  'image-layers': imageLayers,
   'request-path': requestPath,
   'api-request': apiRequest,
   scheduling,

@@ -5,6 +5,7 @@ import type { ChartChoice } from './statechart-data.ts';
 export type * from './api-request-data.ts';
 export type * from './autoscaler-data.ts';
 export type * from './config-data.ts';
+export type * from './image-layers-data.ts';
 export type * from './machine-data.ts';
 export type * from './pod-summary-data.ts';
 export type * from './probes-data.ts';

@@ -14,6 +14,11 @@ import {
 } from '../diagrams/machine-readers.ts';
 import type { ChartScope, DirectoryListing, MachineData } from '../diagrams/types.ts';
 import { type ChartReading, readChart, readQueueActivity } from '../diagrams/statechart/reader.ts';
+import {
+  type EngineName,
+  readImageStore,
+  type StoreContents,
+} from '../diagrams/image-store-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -35,6 +40,7 @@ export type MachineQuery =
   | { readonly type: 'layers' }
   | { readonly type: 'chart'; readonly scope: ChartScope; readonly instance: string | undefined }
   | { readonly type: 'queues'; readonly since: number }
+  | { readonly type: 'image-store'; readonly engine?: EngineName }
   /** Tab completion. `objects` are the objects that a command may name. */
   | {
       readonly type: 'complete';
@@ -52,6 +58,7 @@ export interface MachineDetails {
   readonly layers?: MachineData;
   readonly chart?: ChartReading;
   readonly queues?: ReturnType<typeof readQueueActivity>;
+  readonly imageStore?: StoreContents;
 }
 
 const noDetails: MachineDetails = { tables: [] };
@@ -79,6 +86,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
     case 'queues':
       return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
+    case 'image-store':
+      return { ...noDetails, imageStore: readImageStore(machine, request.engine) };
     case 'complete': {
       const { line, cursor, objects } = request;
       return { ...noDetails, completion: completeOn(machine, objects, line, cursor) };
