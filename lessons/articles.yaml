@@ -22,7 +22,7 @@
 - {id: '2.2', subject: What kubeadm needs of a machine, lessons: [only-a-computer, it-will-not-start], missing: unique MAC addresses and product_uuid}
 - {id: '2.3', subject: 'Installing on CentOS: yum and SELinux'}
 - {id: '2.4', subject: kubeadm's default configuration and image mirrors}
-- {id: '3.1', subject: 'IaaS, PaaS and SaaS; images and the Dockerfile', lessons: [cloud-service-models], missing: the Dockerfile}
+- {id: '3.1', subject: 'IaaS, PaaS and SaaS; images and the Dockerfile', lessons: [cloud-service-models, images-and-dockerfile]}
 - {id: '3.2', subject: 'What an orchestrator does: scheduling, affinity, health checks and updates', lessons: [a-new-coat-of-paint, probes, affinity-and-taints]}
 - {id: '3.3', subject: 'Swarm and Mesos; declarative and imperative APIs', lessons: [your-first-manifest], missing: Swarm and Mesos}
 - {id: '3.4', subject: Borg, lessons: [borg-and-kubernetes]}

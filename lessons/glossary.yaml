@@ -31,6 +31,34 @@ image:
   zh:
     name: 镜像
     definition: 把程序和它需要的所有文件打成的包，容器由它启动。
+dockerfile:
+  en:
+    name: Dockerfile
+    definition: "A text file with the instructions that build an image."
+  zh:
+    name: Dockerfile
+    definition: 写有构建镜像所用指令的文本文件。
+image-layer:
+  en:
+    name: image layer
+    definition: "The changes that one instruction made to an image's files. An image is a stack of layers, and images can share them."
+  zh:
+    name: 镜像层
+    definition: 一条指令对镜像中的文件所做的改动。镜像由若干层叠加而成，不同镜像可以共用相同的层。
+image-tag:
+  en:
+    name: image tag
+    definition: "The part of an image's name after the colon, which names one version. The default is latest."
+  zh:
+    name: 镜像标签
+    definition: 镜像名称中冒号后面的部分，表示一个版本，默认为 latest。
+image-registry:
+  en:
+    name: image registry
+    definition: "A server that stores images, such as Docker Hub. You push images to it, and nodes pull them from it."
+  zh:
+    name: 镜像仓库
+    definition: 存放镜像的服务器，例如 Docker Hub。你把镜像推送上去，节点从那里拉取。
 kubectl:
   en:
     name: kubectl

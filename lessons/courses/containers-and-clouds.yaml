@@ -5,6 +5,7 @@ title:
   zh: 容器与云
 lessons:
   - containers-and-vms
+  - images-and-dockerfile
   - cloud-service-models
   - borg-and-kubernetes
   - cloud-native

@@ -2,6 +2,7 @@
  * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
+import type { ImageBuildReport } from '../host/runtime/build-report.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
 import type { MachineFacts } from '../trace/machine-facts.ts';
@@ -88,6 +89,10 @@ export class Progress {
       this.variables.updateMachine(watched);
       for (const kind of [machineKind, containerKind]) this.change(entry.at, kind);
       return;
+    }
+    if (entry.record.type === 'image-build') {
+      this.variables.addBuild(entry.record as unknown as ImageBuildReport);
+      return this.change(entry.at, machineKind);
     }
     if (entry.record.type === 'ran' && entry.record['run'] === setupRun && this.preparing) {
       this.preparing.hasScriptEnded = true;

@@ -20,6 +20,7 @@ export const hideableTypes = {
   containers: 'list<dyn>',
   requests: 'list<dyn>',
   custom: 'map<string, dyn>',
+  builds: 'list<dyn>',
 } as const;
 
 /** The key under which a `LookUp` returns its `PermissionCheck`; no variable can have this name. */
@@ -140,7 +141,8 @@ export class LessonScope {
   private kindsOf(variable: string): readonly string[] {
     const named = this.names.get(variable);
     if (named !== undefined) return [...named];
-    if (variable === 'machines' || variable === 'files') return [machineKind];
+    if (variable === 'machines' || variable === 'files' || variable === 'builds')
+      return [machineKind];
     if (variable === 'containers') return [containerKind, 'Pod'];
     if (variable === 'requests') return [callKind];
     if (variable === 'now') return [clockKind];

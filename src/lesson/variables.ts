@@ -1,8 +1,10 @@
 /** The current values of the variables that a lesson's expressions can read. */
 import type { ApiObject } from '../api/object.ts';
+import type { ImageBuildReport } from '../host/runtime/build-report.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
 import { isPermitted } from './permissions.ts';
 import type { WatchedMachine } from '../trace/watch-records.ts';
+import { buildValue } from './build-value.ts';
 import type { CompiledLesson } from './compiled.ts';
 import type { PermissionCheck } from './functions.ts';
 import { machineValue } from './machine-value.ts';
@@ -22,6 +24,8 @@ export class Variables {
   private readonly named = new Map<string, unknown>();
   /** Lines that were typed since the last step began. */
   private typed: readonly string[] = [];
+  /** The builds that have succeeded since the last step began, newest first. */
+  private builds: readonly Values[] = [];
   /** Whether the latest typed `ssh` opened an interactive session. */
   private isSshInteractive = false;
 
@@ -44,6 +48,7 @@ export class Variables {
     if (name === 'files') return this.laptopFiles();
     if (name === 'containers') return this.containers();
     if (name === 'custom') return this.custom();
+    if (name === 'builds') return this.builds;
     let value = this.cache.get(name);
     if (value === undefined) {
       value = name === 'machines' ? this.machines() : resourceValue(name, this.objectsOf);
@@ -68,6 +73,7 @@ export class Variables {
       Object.getOwnPropertyDescriptors(resourcesOf((kind) => objects.get(kind) ?? [])),
     ) as Values;
     this.typed = [];
+    this.builds = [];
     return (name) => (name === 'start' ? start : this.lookUp(name));
   }
 
@@ -79,6 +85,11 @@ export class Variables {
   /** Adds a program of an interactive ssh session to `typed`: the trace lacks that session's lines. */
   endRemoteProgram(args: readonly string[]): void {
     if (this.isSshInteractive) this.typed = [...this.typed, args.join(' ')];
+  }
+
+  /** Stores a build's report. The caller must call `change` next. */
+  addBuild(report: ImageBuildReport): void {
+    this.builds = [buildValue(report), ...this.builds];
   }
 
   /** Stores a machine's report. The caller must call `change` next. */

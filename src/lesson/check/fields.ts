@@ -8,6 +8,7 @@ import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
 import { addLessonFunctions } from '../functions.ts';
 import type { Expression, Lesson } from '../lesson.ts';
+import { buildValue } from '../build-value.ts';
 import { machineValue } from '../machine-value.ts';
 import { suggestName } from '../read/index.ts';
 import { emptyRequest } from '../requests.ts';
@@ -65,6 +66,7 @@ function scopeOf(
         ...hideableTypes,
         containers: `list<${types.like('WatchedContainer', exampleContainer)}>`,
         requests: `list<${types.like('WatchedRequest', emptyRequest)}>`,
+        builds: `list<${types.like('Build', buildValue({ names: [], layers: [] }))}>`,
         ...named,
       };
       for (const variable of variables) all[variable] = types.typeOfVariable(variable);

@@ -1,0 +1,139 @@
+format: 1
+id: images-and-dockerfile
+minutes: 15
+topic: basics
+difficulty: beginner
+requires: [containers-and-vms, a-new-coat-of-paint]
+teaches: [image.dockerfile, image.layer, image.registry, image.tag]
+curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
+bullets: [D1.1, K1.4]
+world: {name: three-nodes, seed: 1}
+setup:
+  files:
+    - {path: site/index.html, from: index.html}
+    - {path: site/Dockerfile, from: site.Dockerfile}
+    - {path: hello/Dockerfile, from: hello.Dockerfile}
+names:
+  site: 'deployments.filter(d, d.metadata.name == "site")'
+steps:
+  - id: build-an-image
+    goals:
+      - {id: site-built, cel: 'builds.exists(b, "learner/site:v1" in b.names)'}
+    hints:
+      - {id: name-the-directory}
+    diagram: {show: image-layers}
+    wait: 5s
+  - id: delete-a-file
+    setup: {run: ['docker build -q -t hello:v1 hello']}
+    open: hello/Dockerfile
+    predict:
+      id: how-large
+      done: 'builds.exists(b, b.instructions.exists(i, i.startsWith("RUN rm")))'
+      options:
+        small: 'builds.size() > 0 && builds[0].sizeBytes < 50000000'
+        same: 'builds.size() > 0 && builds[0].sizeBytes >= 50000000'
+    goals:
+      - {id: file-deleted, cel: 'builds.exists(b, "hello:v2" in b.names && b.instructions.exists(i, i.startsWith("RUN rm")))'}
+    hints:
+      - {id: save-and-build}
+    wait: 5s
+  - id: pass-an-argument
+    goals:
+      - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello, *jane *$")'}}
+    hints:
+      - {id: after-the-image}
+    diagram: {show: image-layers}
+    wait: 5s
+  - id: run-it-in-the-cluster
+    predict:
+      id: does-it-start
+      done: 'size(pods) > 0'
+      after: 8s
+      options:
+        runs: 'pods.exists(p, p.status.phase == "Running")'
+        not-scheduled: 'pods.exists(p, p.spec.nodeName == "")'
+        no-image: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason.contains("Image")))'
+    goals:
+      - {id: site-created, cel: 'site.spec.template.spec.containers[0].image.endsWith("learner/site:v1")', holdFor: 9s}
+    hints:
+      - {id: use-the-button}
+    wait: 15s
+  - id: push-it
+    goals:
+      - {id: site-runs, cel: 'site.status.readyReplicas > 0 && containers.exists(c, c.files["/usr/share/nginx/html/index.html"].contains("<h1>"))'}
+    hints:
+      - {id: retry-now}
+    diagram: {show: image-layers, of: deploy/site}
+    wait: 40s
+  - id: release-a-change
+    open: site/index.html
+    goals:
+      - id: new-page
+        cel: 'site.spec.template.spec.containers[0].image.endsWith(":v2") && containers.exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Sunday"))'
+    hints:
+      - {id: build-push-set}
+      - id: not-pushed
+        when: 'pods.exists(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.state.waiting.reason.contains("Image")))'
+      - {id: same-tag, when: 'builds.size() > 0 && "learner/site:v1" in builds[0].names && !("learner/site:v2" in builds[0].names)'}
+    diagram: {show: image-layers}
+    wait: 15s
+  - id: your-turn
+    setup: {files: [{path: price/price.sh, from: price.sh}]}
+    open: price/Dockerfile
+    goals:
+      - {id: price-built, cel: 'builds.exists(b, b.names.exists(n, n.startsWith("learner/price:")) && b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))'}
+      - id: pod-completed
+        cel: 'po["price"].status.phase == "Succeeded" && po["price"].spec.containers[0].image.contains("learner/price") && po["price"].spec.containers[0].args == ["dollars"] && po["price"].spec.containers[0].command == []'
+    hints:
+      - {id: three-lines}
+      - {id: cmd-is-replaced, when: 'po["price"].status.containerStatuses[0].state.terminated.reason == "StartError"'}
+      - {id: price-not-pushed, when: 'po["price"].status.containerStatuses[0].state.waiting.reason.contains("Image")'}
+    diagram: {show: image-layers}
+    wait: 15s
+solutions:
+  with-sh:
+    build-an-image: &build ['docker build -t learner/site:v1 site']
+    delete-a-file: &delete ['echo "RUN rm /big.bin" >> hello/Dockerfile; docker build -t hello:v2 hello']
+    pass-an-argument: &argument
+      - {answer: what-it-prints, type: 'Hello, Jane'}
+    run-it-in-the-cluster: &create ['kubectl create deployment site --image=learner/site:v1']
+    push-it: &push ['docker login -u learner -p secret; docker push learner/site:v1']
+    release-a-change: &release
+      - 'sed -i s/Monday/Sunday/ site/index.html; docker build -t learner/site:v2 site; docker push learner/site:v2'
+      - 'kubectl set image deployment/site site=learner/site:v2'
+    your-turn:
+      - {write: price/Dockerfile, text: "FROM alpine:3.21\nCOPY price.sh /\nENTRYPOINT [\"sh\", \"/price.sh\"]\n"}
+      - &ship 'docker build -t learner/price:v1 price; docker push learner/price:v1'
+      - &run 'kubectl run price --image=learner/price:v1 --restart=Never -- dollars'
+  with-an-executable:
+    build-an-image: *build
+    delete-a-file: *delete
+    pass-an-argument: *argument
+    run-it-in-the-cluster: *create
+    push-it: *push
+    release-a-change: *release
+    your-turn:
+      - {write: price/Dockerfile, text: "FROM busybox\nCOPY --chmod=755 price.sh /\nENTRYPOINT [\"/price.sh\"]\nCMD [\"euros\"]\n"}
+      - *ship
+      - *run
+rejects:
+  not-pushed:
+    release-a-change:
+      run: ['sed -i s/Monday/Sunday/ site/index.html; docker build -t learner/site:v2 site; kubectl set image deployment/site site=learner/site:v2']
+      fails: [new-page]
+      hint: not-pushed
+  same-tag:
+    release-a-change:
+      run: ['sed -i s/Monday/Sunday/ site/index.html; docker build -t learner/site:v1 site; docker push learner/site:v1']
+      fails: [new-page]
+      hint: same-tag
+  cmd-instead-of-entrypoint:
+    your-turn:
+      run:
+        - {write: price/Dockerfile, text: "FROM alpine:3.21\nCOPY price.sh /\nCMD [\"sh\", \"/price.sh\"]\n"}
+        - *ship
+        - *run
+      fails: [pod-completed]
+      hint: cmd-is-replaced
+  nothing-built:
+    your-turn: {run: [*run], fails: [price-built, pod-completed], hint: price-not-pushed}

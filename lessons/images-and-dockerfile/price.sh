@@ -1,0 +1,2 @@
+#!/bin/sh
+echo "One coffee costs 3 $1"
