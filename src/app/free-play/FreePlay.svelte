@@ -8,7 +8,7 @@
   import PanelNarration from '../narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
-  import { suggestionForStuck } from './stuck.ts';
+  import { suggestionsWithStandIn } from './stuck.ts';
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
   import Command from '../lesson/Command.svelte';
@@ -41,13 +41,10 @@
   const stuck = watchStuck();
   /** A suggested rollback takes priority over the hint about the stuck rollout. */
   const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
-  const problem = $derived(isInPast || isRollback ? undefined : stuck.current);
-  const shown = $derived(
-    problem === undefined ? suggestion : suggestionForStuck(problem, messages.current),
-  );
-  /** The stand-in to offer after the first suggestion, unless that is the same. */
-  const standIn = $derived(
-    problem?.standInCommand === shown?.command ? undefined : problem?.standInCommand,
+  const [shown, second] = $derived(
+    stuck.current === undefined || isInPast || isRollback
+      ? [suggestion]
+      : suggestionsWithStandIn(stuck.current, messages.current),
   );
 </script>
 
@@ -72,9 +69,9 @@
         >{messages.current.toNow}</button
       >
     {/if}
-    {#if standIn !== undefined}
-      <p>{messages.current.stuckStandIn}</p>
-      {#key standIn}<Command command={standIn} look="ready" {onact} />{/key}
+    {#if second?.command}
+      <p>{second.text}</p>
+      {#key second.command}<Command command={second.command} look="ready" {onact} />{/key}
     {/if}
   {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
   {/if}

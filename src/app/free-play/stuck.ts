@@ -3,6 +3,25 @@ import type { StuckObject } from '../../worker/protocol.ts';
 import type { Suggestion } from './suggestions.ts';
 import type { LessonMessages } from '../lesson/words/en.ts';
 
+const isImageLacking = ({ message }: StuckObject): boolean =>
+  message.includes('Kubarium does not have this image');
+
+/**
+ * Returns the suggestions for free play, which add a stand-in for an image that cannot be pulled.
+ * If the name may be misspelled, the stand-in comes second.
+ */
+export function suggestionsWithStandIn(
+  stuck: StuckObject,
+  words: LessonMessages,
+): readonly Suggestion[] {
+  const first = suggestionForStuck(stuck, words);
+  const { standInCommand: command } = stuck;
+  if (command === undefined) return [first];
+  return isImageLacking(stuck)
+    ? [{ text: words.stuckStandIn(first.text), command }]
+    : [first, { text: words.stuckStandInIfRight, command }];
+}
+
 export function suggestionForStuck(stuck: StuckObject, words: LessonMessages): Suggestion {
   const { kind, name, namespace, reason, message } = stuck;
   const where = namespace === 'default' || namespace === '' ? '' : ` -n ${namespace}`;
@@ -19,9 +38,10 @@ export function suggestionForStuck(stuck: StuckObject, words: LessonMessages): S
     case 'ImagePullBackOff':
     case 'InvalidImageName':
     case 'ErrImageNeverPull':
-      return message.includes('Kubarium does not have this image')
-        ? { text: words.stuckImageLacking(subject), command: stuck.standInCommand ?? describe }
-        : { text: words.stuckImage(subject), command: describe };
+      return {
+        text: isImageLacking(stuck) ? words.stuckImageLacking(subject) : words.stuckImage(subject),
+        command: describe,
+      };
     case 'CrashLoopBackOff':
       return {
         text: words.stuckCrash(subject),

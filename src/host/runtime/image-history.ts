@@ -9,6 +9,7 @@ import { defaultPath } from '../login.ts';
 import { type Image, referenceOf } from './image.ts';
 import type { ImageConfig, ImageStep, Layer } from './image-data.ts';
 import { createLayer } from './layer.ts';
+import { standInLabels } from './stand-ins.ts';
 
 const notePath = '/.kubarium-layer';
 const builtInAt = 1_747_296_000_000;
@@ -25,7 +26,7 @@ export function configOf(image: Image | undefined): ImageConfig {
     stopSignal: image === undefined || image.stopSignal === 'SIGTERM' ? '' : image.stopSignal,
     exposedPorts: image?.ports.map((port) => `${port}/tcp`) ?? [],
     volumes: image?.volumes ?? [],
-    labels: {},
+    labels: image === undefined ? {} : standInLabels(image),
   };
 }
 

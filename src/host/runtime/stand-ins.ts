@@ -18,6 +18,8 @@ export interface StandInOptions {
   readonly memoryBytes?: number;
   /** TCP ports to listen on, besides those that the container declares. */
   readonly ports?: readonly number[];
+  /** Whether Pods get the stand-in although the registry has the image. */
+  readonly replacesImage?: boolean;
 }
 
 /** The start of a stand-in's key among the published data. Its full image name follows. */

@@ -13,7 +13,8 @@ import {
   type PullResult,
   rpcText,
 } from '../../host/runtime/index.ts';
-import { findStandIn } from '../../host/runtime/stand-ins.ts';
+import { fullNameOf } from '../../host/runtime/reference.ts';
+import { findStandIn, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
@@ -64,15 +65,9 @@ export class ImageManager {
       return { reason: 'InvalidImageName', message: draft.message };
     }
     const key = `${pod.metadata.uid}_${image}`;
-    const standIn = findStandIn(this.runtime.machine, parsed);
-    if (standIn !== undefined) {
-      // The learner has just asked for it, so neither a back-off nor the policy Never stops it.
-      this.backOff.drop(key);
-      if (imagePullPolicy === 'Never' && this.runtime.findImage(image) === undefined)
-        this.runtime.loadImage(standIn);
-    }
+    const isReplaced = this.prepareStandIn(key, parsed, imagePullPolicy === 'Never');
     const isPresent = this.runtime.findImage(image) !== undefined;
-    if (imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
+    if (isReplaced || imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
       if (isPresent) {
         recordEvent(events.alreadyPresent(image));
         return undefined;
@@ -83,6 +78,23 @@ export class ImageManager {
     }
     const [credentials] = pullSecrets.flatMap((secret) => credentialsOf(secret, parsed) ?? []);
     return yield* this.pull(key, { image, credentials }, recordEvent);
+  }
+
+  /**
+   * Lets an image's stand-in start despite a back-off or the pull policy Never, since the learner
+   * has asked for it. Returns whether it replaces an image that a pull would find.
+   */
+  private prepareStandIn(key: string, reference: ImageReference, isNever: boolean): boolean {
+    const { runtime } = this;
+    const standIn = findStandIn(runtime.machine, reference);
+    if (standIn === undefined) return false;
+    this.backOff.drop(key);
+    const name = fullNameOf(reference);
+    const isReplaced = standInOptionsOf(runtime.machine, name)?.replacesImage === true;
+    const local = runtime.findImage(name);
+    if (isReplaced ? local?.standInFor !== name : isNever && local === undefined)
+      runtime.loadImage(standIn);
+    return isReplaced;
   }
 
   private *pull(

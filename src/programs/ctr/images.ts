@@ -14,6 +14,7 @@ import {
 } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type CtrCall, CtrError, formatRows } from './call.ts';
+import { standInLabels } from '../../host/runtime/stand-ins.ts';
 
 /** Returns the media type and the digest of the blob that an image's names point to. */
 export const targetOf = ({ digest, manifestDigest }: Image): readonly [string, string] =>
@@ -70,14 +71,12 @@ export function listImages(call: CtrCall): string {
   const pinned = runtime.findImage(runtime.sandboxImage)?.digest;
   const rows = selectImages(call).map(([name, image]) => {
     const { digest, sizeBytes } = image;
-    const labels = digest === pinned ? `${managed},io.cri-containerd.pinned=pinned` : managed;
-    return [
-      name,
-      ...targetOf(image),
-      sizeText(sizeBytes),
-      'linux/amd64',
-      namespace === 'k8s.io' ? labels : '-',
+    const labels = [
+      ...(namespace === 'k8s.io' ? [managed] : []),
+      ...(namespace === 'k8s.io' && digest === pinned ? ['io.cri-containerd.pinned=pinned'] : []),
+      ...Object.entries(standInLabels(image)).map((pair) => pair.join('=')),
     ];
+    return [name, ...targetOf(image), sizeText(sizeBytes), 'linux/amd64', labels.join(',') || '-'];
   });
   return formatRows(call, [['REF', 'TYPE', 'DIGEST', 'SIZE', 'PLATFORMS', 'LABELS'], ...rows], 1);
 }

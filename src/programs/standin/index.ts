@@ -1,5 +1,6 @@
 /** `standin`: Kubarium's own command, which replaces images that cannot be pulled. */
 import type { Process, Program } from '../../host/index.ts';
+import { findPublicImage } from '../../host/runtime/distribution/hub.ts';
 import { type Published, publishedOf } from '../../host/runtime/published.ts';
 import { type ImageReference, fullNameOf, parseReference } from '../../host/runtime/reference.ts';
 import { type StandInOptions, standInPrefix } from '../../host/runtime/stand-ins.ts';
@@ -79,7 +80,7 @@ function* run(process: Process): Coroutine<number> {
   }
   const options = readStandInOptions(words);
   if (!has('all')) return create(process, published, references, options);
-  const missing = missingImages(published, yield* listWaitingImages(process));
+  const missing = missingImages(process, published, yield* listWaitingImages(process));
   if (missing.length === 0) process.print('No Pod is waiting for an image that has no stand-in.\n');
   return create(process, published, missing, options);
 }
@@ -93,6 +94,7 @@ function readReference(name: string): ImageReference {
 
 /** Returns the images for `--all`: those without a stand-in that have failed, or that will fail. */
 function missingImages(
+  { machine }: Process,
   published: Published,
   waiting: ReadonlyMap<string, boolean>,
 ): readonly ImageReference[] {
@@ -100,8 +102,12 @@ function missingImages(
     const reference = parseReference(image);
     if (typeof reference === 'string') return [];
     if (published.get(standInPrefix + fullNameOf(reference)) !== undefined) return [];
-    const isMissing = typeof published.registry.find(reference.repository, reference) === 'string';
-    return hasFailed || isMissing ? reference : [];
+    const found = findPublicImage(
+      { machine, registry: published.registry },
+      reference.repository,
+      reference,
+    );
+    return hasFailed || typeof found === 'string' ? reference : [];
   });
 }
 
@@ -143,24 +149,29 @@ function create(
   process: Process,
   published: Published,
   references: readonly ImageReference[],
-  options: StandInOptions,
+  given: StandInOptions,
 ): number {
   let status = 0;
   const notes = new Set<string>();
   for (const [name, reference] of new Map(references.map((one) => [fullNameOf(one), one]))) {
     const before = published.get(standInPrefix + name) as StandInOptions | undefined;
-    const found = published.registry.find(reference.repository, reference);
-    if (typeof found !== 'string') {
-      const advice = "If it cannot be pulled, read the Pod's events.";
-      status = failWith(process, `Kubarium has ${name}, so it gets no stand-in. ${advice}`);
+    const found = findPublicImage(
+      { machine: process.machine, registry: published.registry },
+      reference.repository,
+      reference,
+    );
+    const options = before?.replacesImage === true ? { ...given, replacesImage: true } : given;
+    if (typeof found !== 'string' && options.replacesImage !== true) {
+      const advice = 'To use one in Pods anyway, add --replace.';
+      status = failWith(process, `the registry has ${name}, so it gets no stand-in. ${advice}`);
     } else if (before === undefined && published.list(standInPrefix).length >= maxStandIns) {
       return failWith(process, `Kubarium keeps at most ${maxStandIns} stand-ins`);
     } else {
       const effects = effectsOf(before, options);
       if (effects.length > 0) published.publish(standInPrefix + name, options);
       const verb = before === undefined ? 'created' : effects.length > 0 ? 'changed' : 'unchanged';
-      const isTypo = before === undefined && found !== 'lacking';
-      const warning = isTypo ? ' (the real registry has no such image: check the name)' : '';
+      const isTypo = before === undefined && (found === 'denied' || found === 'not-found');
+      const warning = isTypo ? ' (the registry has no such image: check the name)' : '';
       process.print(`stand-in for ${name} ${verb}${warning}\n`);
       for (const effect of effects) notes.add(effect);
     }
@@ -171,7 +182,9 @@ function create(
 
 /** Returns a sentence for each way in which new options take effect. */
 function effectsOf(before: StandInOptions | undefined, options: StandInOptions): readonly string[] {
-  if (before === undefined) return ['Pods that are waiting for these images start in a moment.'];
+  if (before === undefined && options.replacesImage === true)
+    return ['Containers get the stand-in when they next start.'];
+  if (before === undefined) return ['Pods that are waiting for a stand-in start in a moment.'];
   const differs = (format: (options: StandInOptions) => readonly string[]) =>
     format(before).join() !== format(options).join();
   const effects: string[] = [];
@@ -180,6 +193,6 @@ function effectsOf(before: StandInOptions | undefined, options: StandInOptions):
       'Running containers change now. Those in CrashLoopBackOff wait for their restart.',
     );
   if (differs(formatStartOptions))
-    effects.push('--start-delay and --port take effect when a container next starts.');
+    effects.push('--start-delay, --port and --replace take effect when a container next starts.');
   return effects;
 }

@@ -12,10 +12,11 @@ export const behaviourOptions = [
   'not-ready',
   'memory',
   'port',
+  'replace',
 ];
 
 export const optionSpec: OptionSpec = {
-  simulated: `all,A list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p=`,
+  simulated: `all,A list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p= replace`,
 };
 
 export const help = `Runs a stand-in in place of an image that Kubarium does not have.
@@ -39,6 +40,7 @@ Options that also change running containers, at once:
 Options that take effect when a container next starts:
       --start-delay DURATION     Wait before listening and passing probes, such as 30s
   -p, --port PORT                Also listen on this TCP port (can be repeated)
+      --replace                  Also replace an image that the registry has, in Pods
 
 Examples:
   standin jane/shop:1.0
@@ -92,6 +94,7 @@ export function readStandInOptions(words: ParsedArgs): StandInOptions {
     ...(startDelayMs === undefined ? {} : { startDelayMs }),
     ...(words.has('not-ready') ? { isNotReady: true } : {}),
     ...(memoryBytes === undefined ? {} : { memoryBytes }),
+    ...(words.has('replace') ? { replacesImage: true } : {}),
     ...(ports.length === 0 ? {} : { ports }),
   };
 }
@@ -104,9 +107,10 @@ export const formatLiveOptions = ({ crashAfterMs, isNotReady, memoryBytes }: Sta
 ];
 
 /** Formats the options that a container reads only when it starts. */
-export const formatStartOptions = ({ startDelayMs, ports = [] }: StandInOptions) => [
+export const formatStartOptions = ({ startDelayMs, ports = [], replacesImage }: StandInOptions) => [
   ...(startDelayMs === undefined ? [] : [`--start-delay=${formatGoDuration(startDelayMs)}`]),
   ...ports.map((port) => `--port=${port}`),
+  ...(replacesImage === true ? ['--replace'] : []),
 ];
 
 const formatMemory = (bytes: number): string =>

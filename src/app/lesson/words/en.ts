@@ -207,9 +207,10 @@ export const en = {
   // An object is stuck
   stuckImage: (name: string) =>
     `${name} cannot start: its image cannot be pulled. Check the image name.`,
-  stuckImageLacking: (name: string) =>
-    `${name} cannot start: Kubarium does not have its image. A stand-in can take its place: it passes the probes and serves a test page, but does not run the application.`,
-  stuckStandIn: 'If the name is right, a stand-in can take the place of the image.',
+  stuckImageLacking: (name: string) => `${name} cannot start: Kubarium does not have its image.`,
+  stuckStandIn: (problem: string) =>
+    `${problem} A stand-in can take its place: it passes the probes and serves a test page, but does not run the application.`,
+  stuckStandInIfRight: 'If the name is right, a stand-in can take the place of the image.',
   stuckCrash: (name: string) => `${name} keeps crashing. Read its logs.`,
   stuckConfig: (name: string, why: string) =>
     `${name} needs something that does not exist: ${why}.`,

@@ -179,9 +179,10 @@ export const zh: LessonMessages = {
   notSimulated: (count) => `Kubarium 没有模拟这 ${count} 项设置`,
   notSimulatedEffect: '以下设置在真实集群中有效，但在这里不起作用：',
   stuckImage: (name) => `${name} 无法启动：镜像拉取失败。请检查镜像名。`,
-  stuckImageLacking: (name) =>
-    `${name} 无法启动：Kubarium 没有它的镜像。可以改用替身镜像：它能通过探针检查并提供一个测试页面，但不会运行真正的应用。`,
-  stuckStandIn: '如果镜像名没有写错，可以改用替身镜像。',
+  stuckImageLacking: (name) => `${name} 无法启动：Kubarium 没有它的镜像。`,
+  stuckStandIn: (problem) =>
+    `${problem}可以改用替身镜像：它能通过探针检查并提供一个测试页面，但不会运行真正的应用。`,
+  stuckStandInIfRight: '如果镜像名没有写错，可以改用替身镜像。',
   stuckCrash: (name) => `${name} 反复崩溃。请查看它的日志。`,
   stuckConfig: (name, why) => `${name} 依赖的对象不存在：${why}。`,
   stuckNode: (name, why) => `${name} 无法调度：${whyUnschedulable(why, 'zh') ?? why}。`,

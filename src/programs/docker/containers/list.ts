@@ -58,7 +58,7 @@ function rowOf(context: CommandContext, container: EngineContainer) {
     Command: commandText(context, container),
     CreatedAt: `${formatTime(createdAt).slice(0, -1).replace('T', ' ')} +0000 UTC`,
     RunningFor: `${humanDuration(now - createdAt)} ago`,
-    Status: statusText(container, now),
+    Status: statusText(container, now) + (image.standInFor === undefined ? '' : ' (stand-in)'),
     State: container.status,
     Ports: portsText(context, container),
     Names: container.name,

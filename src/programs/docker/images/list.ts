@@ -119,6 +119,7 @@ function rowsOf(
       Containers: engine.flavor === 'docker' ? 'N/A' : engine.containersOf(id).length,
       ...commonFields(context, id, createdAtOf(image)),
       Digest: digests.get(repository) ?? '<none>',
+      ...(image.standInFor !== undefined && { Note: 'stand-in' }),
       Repository: engine.images.displayName(repository),
       Size: sizeText(context, unpackedBytesOf(image)),
       Tag,
@@ -134,6 +135,7 @@ const headings = {
   CreatedBy: 'CREATED BY',
   CreatedSince: 'CREATED',
   Digest: 'DIGEST',
+  Note: 'NOTE',
   Repository: 'REPOSITORY',
   Size: 'SIZE',
   Tag: 'TAG',
@@ -172,11 +174,12 @@ function listImages(context: CommandContext): void {
     .toReversed()
     .sort((a, b) => createdAtOf(b.image) - createdAtOf(a.image))
     .flatMap((stored) => rowsOf(context, stored, patterns));
+  const hasNotes = rows.some((row) => 'Note' in row);
   printRows(
     context,
     'IMAGE ID',
-    `Repository Tag ${flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size`,
-    rows,
+    `Repository Tag ${flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size${hasNotes ? ' Note' : ''}`,
+    hasNotes ? rows.map((row) => ({ Note: '', ...row })) : rows,
   );
 }
 
