@@ -2,8 +2,8 @@
  * The container images, each defined by one literal.
  *
  * Simplified (Container images): A container does not run real binaries. Each image is a small
- * imitation of a well-known one, such as nginx, busybox or redis. Pulling any other image fails,
- * and you cannot build your own.
+ * imitation of a well-known one, such as nginx, busybox or redis. You can build your own on top of
+ * them. Pulling any other image fails.
  */
 import type { Image } from '../host/runtime/index.ts';
 import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';

@@ -35,7 +35,7 @@ export function storeImage(call: CtrCall, name: string, image: Image): void {
   call.runtime.namespaces.set(call.namespace, store);
   const parsed = parseReference(name);
   const named =
-    typeof parsed === 'string'
+    typeof parsed === 'string' || name === image.digest
       ? image
       : renameImage(image, parsed.repository, parsed.tag ?? image.tag);
   store.byName.set(name, named);

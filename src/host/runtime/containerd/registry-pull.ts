@@ -34,6 +34,7 @@ import { type ImageReference, fullNameOf, parseReference } from '../reference.ts
 import { type RuntimeResult, failure, success } from '../runtime-error.ts';
 import { findStandIn } from '../stand-ins.ts';
 import { type RegistryHost, registryHostsOf } from './registry-hosts.ts';
+import { containerdRelease } from './releases.ts';
 import { type ResolveError, accessDenied, askHost, mayResolve, proxyFor } from './resolver.ts';
 
 /** Whether a pull may be for an image that a user has pushed. */
@@ -78,7 +79,7 @@ function* askOverNetwork(
   const endpoint: RegistryEndpoint = {
     ...target,
     process,
-    userAgent: `containerd/v${process.parent?.program.release ?? '2.1'}`,
+    userAgent: `containerd/v${process.parent?.program.release ?? containerdRelease}`,
     credentials: isOrigin ? request.credentials : undefined,
     query: isOrigin ? '' : `?ns=${domain}`,
   };

@@ -29,7 +29,7 @@ export function parseManifest(text: string): Manifest | undefined {
   const { schemaVersion, config, layers } = objectIn(tryJson(text));
   const [first, ...rest] = [config, ...listIn(layers)].map((value): Descriptor => {
     const { digest, size } = objectIn(value);
-    return { digest: textIn(digest), bytes: typeof size === 'number' ? Math.max(size, 0) : 0 };
+    return { digest: textIn(digest), bytes: Number.isSafeInteger(size) ? Math.max(Number(size), 0) : 0 };
   });
   if (schemaVersion !== 2 || first === undefined || rest.length > maxLayers) return undefined;
   const isValid = [first, ...rest].every(({ digest }) => /^sha256:[0-9a-f]{64}$/.test(digest));
