@@ -19,7 +19,7 @@ import {
 } from '../distribution/download.ts';
 import { userRepositoryAt } from '../distribution/hub.ts';
 import { RegistryError } from '../distribution/registry-error.ts';
-import { type Image, renameImage } from '../image.ts';
+import { type Image, noTag, renameImage } from '../image.ts';
 import { reportTransfer } from '../image-transfer.ts';
 import { publishedOf } from '../published.ts';
 import {
@@ -133,7 +133,7 @@ function* pull(
       image,
       transferred,
     );
-    const tag = reference.tag ?? (reference.digest === undefined ? 'latest' : '<none>');
+    const tag = reference.tag ?? (reference.digest === undefined ? 'latest' : noTag);
     return success(renameImage(image, reference.repository, tag));
   } catch (error) {
     if (!(error instanceof RegistryError)) throw error;

@@ -2,7 +2,7 @@
 import { parseTime } from '../../../kernel/calendar.ts';
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { runnableImage } from '../built-image.ts';
-import type { Image } from '../image.ts';
+import { type Image, noTag } from '../image.ts';
 import type { BuiltImage, ImageConfig, ImageStep, Layer } from '../image-data.ts';
 import { builtInImageIn, historyOf, layersOf } from '../image-history.ts';
 import { parseReference } from '../reference.ts';
@@ -72,7 +72,7 @@ function parseHistory(lines: readonly Json[], layers: readonly Layer[]): ImageSt
 
 /** Returns the built-in image with this full name, or else a stand-in for it. */
 export function findBase(registry: ImageRegistry, name: string | undefined): Image | undefined {
-  const reference = parseReference(name?.replace(/:<none>$/, '') ?? '');
+  const reference = parseReference(name ?? '');
   if (typeof reference === 'string') return undefined;
   const found = registry.find(reference.repository, reference);
   return typeof found === 'string' ? registry.makeStandIn?.(reference) : found;
@@ -82,7 +82,7 @@ export function findBase(registry: ImageRegistry, name: string | undefined): Ima
 export function imageOfData(built: BuiltImage, registry: ImageRegistry): Image {
   const base = findBase(registry, built.base);
   if (base !== undefined && built.steps.length === 0) return base;
-  return runnableImage(built, base, '<none>', '<none>');
+  return runnableImage(built, base, '<none>', noTag);
 }
 
 /** Returns the same image with the digest that its manifest has in a registry. */

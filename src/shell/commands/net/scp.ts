@@ -8,7 +8,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command, notSimulatedError, type ParsedArgs, splitLines } from '../../command.ts';
 import { Collector, errnoMessage, inboxOf } from '../../streams.ts';
 import { ssh } from './ssh.ts';
-import { byteLength } from '../../../kernel/bytes.ts';
+import { fileSize } from '../../../host/large-files.ts';
 import { baseName, joinPath } from '../file-helpers.ts';
 
 const usage =
@@ -138,8 +138,10 @@ function* download(
 /** Prints the final state of the progress meter, only on a terminal. */
 function progress(process: Process, name: string, text: string): void {
   if (process.tty === undefined) return;
-  const size = byteLength(text);
-  const rate = `${(size / 1024 / 0.002).toFixed(1)}KB/s`;
+  const bytes = fileSize(text);
+  const isLarge = bytes >= 10 * 2 ** 20;
+  const size = isLarge ? `${Math.round(bytes / 2 ** 20)}MB` : bytes;
+  const rate = isLarge ? '110.0MB/s' : `${(bytes / 1024 / 0.002).toFixed(1)}KB/s`;
   process.print(
     `${name.padEnd(45)} 100% ${String(size).padStart(4)} ${rate.padStart(11)}   00:00    \n`,
   );
