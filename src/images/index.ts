@@ -30,7 +30,7 @@ import { helloWorld } from './hello-world.ts';
 import { httpd } from './httpd.ts';
 import { mariadb, mysqlImage } from './databases/mysql.ts';
 import { alpineCurl, curlImage, netshoot } from './net-tools.ts';
-import { nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
+import { gettingStarted, nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
 import { courseTools } from './course-tools.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
@@ -72,6 +72,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   nginx,
   nginxSlim,
   unprivilegedNginx,
+  gettingStarted,
   secureNginx,
   httpd,
   busybox,

@@ -230,6 +230,29 @@ export const nginx = defineImage({
   },
 });
 
+/** The first container of Docker's tutorial. The real one serves the tutorial's pages. */
+export const gettingStarted = defineImage({
+  repository: 'docker/getting-started',
+  layers: 8,
+  ports: [80],
+  stopSignal: 'SIGQUIT',
+  links: logLinks,
+  startMs: 40,
+  memoryBytes: 6 * MB,
+  tags: {
+    latest: {
+      ...alpine('1.23.3', 18.6 * MB),
+      files: {
+        ...newSite,
+        ...account,
+        '/usr/share/nginx/html/index.html':
+          '<title>Getting Started</title>\n<h1>Getting Started</h1>\n' +
+          "<p>Your container is running. Kubarium's copy of this image does not have the tutorial's pages.</p>\n",
+      },
+    },
+  },
+});
+
 /** nginx as a non-root user, listening on 8080. */
 export const unprivilegedNginx = defineImage({
   repository: 'nginxinc/nginx-unprivileged',

@@ -87,13 +87,14 @@ export function namespacesOf(process: Process, runtime: RuntimeRecords | undefin
   const known = enteredBy(process);
   if (known !== undefined) return known.namespaces;
   const { container, sandbox } = placeOf(process, runtime);
+  const standalone = sandbox === undefined ? process.container : undefined;
   const owners: Partial<Record<NamespaceType, string | undefined>> = {
-    cgroup: container?.config.security?.isPrivileged ? undefined : container?.id,
-    ipc: sandbox?.id,
+    cgroup: container?.config.security?.isPrivileged ? undefined : (container?.id ?? standalone),
+    ipc: sandbox?.id ?? standalone,
     mnt: process.container,
     net: process.net === process.machine.net ? undefined : process.net.name,
     pid: process.isInHostPidNamespace ? undefined : process.pidNamespace,
-    uts: sandbox?.config.isHostNetwork ? undefined : sandbox?.id,
+    uts: sandbox?.config.isHostNetwork ? undefined : (sandbox?.id ?? standalone),
   };
   const namespaces = { ...initialNamespaces };
   for (const type of namespaceTypes()) {
@@ -107,6 +108,9 @@ export function namespacesOf(process: Process, runtime: RuntimeRecords | undefin
 /** Returns the path of a process's control group, as the systemd cgroup driver names it. */
 export function cgroupPathOf(process: Process, runtime: RuntimeRecords | undefined): string {
   const { sandbox } = placeOf(process, runtime);
+  // A container of Docker has no sandbox in containerd's records, and no namespace in its own.
+  if (process.container !== undefined && (sandbox?.config.namespace ?? '') === '')
+    return `/system.slice/docker-${process.container}.scope`;
   if (sandbox !== undefined) {
     const { qosClass = 'Guaranteed', uid } = sandbox.config;
     const parent = qosClass === 'Guaranteed' ? 'kubepods' : `kubepods-${qosClass.toLowerCase()}`;

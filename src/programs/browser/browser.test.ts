@@ -34,6 +34,8 @@ test("loads a page over the network, and reports failures with Chromium's error 
   type('kubectl port-forward deployment/web 8080:80 > /dev/null &');
   type('sleep 2');
   expect(open('localhost:8080')).toMatchObject({ state: 'loaded', status: 200 });
+  type('docker run -d -p 8081:80 docker/getting-started; sleep 1');
+  expect(open('localhost:8081')).toMatchObject({ state: 'loaded', status: 200 });
 });
 
 test('resolves relative URLs as browsers do', () => {

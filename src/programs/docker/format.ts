@@ -5,6 +5,7 @@ import { TabWriter } from '../../lib/go/tab-writer.ts';
 import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Flavor } from './engine/errors.ts';
+import { headingFunctions, templateFunctions } from './template-functions.ts';
 
 /** Formats a duration as `5 seconds`, `About a minute`, `3 weeks`. */
 export function humanDuration(ms: number): string {
@@ -38,15 +39,20 @@ export function alignColumns(flavor: Flavor, text: string): string {
 }
 
 /** Applies a `--format` template to a value. `json` stands for `{{json .}}`. */
-export function runTemplate(flavor: Flavor, template: string, value: Json): string {
+export function runTemplate(
+  flavor: Flavor,
+  template: string,
+  value: Json,
+  functions = templateFunctions(),
+): string {
   if (template === 'json') return compactJson(value);
   try {
-    return new TemplateRunner(parseTemplate(template), false).run(value);
+    return new TemplateRunner(parseTemplate(template, '', functions), false).run(value);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
     throw flavor === 'docker'
-      ? new CommandError(`template parsing error: template: :1: ${error.message}`)
-      : new CommandError(`Error: template: :1: ${error.message}`, 125);
+      ? new CommandError(`template parsing error: ${error.text}`)
+      : new CommandError(`Error: ${error.text}`, 125);
   }
 }
 
@@ -66,7 +72,10 @@ export function formatList(
     .replaceAll('\\t', '\t')
     .replaceAll('\\n', '\n');
   const text = (isTable ? [headings, ...rows] : rows)
-    .map((row) => `${runTemplate(flavor, template, row)}\n`)
+    .map(
+      (row) =>
+        `${runTemplate(flavor, template, row, row === headings ? headingFunctions() : undefined)}\n`,
+    )
     .join('');
   return isTable ? alignColumns(flavor, text) : text;
 }
@@ -84,5 +93,7 @@ export function formatInspected(
   if (format === undefined || (format === 'json' && flavor === 'podman'))
     return `${JSON.stringify(objects, undefined, flavor === 'docker' ? 4 : 5)}\n`;
   if (format === 'json') return `${JSON.stringify(objects)}\n`;
-  return objects.map((object) => `${runTemplate(flavor, format, object)}\n`).join('');
+  // The JSON's field `Id` is called `ID` in Go, and both names work.
+  const template = format.replaceAll(/(?<![\w)])\.ID\b/g, '.Id');
+  return objects.map((object) => `${runTemplate(flavor, template, object)}\n`).join('');
 }

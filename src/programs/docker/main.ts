@@ -130,6 +130,9 @@ function* runCommand(
     const result = command.run({ process, flavor, engine, path, flags, args });
     return (isCoroutine(result) ? yield* result : result) ?? 0;
   } catch (error) {
+    // The lower exit codes of `run` belong to the container.
+    if (error instanceof NotSimulatedError && command.names.includes('run'))
+      throw new CommandError(toCommandError(flavor, error).message, 125);
     if (!(error instanceof FlagError)) throw error;
     throw flagError(flavor, path, usageOf(flavor, path, command), error.message);
   }

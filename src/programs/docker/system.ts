@@ -3,6 +3,7 @@ import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { containerdRelease } from '../../host/runtime/containerd/releases.ts';
 import { memoryCapacityOf } from '../../host/runtime/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { clearBuildCache } from './build/engine-host.ts';
 import type { CommandContext, DockerCommand } from './command.ts';
 import { pruneContainers } from './containers/lifecycle.ts';
 import { NotSimulatedError } from './engine/errors.ts';
@@ -199,7 +200,7 @@ const prune: DockerCommand = {
       isAll
         ? 'all images without at least one container associated to them'
         : 'all dangling images',
-      isAll ? 'all build cache' : 'unused build cache',
+      'all build cache',
     ];
     if (
       !(yield* confirm(
@@ -214,7 +215,7 @@ const prune: DockerCommand = {
       ? pruneVolumes(context, flavor === 'podman')
       : { names: [], bytes: 0 };
     const images = pruneImages(engine, isAll);
-    const bytes = containers.bytes + volumes.bytes + images.bytes;
+    const bytes = containers.bytes + volumes.bytes + images.bytes + clearBuildCache(engine);
     process.print(
       deletedText(context, 'Containers', containers.ids) +
         deletedText(context, 'Networks', networks) +

@@ -124,6 +124,10 @@ describe('completing', () => {
     ['kubectl get pods,endpoints', ['pods,endpoints', 'pods,endpointslices']],
     ['kubectl config use-context ', ['kubernetes-admin@kubernetes']],
     ['kubectl completion z', ['zsh']],
+    ['docker vol', ['volume']],
+    ['podman network c', ['create']],
+    ['docker run --read', ['--read-only']],
+    ['docker cp prob', ['probes.yaml']],
     ['echo a | gre', ['grep']],
     ['A=1 sudo kubec', ['kubectl']],
   ])('%s', async (line, candidates) => {

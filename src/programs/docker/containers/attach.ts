@@ -19,10 +19,12 @@ import type { CommandContext } from '../command.ts';
 import type { ContainerTty, EngineContainer } from '../engine/container.ts';
 
 /** Whether a process reads from its terminal, and not from a pipe or a file. */
-function isStdinTerminal({ tty, stdin, parent }: Process): boolean {
-  let shell = parent;
-  while (shell?.parent !== undefined && !shell.hasJobControl) shell = shell.parent;
-  return tty !== undefined && stdin === shell?.stdin;
+function isStdinTerminal(process: Process): boolean {
+  const { tty, stdin } = process;
+  let first = process;
+  for (let one = process.parent; one !== undefined; one = one.parent)
+    if (one.tty === tty) first = one;
+  return tty !== undefined && stdin === first.stdin;
 }
 
 /** Throws Docker's error for `-it` without a terminal. */
@@ -64,6 +66,10 @@ export function* forwardInput(client: Process, target: AttachedProcess): Corouti
     return true;
   };
   terminal?.attach(client.tty);
+  // As in raw mode, Ctrl-C reaches only the client, and not a sudo or a script around it.
+  const raw = terminal && client.tty;
+  const foreground = raw?.foreground ?? [];
+  if (raw !== undefined) raw.foreground = [client];
   try {
     for (let isReading = stdin !== undefined; ;) {
       const ready = yield* select(isReading ? [exit, client.stdin] : [exit]);
@@ -78,6 +84,7 @@ export function* forwardInput(client: Process, target: AttachedProcess): Corouti
   } finally {
     client.trap = undefined;
     terminal?.attach(undefined);
+    if (raw?.foreground[0] === client) raw.foreground = foreground;
     // Lines that were typed ahead and never read go back to the client's shell.
     const unread = Array.from({ length: isTerminal ? stdin.size : 0 }, () => stdin?.take() ?? '');
     for (const text of unread.toReversed()) if (text !== '') client.stdin.putBack(text);

@@ -15,6 +15,8 @@ const socketPath = '/run/docker.sock';
 const socketUrl = 'unix:///var/run/docker.sock';
 /** The time that a client waits for a daemon that is starting. */
 const activationMs = 400;
+/** The time that a client takes to start and to connect. */
+const connectMs = 20;
 
 /** Reports the settings of daemon.json that have no effect. Returns the error if it is invalid. */
 function readConfig(process: Process): string | undefined {
@@ -104,6 +106,7 @@ export function* connectToEngine(process: Process, flavor: Flavor): Coroutine<En
   );
   if (container !== undefined)
     throw new CommandError(`kubarium: ${flavor} inside a container is not simulated.`);
+  yield* sleep(connectMs);
   if (flavor === 'podman') return engineOf(machine, flavor, user);
   if (findEngine(machine, flavor)?.isUp !== true) {
     if (machine.description.role === 'workstation') activate(machine);

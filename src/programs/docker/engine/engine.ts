@@ -179,7 +179,8 @@ export class Engine {
     }
     const mounts = this.registerMounts(image, spec.mounts ?? [], root);
     const container = new EngineContainer({ ...definition, mounts }, name);
-    root.makeDirectory(container.workingDir);
+    if (root.makeDirectory(container.workingDir) !== undefined)
+      throw new EngineError(`Cannot mkdir: ${container.workingDir} is not a directory`);
     for (const path of networkFiles.filter((one) => root.entry(one) === undefined)) {
       root.makeDirectory(parentOf(path));
       root.write(path, '');

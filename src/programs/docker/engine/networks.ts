@@ -11,6 +11,8 @@ import { ensureBridge } from '../../../host/net/bridge.ts';
 import type { Namespace } from '../../../host/net/namespace.ts';
 import { type IptablesRule, jump } from '../../../host/net/rule.ts';
 import { type NetStack, stackOf } from '../../../host/net/stack.ts';
+import { bytesOf } from '../../../kernel/bytes.ts';
+import { hexDigest } from '../../../lib/sha256.ts';
 import { EngineError, type Flavor } from './errors.ts';
 import { newId, shortId } from './ids.ts';
 
@@ -149,7 +151,8 @@ export class Networks {
   private add(name: string, own: Partial<Network>): Network {
     const { site } = this.machine;
     const network: Network = {
-      id: own.id ?? newId(site, `${this.flavor} network`),
+      // A predefined network draws no random id, so that installing Docker changes no later one.
+      id: hexDigest(bytesOf(`${this.flavor} network ${name} on ${site.name}`)),
       name,
       driver: 'bridge',
       bridge: '',

@@ -1,6 +1,8 @@
 /** Prepares one run of a container: its network, ports and mounts. Follows moby's daemon/start.go. */
 import { Files, type Machine, parentOf, type Process } from '../../../host/index.ts';
 import { anyAddress } from '../../../host/bind.ts';
+import { homeOf } from '../../../host/home.ts';
+import { type Identity, identityOf } from '../../../host/identity.ts';
 import { gatewayOf } from '../../../host/net/bridge.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { ContainerConfig, ContainerMount } from '../../../host/runtime/config.ts';
@@ -159,12 +161,32 @@ export function mountsOf(
     const { files } = machine;
     const from = type === 'bind' ? files.follow(source) : volumes.ensure(source).path;
     if (files.stat(from) === undefined) files.makeDirectory(from);
-    if (files.stat(from)?.type === 'file' && root.stat(containerPath) === undefined) {
+    const isFile = files.stat(from)?.type === 'file';
+    if (isFile && root.stat(containerPath)?.type === 'directory') {
+      throw new EngineError(
+        `error mounting "${from}" to rootfs at "${containerPath}": not a directory: Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type`,
+      );
+    }
+    if (isFile && root.stat(containerPath) === undefined) {
       root.makeDirectory(parentOf(containerPath));
       root.write(containerPath, '');
     }
-    return { containerPath, files, from, isReadOnly };
+    const isInLaptopHome =
+      from.startsWith(homeOf('workstation')) && machine.description.role === 'workstation';
+    return {
+      containerPath,
+      files: isInLaptopHome ? ownedByLearner(files) : files,
+      from,
+      isReadOnly,
+    };
   });
+}
+
+/** Returns a view in which the learner's uid may change everything. The laptop records no owners. */
+function ownedByLearner(files: Files): Files {
+  const { uid } = identityOf('learner');
+  const value = (user: Identity | undefined) => (user?.uid === uid ? files : files.as(user));
+  return Object.create(files, { as: { value } }) as Files;
 }
 
 function wantedPorts({ spec, exposedPorts }: EngineContainer): readonly PortBinding[] {

@@ -1,6 +1,6 @@
 /** head and tail, following POSIX, GNU and BusyBox. */
 import { maxStoredBytes } from '../../../host/large-files.ts';
-import { type Process, normalizePath, sleep, take } from '../../../host/index.ts';
+import { Inbox, type Process, normalizePath, sleep, take } from '../../../host/index.ts';
 import { usageRecorderOf } from '../../../host/runtime/standalone.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -159,7 +159,8 @@ function* exhaustMemory(process: Process): Coroutine<never> {
  */
 function* follow(process: Process, words: ParsedArgs): Coroutine<number> {
   const { unit, sign, count } = amountOf(process, words);
-  const read = (path: string) => process.files.read(normalizePath(path, process.cwd));
+  const read = (path: string) =>
+    path === '/dev/null' ? '' : process.files.read(normalizePath(path, process.cwd));
   const title = headerPrinter(words);
   const seen = new Map<string, string | undefined>();
   let lastPath: string | undefined;
@@ -189,6 +190,8 @@ function* follow(process: Process, words: ParsedArgs): Coroutine<number> {
   }
   if (seen.size === 0)
     return failWith(process, gnuOrBusybox(process, 'no files remaining', 'no files'));
+  // Containers use this to wait forever. The device never changes, so there is nothing to poll.
+  if (seen.size === 1 && seen.has('/dev/null')) yield* take(new Inbox());
   for (;;) {
     yield* sleep(1000);
     for (const [path, before] of seen) {
