@@ -102,6 +102,6 @@ export const restrictedFlags: SettingsDeclaration = {
     bool disable-openapi-validation=false
     int burst-limit=100
     text color=auto|never colour=auto|never qps= registry-config= keyring= cert-file= key-file=
-    text wait=watcher|hookOnly|true|false post-renderer= post-renderer-args= name-template= template= time-format=`,
+    text wait=watcher|hookOnly|true|false post-renderer= post-renderer-args=`,
   notSimulated: () => '',
 };

@@ -19,7 +19,7 @@ export const isGzip = (data: string): boolean => data.startsWith('\x1f\udc8b\x08
 export const withoutBom = (text: string): string => text.replace(/^\ufeff/, '');
 
 /** Decompresses in small steps, so that the limit applies before the memory is used. */
-function gunzip(bytes: Uint8Array): Uint8Array {
+export function gunzip(bytes: Uint8Array): Uint8Array {
   const pieces: Uint8Array[] = [];
   let size = 0;
   const stream = new Gunzip((piece) => {

@@ -1,7 +1,9 @@
 /** `helm get`: the parts of a stored revision. */
 import { formatLabels } from '../../../api/selectors.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type CommandHelp, command, commandGroup } from '../command.ts';
 import type { HelmContext } from '../context.ts';
+import { runFlagTemplate } from '../flag-template.ts';
 import {
   type FlagTable,
   type FlagValues,
@@ -40,8 +42,32 @@ const all = getCommand(
     short: 'download all information for a named release',
     flags: { template: stringFlag('go template for formatting the output, eg: {{.Release.Name}}') },
   },
-  (helm, release) => printRelease(helm, release, { isVerbose: true, showsChart: true }),
+  (helm, release, { template }) => {
+    if (template === '') printRelease(helm, release, { isVerbose: true, showsChart: true });
+    else helm.print(runFlagTemplate(helm, template, { Release: templateData(release) }));
+  },
 );
+
+/** Gives an object's fields the names that they have in Go: `last_deployed` becomes `LastDeployed`. */
+const withGoNames = (object: object): JsonObject =>
+  Object.fromEntries(
+    Object.entries(object).map(([key, value]) => [
+      key.replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase()),
+      value,
+    ]),
+  );
+
+const templateData = ({ info, chart, hooks = [], config = {}, ...rest }: Release): JsonObject =>
+  withGoNames({
+    ...rest,
+    config,
+    info: withGoNames({ notes: '', ...info }),
+    hooks: hooks.map(withGoNames),
+    chart: {
+      Metadata: withGoNames({ appVersion: '', ...chart?.metadata }),
+      Values: chart?.values ?? {},
+    },
+  });
 
 const values = getCommand(
   {

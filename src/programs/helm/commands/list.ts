@@ -3,6 +3,7 @@ import { matches, parseSelector } from '../../../api/selectors.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { command } from '../command.ts';
 import { type FlagValues, boolFlag, intFlag, outputFlag, stringFlag } from '../flags.ts';
+import { formatLayout } from '../functions/dates.ts';
 import { formatOutput, formatTable } from '../output.ts';
 import { compilePattern } from '../pattern.ts';
 import { connect } from '../release/cluster.ts';
@@ -57,7 +58,7 @@ export const list = command(
       name: release.name,
       namespace: release.namespace,
       revision: String(release.version),
-      updated: longTime(release.info.last_deployed ?? zeroTime),
+      updated: formatUpdated(release.info.last_deployed ?? zeroTime, given['time-format']),
       status: release.info.status,
       ...chartColumns(release),
     }));
@@ -66,6 +67,9 @@ export const list = command(
     helm.print(formatOutput(output, rows, table));
   },
 );
+
+const formatUpdated = (time: string, layout: string): string =>
+  layout === '' ? longTime(time) : formatLayout(layout, parseTime(time) ?? 0);
 
 function selectReleases(all: readonly Release[], given: FlagValues<typeof flags>): Release[] {
   const states = (

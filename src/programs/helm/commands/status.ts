@@ -1,6 +1,7 @@
 /** `helm status`. Follows helm/helm pkg/cmd/status.go and pkg/kube/client.go (Get). */
 import { formatLabels } from '../../../api/selectors.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { tableAccept } from '../../kubectl/commands/get.ts';
@@ -34,7 +35,8 @@ export const status = command(
     );
     if (output === 'table') return printRelease(helm, release, { resources: formatTables(groups) });
     const json = releaseJson({ ...release, chart: undefined });
-    const resources = groups.size === 0 ? undefined : Object.fromEntries(groups);
+    const resources =
+      groups.size === 0 ? undefined : JSON.parse(compactJson(Object.fromEntries(groups)));
     helm.print(formatOutput(output, { ...json, info: { ...json.info, resources } }, () => ''));
   },
 );

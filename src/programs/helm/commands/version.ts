@@ -1,6 +1,7 @@
 /** `helm version`. */
 import { buildInfo } from '../build-info.ts';
 import { command } from '../command.ts';
+import { runFlagTemplate } from '../flag-template.ts';
 import { boolFlag, stringFlag } from '../flags.ts';
 
 export const version = command(
@@ -13,7 +14,8 @@ export const version = command(
       template: stringFlag('template for version string format'),
     },
   },
-  (helm, _, { short }) => {
+  (helm, _, { short, template }) => {
+    if (template !== '') return helm.print(runFlagTemplate(helm, template, buildInfo));
     const fields = Object.entries(buildInfo).map(([name, value]) => `${name}:"${value}"`);
     helm.print(
       short

@@ -25,7 +25,7 @@ const layoutParts =
   /January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|2006|_2(?!006)|[-Z]07(?::?00)?|[.,](?:0+|9+)(?!\d)|0[1-6]|15|[1-5]|PM|pm/g;
 
 /** Like Go's Time.Format. */
-function formatLayout(layout: string, ms: number): string {
+export function formatLayout(layout: string, ms: number): string {
   const { year, month, day, hour, minute, second, weekday } = civilTime(ms);
   const [monthName = '', dayName = ''] = [months[month - 1], weekdays[weekday]];
   const numbers = [month, day, hour % 12 || 12, minute, second, year % 100];

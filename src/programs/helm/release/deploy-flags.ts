@@ -4,6 +4,7 @@ import { checkDependencies, missingDependencies } from '../chart/dependencies.ts
 import { loadChart } from '../chart/load.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError } from '../errors.ts';
+import { runFlagTemplate } from '../flag-template.ts';
 import {
   type FlagValues,
   arrayFlag,
@@ -121,6 +122,8 @@ export function nameAndChart(
     if (flag !== undefined) throw new HelmError(`cannot set --${flag} and also specify a name`);
     return [first, second];
   }
+  if (flags['name-template'] !== '')
+    return [runFlagTemplate(helm, flags['name-template'], null), first];
   if (!flags['generate-name'])
     throw new HelmError('must either provide a name or specify --generate-name');
   const base = first.replace(/\/+$/, '').replace(/^.*\//, '').split('.')[0] || 'chart';

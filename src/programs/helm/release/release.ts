@@ -6,7 +6,7 @@ import { gzipSync } from 'fflate';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { type JsonObject, isObject } from '../../../lib/json.ts';
-import { decompress } from '../../../shell/commands/gzip.ts';
+import { gunzip, isGzip } from '../chart/archive.ts';
 import { structJson } from '../output.ts';
 
 export type ReleaseStatus =
@@ -108,7 +108,7 @@ export function decodeRelease(data: string, labels: Release['labels']): Release 
   const bytes = decodeBase64(decodeBase64(data) ?? '') ?? '';
   let value: unknown;
   try {
-    value = JSON.parse(decompress(bytes) ?? bytes);
+    value = JSON.parse(isGzip(bytes) ? textOf(gunzip(bytesOf(bytes))) : bytes);
   } catch {
     return undefined;
   }
