@@ -4,9 +4,9 @@
  */
 import { gzipSync } from 'fflate';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { type JsonObject, isObject } from '../../../lib/json.ts';
-import { gunzip, isGzip } from '../chart/archive.ts';
+import { gunzip } from '../chart/archive.ts';
 import { structJson } from '../output.ts';
 
 export type ReleaseStatus =
@@ -103,12 +103,14 @@ export function encodeRelease(release: Release): string {
   return encodeBase64(encodeBase64(textOf(compressed)));
 }
 
+const gzipFirstByte = 0x1f;
+
 /** Decodes a Secret's `data.release`. Returns undefined if it is not a release. */
 export function decodeRelease(data: string, labels: Release['labels']): Release | undefined {
-  const bytes = decodeBase64(decodeBase64(data) ?? '') ?? '';
+  const bytes = bytesOfBase64(decodeBase64(data) ?? '') ?? new Uint8Array();
   let value: unknown;
   try {
-    value = JSON.parse(isGzip(bytes) ? textOf(gunzip(bytesOf(bytes))) : bytes);
+    value = JSON.parse(textOf(bytes[0] === gzipFirstByte ? gunzip(bytes) : bytes));
   } catch {
     return undefined;
   }
