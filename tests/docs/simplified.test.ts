@@ -83,7 +83,8 @@ function parseNotes(source: string): { notes: Note[]; malformed: number } {
     });
   return {
     notes,
-    malformed: (source.match(/\bsimplified\b(?!\.md)/gi) ?? []).length - notes.length,
+    // The charts of the simulated internet describe themselves with the word.
+    malformed: (source.match(/\bsimplified\b(?!\.md| chart)/gi) ?? []).length - notes.length,
   };
 }
 
