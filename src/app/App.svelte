@@ -134,13 +134,16 @@
   async function drop(event: DragEvent): Promise<void> {
     event.preventDefault();
     isDropping = false;
-    const file = event.dataTransfer?.files[0];
-    if (file === undefined) return;
-    const openText = (text: string): void => {
+    // The items can be read only during the event.
+    const items = [...(event.dataTransfer?.items ?? [])].filter(({ kind }) => kind === 'file');
+    const files = [...(event.dataTransfer?.files ?? [])];
+    const entries = items.map((item) => item.webkitGetAsEntry());
+    if (files.length === 0) return;
+    const { readDrop } = await import('./home-files/drop.ts');
+    await readDrop(files, entries, (path, text) => {
       tab = 'console';
-      dock.openEditor({ path: file.name, text });
-    };
-    await (await import('./session/files.ts')).readDroppedFile(file, openText);
+      dock.openEditor({ path, text });
+    });
   }
 </script>
 

@@ -3,9 +3,10 @@ import type { Usage } from './command.ts';
 
 export const usages = {
   run: {
-    usage: 'run [FILE|-] [--world W] [--seed N] [--save FILE]',
-    about: 'Run a shell script on the console of a new simulated cluster.',
-    flags: { world: 'a world name', seed: 'a whole number', save: 'a file' },
+    usage: 'run [FILE|-] [--files DIR] [--world W] [--seed N] [--save FILE]',
+    about:
+      'Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB).',
+    flags: { files: 'a folder', world: 'a world name', seed: 'a whole number', save: 'a file' },
   },
   replay: {
     usage: "replay FILE [--until MS] [--console] [--then 'COMMAND'] [--workers N]",

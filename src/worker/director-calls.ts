@@ -24,6 +24,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   complete: true,
   refusedIn: true,
   files: true,
+  homeFiles: true,
   readFile: true,
   diff: true,
   schema: true,

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/tab-completion.ts';
 import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
@@ -443,6 +444,7 @@ export interface Director {
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;
+  homeFiles(): Promise<readonly HomeFile[]>;
   readFile(path: string): Promise<string | undefined>;
   diff(manifest: string): Promise<DiffView>;
   /** JSON Schema of all kinds of this world, for the editor. */

@@ -71,15 +71,14 @@ export class EditorFiles {
     this.#drafts = await loadDrafts().catch(() => new Map<string, string>());
   }
 
-  /** Lists the manifests on the laptop, and the drafts. */
+  /** Lists the editable files on the laptop, and the drafts. */
   async list(): Promise<void> {
     const found = (await world.director?.files()) ?? [];
     const prefix = this.#prefix;
     const drafts = [...this.#drafts.keys()]
       .filter((key) => (prefix === '' ? !PREFIXED.test(key) : key.startsWith(prefix)))
       .map((key) => key.slice(prefix.length));
-    const manifests = found.filter((each) => /\.(ya?ml|json)$/.test(each));
-    this.names = [...new Set([...manifests, ...drafts])].toSorted();
+    this.names = [...new Set([...found, ...drafts])].toSorted();
   }
 
   get defaultPath(): string {

@@ -23,17 +23,20 @@
 
   const MAX_EARLIER_SESSIONS = 6;
 
-  /** Lets the user choose a session file, and opens it. */
-  function openFile(): void {
-    const input = document.createElement('input');
-    input.type = 'file';
-    input.accept = '.json,application/json';
-    input.addEventListener('change', () => {
-      const file = input.files?.[0];
-      if (file) void import('../session/files.ts').then(({ readSession }) => readSession(file));
-    });
+  /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
+  function choose(options: { accept?: string; multiple?: true; webkitdirectory?: true }, use: (files: File[]) => Promise<void>): void {
+    const input = Object.assign(document.createElement('input'), { type: 'file' }, options);
+    input.addEventListener('change', () => void use([...(input.files ?? [])]));
     input.click();
   }
+
+  const openFile = (): void =>
+    choose({ accept: '.json,application/json' }, async ([file]) => {
+      if (file) await (await import('../session/files.ts')).readSession(file);
+    });
+
+  const transfer = () => import('../home-files/transfer.ts');
+  const addFiles = async (files: File[]): Promise<void> => (await transfer()).addFiles(files);
 
   async function share(): Promise<void> {
     await (await import('../session/share-link.ts')).share();
@@ -87,15 +90,26 @@
         >{i18n.current.exportFile}</button
       >
       <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
-      {#if world.earlier.length > 0}
-        <hr />
-        <h3>{i18n.current.earlierSessions}</h3>
-        {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
-          <button class="item" onclick={() => void world.openEarlier(each)}>
-            <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
-          </button>
-        {/each}
-      {/if}
+    {/if}
+    <hr />
+    <h3>{i18n.current.homeFolder}</h3>
+    <button class="item" onclick={() => choose({ multiple: true }, addFiles)}
+      >{i18n.current.addFiles}</button
+    >
+    <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}
+      >{i18n.current.addFolder}</button
+    >
+    <button class="item" onclick={async () => (await transfer()).downloadHome()}
+      >{i18n.current.downloadHome}</button
+    >
+    {#if !world.playback.isServed && world.earlier.length > 0}
+      <hr />
+      <h3>{i18n.current.earlierSessions}</h3>
+      {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+        <button class="item" onclick={() => void world.openEarlier(each)}>
+          <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
+        </button>
+      {/each}
     {/if}
   </Popover>
   {#if world.playback.isServed}

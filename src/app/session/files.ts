@@ -6,7 +6,7 @@ import { refusalText } from '../words/refusals.ts';
 import { world } from '../state/world.svelte.ts';
 
 /** The size limit. A session file is a few kilobytes; manifests can be larger. */
-const FILE_MAX = 32 * 1024 * 1024;
+export const FILE_MAX = 32 * 1024 * 1024;
 
 /** Opens a session file. */
 export async function readSession(file: File): Promise<void> {
@@ -14,12 +14,21 @@ export async function readSession(file: File): Promise<void> {
   if (text !== undefined) await openSessionText(text);
 }
 
+/** Whether dropped files are one text file, to be opened. Anything else is copied to the laptop. */
+export async function isOneTextFile(
+  files: readonly File[],
+  entries: readonly (FileSystemEntry | null)[],
+): Promise<boolean> {
+  const [file] = files;
+  if (file === undefined || files.length > 1 || entries[0]?.isDirectory === true) return false;
+  return !/\.(zip|tgz|gz)$/i.test(file.name) && !(await isBinary(file));
+}
+
 /**
- * Opens a file that was dropped on the page. Its content decides: a session is replayed, whatever
+ * Opens a text file that was dropped on the page. Its content decides: a session is replayed, whatever
  * its name, and any other text goes to the editor.
  */
 export async function readDroppedFile(file: File, edit: (text: string) => void): Promise<void> {
-  if (await isBinary(file)) return world.notify(i18n.current.fileNotText(file.name), 'bad');
   const text = await readFileText(file);
   if (text === undefined) return;
   const isSession = /^\s*(```\w*\s*)?\{[^]*"format"\s*:\s*"kubarium-/.test(text);

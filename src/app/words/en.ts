@@ -48,6 +48,10 @@ export const en = {
   shareTooLong: 'This session is too long for a link. Export it to a file instead.',
   exportFile: 'Export to a file',
   importFile: 'Import a file…',
+  homeFolder: 'Home folder on the laptop',
+  addFiles: 'Add files or a zip…',
+  addFolder: 'Add a folder…',
+  downloadHome: 'Download the home folder',
   earlierSessions: 'Earlier sessions',
   date: (ms: number) =>
     new Date(ms).toLocaleString('en', {
@@ -237,12 +241,10 @@ export const en = {
   stopStalled: 'Stop',
   restarted:
     'Stopped. The cluster is back to just before that action. Press ↑ in the console to see your last command.',
-  fileNotText: (name: string) =>
-    `${name} is not a text file. Drop a manifest, a script or a session file.`,
   unknownWorld: (name: string) => `There is no cluster setup called “${name}”.`,
   availableWorlds: (names: readonly string[]) => ` Available versions: ${names.join(', ')}.`,
   sessionImported: 'Session opened. The previous one is in the Session menu.',
-  dropHere: 'Drop a session file or a manifest',
+  dropHere: 'Drop a session, a manifest, a folder or a zip',
   download: 'Download',
   dismiss: 'Dismiss',
 } as const;

@@ -72,6 +72,10 @@ export const zh: PageMessages = {
   shareTooLong: '这个会话太长，放不进链接。请导出为文件。',
   exportFile: '导出为文件',
   importFile: '导入文件……',
+  homeFolder: '笔记本电脑上的主目录',
+  addFiles: '添加文件或 zip……',
+  addFolder: '添加文件夹……',
+  downloadHome: '下载主目录',
   earlierSessions: '以前的会话',
   date: (ms) =>
     new Date(ms).toLocaleString('zh-CN', {
@@ -239,11 +243,10 @@ export const zh: PageMessages = {
   stalled: '模拟没有响应。你可以继续等待，也可以按 Ctrl-C 停止，并撤销最后一次操作。',
   stopStalled: '停止',
   restarted: '已停止。集群回到了那次操作之前。在控制台按 ↑ 可以找回上一条命令。',
-  fileNotText: (name) => `${name} 不是文本文件。请拖入清单、脚本或会话文件。`,
   unknownWorld: (name) => `没有名为“${name}”的集群环境。`,
   availableWorlds: (names) => `可用的版本：${names.join('、')}。`,
   sessionImported: '会话已打开。之前的会话可以从“会话”菜单打开。',
-  dropHere: '把会话文件或清单拖到这里',
+  dropHere: '把会话文件、清单、文件夹或 zip 拖到这里',
   download: '下载',
   dismiss: '知道了',
 };

@@ -3,7 +3,8 @@ import { runScriptToEnd } from '../run-to-end.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
-import type { TimedInput } from '../../world/index.ts';
+import { homeFilesOf } from '../../worker/queries/console-queries.ts';
+import type { Input, TimedInput } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { reportCrash } from '../crash.ts';
@@ -11,6 +12,7 @@ import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
 import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
+import { readFolder } from '../read-folder.ts';
 import { ScriptRunner } from '../script-runner.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
@@ -19,12 +21,18 @@ export async function run(args: ParsedArguments): Promise<number> {
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { ...worldOf(args), epoch: defaultEpoch, sink };
-  const scripts: ScriptRunner = new ScriptRunner((input) => {
+  const enter = (input: Input): void => {
     const timed = { at: world.now + timeResolution, input };
     inputs.push(timed);
     world.enter(timed);
-  });
+  };
+  const scripts = new ScriptRunner(enter);
   const world = openWorld(opening);
+  const folder = textFlag(args, 'files');
+  if (folder !== undefined) {
+    enter({ type: 'files', files: readFolder(folder, homeFilesOf(world)) });
+    world.runUntil(world.now + timeResolution);
+  }
   let code: number | undefined;
   let endedAt = 0;
   scripts.start(script, undefined, {

@@ -9,7 +9,13 @@ import { isInput } from '../../world/index.ts';
 import { queryDiagram } from '../../worker/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../worker/diagrams/types.ts';
 import { inspect } from '../../worker/queries/inspect.ts';
-import { completeAt, filesAt, readFileAt } from '../../worker/queries/console-queries.ts';
+import type { HomeFile } from '../../lib/file-import.ts';
+import {
+  completeAt,
+  filesAt,
+  homeFilesOf,
+  readFileAt,
+} from '../../worker/queries/console-queries.ts';
 import { diffOf } from '../../worker/queries/diff.ts';
 import { Breakpoints } from '../../worker/playback/breakpoints.ts';
 import { SessionDirector } from '../../worker/director.ts';
@@ -167,6 +173,10 @@ export class LiveDirector implements Director {
 
   async files(): Promise<readonly string[]> {
     return filesAt(this.live.world.engine);
+  }
+
+  async homeFiles(): Promise<readonly HomeFile[]> {
+    return homeFilesOf(this.live.world.engine);
   }
 
   async readFile(path: string): Promise<string | undefined> {

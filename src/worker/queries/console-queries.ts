@@ -1,6 +1,8 @@
 /**
  * Queries from the console and the editor about the shown time, in whichever thread machines run.
  */
+import type { HomeFile } from '../../lib/file-import.ts';
+import { readHomeFiles } from '../../world/inputs/home-files.ts';
 import { machineOfTerminal, namesObjects } from './complete.ts';
 import type { Engine } from '../engine.ts';
 import type { Completion } from '../protocol.ts';
@@ -19,21 +21,26 @@ export async function completeAt(
   return details?.completion ?? { from: cursor, candidates: [] };
 }
 
-/** Returns the manifests and scripts in the learner's home directory, and in its visible folders. */
-export function filesAt(engine: Engine | undefined): readonly string[] {
-  const list = (folder: string) => laptop(engine)?.files.list(`/home/learner/${folder}`);
-  const names = (list('') ?? []).flatMap((name) => {
-    const inside = name.startsWith('.') ? undefined : list(name);
-    return inside?.map((each) => `${name}/${each}`) ?? name;
-  });
-  return names.filter((name) => /\.(ya?ml|json|sh|txt)$/.test(name));
+/** Returns the files below the home directory that the editor offers. Hidden folders are left out. */
+export const filesAt = (engine: Engine | undefined): readonly string[] =>
+  homeFilesOf(engine)
+    .map(({ path }) => path)
+    .filter((path) => editable.test(path) && !/(^|\/)\.[^/]*\//.test(path));
+
+/** Manifests, and the other files of an image or a chart. */
+const editable =
+  /\.(ya?ml|json|html?|css|tpl|conf|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i;
+
+export function homeFilesOf(world: Pick<Engine, 'machines'> | undefined): HomeFile[] {
+  const files = laptop(world)?.files;
+  return files === undefined ? [] : readHomeFiles(files, '/home/learner');
 }
 
 export function readFileAt(engine: Engine | undefined, path: string): string | undefined {
   return laptop(engine)?.files.read(path.startsWith('/') ? path : `/home/learner/${path}`);
 }
 
-function laptop(engine: Engine | undefined) {
+function laptop(engine: Pick<Engine, 'machines'> | undefined) {
   const machines = [...(engine?.machines.values() ?? [])];
   return machines.find(({ description }) => description.role === 'workstation');
 }

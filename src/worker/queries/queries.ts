@@ -1,5 +1,6 @@
 /** The page's read-only queries about the shown time. None of them changes the history. */
-import { completeAt, filesAt, readFileAt } from './console-queries.ts';
+import type { HomeFile } from '../../lib/file-import.ts';
+import { completeAt, filesAt, homeFilesOf, readFileAt } from './console-queries.ts';
 import { editorSchema } from './editor-schema.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import { queryDiagram } from '../diagrams/query.ts';
@@ -40,6 +41,10 @@ export abstract class Queries {
 
   async files(): Promise<readonly string[]> {
     return filesAt(await this.loadedEngine());
+  }
+
+  async homeFiles(): Promise<readonly HomeFile[]> {
+    return homeFilesOf(await this.loadedEngine());
   }
 
   async readFile(path: string): Promise<string | undefined> {

@@ -17,6 +17,7 @@ import { EndedPrograms } from '../../trace/ended-programs.ts';
 import { browserOf } from '../../programs/browser/browser.ts';
 import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
+import { writeHomeFiles } from './home-files.ts';
 import type { Fault, Input } from './input.ts';
 
 /** The handler's receiver address on every site. The network card has the first. */
@@ -71,6 +72,8 @@ export class InputHandler {
         return this.type(input);
       case 'file':
         return this.save(input);
+      case 'files':
+        return this.copy(input);
       case 'edited':
         if (input.machine === this.machine.name) this.edited(input.path, input.text);
         return;
@@ -151,6 +154,13 @@ export class InputHandler {
     if (old !== undefined && old !== text) files.write(`${at}.bak`, old);
     files.write(at, text);
     this.site.trace({ type: 'saved', path: at, bytes: text.length });
+  }
+
+  private copy({ files }: Input & { type: 'files' }): void {
+    const home = homeOf(this.machine.description.role);
+    writeHomeFiles(this.machine.files, home, files);
+    for (const { path, text } of files)
+      this.site.trace({ type: 'saved', path: `${home}/${path}`, bytes: text.length });
   }
 
   /** Passes the saved text to the waiting editor, if its program is still running. */

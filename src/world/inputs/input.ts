@@ -1,4 +1,5 @@
 /** The inputs of a world: everything that can be done to it from outside. */
+import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
 
 /** An external input to the world. A world, a seed and its inputs determine a history. */
@@ -20,6 +21,8 @@ export type Input =
       /** A different file at this path is first copied to `PATH.bak`. */
       readonly keepsBackup?: true;
     }
+  /** The user's own files, copied to the home folder on the console's machine. */
+  | { readonly type: 'files'; readonly files: readonly HomeFile[] }
   /** The editor that a program waits for (`kubectl edit`) was closed; with `text`, it was saved. */
   | {
       readonly type: 'edited';
@@ -78,6 +81,7 @@ const shapes: Readonly<Record<string, readonly string[]>> = {
   'end-of-file': ['terminal'],
   resize: ['terminal'],
   file: ['path', 'text'],
+  files: [],
   edited: ['machine', 'path'],
   fault: [],
   visit: ['url'],
@@ -93,8 +97,13 @@ function hasShape(input: Record<string, unknown>): boolean {
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
+  if (input['type'] === 'files')
+    return Array.isArray(input['files']) && input['files'].every(isFile);
   return fields.every((field) => typeof input[field] === 'string');
 }
+
+const isFile = (file: unknown): boolean =>
+  isObject(file) && typeof file['path'] === 'string' && typeof file['text'] === 'string';
 
 /** Describes an input by its typed text or its fault. Returns '' if it has no description. */
 export function describeInput(input: Input): string {
@@ -104,6 +113,8 @@ export function describeInput(input: Input): string {
     case 'file':
     case 'edited':
       return `> ${input.path}`;
+    case 'files':
+      return `> ${input.files[0]?.path ?? ''}${input.files.length > 1 ? ', …' : ''}`;
     case 'visit':
       return input.url.slice(0, 200);
     case 'fault': {

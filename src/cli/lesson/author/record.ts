@@ -63,6 +63,10 @@ function actionsOf(input: Input): unknown[] {
       return input.script.split('\n').filter((line) => line.trim() !== '');
     case 'file':
       return [{ write: input.path, text: input.text }];
+    case 'files':
+      return input.files
+        .filter(({ path }) => !path.endsWith('/'))
+        .map(({ path, text }) => ({ write: path, text }));
     case 'fault':
       return [faultAction(input.fault)];
     default:

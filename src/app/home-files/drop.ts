@@ -1,0 +1,16 @@
+/** Handles what is dropped on the page. */
+import { isOneTextFile, readDroppedFile } from '../session/files.ts';
+
+/** @param entries for each file, its entry if it came from the file system. Only an entry can be a folder. */
+export async function readDrop(
+  files: readonly File[],
+  entries: readonly (FileSystemEntry | null)[],
+  edit: (path: string, text: string) => void,
+): Promise<void> {
+  const [first] = files;
+  if (first === undefined) return;
+  if (await isOneTextFile(files, entries))
+    return readDroppedFile(first, (text) => edit(first.name, text));
+  const { addFiles } = await import('./transfer.ts');
+  await addFiles(files.map((file, index) => entries[index] ?? file));
+}
