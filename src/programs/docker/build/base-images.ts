@@ -15,16 +15,9 @@ import type { BuildOutput } from './output.ts';
 const storedBase = (image: Image, name: string): BaseImage => ({
   name,
   *fetch() {
-    return refuseStandIn(image, name);
+    return image;
   },
 });
-
-/** A stand-in accepts any command, so a build on it would only pretend. */
-function refuseStandIn(image: Image, name: string): Image {
-  if (image.standInFor === undefined) return image;
-  const message = `${name.replace(/@.*/, '')} is a stand-in, and Kubarium cannot build on a stand-in`;
-  throw new BuildError(message, undefined, { isNotSimulated: true });
-}
 
 /** Words a failed pull as BuildKit does. */
 function toBuildError(problem: PullError, typed: string, reference: ImageReference): BuildError {
@@ -80,7 +73,7 @@ export function* resolveBaseImage(
     *fetch(output) {
       const image =
         cache.bases.get(pinned) ?? (yield* pulling(download(command, reference, remote, output)));
-      cache.bases.set(pinned, refuseStandIn(image, name));
+      cache.bases.set(pinned, image);
       return image;
     },
   };
