@@ -136,7 +136,7 @@ function isEqual(a: Value, b: Value): boolean {
   if (typeof x !== typeof y) return failIncompatible(a, b);
   if (x !== undefined) return x === y;
   if (a instanceof GoStruct) return formatValue(a) === formatValue(b);
-  return fail(`non-comparable type ${formatValue(b)}: ${typeNameOf(b)}`);
+  return fail(`non-comparable type ${sprintf('%s', [b])}: ${typeNameOf(b)}`);
 }
 
 function isLess(a: Value, b: Value): boolean {

@@ -51,6 +51,8 @@ export type FunctionTable = Readonly<Record<string, TemplateFunction>>;
 export interface GoType {
   readonly name: string;
   readonly methods?: FunctionTable;
+  /** Whether it is a nil map or slice while it is empty. JSON then has `null`. */
+  readonly isNil?: boolean;
 }
 
 /** A struct, or a pointer to one. */

@@ -38,7 +38,10 @@ export function gunzip(bytes: Uint8Array): Uint8Array {
 
 /** Returns the files of an archive, without their top folder. */
 export function readArchiveFiles(data: string): ChartFile[] {
-  if (!isGzip(data)) throw new ChartError(data === '' ? 'EOF' : 'gzip: invalid header');
+  if (!isGzip(data))
+    throw new ChartError(
+      data === '' ? 'EOF' : data.length < 10 ? 'unexpected EOF' : 'gzip: invalid header',
+    );
   const entries = readTar(gunzip(bytesOf(data)));
   if (entries === undefined) throw new ChartError('archive/tar: invalid tar header');
   const files = entries.filter(({ type }) => type !== 'directory').map(fileOfEntry);

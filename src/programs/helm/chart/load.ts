@@ -32,12 +32,18 @@ export function loadChart(source: ChartSource, path: string): Chart {
   const at = normalizePath(path, source.cwd);
   const entry = files.stat(at);
   if (entry === undefined) throw new ChartError(`stat ${path}: no such file or directory`);
-  if (entry.type !== 'directory') return loadArchiveFile(path, readFile(source, at));
-  if (files.stat(`${at}/Chart.yaml`) === undefined) {
-    const missing = normalizePath('Chart.yaml', at);
-    throw new ChartError(
-      `unable to detect chart at ${missing}: open ${missing}: no such file or directory`,
-    );
+  return entry.type === 'directory'
+    ? loadDirectory(source, at)
+    : loadArchiveFile(path, readFile(source, at));
+}
+
+/** Loads the folder at an absolute path. */
+export function loadDirectory(source: ChartSource, at: string): Chart {
+  const definition = normalizePath('Chart.yaml', at);
+  if (source.files.stat(definition) === undefined) {
+    const problem =
+      source.files.stat(at)?.type === 'file' ? 'not a directory' : 'no such file or directory';
+    throw new ChartError(`unable to detect chart at ${definition}: open ${definition}: ${problem}`);
   }
   return loadSupportedFiles(readDirectoryFiles(source, at));
 }

@@ -1,17 +1,21 @@
 /** The table of Helm's commands. */
 import { type Command, command, commandGroup } from '../command.ts';
 import { notSimulatedError } from '../errors.ts';
+import { create } from './create.ts';
 import { dependency } from './dependency.ts';
 import { env } from './env.ts';
 import { get } from './get.ts';
 import { history } from './history.ts';
 import { install, upgrade } from './install.ts';
+import { lint } from './lint.ts';
 import { list } from './list.ts';
+import { packageChart } from './package.ts';
 import { pull } from './pull.ts';
 import { repo } from './repo.ts';
 import { rollback } from './rollback.ts';
 import { test } from './run-tests.ts';
 import { search } from './search.ts';
+import { show } from './show.ts';
 import { status } from './status.ts';
 import { template } from './template.ts';
 import { uninstall } from './uninstall.ts';
@@ -36,13 +40,16 @@ Common actions for Helm:
   },
   [
     notSimulated('completion', 'generate autocompletion scripts for the specified shell'),
+    create,
     dependency,
     env,
     get,
     { use: 'help', short: 'Help about any command' },
     history,
     install,
+    lint,
     list,
+    packageChart,
     notSimulated('plugin', 'install, list, or uninstall Helm plugins'),
     pull,
     notSimulated('push', 'push a chart to remote'),
@@ -50,6 +57,7 @@ Common actions for Helm:
     repo,
     rollback,
     search,
+    show,
     status,
     template,
     test,

@@ -17,6 +17,7 @@ import {
   sortedKeys,
   stringList,
   typeNameOf,
+  typed,
 } from '../../../lib/go-template/value.ts';
 import { toInteger, toText, toTexts } from './convert.ts';
 
@@ -66,7 +67,7 @@ function concat(values: readonly Value[]): Value[] {
       : fail(`Cannot concat type ${kindOf(value)} as list`),
   );
   checkListLength(lists.reduce((sum, list) => sum + list.length, 0));
-  return lists.flat();
+  return typed(lists.flat(), { name: '[]interface {}', isNil: true });
 }
 
 function without(list: readonly Value[], unwanted: readonly Value[], isUnique: boolean): Value[] {

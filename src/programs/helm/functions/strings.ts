@@ -95,11 +95,18 @@ const separateWords = (text: string, separator: string): string =>
     )
     .toLowerCase();
 
+/** Joins words with a capital letter each. A run of capitals that starts a word is lowered. */
+const camelCase = (text: string): string =>
+  text.replace(
+    /(?:^|(?<=.)[-_\s])(\p{Lu}+|[^-_\s])/gu,
+    (_, [first = '', ...rest]: string) => first.toUpperCase() + rest.join('').toLowerCase(),
+  );
+
 const swapCase = (char: string): string =>
   char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase();
 
 /** Like Go's path.Clean. */
-function cleanPath(path: string): string {
+export function cleanPath(path: string): string {
   if (path.startsWith('/')) return normalizePath(path);
   const parts: string[] = [];
   for (const part of path.split('/')) {
@@ -172,9 +179,7 @@ export const stringFunctions: FunctionTable = {
   swapcase: fn('s', (text) => text.replace(/\p{L}/gu, swapCase)),
   snakecase: fn('s', (text) => separateWords(text, '_')),
   kebabcase: fn('s', (text) => separateWords(text, '-')),
-  camelcase: fn('s', (text) =>
-    text.replace(/(?:^|(?<=.)[-_\s])([^-_\s])/gu, (_, char: string) => char.toUpperCase()),
-  ),
+  camelcase: fn('s', camelCase),
   contains: fn('ss', (part, text) => text.includes(part)),
   hasPrefix: fn('ss', (prefix, text) => text.startsWith(prefix)),
   hasSuffix: fn('ss', (suffix, text) => text.endsWith(suffix)),

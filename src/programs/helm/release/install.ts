@@ -97,11 +97,11 @@ function* connectOrLog(helm: HelmContext): Coroutine<Cluster> {
 }
 
 /** Throws if the name is invalid or in use. Returns the revision that `--replace` follows. */
-function* checkName(
+export function* checkName(
   helm: HelmContext,
   name: string,
   cluster: Cluster | undefined,
-  { replaces }: InstallOptions,
+  { replaces }: Pick<InstallOptions, 'replaces'>,
 ): Coroutine<Release | undefined> {
   const failure = (error: string) => {
     helm.log('ERROR', 'release name check failed', { error });

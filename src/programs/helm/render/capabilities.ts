@@ -1,4 +1,5 @@
 /** The facts about a cluster that templates read in `.Capabilities`. */
+import { ChartError } from '../chart/chart.ts';
 
 export interface Capabilities {
   /** The API server's `gitVersion`, such as `v1.33.1`. */
@@ -34,4 +35,13 @@ export const defaultCapabilities = (): Capabilities => ({
 export function normalizeKubeVersion(text: string): string | undefined {
   const numbers = /^\s*v?(\d+(?:\.\d+)+)/.exec(text)?.[1];
   return numbers && `v${numbers}`;
+}
+
+/** Returns the argument of `--kube-version` with a leading `v`. Throws a ChartError. */
+export function parseKubeVersion(text: string): string {
+  if (normalizeKubeVersion(text) !== undefined) return text.replace(/^v?/, 'v');
+  const problem = /^v?\d/.test(text)
+    ? `illegal version string "${text}"`
+    : `could not parse "${text}" as version`;
+  throw new ChartError(`invalid kube version '${text}': ${problem}`);
 }

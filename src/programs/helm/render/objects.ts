@@ -11,7 +11,6 @@ import {
   getKey,
   isMap,
   stringList,
-  stringMap,
   typed,
 } from '../../../lib/go-template/value.ts';
 import { buildInfo } from '../build-info.ts';
@@ -119,7 +118,7 @@ const chartObject = (metadata: ChartMetadata): GoMap => ({
     Keywords: [],
     Deprecated: false,
   }),
-  Annotations: stringMap({ ...metadata.annotations }),
+  Annotations: typed({ ...metadata.annotations }, { name: 'map[string]string', isNil: true }),
   Maintainers: (metadata.maintainers ?? []).map((each) =>
     goFields(each, emptyStrings('Name Email URL')),
   ),

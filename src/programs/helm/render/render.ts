@@ -1,9 +1,11 @@
 /** Renders a chart for a release. Follows `renderResources` in Helm's pkg/action/action.go. */
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type Chart, ChartError, type ChartFile, crdsOf, withPrefix } from '../chart/chart.ts';
+import { goQuote } from '../../../lib/go/text.ts';
+import { type Chart, ChartError, type ChartFile, type Warn, crdsOf } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
 import { isCompatibleRange } from '../chart/semver.ts';
 import { coalesceValues } from '../values/coalesce.ts';
+import { validateValues } from '../values/schema.ts';
 import type { Values } from '../values/values.ts';
 import { normalizeKubeVersion } from './capabilities.ts';
 import { type EngineOptions, renderTemplates } from './engine.ts';
@@ -48,10 +50,9 @@ export function* renderChart(
   options: RenderOptions,
 ): Coroutine<RenderedChart> {
   const { warn, capabilities } = options;
-  const chart = withPrefix('chart dependencies processing failed', () =>
-    processDependencies(loaded, userValues, warn),
-  );
+  const chart = withDependencies(loaded, userValues, warn);
   const values = coalesceValues(chart, userValues, warn);
+  if (!options.skipsSchema) validateValues(chart, values);
   const { kubeVersion: range } = chart.metadata;
   const { kubeVersion } = capabilities;
   if (range !== undefined && !isCompatibleRange(range, normalizeKubeVersion(kubeVersion) ?? ''))
@@ -69,6 +70,17 @@ export function* renderChart(
     if (!(error instanceof ChartError)) throw error;
     const written = [...files].filter(([, text]) => text.trim() !== '');
     throw new RenderError(error.message, written.map((file) => formatDocument(...file)).join(''));
+  }
+}
+
+function withDependencies(chart: Chart, values: Values, warn: Warn): Chart {
+  try {
+    return processDependencies(chart, values, warn);
+  } catch (error) {
+    if (!(error instanceof ChartError)) throw error;
+    const failure = 'chart dependencies processing failed';
+    warn(`level=ERROR msg="${failure}" error=${goQuote(error.message)}`);
+    throw new ChartError(`${failure}: ${error.message}`);
   }
 }
 

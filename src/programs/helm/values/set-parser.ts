@@ -104,7 +104,9 @@ class SetParser {
     const list = old ?? [];
     const [rest, stop] = this.readUntil('[.=');
     if (rest !== '')
-      throw new ChartError(`unexpected data at end of array index: ${goQuote(rest)}`);
+      throw new ChartError(
+        `unexpected data at end of array index: [${[...rest].map((char) => `'${char}'`).join(' ')}]`,
+      );
     if (stop === '') return list;
     let item: Value = list[index] ?? undefined;
     if (stop === '=') item = this.readValue();

@@ -4,7 +4,9 @@ import {
   type GoMap,
   GoStruct,
   type Value,
+  declaredTypeOf,
   deepCopy,
+  isTrue,
   deeper,
   getKey,
   integerOf,
@@ -35,6 +37,7 @@ export function jsonOf(value: Value, depth = 0): Json {
   if (value instanceof GoBytes) return encodeBase64(value.text);
   if (value instanceof GoStruct) return jsonOf(value.json ?? value.fields, depth);
   if (!Array.isArray(value) && !isMap(value)) return (value ?? null) as Json;
+  if (declaredTypeOf(value)?.isNil && !isTrue(value)) return null;
   const json = (Array.isArray(value) ? [] : {}) as GoMap;
   for (const key of Array.isArray(value) ? Object.keys(value) : sortedKeys(value)) {
     const item = (value as GoMap)[key];

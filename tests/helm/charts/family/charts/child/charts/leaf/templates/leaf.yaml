@@ -1,0 +1,2 @@
+kind: Leaf
+values: {{ toJson .Values }}
