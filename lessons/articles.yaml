@@ -30,7 +30,7 @@
 - {id: '3.6', subject: 'Heartbeats, lost nodes and watches', lessons: [pull-the-plug, borg-and-kubernetes]}
 - {id: '3.7', subject: The scheduler, lessons: [your-first-pod, requests-and-limits, affinity-and-taints]}
 - {id: '3.8', subject: 'Certificates, mutual TLS and RBAC', lessons: [certificates-and-users, rbac, the-second-machine]}
-- {id: '3.9', subject: minikube and kubeadm, lessons: [one-node-cluster, eleven-steps], missing: the minikube command}
+- {id: '3.9', subject: minikube and kubeadm, lessons: [one-node-cluster, minikube, eleven-steps]}
 - {id: '4.1', subject: Cassandra as a stateful application, lessons: [statefulsets]}
 - {id: '4.2', subject: 'The kubelet runs on the host, the other components in containers', lessons: [eleven-steps, repair-the-control-plane]}
 - {id: '4.3', subject: The phases of kubeadm init, lessons: [eleven-steps]}

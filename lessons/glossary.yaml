@@ -649,6 +649,13 @@ minikube:
   zh:
     name: minikube
     definition: 在你自己的电脑上创建小型集群的工具，用于学习和开发。
+minikube-tunnel:
+  en:
+    name: minikube tunnel
+    definition: "A command that gives LoadBalancer Services in minikube an external IP address that your computer can reach, while it runs."
+  zh:
+    name: minikube tunnel
+    definition: 一条命令：在运行期间，为 minikube 中的 LoadBalancer Service 提供你的电脑可以访问的外部 IP 地址。
 kubeconfig-context:
   en:
     name: kubeconfig context

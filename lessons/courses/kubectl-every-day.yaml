@@ -5,6 +5,7 @@ title:
   zh: kubectl 日常使用
 lessons:
   - one-node-cluster
+  - minikube
   - namespaces
   - logs-and-events
   - exec-and-debug
