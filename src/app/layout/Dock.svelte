@@ -80,6 +80,10 @@
   }
 
   $effect(() => {
+    if (world.browserOpenings > 0) pane = 'browser';
+  });
+
+  $effect(() => {
     void world.lessonId;
     untrack(() => isEditorLarge && closeEditor());
   });

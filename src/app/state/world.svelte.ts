@@ -77,6 +77,8 @@ class World {
   openFiles = $state.raw<readonly OpenFile[]>([]);
   /** The state of the laptop's web browser. */
   browser = $state.raw<BrowserView | undefined>();
+  /** Counts the addresses that programs have opened during play, and not during a seek. */
+  browserOpenings = $state(0);
   /** The session's lesson. Undefined in free play. */
   lessonId = $state<string | undefined>();
   /** The learner's progress at the time that is shown. */
@@ -328,6 +330,8 @@ class World {
     if (update.reset) this.#savePosition();
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
     if (update.openFiles !== undefined) this.openFiles = update.openFiles;
+    if (!update.reset && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
+      this.browserOpenings += 1;
     if (update.reset || update.browser !== undefined) this.browser = update.browser;
     for (const text of update.terminals) this.#onTerminalText(text, update.reset);
   }

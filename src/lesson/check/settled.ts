@@ -25,7 +25,8 @@ export const isHeartbeat = ({ kind }: ApiObject): boolean => heartbeatKinds.has(
  */
 export function busyUntil(cluster: ClusterState, epoch: number): Ms {
   // Without the control plane, nothing is written any more.
-  if (cluster.hardware.get('control-plane')?.isOn === false) return 0;
+  const controlPlane = cluster.hardware.get('control-plane') ?? cluster.hardware.get('minikube');
+  if (controlPlane?.isOn === false) return 0;
   let latest = 0;
   for (const object of cluster.objects.values()) {
     latest = Math.max(latest, endOf(object, cluster, epoch));

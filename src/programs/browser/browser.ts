@@ -12,6 +12,8 @@ export interface VisitRequest {
   readonly way?: 'back' | 'forward';
   /** Accepts the server's certificate without verifying it. */
   readonly isTrusted?: true;
+  /** Set if a program opens the URL, and so brings the browser to the front. */
+  readonly isFromProgram?: true;
 }
 
 const browsers = new WeakMap<Machine, Browser>();
@@ -35,11 +37,11 @@ class Browser {
   }
 
   /** Opens a URL, and cancels the page that is still loading. */
-  visit({ url, way, isTrusted }: VisitRequest): void {
+  visit({ url, way, isTrusted, isFromProgram }: VisitRequest): void {
     const { machine } = this;
     if (!machine.isOn) return;
     this.loading?.kill('SIGKILL');
-    const begun = { type: 'visit', state: 'begun', url } satisfies VisitRecord;
+    const begun = { type: 'visit', state: 'begun', url, ...(isFromProgram && { isFromProgram }) } satisfies VisitRecord;
     machine.site.trace(way === undefined ? begun : { ...begun, way });
     const { host = '' } = parseUrl(url) ?? {};
     if (isTrusted === true) this.trusted.add(host);

@@ -40,6 +40,7 @@ export type VisitRecord =
   | {
       readonly type: 'visit';
       readonly state: 'begun';
+      readonly isFromProgram?: true;
       readonly url: string;
       /** Set for navigation through the browser's history. */
       readonly way?: 'back' | 'forward';

@@ -137,7 +137,7 @@ function openInBrowser(call: MinikubeCall, entry: ServiceUrls): void {
   const [url] = entry.urls;
   if (url === undefined) return;
   call.say('celebrate', `Opening service ${keyOf(entry)} in default browser...`);
-  browserOf(call.process.machine).visit({ url });
+  browserOf(call.process.machine).visit({ url, isFromProgram: true });
 }
 
 /** Forwards a local port to each port of the Services, until Ctrl-C. */

@@ -60,6 +60,7 @@ export class BrowserObserver {
   private readonly history = new BrowserHistory();
   private loading: BrowserView['loading'];
   private page: PageView | undefined;
+  private openedAt: number | undefined;
   private isChanged = false;
 
   constructor(podIn: PodLookup, environment: ObservedCluster) {
@@ -85,11 +86,12 @@ export class BrowserObserver {
     const shouldSend = this.isChanged || (reset && (this.loading ?? this.page) !== undefined);
     this.isChanged = false;
     if (!shouldSend) return {};
-    const { loading, page, history } = this;
+    const { loading, page, history, openedAt } = this;
     return {
       browser: {
         ...(loading === undefined ? {} : { loading }),
         ...(page === undefined ? {} : { page }),
+        ...(openedAt === undefined ? {} : { openedAt }),
         ...history.neighbors,
       },
     };
@@ -100,6 +102,7 @@ export class BrowserObserver {
     switch (record.state) {
       case 'begun':
         this.history.go(url, record.way);
+        if (record.isFromProgram) this.openedAt = at;
         this.loading = { url, since: at, ...this.predictTimeout(url) };
         return this.route.reset();
       case 'asked':

@@ -12,6 +12,8 @@ export interface BrowserView {
     readonly doubt?: LoadFailureCause;
   };
   readonly page?: PageView;
+  /** When a program, such as `minikube service`, last opened an address. */
+  readonly openedAt?: number;
   /** The previous and the next address in the browser's history. */
   readonly back?: string;
   readonly forward?: string;
