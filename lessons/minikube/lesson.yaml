@@ -91,8 +91,7 @@ solutions:
       - "curl $(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
     stop-and-start: ['minikube stop', 'minikube start']
     a-clean-cluster:
-      - 'minikube delete'
-      - 'minikube start'
+      - 'minikube delete && minikube start'
       - 'kubectl create deployment demo --image=httpd:2.4'
       - 'kubectl expose deployment demo --port=80 --type=NodePort'
       - {wait: 10s}
@@ -101,7 +100,7 @@ solutions:
     start-the-cluster: ['minikube start --driver=docker', {answer: server-address, type: '192.168.49.2'}]
     ask-for-a-load-balancer:
       - 'kubectl create deployment web --image=nginx:1.27'
-      - 'kubectl create service loadbalancer web --tcp=80'
+      - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
     open-the-service: ['curl $(minikube service web --url)']
     run-the-tunnel:
       - 'minikube tunnel &'
@@ -109,11 +108,9 @@ solutions:
       - "curl $(kubectl get service web -o jsonpath='{.spec.clusterIP}')"
     stop-and-start: ['minikube stop && minikube start']
     a-clean-cluster:
-      - 'minikube delete && minikube start'
-      - 'kubectl create deployment demo --image=httpd:2.4'
-      - 'kubectl expose deployment demo --port=80 --type=LoadBalancer'
-      - {wait: 10s}
-      - 'curl $(minikube service demo --url)'
+      - >-
+        minikube delete && minikube start && kubectl create deployment demo --image=httpd:2.4 &&
+        kubectl expose deployment demo --port=80 --type=LoadBalancer && sleep 10 && curl $(minikube service demo --url)
 rejects:
   not-on-the-laptop:
     open-the-service: {run: ['curl localhost'], fails: [page-loaded], hint: not-on-the-laptop}

@@ -4,14 +4,13 @@
  */
 import type { ApiObject } from '../api/object.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
+import { isLearnerUser } from '../lib/learner-user.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
 import type { WriteRecord } from '../trace/records.ts';
 import type { StepCost } from './lesson.ts';
 
-/** The user name of the learner's requests. */
-const learner = 'kubernetes-admin';
 /** Matches commands that act on another machine or inside a container. */
-const remoteCommand = /\b(ssh|exec|attach|debug|ipmitool)\b/;
+const remoteCommand = /\b(ssh|exec|attach|debug|ipmitool|minikube (start|stop|delete))\b/;
 /** The types of trace records that count as a change made by such a command. */
 const remoteChangeTypes: ReadonlySet<string> = new Set([
   'power',
@@ -46,7 +45,7 @@ export class EffortMeter {
       const { user, object, verb } = record as unknown as WriteRecord;
       this.advanceTo(at);
       this.updateReadiness(object, verb === 'delete');
-      if (user !== learner) return;
+      if (!isLearnerUser(user)) return;
       this.touched.add(object.metadata.uid);
       this.count(at);
     } else if (type === 'input') {

@@ -103,6 +103,9 @@ export class Progress {
       : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
+    // The objects of an erased machine disappear without writes.
+    if (record?.type === 'power' && record.isErased)
+      for (const each of this.compiled.kinds) this.change(entry.at, each);
   }
 
   /** Re-evaluates everything that depends on a kind. */

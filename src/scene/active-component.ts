@@ -1,6 +1,7 @@
 /**
  * Finds the component that acts in the current narration sentence, so that it can be highlighted.
  */
+import { isLearnerUser } from '../lib/learner-user.ts';
 import type { Activity } from '../worker/protocol.ts';
 
 /** Simulated ms for which an activity without a wait counts as current. */
@@ -34,7 +35,7 @@ export function activeComponentCheck(
 
 /** Returns the program that acts as a user. All controllers run in kube-controller-manager. */
 function programOf(user: string): string {
-  if (user === 'kubernetes-admin') return 'kubectl';
+  if (isLearnerUser(user)) return 'kubectl';
   if (user === 'system:kube-scheduler') return 'kube-scheduler';
   if (user.endsWith(':flannel')) return 'flanneld';
   return user.startsWith('system:serviceaccount:kube-system:') ? 'kube-controller-manager' : '';

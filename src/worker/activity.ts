@@ -46,6 +46,8 @@ export type ActivityType =
   // The learner's actions
   | 'powered-off'
   | 'powered-on'
+  | 'shut-down'
+  | 'erased'
   | 'booted'
   | 'cable-cut'
   | 'cable-mended'

@@ -31,6 +31,7 @@ function attributeFault(activity: Activity, troubleAt: readonly number[]): Activ
 const isNear = (one: number, other: number): boolean => Math.abs(one - other) <= NOTED_WITHIN;
 
 const faults: ReadonlySet<string> = new Set([
+  ...['shut-down', 'erased'],
   ...['powered-off', 'powered-on', 'cable-cut', 'cable-mended', 'unit-stopped', 'unit-started'],
   ...['process-killed', 'pause-killed', 'container-killed'],
 ]);

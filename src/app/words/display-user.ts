@@ -1,8 +1,9 @@
 /** Returns a user's name for display, without its `system:` prefixes. */
+import { isLearnerUser } from '../../lib/learner-user.ts';
 import { i18n } from './index.svelte.ts';
 
 export const displayUser = (user: string): string =>
-  user === 'kubernetes-admin'
+  isLearnerUser(user)
     ? i18n.current.you
     : user
         .replace(/^system:serviceaccount:[^:]+:/, '')

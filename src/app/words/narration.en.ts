@@ -372,6 +372,14 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
         ...(pods === 0 ? {} : { why }),
       };
     },
+    'shut-down': (activity) => ({
+      what: say`${who(activity)} stopped ${what(activity)}`,
+      why: ['its disk keeps the cluster’s objects'],
+    }),
+    erased: (activity) => ({
+      what: say`${who(activity)} deleted ${what(activity)}`,
+      why: ['the cluster is gone with its disk'],
+    }),
     'powered-on': (activity) => ({
       what: say`${who(activity)} powered on ${what(activity)}`,
       why: ['it is booting'],

@@ -332,6 +332,14 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
         ...(pods === 0 ? {} : { why }),
       };
     },
+    'shut-down': (activity) => ({
+      what: say`${who(activity)}关闭了 ${what(activity)}`,
+      why: ['集群的对象仍保存在它的磁盘上'],
+    }),
+    erased: (activity) => ({
+      what: say`${who(activity)}删除了 ${what(activity)}`,
+      why: ['集群随它的磁盘一起消失了'],
+    }),
     'powered-on': (activity) => ({
       what: say`${who(activity)}打开了 ${what(activity)} 的电源`,
       why: ['它正在开机'],

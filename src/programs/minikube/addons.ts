@@ -168,7 +168,7 @@ export function* listAddons(call: MinikubeCall): Coroutine<number> {
     const rows = all.map(([name, maintainer]) => [
       name,
       profileName,
-      statusOf(name).replace(/^enabled/, 'enabled ✅'),
+      statusOf(name).replace(/^enabled/, 'enabled ✅  '),
       maintainer,
     ]);
     call.process.print(formatTable(['ADDON NAME', 'PROFILE', 'STATUS', 'MAINTAINER'], rows));

@@ -1,8 +1,5 @@
 /** Formats minikube's tables, which come from olekukonko/tablewriter. */
 
-/** Returns the columns that a text takes in a terminal. */
-const widthOf = (text: string): number => text.length + (text.includes('✅') ? 1 : 0);
-
 /** Formats a table with borders. Headers are centered and numbers align right. A cell may have several lines. */
 export function formatTable(
   header: readonly string[],
@@ -14,11 +11,11 @@ export function formatTable(
     return Array.from({ length }, (_, line) => header.map((__, at) => cells[at]?.[line] ?? ''));
   });
   const widths = header.map((title, at) =>
-    lines.reduce((width, line) => Math.max(width, widthOf(line[at] ?? '')), title.length),
+    lines.reduce((width, line) => Math.max(width, line[at]?.length ?? 0), title.length),
   );
   const format = (cells: readonly string[], shareOnLeft: (cell: string) => number) => {
     const padded = cells.map((cell, at) => {
-      const gap = (widths[at] ?? 0) - widthOf(cell);
+      const gap = (widths[at] ?? 0) - cell.length;
       const left = Math.floor(gap * shareOnLeft(cell));
       return `${' '.repeat(left)}${cell}${' '.repeat(gap - left)}`;
     });

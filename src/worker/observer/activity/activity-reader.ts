@@ -4,6 +4,7 @@ import type { TraceEntry } from '../../../kernel/index.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { visitOf } from '../../../programs/browser/record.ts';
 import { type WriteRecord, recordOf } from '../../../trace/records.ts';
+import { isLearnerUser } from '../../../lib/learner-user.ts';
 import { type ActivityDraft, learner } from './draft.ts';
 import type { RequestHop } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';
@@ -61,7 +62,7 @@ export class ActivityReader {
     const record = recordOf(entry);
     switch (record?.type) {
       case 'write':
-        return this.ofWrite(at, record);
+        return this.ofWrite(at, isLearnerUser(record.user) ? { ...record, user: learner } : record);
       case 'fault':
         return faultActivity(at, record, this.cluster, this.machines);
       case 'power':
