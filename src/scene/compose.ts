@@ -89,7 +89,9 @@ export function compose(
   }) ?? {};
   if (missing > 0) return compose(model, viewport, viewState, added + missing);
   if (idle !== undefined && area !== undefined) {
-    ownerArea.notes.push(...introduction(messages.first(idle), over));
+    ownerArea.notes.push(
+      ...introduction(messages.first(idle, model.machines.has('minikube')), over),
+    );
   }
   const inside = placeMachineContents(model, machineBoxes, viewport, viewState);
   const versions = versionsOf(ownerItems);

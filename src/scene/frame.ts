@@ -41,7 +41,7 @@ export interface SceneMessages {
   readonly reserved: (share: string) => string;
   readonly memory: string;
   /** The lines of the introduction, shown while the user has created nothing. */
-  readonly first: (computers: number) => readonly string[];
+  readonly first: (computers: number, isMinikube: boolean) => readonly string[];
 }
 
 /**

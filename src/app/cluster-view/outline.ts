@@ -56,7 +56,10 @@ export function outline(
   return [
     {
       id: 'machines',
-      text: idle === undefined ? words.machines : words.stageFirst(idle).join(' '),
+      text:
+        idle === undefined
+          ? words.machines
+          : words.stageFirst(idle, model.machines.has('minikube')).join(' '),
       children: machines,
     },
     ...section(

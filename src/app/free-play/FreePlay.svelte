@@ -41,10 +41,11 @@
   const stuck = watchStuck();
   /** A suggested rollback takes priority over the hint about the stuck rollout. */
   const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
+  const isStopped = $derived(suggestion?.command === 'minikube start');
   const [shown, second] = $derived(
-    stuck.current === undefined || isInPast || isRollback
+    stuck.current === undefined || isInPast || isRollback || isStopped
       ? [suggestion]
-      : suggestionsWithStandIn(stuck.current, messages.current),
+      : suggestionsWithStandIn(stuck.current, messages.current, world.model.machines.has('minikube')),
   );
 </script>
 

@@ -13,7 +13,13 @@ const isImageLacking = ({ message }: StuckObject): boolean =>
 export function suggestionsWithStandIn(
   stuck: StuckObject,
   words: LessonMessages,
+  isMinikube = false,
 ): readonly Suggestion[] {
+  if (isMinikube && stuck.kind === 'Service' && stuck.reason === 'NoAddress') {
+    const { name, namespace } = stuck;
+    const where = namespace === 'default' ? '' : ` -n ${namespace}`;
+    return [{ text: words.stuckTunnel(name), command: `minikube service ${name}${where}` }];
+  }
   const first = suggestionForStuck(stuck, words);
   const { standInCommand: command } = stuck;
   if (command === undefined) return [first];

@@ -122,11 +122,7 @@ export function suggestionFor(
 ): Suggestion | undefined {
   const minikube = model.machines.get('minikube');
   if (minikube?.isOn === false) return { text: words.tryMinikube, command: 'minikube start' };
-  // The storage provisioner is the last thing that `minikube start` creates.
-  if (minikube && ![...model.pods.values()].some(({ name }) => name === 'storage-provisioner'))
-    return minikube.kubeadm?.state === 'running' || !minikube.kubeadm
-      ? { text: words.tryWatchMinikube }
-      : undefined;
+  if (minikube && minikube.nodeStatus !== 'Ready') return { text: words.tryWatchMinikube };
   const deployment = [...model.owners.values()].find(
     ({ kind, namespace }) => kind === 'Deployment' && !isSystem(namespace),
   );

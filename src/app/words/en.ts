@@ -97,7 +97,9 @@ export const en = {
   stageReserved: (share: string) => `${share} reserved`,
   stageMemory: 'memory',
   /** The caption of the cluster view until the user runs something. */
-  stageFirst: (count: number): readonly string[] => {
+  stageFirst: (count: number, isMinikube: boolean): readonly string[] => {
+    if (count === 0 && isMinikube)
+      return ['There is no cluster yet.', 'minikube start creates one.'];
     if (count === 0) return ['These machines are not a cluster yet.', 'Create one with kubeadm.'];
     const nodes = ['one node', 'two nodes', 'three nodes'][count - 1] ?? `${count} nodes`;
     return [`A cluster with ${nodes}.`, 'You have no Pods yet.'];

@@ -119,7 +119,8 @@ export const zh: PageMessages = {
   stageOld: '旧版',
   stageReserved: (share) => `已预留 ${share}`,
   stageMemory: '内存',
-  stageFirst: (count) => {
+  stageFirst: (count, isMinikube) => {
+    if (count === 0 && isMinikube) return ['现在还没有集群。', '用 minikube start 创建一个。'];
     if (count === 0) return ['这些机器还没有组成集群。', '用 kubeadm 创建集群。'];
     return [`这个集群有${'一两三'[count - 1] ?? ` ${count} `}个节点。`, '你还没有运行任何 Pod。'];
   },

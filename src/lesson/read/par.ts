@@ -23,5 +23,9 @@ export function parOf({ solutions }: Pick<Proofs, 'solutions'>): Par {
 const isChanging = (action: PlacedAction): boolean => {
   if ('fault' in action) return true;
   if (!('command' in action)) return false;
-  return /\b(kubectl|ssh|ipmitool|minikube (start|stop|delete|tunnel|addons (en|dis)able))\b/.test(action.command) && !isReadOnlyCommand(action.command);
+  return (
+    /\b(kubectl|ssh|ipmitool|minikube (start|stop|delete|tunnel|addons (en|dis)able))\b/.test(
+      action.command,
+    ) && !isReadOnlyCommand(action.command)
+  );
 };

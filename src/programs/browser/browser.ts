@@ -41,7 +41,12 @@ class Browser {
     const { machine } = this;
     if (!machine.isOn) return;
     this.loading?.kill('SIGKILL');
-    const begun = { type: 'visit', state: 'begun', url, ...(isFromProgram && { isFromProgram }) } satisfies VisitRecord;
+    const begun = {
+      type: 'visit',
+      state: 'begun',
+      url,
+      ...(isFromProgram && { isFromProgram }),
+    } satisfies VisitRecord;
     machine.site.trace(way === undefined ? begun : { ...begun, way });
     const { host = '' } = parseUrl(url) ?? {};
     if (isTrusted === true) this.trusted.add(host);

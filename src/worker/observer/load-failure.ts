@@ -33,6 +33,8 @@ function explainAddress(
   const { cluster, machines } = observed;
   const service = servicesOf(cluster).find(({ spec }) => spec?.clusterIP === ip);
   if (service !== undefined) {
+    // `minikube tunnel` makes the cluster IP reachable, and publishes it as the external IP.
+    if (service.status?.loadBalancer?.ingress?.[0]?.ip === ip) return undefined;
     const { name } = service.metadata;
     return { because: 'cluster-ip', names: { ip, name }, ...alternativeAddress(service, observed) };
   }

@@ -239,7 +239,10 @@ export class Observer {
     const view = podView(pod, {
       epoch: this.epoch,
       runtime: this.runtime.get(pod.metadata.uid),
-      isNodeLost: isNodeUnknown(this.nodes.get(node)),
+      // While minikube is stopped, no control plane could update its Pods' status.
+      isNodeLost:
+        isNodeUnknown(this.nodes.get(node)) ||
+        (node === 'minikube' && this.machines.get(node)?.isOn === false),
       pullOf: (image) => this.pulls.get(`${node} ${normalizeImage(image)}`),
     });
     return node === (view.node ?? '') ? view : { ...view, node };
@@ -419,6 +422,7 @@ export class Observer {
     if (facts === undefined) return;
     facts.isOn = fields['isOn'] === true;
     if (!facts.isOn) facts.components.clear();
+    for (const uid of this.podsByNode.get('minikube')?.keys() ?? []) this.changedObjects.add(uid);
     this.changedMachines.add(facts.description.name);
   }
 

@@ -229,6 +229,8 @@ export const en = {
     `${name} was deleted but still exists, because it has the finalizer ${finalizers}.`,
   stuckIngress: (name: string) =>
     `No controller serves the Ingress ${name}. Check that one is installed, and that the class matches.`,
+  stuckTunnel: (name: string) =>
+    `Service ${name} has no external IP unless minikube tunnel runs. You can open its node port:`,
   stuckBalancer: (name: string) =>
     `Service ${name} is waiting for a load balancer, but this cluster has none. Its node port works.`,
   stuckOther: (name: string, why: string) => `${name} is stuck: ${why}`,

@@ -196,6 +196,8 @@ export const zh: LessonMessages = {
     `${name} 已被删除却仍然存在，因为它带有 Finalizer ${finalizers}。`,
   stuckIngress: (name) =>
     `没有控制器处理 Ingress ${name}。请检查是否安装了控制器，以及 IngressClass 是否匹配。`,
+  stuckTunnel: (name) =>
+    `只有运行 minikube tunnel 时，Service ${name} 才有外部 IP。你可以打开它的节点端口：`,
   stuckBalancer: (name) =>
     `Service ${name} 在等待负载均衡器，但这个集群没有。它的节点端口可以使用。`,
   stuckOther: (name, why) => `${name} 卡住了：${why}`,
