@@ -89,7 +89,7 @@ solutions:
       - 'minikube tunnel &'
       - {wait: 2s}
       - "curl $(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
-    stop-and-start: ['minikube stop', 'minikube start']
+    stop-and-start: ['minikube stop && minikube start']
     a-clean-cluster:
       - 'minikube delete && minikube start'
       - 'kubectl create deployment demo --image=httpd:2.4'
@@ -97,7 +97,7 @@ solutions:
       - {wait: 10s}
       - 'minikube service demo'
   another-way:
-    start-the-cluster: ['minikube start --driver=docker', {answer: server-address, type: '192.168.49.2'}]
+    start-the-cluster: ['minikube start', {answer: server-address, type: '192.168.49.2'}]
     ask-for-a-load-balancer:
       - 'kubectl create deployment web --image=nginx:1.27'
       - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
@@ -108,9 +108,11 @@ solutions:
       - "curl $(kubectl get service web -o jsonpath='{.spec.clusterIP}')"
     stop-and-start: ['minikube stop && minikube start']
     a-clean-cluster:
-      - >-
-        minikube delete && minikube start && kubectl create deployment demo --image=httpd:2.4 &&
-        kubectl expose deployment demo --port=80 --type=LoadBalancer && sleep 10 && curl $(minikube service demo --url)
+      - 'minikube delete && minikube start'
+      - 'kubectl create deployment demo --image=httpd:2.4'
+      - 'kubectl expose deployment demo --port=80 --type=NodePort'
+      - {wait: 10s}
+      - 'minikube service demo'
 rejects:
   not-on-the-laptop:
     open-the-service: {run: ['curl localhost'], fails: [page-loaded], hint: not-on-the-laptop}

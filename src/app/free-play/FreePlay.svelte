@@ -45,7 +45,11 @@
   const [shown, second] = $derived(
     stuck.current === undefined || isInPast || isRollback || isStopped
       ? [suggestion]
-      : suggestionsWithStandIn(stuck.current, messages.current, world.model.machines.has('minikube')),
+      : suggestionsWithStandIn(
+          stuck.current,
+          messages.current,
+          world.model.machines.has('minikube'),
+        ),
   );
 </script>
 

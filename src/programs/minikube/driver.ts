@@ -5,7 +5,7 @@
  * the laptop's network, with 2 CPUs and 4 GiB. So `docker ps` does not list it. Its runtime is
  * containerd, and its Pod network is the bridge plugin. There is one profile, with one node.
  */
-import { Inbox, type OutputSink, type Process, select, take } from '../../host/index.ts';
+import { Inbox, type OutputSink, type Process, select } from '../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../host/net/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { Collector, inboxOf } from '../../shell/streams.ts';
@@ -43,6 +43,8 @@ export interface ChildOptions {
   readonly input?: string;
   /** Sees the standard output as it arrives. */
   readonly onOutput?: (text: string) => void;
+  /** Whether the child talks to minikube's machine. It is then killed if the machine loses power. */
+  readonly needsMachine?: boolean;
 }
 
 /** Starts one of the machine's programs, which ends with minikube at the latest. */
@@ -62,7 +64,7 @@ export function startChild(
 export function* runChild(
   call: MinikubeCall,
   args: readonly string[],
-  { input = '', onOutput }: ChildOptions = {},
+  { input = '', onOutput, needsMachine }: ChildOptions = {},
 ): Coroutine<ChildResult> {
   const [collected, stderr] = [new Collector(), new Collector()];
   const stdout: OutputSink = {
@@ -74,8 +76,12 @@ export function* runChild(
     isPipe: true,
   };
   const child = startChild(call, args, { stdin: inboxOf(input), stdout, stderr });
-  const code = (child && (yield* take(child.exit))) ?? 127;
-  return { code, stdout: collected.text, stderr: stderr.text };
+  while (child?.isRunning && (yield* select([child.exit], 5_000)) === undefined) {
+    if (!needsMachine || (yield* power(call, 'status'))) continue;
+    stderr.write('ssh: the host has stopped\n');
+    child.end(255);
+  }
+  return { code: child?.exitCode ?? 127, stdout: collected.text, stderr: stderr.text };
 }
 
 /** Runs a script as root on a node: by default minikube's, with kubectl set up for its cluster. */
@@ -87,7 +93,10 @@ export function runOnNode(
   const { ip = nodeIp } = options;
   const key = ip === nodeIp ? ['-i', keyPath(call)] : [];
   const command = `set -e; export KUBECONFIG=${nodeKubeconfig}; ${script}`;
-  return runChild(call, ['ssh', '-o', 'ConnectTimeout=5', ...key, `root@${ip}`, command], options);
+  return runChild(call, ['ssh', '-o', 'ConnectTimeout=5', ...key, `root@${ip}`, command], {
+    ...options,
+    needsMachine: ip === nodeIp,
+  });
 }
 
 /** Describes a failed command as minikube's command runner does. */
