@@ -57,7 +57,7 @@ describe.each(shapes)('the chart $id', (shape) => {
       expect(edge!.from === '*' || isOnBorder(boxOf(from), edge!.points[0]!)).toBe(true);
     }
     expect(edges.filter(({ from, label }) => from === '*' && !label)).toEqual([]);
-    expect(crossingsOf(layout).size).toBeLessThanOrEqual(4);
+    expect(crossingsOf(layout).size).toBeLessThanOrEqual(2);
     if (!isWide) expect(bounds.width).toBeLessThanOrEqual(390);
   });
 

@@ -58,6 +58,12 @@ it.each([
     '    diagram: {show: probes, of: deploy/wbe}\n    camera:',
     '"deploy/wbe" never exists in this step',
   ],
+  [
+    'one-too-many',
+    '    camera:',
+    '    diagram: {show: statechart, of: controller/replicaset}\n    camera:',
+    'the controller "replicaset" has no statechart',
+  ],
   ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox cannot have "solutions"'],
   ['a-small-shop', '--tail', '--tale', 'unknown flag: --tale'],
 ])('in %s, replacing %j with %j is reported', (id, old, by, cause) => {

@@ -33,12 +33,14 @@
   type Tab = 'summary' | 'why' | 'events' | 'chart' | 'yaml';
   let tab = $state<Tab>('summary');
   let found = $state.raw<Inspection | undefined>();
+  let tabList = $state<HTMLElement | undefined>();
   let isGone = $state(false);
   let requestCount = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   /** The minimum interval between two refreshes while the cluster changes. */
   const REFRESH_MS = 400;
+  const MIN_CHART_HEIGHT = 400;
 
   async function refresh(): Promise<void> {
     const turn = (requestCount += 1);
@@ -107,6 +109,14 @@
     yaml: 'yaml',
   };
 
+  /** In a low inspector, a chart needs the room of the heading and the actions too. */
+  function revealChart(): void {
+    const parent = tabList?.parentElement;
+    if (!tabList || !parent) return;
+    const top = tabList.getBoundingClientRect().top - parent.getBoundingClientRect().top;
+    if (parent.clientHeight - top < MIN_CHART_HEIGHT) parent.scrollBy(0, top);
+  }
+
   function onTabKey(event: KeyboardEvent): void {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (by === undefined) return;
@@ -117,7 +127,7 @@
   }
 </script>
 
-<aside class="inspector" aria-label={i18n.current.inspector}>
+<aside class="inspector" class:scrolls={shown === 'chart'} aria-label={i18n.current.inspector}>
   <div class="head">
     <div class="who">
       <div class="kind">{found?.kind ?? ''}</div>
@@ -157,7 +167,7 @@
       {/each}
     </div>
   {/if}
-  <div class="tabs" role="tablist" tabindex="-1" onkeydown={onTabKey}>
+  <div class="tabs" bind:this={tabList} role="tablist" tabindex="-1" onkeydown={onTabKey}>
     {#each tabs as each (each)}
       <button
         role="tab"
@@ -189,7 +199,7 @@
       </ul>
     {:else if shown === 'chart'}
       {#await import('../statecharts/ChartTab.svelte') then { default: ChartTab }}
-        {#key key}<ChartTab selected={key} />{/key}
+        {#key key}<ChartTab selected={key} onshown={revealChart} />{/key}
       {/await}
     {:else if found}
       <Yaml yaml={found.yaml} onedit={() => onedit(`${name}.yaml`, found?.yaml ?? '')} />
@@ -285,6 +295,13 @@
     min-height: 0;
     overflow: auto;
     padding: 12px 16px 24px;
+  }
+  .scrolls {
+    overflow: hidden auto;
+  }
+  .scrolls .body {
+    flex: none;
+    overflow: visible;
   }
   ul {
     list-style: none;

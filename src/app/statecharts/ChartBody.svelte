@@ -3,7 +3,6 @@
   import type { ChartChoice, StatechartData } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import Icon from '../ui/Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import {
     armedStates,
@@ -104,17 +103,13 @@
       </div>
     {/if}
     <div class="title">
+      {#if onenlarge}<button class="button" onclick={onenlarge}>{text.enlarge}</button>{/if}
       <p>
-        {#if owner.scopes.length === 1 || isReadOnly}<b>{words.name}</b>{/if}
-        <code>{shape.id}</code>
-        {#if selected === undefined}<code>· {data.controller ?? owner.name}</code>{/if}
+        {#if owner.scopes.length === 1 || selected === undefined}<b>{words.name}</b>{/if}
+        {#if selected === undefined}<b>· {data.controller ?? owner.name}</b>{/if}
         <span class="about">{words.about}</span>
+        <code>{shape.id}</code>
       </p>
-      {#if onenlarge}
-        <button class="button" aria-label={text.enlarge} title={text.enlarge} onclick={onenlarge}
-          ><Icon name="fit" /></button
-        >
-      {/if}
     </div>
     {#if data.controllers.length > 0 && !isReadOnly}
       <label>
@@ -249,6 +244,9 @@
   .title :is(code, .about) {
     color: var(--quiet);
   }
+  .title code {
+    white-space: nowrap;
+  }
   .last code {
     display: block;
     color: var(--quiet);
@@ -267,13 +265,14 @@
     font-weight: 600;
   }
   .title {
-    display: flex;
-    align-items: start;
-  }
-  .title p {
-    flex: 1;
-    min-width: 0;
     font-size: 0.94em;
+  }
+  .title .button {
+    float: right;
+    height: 2em;
+    margin: 0.2em 0 0 0.5em;
+    border: 1px solid var(--rim);
+    font-size: 1em;
   }
   label {
     display: flex;

@@ -6,12 +6,13 @@
   import { chartChoices } from './choices.svelte.ts';
   import Statechart from './Statechart.svelte';
 
-  let { selected }: { selected: string } = $props();
+  let { selected, onshown }: { selected: string; onshown: () => void } = $props();
 
   /** The minimum interval between two refreshes while time passes. */
   const REFRESH_MS = 200;
 
   let data = $state.raw<StatechartData | undefined>();
+  const isShown = $derived(data !== undefined);
   let requestCount = 0;
   let isAsking = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -49,6 +50,9 @@
   $effect(() => {
     void [world.now, world.playback];
     refreshSoon();
+  });
+  $effect(() => {
+    if (isShown) untrack(onshown);
   });
   $effect(() => () => clearTimeout(timer));
 </script>

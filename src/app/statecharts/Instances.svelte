@@ -44,7 +44,7 @@
           title="{each.name} ({each.machine})"
           onclick={() => onchoose(each.id === chosen ? undefined : each.id)}
         >
-          <code>{each.name}</code>
+          <code><bdi>{each.name}</bdi></code>
           {#if hasSeveralMachines}<span class="quiet">{each.machine}</span>{/if}
           <span class:quiet={!each.isRunning}>{statusOf(each)}</span>
         </button>
@@ -107,7 +107,9 @@
   ul .shown {
     border-color: var(--accent);
   }
+  /* Names differ at their end, so their start is cut. */
   ul code {
+    direction: rtl;
     flex: 1;
     min-width: 0;
     overflow: hidden;

@@ -50,16 +50,16 @@
   const last = $derived(steps.at(-1));
   const visited = $derived(new Set(steps.flatMap(({ from, to }) => [from, to])));
 
-  const isStepOf = ({ from, to, events }: Edge, step: ChartStep | undefined): boolean =>
-    step?.to === to &&
+  const isStepOf = ({ from, to, events }: Edge, step: ChartStep): boolean =>
+    step.to === to &&
     (from === '*' ? events.includes(eventOf(data.shape, step)) : step.from === from);
   /** Arrows that join share a line, so the highlighted ones are drawn last. */
   const edges = $derived(
     layout.edges
-      .map((edge) => ({
-        edge,
-        rank: isStepOf(edge, last) ? 2 : Number(steps.some((step) => isStepOf(edge, step))),
-      }))
+      .map((edge) => {
+        const step = steps.findLast((each) => isStepOf(edge, each));
+        return { edge, step, rank: step === undefined ? 0 : step === last ? 2 : 1 };
+      })
       .toSorted((a, b) => a.rank - b.rank),
   );
 
@@ -95,10 +95,25 @@
           {#if start && (edge.from === '' || edge.from === '*')}
             <circle class:hollow={edge.from === '*'} cx={start.x} cy={start.y + 1} r="3" />
           {/if}
-          {#if edge.label}<text x={edge.label.x} y={edge.label.y + 10}>{edge.label.text}</text>{/if}
         </g>
       {/each}
     </svg>
+    {#each edges as { edge, step } (`${edge.from} ${edge.to}`)}
+      {#if edge.label}
+        {@const { x, y, width, text } = edge.label}
+        <span
+          class="label"
+          class:taken={step}
+          aria-hidden="true"
+          style:left="{x - bounds.x}px"
+          style:top="{y - bounds.y}px"
+          style:width="{width + 4}px"
+          >{step && edge.events.length > 1
+            ? words.event(eventOf(data.shape, step), edge.to).name
+            : text}</span
+        >
+      {/if}
+    {/each}
     {#each layout.states as { id, isFinal, hasLoop, ...box } (id)}
       {@const { name, about } = words.state(id)}
       {@const count = data.counts[id] ?? 0}
@@ -174,12 +189,17 @@
     stroke: currentColor;
     stroke-width: 1.2;
   }
-  text {
-    fill: var(--quiet);
+  .label {
+    position: absolute;
+    overflow: hidden;
     font-size: 10.5px;
+    line-height: 13px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    pointer-events: none;
   }
-  .taken text {
-    fill: var(--accent);
+  .label:not(.taken) {
+    color: var(--quiet);
   }
   .state {
     position: absolute;

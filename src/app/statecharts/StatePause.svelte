@@ -2,6 +2,7 @@
   /** In the timeline: says on which state playback has paused, and opens that chart. */
   import { untrack } from 'svelte';
   import type { StateHit } from '../../worker/protocol.ts';
+  import { choices } from '../diagrams/choices.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { disarm } from './breakpoints.ts';
@@ -34,6 +35,8 @@
     });
     chartChoices.requested = selected;
     world.selected = selected;
+    if (selected === undefined && world.lesson)
+      choices.isOpen[`${world.lesson.id}/${world.lesson.step}`] = true;
   }
 
   $effect(() => {

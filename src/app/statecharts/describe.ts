@@ -28,7 +28,8 @@ export function describeStep(
   const { started, went } = messages.current;
   const to = words.state(step.to).name;
   if (step.from === '') return started(name, to);
-  return `${went(name, words.state(step.from).name, to)} ${words.event(eventOf(shape, step), step.to).about}`;
+  const cause = words.event(eventOf(shape, step), step.to).about;
+  return `${went(name, words.state(step.from).name, to)} ${cause}`.replace('。 ', '。');
 }
 
 /** Returns the text form: the instance's path, and every state with its transitions. */

@@ -82,6 +82,10 @@ export function layOutChart(
     : grow(boundsOf([...states, ...segments]), 2, 2);
   const obstacles = [
     ...states.map((box) => grow(box, 1, 1)),
+    // The badge with a state's count.
+    ...states
+      .filter(({ isFinal }) => !isFinal)
+      .map(({ x, y, width }) => ({ x: x + width - 14, y: y - 10, width: 20, height: 10 })),
     ...segments.map((box) => grow(box, 2, 2)),
   ];
   const edges = lines

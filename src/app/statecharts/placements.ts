@@ -4,16 +4,16 @@
  */
 export const placements: Readonly<Record<string, readonly string[]>> = {
   'scheduler-pod': [
-    'unscheduled removed',
-    'active backoff',
-    'filtering unschedulable',
-    'scoring preempting',
-    'binding',
+    'unscheduled backoff',
+    'active unschedulable',
+    'filtering preempting',
+    'scoring',
+    'binding removed',
     'bound',
   ],
   'work-queue-key': [
-    'idle waitingForExpectations',
-    'queued delayed',
+    'idle delayed',
+    'queued waitingForExpectations',
     'reconciling backoff',
     'done changedMeanwhile',
   ],
@@ -62,5 +62,5 @@ export const placements: Readonly<Record<string, readonly string[]>> = {
     'terminated',
     'finished',
   ],
-  probe: ['delaying', 'probing resting', 'judging waiting', 'settling', 'over'],
+  probe: ['delaying', 'probing waiting', 'judging resting', 'settling', 'over'],
 };

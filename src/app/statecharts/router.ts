@@ -20,7 +20,7 @@ export interface Link {
 /** The directions right, down, left and up. */
 const DX = [1, 0, -1, 0] as const;
 const DY = [0, 1, 0, -1] as const;
-const COSTS = { step: 2, bend: 9, crossing: 40, nearBox: 1, tightBend: 4, join: 6, joinedStep: 1 };
+const COSTS = { step: 2, bend: 9, crossing: 70, nearBox: 1, tightBend: 4, join: 10, joinedStep: 1 };
 /** The preferred distance of a vertical arrow from a box's left edge. It leaves room for a label. */
 export const PORT_X = 4;
 
@@ -59,10 +59,12 @@ export function routeLinks(
   const distance = ({ from, to }: Link): number =>
     Math.abs(from.x - to.x) / 2 + Math.abs(from.y - to.y) + (to.y < from.y ? 0.5 : 0);
   const ordered = links.toSorted((a, b) => distance(a) - distance(b));
-  // In the second round, each link can avoid those that came after it.
-  for (const link of [...ordered, ...ordered]) {
-    routes.delete(link);
-    routes.set(link, grid.search(link, routes));
+  for (const link of ordered) routes.set(link, grid.search(link, routes));
+  // In the second round, the arrows to each box can avoid those that came after them.
+  for (const target of new Set(ordered.map(({ to }) => to))) {
+    const joined = ordered.filter(({ to }) => to === target);
+    for (const link of joined) routes.delete(link);
+    for (const link of joined) routes.set(link, grid.search(link, routes));
   }
   return routes;
 }
