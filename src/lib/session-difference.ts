@@ -11,7 +11,8 @@ export type CorrectedTopic =
   | 'containers'
   | 'kubelet'
   | 'node-access'
-  | 'cpu';
+  | 'cpu'
+  | 'tail';
 
 export type SessionDifference =
   /** A command that used to succeed and now fails. */
@@ -60,6 +61,7 @@ export const englishDifferences: DifferenceWords = {
       'The kubelet now checks and uses more of its settings, and needs its client certificate.',
     'node-access': 'A kubelet’s credentials can now read only its own Node and Pods.',
     cpu: 'A busy loop now uses CPU, and a process that was killed no longer does.',
+    tail: 'tail -f /dev/null now keeps running; it used to fail.',
   },
 };
 

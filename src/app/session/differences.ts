@@ -34,6 +34,7 @@ const zh: typeof en = {
     kubelet: 'kubelet 现在会检查并使用更多设置，而且需要客户端证书。',
     'node-access': 'kubelet 的凭据现在只能读取它自己的 Node 和 Pod。',
     cpu: '死循环现在会占用 CPU，已被终止的进程不再占用 CPU。',
+    tail: 'tail -f /dev/null 现在会一直运行，以前它会失败。',
   },
 };
 

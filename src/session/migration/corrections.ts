@@ -58,6 +58,7 @@ const corrections = (): readonly Correction[] => [
     since: 2,
     signs: [/\bdo\s+(?::|true)[;\s]+done|\byes *>|kill[^\n]*stress/, /autoscal|\btop (?:po|no)/],
   },
+  { topic: 'tail', since: 3, signs: [/\btail[\s"',-]+[fF][\s"',-]+\/dev\/null/] },
 ];
 
 /** Returns the corrections since `revision` whose signs are in a history's inputs. */
