@@ -82,7 +82,8 @@ export class EditorFiles {
   }
 
   get defaultPath(): string {
-    return this.names.includes(FIRST) ? FIRST : (this.names[0] ?? FIRST);
+    if (this.names.includes(FIRST)) return FIRST;
+    return this.names.find((name) => /\.(ya?ml|json)$/.test(name)) ?? this.names[0] ?? FIRST;
   }
 
   /** Reads the file again: commands, step setups and the timeline can all change it. */

@@ -10,6 +10,10 @@ it.each([
   ['blog.yaml', 'apiVersion: example.com/v1\nkind: Site', 'yaml'],
   ['team.yaml', 'apiVersion: v1\nkind: Config\n', 'yaml'],
   ['production/kustomization.yaml', '', 'yaml'],
+  ['shop/Chart.yaml', 'apiVersion: v2', 'yaml'],
+  ['shop/values-prod.yaml', 'replicas: 2', 'yaml'],
+  ['values.yaml', 'apiVersion: v1\nkind: ConfigMap', 'manifest'],
+  ['shop/templates/web.yaml', 'name: {{ .Release.Name }}', 'plaintext'],
 ])('%s with %j is checked as %s', (path, text, format) => {
   expect(yamlFormatOf(path, text)).toBe(format);
 });

@@ -4,12 +4,16 @@
 export type Format = 'manifest' | 'yaml' | 'plaintext';
 
 const KUSTOMIZATION = /(^|\/)kustomization\.ya?ml$/;
+const CHART_FILE = /(^|\/)(Chart|([^/]*[.-])?values([.-][^/]*)?)\.ya?ml$/;
+const CHART_TEMPLATE = /(^|\/)templates\//;
 const KUBECONFIG = /^kind: Config\s*$/m;
 /** A built-in API group has no dot, or ends in `.k8s.io`. */
 const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
 
-/** The schema would report errors in a correct kustomization, kubeconfig or custom resource. */
+/** The schema would report errors in a correct kustomization, kubeconfig, chart or custom resource. */
 export function yamlFormatOf(path: string, text: string): Format {
+  if (CHART_TEMPLATE.test(path) && text.includes('{{')) return 'plaintext';
+  if (CHART_FILE.test(path) && !/^kind:/m.test(text)) return 'yaml';
   const versions = text.match(/^apiVersion:[ \t]*\S+/gm);
   const isCustom = versions?.every((version) => CUSTOM_GROUP.test(version)) === true;
   return isCustom || KUSTOMIZATION.test(path) || KUBECONFIG.test(text) ? 'yaml' : 'manifest';
