@@ -1,6 +1,6 @@
 /** Tests the kubarium command as a child process. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -41,7 +41,7 @@ beforeAll(async () => {
 }, 180_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const names = ['run', 'replay', 'serve', 'exec', 'lesson', 'chaos', 'bench'];
+const names = ['run', 'replay', 'serve', 'exec', 'lesson', 'charts', 'chaos', 'bench'];
 test.each(names)('%s --help prints its usage', { timeout: 180_000 }, async (name) => {
   const { code, stdout } = await kubarium([name, '--help']);
   expect({ code, stdout }).toEqual({
@@ -49,6 +49,42 @@ test.each(names)('%s --help prints its usage', { timeout: 180_000 }, async (name
     stdout: expect.stringContaining(`kubarium ${name} `),
   });
 });
+
+test('charts --json prints each chart with its component', async () => {
+  const charts = JSON.parse((await kubarium(['charts', '--json'])).stdout);
+  expect(charts).toContainEqual({
+    component: 'kube-scheduler',
+    id: 'scheduler-pod',
+    config: expect.objectContaining({ initial: 'unscheduled' }),
+  });
+});
+
+test(
+  'run --files copies a folder into the session, or refuses it whole',
+  { timeout: 180_000 },
+  async () => {
+    mkdirSync(inFolder('project/k8s'), { recursive: true });
+    mkdirSync(inFolder('project/node_modules'));
+    writeFileSync(inFolder('project/k8s/logo.png'), Buffer.from([0x89, 0x50, 0xff, 0]));
+    writeFileSync(inFolder('project/hello.sh'), '#!/bin/sh\necho hello\n');
+    expect(
+      await kubarium(['run', '--files', 'project', '--save', 'files.json'], './hello.sh'),
+    ).toEqual({
+      code: 0,
+      stdout: 'hello\n',
+      stderr: 'kubarium: not copied: node_modules\n',
+    });
+    const replayed = await kubarium(['replay', 'files.json', '--then', 'base64 k8s/logo.png']);
+    expect(replayed.stdout).toBe('iVD/AA==\n');
+
+    writeFileSync(inFolder('project/large'), Buffer.alloc(5 * 2 ** 20));
+    expect(await kubarium(['run', '--files', 'project'], 'ls')).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: 'kubarium: cannot copy project: the limit is 4 MB at a time\n',
+    });
+  },
+);
 
 const script = [
   'kubectl create deployment web --image=nginx:1.16.1 --replicas=2',
