@@ -160,7 +160,7 @@ describe('what depends on the simulation', () => {
   test.each([
     ['{{ sha512sum "a" }}', 'the function sha512sum is not simulated in Kubarium'],
     [
-      '{{ range until 9999 }}{{ range until 9999 }}{{ end }}{{ end }}',
+      '{{ range 9999 }}{{ $_ := repeat 9999999 "a" }}{{ end }}',
       "3,000,000 steps in a chart's templates",
     ],
     [

@@ -38,6 +38,24 @@ const escapeQuery = (text: string): string =>
 const printArguments = (args: readonly Value[]): string =>
   sprint(args.map((arg) => arg ?? '<no value>'));
 
+/** @param namesTypes whether an error names the types of the operands, as newer Go versions do. */
+export function comparisons(namesTypes: boolean): FunctionTable {
+  const eq = (a: Value, b: Value) => isEqual(a, b, namesTypes);
+  const lt = (a: Value, b: Value) => isLess(a, b, namesTypes);
+  return {
+    eq: fn('aa*', (value, others) =>
+      others.length === 0
+        ? fail('missing argument for comparison')
+        : others.some((other) => eq(value, other)),
+    ),
+    ne: fn('aa', (a, b) => !eq(a, b)),
+    lt: fn('aa', lt),
+    le: fn('aa', (a, b) => lt(a, b) || eq(a, b)),
+    gt: fn('aa', (a, b) => !lt(a, b) && !eq(a, b)),
+    ge: fn('aa', (a, b) => !lt(a, b)),
+  };
+}
+
 export const builtins: FunctionTable = {
   // The runner stops evaluating the arguments of these two at the first that decides.
   and: fn('aa*', (first, rest) => (rest.length === 0 ? first : rest.at(-1))),
@@ -63,16 +81,7 @@ export const builtins: FunctionTable = {
       .replace(/[\0-\x1f<>&=]/g, (char) => `\\u${hex(char.charCodeAt(0), 4)}`),
   ),
   urlquery: fn('a*', (args) => escapeQuery(printArguments(args))),
-  eq: fn('aa*', (value, others) =>
-    others.length === 0
-      ? fail('missing argument for comparison')
-      : others.some((other) => isEqual(value, other)),
-  ),
-  ne: fn('aa', (a, b) => !isEqual(a, b)),
-  lt: fn('aa', isLess),
-  le: fn('aa', (a, b) => isLess(a, b) || isEqual(a, b)),
-  gt: fn('aa', (a, b) => !isLess(a, b) && !isEqual(a, b)),
-  ge: fn('aa', (a, b) => !isLess(a, b)),
+  ...comparisons(false),
 };
 
 function lengthOf(value: Value): number {
@@ -127,21 +136,23 @@ function sliceOf(value: Value, indexes: readonly Value[]): Value {
 /** Returns a value that `===` and `<` can compare, or undefined for a list, a map, a struct or nil. */
 const basicOf = (value: Value) => (typeof value === 'object' ? integerOf(value) : value);
 
-const failIncompatible = (a: Value, b: Value): never =>
-  fail(`incompatible types for comparison: ${typeNameOf(a)} and ${typeNameOf(b)}`);
+const failIncompatible = (a: Value, b: Value, namesTypes: boolean): never =>
+  fail(
+    `incompatible types for comparison${namesTypes ? `: ${typeNameOf(a)} and ${typeNameOf(b)}` : ''}`,
+  );
 
-function isEqual(a: Value, b: Value): boolean {
+function isEqual(a: Value, b: Value, namesTypes: boolean): boolean {
   if (isNil(a) || isNil(b)) return isNil(a) && isNil(b);
   const [x, y] = [basicOf(a), basicOf(b)];
-  if (typeof x !== typeof y) return failIncompatible(a, b);
+  if (typeof x !== typeof y) return failIncompatible(a, b, namesTypes);
   if (x !== undefined) return x === y;
   if (a instanceof GoStruct) return formatValue(a) === formatValue(b);
   return fail(`non-comparable type ${sprintf('%s', [b])}: ${typeNameOf(b)}`);
 }
 
-function isLess(a: Value, b: Value): boolean {
+function isLess(a: Value, b: Value, namesTypes: boolean): boolean {
   const [x, y] = [basicOf(a), basicOf(b)];
   if (x === undefined || y === undefined) return fail('invalid type for comparison');
-  if (typeof x !== typeof y) return failIncompatible(a, b);
+  if (typeof x !== typeof y) return failIncompatible(a, b, namesTypes);
   return typeof x === 'boolean' ? fail('invalid type for comparison') : x < y;
 }

@@ -1,5 +1,6 @@
 /** The functions for YAML, JSON, TOML, base64, URLs and digests. */
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
+import { checkNesting } from '../../../kernel/limits.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { sha1 } from '../../../lib/digests.ts';
@@ -122,7 +123,7 @@ function tomlLines(table: GoMap, path: readonly string[]): string[] {
     const below = [...path, tomlKey(key)];
     const isArray = Array.isArray(table[key]);
     const header = `${isArray || path.length === 0 ? '\n' : ''}${indent}${isArray ? `[[${below.join('.')}]]` : `[${below.join('.')}]`}\n`;
-    deeper(path.length);
+    checkNesting(below.length);
     return tablesOf(table[key]).flatMap((each) => [header, ...tomlLines(each, below)]);
   });
   return [...values, ...tables];

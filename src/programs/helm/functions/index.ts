@@ -7,7 +7,7 @@
  */
 import type { StepBudget } from '../../../kernel/limits.ts';
 import type { SeededRandom } from '../../../kernel/random.ts';
-import { builtins } from '../../../lib/go-template/builtins.ts';
+import { builtins, comparisons } from '../../../lib/go-template/builtins.ts';
 import { fail, fn } from '../../../lib/go-template/function.ts';
 import type { FunctionTable, TemplateFunction } from '../../../lib/go-template/value.ts';
 import { collectionFunctions } from './collections.ts';
@@ -37,6 +37,7 @@ export function chartFunctions(
 ): FunctionTable {
   const functions: Record<string, TemplateFunction> = {
     ...builtins,
+    ...comparisons(true),
     ...stringFunctions,
     ...numberFunctions,
     ...collectionFunctions,
