@@ -97,6 +97,23 @@ describe.each(shapes)('the chart $id', (shape) => {
   });
 });
 
+it.each(['scheduler-pod', 'work-queue-key', 'api-request', 'service-connection', 'flannel-peer'])(
+  'labels the main path of %s',
+  (id) => {
+    const { edges } = layoutOf(
+      shapes.find((shape) => shape.id === id)!,
+      'en',
+      false,
+    );
+    const column = placements[id]!.map((row) => row.split(' ')[0]);
+    const path = edges.filter(
+      ({ from, to }) => column.includes(from) && column[column.indexOf(from) + 1] === to,
+    );
+    expect(path.length).toBeGreaterThan(1);
+    expect(path.filter(({ label }) => label === undefined)).toEqual([]);
+  },
+);
+
 it('every chart belongs to a component or a node, so that it can be selected', () => {
   const selectable = new Set([
     ...Object.values(chartsByComponent).flat(),

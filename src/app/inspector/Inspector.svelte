@@ -79,7 +79,7 @@
   });
   const name = $derived.by(() => {
     void world.version;
-    return found?.title ?? nameOf(key, world.model);
+    return found?.title ?? chartChoices.of(key)?.owner?.name ?? nameOf(key, world.model);
   });
   const meaning = $derived.by(() => {
     void world.version;

@@ -27,6 +27,11 @@
     new Set(data.instances.map(({ machine }) => machine)).size > 1,
   );
 
+  /** A key can run through its chart many times, so the time tells its instances apart. */
+  const hasRepeats = $derived(
+    new Set(data.instances.map(({ name }) => name)).size < data.instances.length,
+  );
+
   function statusOf({ steps, isRunning }: ChartInstanceView): string {
     const state = data.shape.states.find(({ id }) => id === steps.at(-1)?.to);
     return isRunning || state?.isFinal ? words.state(state?.id ?? '').name : text.stopped;
@@ -46,6 +51,9 @@
         >
           <code><bdi>{each.name}</bdi></code>
           {#if hasSeveralMachines}<span class="quiet">{each.machine}</span>{/if}
+          {#if hasRepeats && !hasSeveralMachines}<time class="number quiet"
+              >{formatClock(each.steps.at(-1)?.at ?? 0, 1)}</time
+            >{/if}
           <span class:quiet={!each.isRunning}>{statusOf(each)}</span>
         </button>
       </li>

@@ -175,12 +175,16 @@ const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
   x + width <= outer.x + outer.width &&
   y + height <= outer.y + outer.height;
 
-/** Estimates a text's width in pixels. A Chinese character is as wide as it is high. */
+/** Estimates a text's width in pixels. */
 export const textWidth = (text: string, size: number): number =>
-  [...text].reduce(
-    (sum, char) => sum + (char > '\u2e7f' ? 1 : /[ ilftj.,:]/.test(char) ? 0.36 : 0.62),
-    0,
-  ) * size;
+  [...text].reduce((sum, char) => sum + charWidth(char), 0) * size;
+
+/** Returns a character's width in em. A Chinese character is as wide as it is high. */
+function charWidth(char: string): number {
+  if (char > '\u2e7f') return 1;
+  if (/[A-Zmw…]/.test(char)) return 0.78;
+  return /[ ilftjr.,:]/.test(char) ? 0.32 : 0.58;
+}
 
 interface LabelSpace {
   readonly obstacles: readonly Box[];

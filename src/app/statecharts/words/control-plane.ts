@@ -128,7 +128,7 @@ export const controlPlaneWords: WordsByChart = {
         '这次尝试没有为 Pod 找到节点。',
       ],
       clusterChanged: [
-        'cluster changed',
+        'change seen',
         'Something changed in the cluster that could make the Pod fit.',
         '集群变化',
         '集群发生了变化，Pod 可能可以调度了。',
