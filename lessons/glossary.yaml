@@ -265,10 +265,10 @@ rolling-update:
 revision:
   en:
     name: revision
-    definition: "One version of a Deployment's Pod template, kept so that you can return to it."
+    definition: "One version of a Deployment's Pod template or of a Helm release, kept so that you can return to it."
   zh:
     name: 修订版本
-    definition: Deployment 的 Pod 模板的一个历史版本，可以回滚到它。
+    definition: Deployment 的 Pod 模板或 Helm Release 的一个历史版本，可以回滚到它。
 
 # pull-the-plug
 taint:
@@ -837,6 +837,38 @@ kustomize-overlay:
   zh:
     name: Kustomize 覆盖
     definition: 引用某个基准、只记录一个环境的差异的目录（overlay）。
+
+# helm
+helm-chart:
+  en:
+    name: Helm chart
+    forms: [chart]
+    definition: "A package with templates for the manifests of an application, and default values for them."
+  zh:
+    name: Helm Chart
+    forms: [Chart]
+    definition: 一个软件包，里面有某个应用的清单模板，以及这些模板的默认值。
+chart-repository:
+  en:
+    name: chart repository
+    definition: "A web server that offers Helm charts, with a list of their versions."
+  zh:
+    name: Chart 仓库
+    definition: 提供 Helm Chart 及其版本列表的 Web 服务器。
+helm-release:
+  en:
+    name: Helm release
+    definition: "One installation of a chart in a namespace, with a name and a history of revisions."
+  zh:
+    name: Helm Release
+    definition: 一个 Chart 在某个命名空间中的一次安装，有自己的名字和修订历史。
+helm-values:
+  en:
+    name: Helm values
+    definition: "The settings that Helm fills into the templates of a chart."
+  zh:
+    name: Helm Values
+    definition: Helm 填入 Chart 模板中的配置值。
 
 # service-dns
 search-domain:

@@ -11,4 +11,5 @@ lessons:
   - jobs-and-daemonsets
   - canary-and-blue-green
   - kustomize
+  - helm
 builtIn: true

@@ -1,0 +1,2 @@
+# Your values for the release web. The chart's defaults apply to all others.
+message: Welcome
