@@ -1274,3 +1274,72 @@ certificate-key:
   zh:
     name: 证书密钥
     definition: 新加入的控制平面节点用它来解密 kubeadm 上传到集群的证书。
+
+# api-request
+mutating-admission:
+  en:
+    name: mutating admission
+    definition: "The stage in which plugins of the API server may change an object, before it is validated."
+  zh:
+    name: 变更准入
+    definition: API 服务器的插件可以修改对象的阶段，在字段验证之前进行。
+validating-admission:
+  en:
+    name: validating admission
+    definition: "The last check before an object is stored. Plugins may refuse the object, but cannot change it."
+  zh:
+    name: 验证准入
+    definition: 保存对象之前的最后一道检查。插件可以拒绝对象，但不能修改它。
+server-side-dry-run:
+  en:
+    name: server-side dry run
+    definition: "A request that passes every check of the API server, but is not stored."
+  zh:
+    name: 服务器端试运行
+    definition: 经过 API 服务器的全部检查、但不会被保存的请求。
+
+# how-the-scheduler-decides
+node-filtering:
+  en:
+    name: node filtering
+    definition: "The stage in which the scheduler finds the nodes on which a Pod can run."
+  zh:
+    name: 节点过滤
+    definition: 调度器找出能运行某个 Pod 的节点的阶段。
+node-scoring:
+  en:
+    name: node scoring
+    definition: "The stage in which the scheduler ranks the nodes that passed the filters."
+  zh:
+    name: 节点打分
+    definition: 调度器给通过过滤的节点排名的阶段。
+pod-binding:
+  en:
+    name: Pod binding
+    definition: "The request that writes a node's name into a Pod's spec.nodeName."
+  zh:
+    name: Pod 绑定
+    definition: 把节点名写入 Pod 的 spec.nodeName 的请求。
+
+# how-a-controller-works
+work-queue:
+  en:
+    name: work queue
+    definition: "A controller's list of the objects that it must look at, each as a key: namespace/name."
+  zh:
+    name: 工作队列
+    definition: 控制器待处理对象的列表，每个对象用一个键（命名空间/名字）表示。
+reconcile:
+  en:
+    name: reconcile
+    definition: "One pass in which a controller compares the desired and the actual state of one object, and corrects the difference."
+  zh:
+    name: 调谐
+    definition: 控制器比较某个对象的期望状态和实际状态，并消除差异的一次处理。
+level-triggered:
+  en:
+    name: level-triggered
+    definition: "Acting on the current state, not on the changes that led to it."
+  zh:
+    name: 水平触发
+    definition: 根据当前状态行动，而不是根据导致这个状态的每一次变化。

@@ -1,5 +1,5 @@
 id: build-one-yourself
-order: 8
+order: 9
 title:
   en: Build a cluster with kubeadm
   zh: 用 kubeadm 搭建集群

@@ -1,5 +1,5 @@
 id: operate-a-cluster
-order: 9
+order: 10
 title:
   en: Operate a cluster
   zh: 集群运维

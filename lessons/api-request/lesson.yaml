@@ -1,0 +1,127 @@
+format: 1
+id: api-request
+minutes: 15
+topic: cluster
+difficulty: intermediate
+requires: [security-contexts, requests-and-limits, affinity-and-taints]
+teaches: [api-server.request-stages, admission.mutating, admission.validating, dry-run]
+curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-environment-configuration-and-security]}
+bullets: [D4.2]
+world: {name: three-nodes, seed: 1}
+setup:
+  apply: [shop.yaml]
+  until: 'allLimitranges.exists(l, l.metadata.namespace == "shop") && allServiceaccounts.exists(a, a.metadata.namespace == "shop")'
+names:
+  search: 'allPods.filter(p, p.metadata.namespace == "shop" && p.metadata.name == "search")'
+  report: 'allPods.filter(p, p.metadata.namespace == "finance" && p.metadata.name == "report")'
+steps:
+  - id: follow-a-request
+    diagram: &requests {show: statechart, of: component/kube-apiserver, chart: api-request}
+    goals:
+      - {id: web-is-stored, cel: '"web" in po'}
+    hints:
+      - {id: continue-the-simulation}
+    wait: 5s
+  - id: try-without-storing
+    diagram: *requests
+    predict:
+      id: what-comes-back
+      done: 'files["cart.yaml"].contains("kind: Pod")'
+      options:
+        what-you-sent: '!files["cart.yaml"].contains("tolerations")'
+        more-fields: 'files["cart.yaml"].contains("tolerations") && !files["cart.yaml"].contains("podIP")'
+        node-and-address: 'files["cart.yaml"].contains("podIP")'
+    goals:
+      - {id: response-saved, cel: 'files["cart.yaml"].contains("tolerations") && files["cart.yaml"].contains("name: cart")'}
+      - {id: cpu-limit, answer: {type: text, cel: 'answer.trim() in ["200m", "0.2"]'}}
+    hints:
+      - {id: under-resources}
+      - {id: client-only, when: 'files["cart.yaml"].contains("kind: Pod") && !files["cart.yaml"].contains("tolerations")'}
+    wait: 5s
+  - id: read-a-refusal
+    setup: {run: ['kubectl config set-credentials old --token=expired']}
+    diagram: *requests
+    goals:
+      - {id: first-code, answer: {type: number, cel: 'answer == 401'}}
+    hints:
+      - {id: the-last-response}
+    quiz:
+      id: which-stage
+      type: match
+      answer: {unauthorized: authentication, cannot-create: authorization, pod-security: admission}
+    wait: 5s
+  - id: fix-an-invalid-pod
+    setup: {files: [search.yaml]}
+    open: search.yaml
+    diagram: *requests
+    goals:
+      - {id: second-code, answer: {type: number, cel: 'answer == 422'}}
+      - {id: search-is-stored, cel: 'search.spec.containers[0].resources.requests["cpu"] == "300m"'}
+    hints:
+      - {id: whose-limit}
+      - {id: request-lowered, when: 'search.spec.containers[0].resources.requests["cpu"] != "300m"'}
+    wait: 5s
+  - id: your-turn
+    setup:
+      apply: [finance.yaml]
+      files: [report.yaml]
+      until: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && size(q.status.hard) > 0)'
+    open: report.yaml
+    diagram: *requests
+    goals:
+      - id: dana-may-create
+        cel: 'can("dana", "create", "pods", "finance") && !can("dana", "create", "pods", "default") && !can("dana", "get", "secrets", "finance")'
+      - id: report-runs
+        cel: 'report.status.phase == "Running" && report.spec.containers[0].resources.requests["memory"] == "128Mi"'
+      - id: quota-unchanged
+        cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'
+    hints:
+      - {id: one-at-a-time}
+      - {id: three-stages}
+      - {id: too-much-access, when: 'can("dana", "create", "pods", "default") || can("dana", "get", "secrets", "finance")'}
+      - {id: quota-changed, when: '!allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'}
+    wait: 20s
+solutions:
+  as-dana:
+    follow-a-request: &first ['kubectl run web --image=nginx:1.27']
+    try-without-storing: &second
+      - 'kubectl run cart -n shop --image=nginx:1.27 --dry-run=server -o yaml > cart.yaml'
+      - {answer: cpu-limit, type: 200m}
+    read-a-refusal: &third
+      - 'kubectl get pods --user=old -v=6'
+      - {answer: first-code, type: 401}
+    fix-an-invalid-pod: &fourth
+      - {answer: second-code, type: 422}
+      - "printf '        limits:\\n          cpu: 300m\\n' >> search.yaml; kubectl create -f search.yaml"
+    your-turn:
+      - 'kubectl create rolebinding dana -n finance --role=developer --user=dana'
+      - "sed -i 's/Web/web/; s/128Gi/128Mi/' report.yaml; kubectl create -f report.yaml --as=dana"
+  manifest-first:
+    follow-a-request: *first
+    try-without-storing: *second
+    read-a-refusal: *third
+    fix-an-invalid-pod: *fourth
+    your-turn:
+      - "sed -i 's/Web/report/; s/128Gi/128Mi/' report.yaml; kubectl apply -f report.yaml"
+      - 'kubectl create rolebinding developers -n finance --role=developer --user=dana'
+rejects:
+  client-only:
+    try-without-storing:
+      run: ['kubectl run cart -n shop --image=nginx:1.27 --dry-run=client -o yaml > cart.yaml']
+      fails: [response-saved, cpu-limit]
+      hint: client-only
+  request-lowered:
+    fix-an-invalid-pod:
+      run: ['sed -i s/300m/200m/ search.yaml; kubectl create -f search.yaml']
+      fails: [second-code, search-is-stored]
+      hint: request-lowered
+  too-much-access:
+    your-turn:
+      run: ['kubectl create clusterrolebinding dana --clusterrole=cluster-admin --user=dana']
+      fails: [dana-may-create, report-runs]
+      hint: too-much-access
+  quota-deleted:
+    your-turn:
+      run: ['kubectl delete quota memory -n finance']
+      fails: [dana-may-create, report-runs, quota-unchanged]
+      hint: quota-changed

@@ -1,0 +1,12 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: report
+  namespace: finance
+spec:
+  containers:
+    - name: Web
+      image: nginx:1.27
+      resources:
+        requests:
+          memory: 128Gi
