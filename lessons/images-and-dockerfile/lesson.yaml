@@ -36,13 +36,13 @@ steps:
       - {id: file-deleted, cel: 'builds.exists(b, "hello:v2" in b.names && b.instructions.exists(i, i.startsWith("RUN rm")))'}
     hints:
       - {id: save-and-build}
+    diagram: {show: image-layers}
     wait: 5s
   - id: pass-an-argument
     goals:
       - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello, *jane *$")'}}
     hints:
       - {id: after-the-image}
-    diagram: {show: image-layers}
     wait: 5s
   - id: run-it-in-the-cluster
     predict:

@@ -20,6 +20,8 @@ interface Task {
   readonly logs: string[];
 }
 
+/** Short rows are padded only this far, because the console may be narrower than it reports. */
+const paddedWidth = 66;
 const slowMs = 3_000;
 const keptLogLines = 10;
 const maxLineLength = 65_536;
@@ -71,10 +73,10 @@ export class BuildKitOutput implements BuildOutput {
     if (this.mode === 'plain') this.process.printError(`#${this.started} ${text}\n`);
   }
 
-  /** Returns a line of the terminal's width. The left text is cut if it is too long. */
+  /** Returns a row. The left text is cut at the terminal's width. */
   private align(left: string, right: string): string {
     const room = Math.max((this.process.tty?.columns ?? 80) - right.length - 2, 30);
-    return `${left.replaceAll('\t', ' ').slice(0, room).padEnd(room)} ${right}\n`;
+    return `${left.replaceAll('\t', ' ').slice(0, room).padEnd(Math.min(room, paddedWidth - right.length - 1))} ${right}\n`;
   }
 
   private heading(state: string): string {
