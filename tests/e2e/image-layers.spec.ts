@@ -8,7 +8,9 @@ test("a build's layers appear in the lesson's diagram, and Undo removes them", a
   await expect(diagram).toContainText('No image has been built yet');
   await holdClock(page);
   await run(page, 'docker build -t learner/site:v1 site');
-  await expect(diagram.getByRole('listitem').nth(2)).toHaveText(/^layer 1: COPY index.html .*built$/);
+  await expect(diagram.getByRole('listitem').nth(2)).toHaveText(
+    /^layer 1: COPY index.html .*built$/,
+  );
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(diagram).toContainText('No image has been built yet');
 });

@@ -49,8 +49,9 @@
   let isApplying = $state(false);
   /** Whether the file is a script or notes. Notepad saves a manifest as `web.yaml.txt`. */
   const isOtherText = $derived(
-    /\.(sh|bash|py|js|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(files.path) &&
-      !/\.(ya?ml|json)\.txt$/i.test(files.path),
+    /\.(sh|bash|py|js|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
+      files.path,
+    ) && !/\.(ya?ml|json)\.txt$/i.test(files.path),
   );
   let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
   let compared = $state(0);

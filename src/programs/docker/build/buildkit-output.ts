@@ -76,7 +76,10 @@ export class BuildKitOutput implements BuildOutput {
   /** Returns a row. The left text is cut at the terminal's width. */
   private align(left: string, right: string): string {
     const room = Math.max((this.process.tty?.columns ?? 80) - right.length - 2, 30);
-    return `${left.replaceAll('\t', ' ').slice(0, room).padEnd(Math.min(room, paddedWidth - right.length - 1))} ${right}\n`;
+    return `${left
+      .replaceAll('\t', ' ')
+      .slice(0, room)
+      .padEnd(Math.min(room, paddedWidth - right.length - 1))} ${right}\n`;
   }
 
   private heading(state: string): string {
