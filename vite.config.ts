@@ -5,7 +5,7 @@ import { CSP, csp } from './build/csp.ts';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { offline } from './build/offline.ts';
-import { privateNames } from './build/private-names.ts';
+import { compactClasses } from './build/compact-classes.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
 const monacoAlias = {
@@ -36,7 +36,7 @@ export default defineConfig({
   plugins: [svelte(), lessons(), csp(), visit.page, offline('src/app/sw.js')],
   worker: {
     format: 'es',
-    plugins: () => [privateNames(), visit.worker],
+    plugins: () => [compactClasses(), visit.worker],
     rolldownOptions: {
       checks,
       // Marks which module each part of a bundle comes from.

@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { lengthOf, libraryOf, type Unit } from './split.ts';
 
 export interface Chunk {
+  /** Its program or add-on, or `core`. Longer names would add over 1 kB to the first file. */
   readonly name: string;
   readonly units: readonly Unit[];
 }
@@ -42,22 +43,13 @@ export function groupIntoChunks(
     const isCommon = (unit: Unit): boolean => usage.some((used) => used.has(unit));
     const common = groupByUsage(own.filter(isCommon), usage);
     const rare = own.filter((unit) => !isCommon(unit));
-    return [
-      ...common.map((group) => ({ name: area, units: group })),
-      ...groupByFolder(area === 'core' ? '' : area, rare),
-    ];
+    return [...common, ...groupByFolder(area === 'core' ? '' : area, rare)];
   });
-  const counts = new Map<string, number>();
   const order = new Map(units.map((unit, index) => [unit, index]));
-  return chunks.map((chunk) => {
-    const name = chunk.name.replaceAll('/', '.') || 'core';
-    const count = (counts.get(name) ?? 0) + 1;
-    counts.set(name, count);
-    return {
-      name: count === 1 ? name : `${name}.${count}`,
-      units: chunk.units.toSorted((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
-    };
-  });
+  return chunks.map((own) => ({
+    name: areaOf(own[0] as Unit).replace('/', '.'),
+    units: own.toSorted((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
+  }));
 }
 
 /** Returns, for the name of each program or add-on that has a few chunks, the indexes of these. */
@@ -104,18 +96,18 @@ function groupByUsage(units: readonly Unit[], usage: readonly ReadonlySet<Unit>[
 }
 
 /** Gives each subfolder its own chunks, unless it is small. */
-function groupByFolder(folder: string, units: readonly Unit[]): Chunk[] {
+function groupByFolder(folder: string, units: readonly Unit[]): Unit[][] {
   const subfolderOf = (unit: Unit): string => {
     const [name = ''] = posix.relative(`/${folder}`, posix.dirname(`/${pathOf(unit)}`)).split('/');
     return name;
   };
-  const chunks: Chunk[] = [];
+  const chunks: Unit[][] = [];
   const remaining: Unit[] = [];
   for (const [name, own] of groupBy(units, subfolderOf)) {
     if (name === '' || sizeOf(own) < minLength) remaining.push(...own);
     else chunks.push(...groupByFolder(posix.join(folder, name), own));
   }
-  return [...pack(remaining).map((own) => ({ name: folder, units: own })), ...chunks];
+  return [...pack(remaining), ...chunks];
 }
 
 /** Fills chunks of similar size file by file, in alphabetical order. A large file is divided. */

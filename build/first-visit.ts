@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { minifySync, type Plugin } from 'vite';
-import type { ChunkManifest } from '../src/worker/deferred/chunk-loader.ts';
+import { chunkFileName, type ChunkManifest } from '../src/worker/deferred/chunk-loader.ts';
 import { parseBundle } from './bundle.ts';
 import { type Chunk, groupIntoChunks, programHints } from './chunks.ts';
 import { findConstants } from './constants.ts';
@@ -105,7 +105,7 @@ async function splitWorker(code: string): Promise<SplitWorker> {
     sizes: scripts.sizes,
     hints,
   };
-  const fileNames = manifest.names.map((name) => `chunk-${name}-${manifest.version}.js`);
+  const fileNames = manifest.names.map((_, index) => chunkFileName(manifest, index));
   return {
     opening,
     first: minify(`const ${manifestName}=${JSON.stringify(manifest)};\n${scripts.first}`),

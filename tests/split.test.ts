@@ -38,7 +38,7 @@ describe.each(['one chunk', 'a chunk for each unit'])('a bundle that is split in
     const { first, chunks: scripts, sizes } = emit(split, chunks);
     const loaded: string[] = [];
     const load = (url: string): void => {
-      const script = scripts[Number(url.split('-')[1])] as string;
+      const script = scripts[Number(url.split(/[-.]/)[2])] as string;
       loaded.push(script);
       runInContext(script, context);
     };

@@ -65,6 +65,15 @@ const largest: readonly Case[] = [
 
 /** BUILT=all runs these too. */
 const others: readonly Case[] = [
+  ['helm template', 'helm create shop && helm template shop', /kind: Deployment/, 'helm'],
+  ['helm install', 'helm create shop && helm install shop ./shop', /STATUS: deployed/, 'helm'],
+  ['docker run', 'docker run --rm hello-world', /Hello from Docker/, 'docker'],
+  [
+    'docker build',
+    `printf 'FROM nginx\\nRUN touch a' > Dockerfile; docker build -t a .`,
+    /naming to/,
+    'docker',
+  ],
   ['kubectl describe', 'kubectl describe node worker-1', /Allocatable:/, 'kubectl'],
   ['kubectl apply', 'kubectl apply -f nginx-deployment.yaml', /deployment created/, 'kubectl'],
   [
@@ -128,7 +137,7 @@ describe.skipIf(BUILT === undefined)('as the first command', () => {
       expect(bytes).toBeLessThanOrEqual(budget);
 
       const folders = files.map(
-        (file) => /^chunk-(?:programs|addons)\.([a-z-]+)(?:\.|-\w{8}\.js)/.exec(file)?.[1],
+        (file) => /^chunk-(?:programs|addons)\.([a-z-]+)\./.exec(file)?.[1],
       );
       if (program !== undefined) expect(folders).toContain(program);
       if (program !== 'kubeadm') expect(folders).not.toContain('kubeadm');

@@ -11,7 +11,7 @@ function createLoader() {
   const loadSync = (url: string): void => {
     network.requests.push(url);
     if (!network.isOnline) throw new Error('offline');
-    const name = url.split('-')[1] as string;
+    const name = url.split(/[-.]/)[2] as string;
     loader.globals.$define(names.indexOf(name), [], [() => ({ name })]);
   };
   const loader = new ChunkLoader(
@@ -30,7 +30,7 @@ it('prefetches the chunks of a command that has all words of a hint', async () =
   await prefetch;
   expect(loader.isPrefetching).toBe(false);
   expect(read(2)).toEqual({ name: 'c' });
-  expect(network.requests).toEqual(['./chunk-a-1.js', './chunk-c-1.js']);
+  expect(network.requests).toEqual(['./chunk-a.0-1.js', './chunk-c.2-1.js']);
 });
 
 it('keeps a value when its chunk arrives a second time', async () => {
@@ -50,6 +50,6 @@ it('records a failed load, and retries the missing chunks under new URLs', async
   await expect(loader.loadAll()).rejects.toThrow('offline');
   network.isOnline = true;
   await loader.loadAll();
-  expect(network.requests.slice(-2)).toEqual(['./chunk-b-1.js?try=1', './chunk-c-1.js?try=1']);
+  expect(network.requests.slice(-2)).toEqual(['./chunk-b.1-1.js?try=1', './chunk-c.2-1.js?try=1']);
   expect(read(1)).toEqual({ name: 'b' });
 });

@@ -15,6 +15,9 @@ export interface ChunkManifest {
   readonly hints: Readonly<Record<string, readonly number[]>>;
 }
 
+export const chunkFileName = ({ names, version }: ChunkManifest, chunk: number): string =>
+  `chunk-${names[chunk]}.${chunk}-${version}.js`;
+
 export interface ScriptLoader {
   loadSync(url: string): void;
   load(url: string): Promise<unknown>;
@@ -104,7 +107,7 @@ export class ChunkLoader {
   }
 
   private urlOf(chunk: number): string {
-    return `./chunk-${this.manifest.names[chunk]}-${this.manifest.version}.js`;
+    return `./${chunkFileName(this.manifest, chunk)}`;
   }
 
   private fill(slot: number): unknown {

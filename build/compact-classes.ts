@@ -1,28 +1,35 @@
 /**
- * Shortens the names of private class members in the worker, which a minifier must leave alone. Real
- * `#private` members would not do, because the build moves unused methods out of their class.
+ * Makes the worker's classes smaller in ways that a minifier cannot, because they need TypeScript's
+ * modifiers. Real `#private` members would not do: the build moves unused methods out of their class.
  */
 import { parseSync, type Plugin } from 'vite';
 import { childrenOf, type Node } from './syntax.ts';
 
-export const privateNames = (): Plugin => ({
-  name: 'private-names',
+export const compactClasses = (): Plugin => ({
+  name: 'compact-classes',
   apply: 'build',
   enforce: 'pre',
   transform: {
-    filter: { id: { include: /\/src\/.*\.ts$/, exclude: /node_modules/ }, code: 'private ' },
-    handler: (code) => ({ code: shortenPrivateNames(code), map: null }),
+    filter: { id: { include: /\/src\/.*\.ts$/, exclude: /node_modules/ }, code: /\bclass / },
+    handler: (code) => ({ code: compactClassesIn(code), map: null }),
   },
 });
 
-/** Renames each private member that its class uses only as `this.name`. */
-export function shortenPrivateNames(source: string): string {
+/**
+ * Renames each private member that its class uses only as `this.name`, and drops the declaration of
+ * each read-only field that the constructor assigns.
+ */
+export function compactClassesIn(source: string): string {
   const { program } = parseSync('module.ts', source);
-  const edits = classesIn(program as unknown as Node).flatMap(renamesIn);
+  const edits = classesIn(program as unknown as Node).flatMap((each) => [
+    ...removalsIn(each),
+    ...renamesIn(each),
+  ]);
   let result = '';
   let copied = 0;
-  for (const { node, name } of edits.toSorted((a, b) => a.node.start - b.node.start)) {
-    result += source.slice(copied, node.start) + name;
+  for (const { node, text } of edits.toSorted((a, b) => a.node.start - b.node.start)) {
+    if (node.start < copied) continue;
+    result += source.slice(copied, node.start) + text;
     copied = node.end;
   }
   return result + source.slice(copied);
@@ -36,7 +43,17 @@ const classesIn = (node: Node): Node[] =>
 
 const nameOf = (node: unknown): string => String((node as Node | undefined)?.['name']);
 
-function renamesIn(declaration: Node): { readonly node: Node; readonly name: string }[] {
+interface Edit {
+  readonly node: Node;
+  readonly text: string;
+}
+
+const removalsIn = (declaration: Node): Edit[] =>
+  childrenOf(declaration['body'] as Node)
+    .filter(({ readonly, value, optional }) => readonly === true && value === null && !optional)
+    .map((node) => ({ node, text: '' }));
+
+function renamesIn(declaration: Node): Edit[] {
   const members = childrenOf(declaration['body'] as Node);
   const uses = new Map<string, Node[]>();
   for (const { accessibility, kind, key } of members) {
@@ -68,6 +85,6 @@ function renamesIn(declaration: Node): { readonly node: Node; readonly name: str
     for (const part of parts) visit(part, true);
   }
   return [...uses.values()].flatMap((nodes, index) =>
-    nodes.map((node) => ({ node, name: `_${index.toString(36)}` })),
+    nodes.map((node) => ({ node, text: `_${index.toString(36)}` })),
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortenPrivateNames } from '../build/private-names.ts';
+import { compactClassesIn } from '../build/compact-classes.ts';
 
 test.each([
   [
@@ -14,8 +14,12 @@ test.each([
     'class A { private get a() { return 1; } private set a(b) { this.a; } }',
     'class A { private get _0() { return 1; } private set _0(b) { this._0; } }',
   ],
-])('shortens the private member in %s', (source, expected) => {
-  expect(shortenPrivateNames(source)).toBe(expected);
+  [
+    'class A { private readonly a: B; readonly b?: C; constructor() { this.a = 1; } }',
+    'class A {  readonly b?: C; constructor() { this._0 = 1; } }',
+  ],
+])('compacts %s', (source, expected) => {
+  expect(compactClassesIn(source)).toBe(expected);
 });
 
 test.each([
@@ -36,5 +40,5 @@ test.each([
   ],
   ['a subclass', 'class B extends A { private size = 1; }'],
 ])('leaves %s alone', (_, source) => {
-  expect(shortenPrivateNames(source)).toBe(source);
+  expect(compactClassesIn(source)).toBe(source);
 });
