@@ -5,16 +5,18 @@ import { textOf } from '../kernel/bytes.ts';
 import {
   checkImport,
   describeImportProblem,
+  describeWindowsScripts,
   type HomeFile,
   ImportBudget,
   ImportError,
+  windowsScriptsOf,
 } from '../lib/file-import.ts';
 import { UsageError } from './command.ts';
 import { describeSystemError } from './files.ts';
 
 /**
  * Returns a folder's files, sorted so that the session is the same on every computer. Says on standard
- * error what it leaves out.
+ * error what it leaves out, and which scripts will fail.
  *
  * @param home the files that the home folder has already.
  */
@@ -25,6 +27,9 @@ export function readFolder(root: string, home: readonly HomeFile[]): HomeFile[] 
     checkImport(files, home);
     if (budget.skipped.size > 0)
       process.stderr.write(`kubarium: not copied: ${[...budget.skipped].join(', ')}\n`);
+    const scripts = windowsScriptsOf(files);
+    if (scripts.length > 0)
+      process.stderr.write(`kubarium: ${describeWindowsScripts(scripts.join(', '))}\n`);
     return files;
   } catch (problem) {
     const { path: at = root, code } = problem as NodeJS.ErrnoException;

@@ -81,6 +81,23 @@ export function checkImport(files: readonly HomeFile[], home: readonly HomeFile[
   return files.filter(({ path, text }) => (old.get(path) ?? text) !== text).map(({ path }) => path);
 }
 
+/** The first bytes of a file with a byte order mark (UTF-8, UTF-16), or its first line with CRLF. */
+const windowsStart = /^(?:\ufeff|\udcff\udcfe|\udcfe\udcff|[^\n]*\r\n)/;
+
+/**
+ * Returns the paths of the shell scripts that were saved in a Windows format. They fail as they do on
+ * Linux, where the errors do not name the cause.
+ */
+export const windowsScriptsOf = (files: readonly HomeFile[]): string[] =>
+  files
+    .filter(({ path, text }) => /\.(?:ba)?sh$/i.test(path) || /^\ufeff?#!.{0,40}sh\b/.test(text))
+    .filter(({ text }) => windowsStart.test(text))
+    .map(({ path }) => path);
+
+/** Returns the English message about such scripts. */
+export const describeWindowsScripts = (names: string): string =>
+  `A Linux shell cannot read CRLF line ends, a BOM or UTF-16. Save as plain UTF-8 with LF: ${names}`;
+
 /** Returns `a` and `a/b` for `a/b/c`. */
 const foldersOf = (path: string): string[] =>
   [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));

@@ -1,5 +1,11 @@
 /** Copies the user's files to the laptop's home folder, and downloads that folder. */
-import { checkImport, type HomeFile, ImportBudget, ImportError } from '../../lib/file-import.ts';
+import {
+  checkImport,
+  type HomeFile,
+  ImportBudget,
+  ImportError,
+  windowsScriptsOf,
+} from '../../lib/file-import.ts';
 import { FILE_MAX } from '../session/files.ts';
 import { settings } from '../state/settings.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -19,11 +25,13 @@ export async function addFiles(sources: readonly Source[]): Promise<void> {
     if (new Blob([stored]).size > FILE_MAX * 0.9) throw new ImportError({ type: 'session-full' });
     await world.act({ type: 'files', files });
     const count = files.filter(({ path }) => !path.endsWith('/')).length;
+    const scripts = windowsScriptsOf(files);
     world.notify(
       words.copied(count, placesOf(files)) +
         (replaced.length > 0 ? words.replaced(replaced.length) : '') +
-        (budget.skipped.size > 0 ? words.skipped(shortList([...budget.skipped])) : ''),
-      'good',
+        (budget.skipped.size > 0 ? words.skipped(shortList([...budget.skipped])) : '') +
+        (scripts.length > 0 ? words.windowsScripts(shortList(scripts)) : ''),
+      scripts.length > 0 ? 'bad' : 'good',
     );
   } catch (problem) {
     if (!(problem instanceof ImportError)) throw problem;

@@ -1,6 +1,7 @@
 /** The messages about adding and downloading files. */
 import {
   describeImportProblem,
+  describeWindowsScripts,
   type ImportProblem,
   maxImportFiles,
   maxImportMegabytes,
@@ -13,6 +14,7 @@ const en = {
   replaced: (count: number): string =>
     ` ${count} replaced; the old ${count === 1 ? 'version is' : 'versions are'} in ~/${replacedFolder}.`,
   skipped: (names: string): string => ` Left out: ${names}.`,
+  windowsScripts: (names: string): string => ` ${describeWindowsScripts(names)}.`,
   refused: (problem: ImportProblem): string =>
     `Nothing was copied: ${describeImportProblem(problem)}.`,
 };
@@ -46,6 +48,8 @@ const zh: typeof en = {
   copied: (count, places) => `已把 ${count} 个文件复制到 ${places}。`,
   replaced: (count) => `替换了 ${count} 个文件，旧版本在 ~/${replacedFolder} 中。`,
   skipped: (names) => `未复制：${names}。`,
+  windowsScripts: (names) =>
+    `Linux 的 Shell 无法识别 CRLF 换行、BOM 或 UTF-16。请把这些脚本保存为不带 BOM、使用 LF 换行的 UTF-8：${names}。`,
   refused: (problem) => `没有复制任何文件：${describeInChinese(problem)}。`,
 };
 
