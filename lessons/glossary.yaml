@@ -59,6 +59,13 @@ image-registry:
   zh:
     name: 镜像仓库
     definition: 存放镜像的服务器，例如 Docker Hub。你把镜像推送上去，节点从那里拉取。
+stand-in:
+  en:
+    name: stand-in
+    definition: "A test image that Kubarium runs in place of one that it does not have. It runs none of the application's code. Real clusters have no stand-ins."
+  zh:
+    name: 替身镜像
+    definition: "一种测试用的镜像，Kubarium 用它代替自己没有的镜像。它不运行应用的任何代码。真实集群中没有替身镜像。"
 kubectl:
   en:
     name: kubectl

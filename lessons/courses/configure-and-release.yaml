@@ -12,4 +12,5 @@ lessons:
   - canary-and-blue-green
   - kustomize
   - helm
+  - deploy-your-own-application
 builtIn: true
