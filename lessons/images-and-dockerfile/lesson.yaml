@@ -40,7 +40,7 @@ steps:
     wait: 5s
   - id: pass-an-argument
     goals:
-      - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello, *jane *$")'}}
+      - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello,? *jane *$")'}}
     hints:
       - {id: after-the-image}
     wait: 5s
@@ -69,12 +69,14 @@ steps:
     open: site/index.html
     goals:
       - id: new-page
-        cel: 'site.spec.template.spec.containers[0].image.endsWith(":v2") && containers.exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Sunday"))'
+        cel: 'site.spec.template.spec.containers[0].image.matches(":v[2-9]$") && containers.exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Sunday"))'
     hints:
       - {id: build-push-set}
       - id: not-pushed
         when: 'pods.exists(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.state.waiting.reason.contains("Image")))'
       - {id: same-tag, when: 'builds.size() > 0 && "learner/site:v1" in builds[0].names && !("learner/site:v2" in builds[0].names)'}
+      - id: old-page
+        when: 'site.spec.template.spec.containers[0].image.endsWith(":v2") && containers.exists(c, !(c.pod in start.po) && c.files["/usr/share/nginx/html/index.html"].contains("Monday")) && site.status.updatedReplicas == site.status.replicas'
     diagram: {show: image-layers}
     wait: 15s
   - id: your-turn
@@ -84,6 +86,9 @@ steps:
       - {id: price-built, cel: 'builds.exists(b, b.names.exists(n, n.startsWith("learner/price:")) && b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))'}
       - id: pod-completed
         cel: 'po["price"].status.phase == "Succeeded" && po["price"].spec.containers[0].image.contains("learner/price") && po["price"].spec.containers[0].args == ["dollars"] && po["price"].spec.containers[0].command == []'
+      - id: price-printed
+        needs: [pod-completed]
+        answer: {type: text, cel: 'answer.matches("(?i)3 +dollars")'}
     hints:
       - {id: three-lines}
       - {id: cmd-is-replaced, when: 'po["price"].status.containerStatuses[0].state.terminated.reason == "StartError"'}
@@ -105,6 +110,8 @@ solutions:
       - {write: price/Dockerfile, text: "FROM alpine:3.21\nCOPY price.sh /\nENTRYPOINT [\"sh\", \"/price.sh\"]\n"}
       - &ship 'docker build -t learner/price:v1 price; docker push learner/price:v1'
       - &run 'kubectl run price --image=learner/price:v1 --restart=Never -- dollars'
+      - {wait: 10s}
+      - &printed {answer: price-printed, type: One coffee costs 3 dollars}
   with-an-executable:
     build-an-image: *build
     delete-a-file: *delete
@@ -116,6 +123,8 @@ solutions:
       - {write: price/Dockerfile, text: "FROM busybox\nCOPY --chmod=755 price.sh /\nENTRYPOINT [\"/price.sh\"]\nCMD [\"euros\"]\n"}
       - *ship
       - *run
+      - {wait: 10s}
+      - *printed
 rejects:
   not-pushed:
     release-a-change:
@@ -127,13 +136,18 @@ rejects:
       run: ['sed -i s/Monday/Sunday/ site/index.html; docker build -t learner/site:v1 site; docker push learner/site:v1']
       fails: [new-page]
       hint: same-tag
+  old-page:
+    release-a-change:
+      run: ['docker build -t learner/site:v2 site; docker push learner/site:v2; kubectl set image deployment/site site=learner/site:v2']
+      fails: [new-page]
+      hint: old-page
   cmd-instead-of-entrypoint:
     your-turn:
       run:
         - {write: price/Dockerfile, text: "FROM alpine:3.21\nCOPY price.sh /\nCMD [\"sh\", \"/price.sh\"]\n"}
         - *ship
         - *run
-      fails: [pod-completed]
+      fails: [pod-completed, price-printed]
       hint: cmd-is-replaced
   nothing-built:
-    your-turn: {run: [*run], fails: [price-built, pod-completed], hint: price-not-pushed}
+    your-turn: {run: [*run], fails: [price-built, pod-completed, price-printed], hint: price-not-pushed}
