@@ -71,7 +71,9 @@ steps:
     goals:
       - {id: new-cluster, cel: 'no["minikube"].metadata.uid != start.no["minikube"].metadata.uid'}
       - {id: demo-runs, assert: {kind: Deployment, metadata: {name: demo}, spec: {template: {spec: {containers: [{image: 'httpd:2.4'}]}}}, status: {readyReplicas: 1}}}
-      - {id: demo-answers, traffic: {to: svc/demo, success: '>0'}}
+      # For a ClusterIP Service, `minikube service` forwards a local port, so the request names no Service.
+      - id: demo-answers
+        eventually: '"demo" in svc && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" || r.body.contains("It works")))'
     hints:
       - {id: which-command}
       - {id: which-type}
