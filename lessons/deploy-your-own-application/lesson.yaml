@@ -19,6 +19,7 @@ setup:
     - {path: shop/k8s/api.yaml, from: api.yaml}
 steps:
   - id: build-the-project
+    deny: [standin]
     goals:
       - {id: web-built, cel: 'builds.exists(b, "learner/web:v1" in b.names)'}
       - {id: web-pushed, history: {used: [docker push]}}
@@ -26,6 +27,7 @@ steps:
       - {id: build-and-push}
     wait: 5s
   - id: add-a-service
+    deny: [standin]
     open: shop/k8s/api-service.yaml
     goals:
       - id: api-service
