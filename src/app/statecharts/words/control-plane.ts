@@ -298,9 +298,9 @@ export const controlPlaneWords: WordsByChart = {
       ],
       'writing.storing': [
         'Storing',
-        'The API server waits until etcd has stored the change.',
+        'The API server waits until etcd has stored the change. A dry run stores nothing.',
         '存储',
-        'API 服务器等待 etcd 保存这次变更。',
+        'API 服务器等待 etcd 保存这次变更。试运行不会保存任何内容。',
       ],
       streaming: [
         'Streaming',
