@@ -79,18 +79,24 @@ export class RuntimeActivities {
     const facts = { container: name, attempt, policy };
     const by = kubeletOf(machine);
     if (state === 'running') {
-      return draft(at, by, 'started', { ...options, facts, about: attempt > 0 ? 'again' : '' });
+      // The sentence about first starts in several Pods names no container.
+      const about = attempt > 0 ? `${name}/${policy}` : '';
+      return draft(at, by, 'started', { ...options, facts, about });
     }
     if (state === 'stopping') {
       const why = this.deadSandboxes.has(record.uid) ? 'pause' : '';
-      return draft(at, by, 'halted', { ...options, facts: { ...facts, why }, about: why });
+      return draft(at, by, 'halted', {
+        ...options,
+        facts: { ...facts, why },
+        about: `${name}/${why}`,
+      });
     }
     const isExpected = this.stopping.has(nameOf(record)) || this.killedAt === at;
     if (state !== 'exited' || isExpected) return undefined;
     return draft(at, '', 'ended', {
       ...options,
       facts: { ...facts, exitCode },
-      about: `${exitCode}`,
+      about: `${name}/${exitCode}`,
     });
   }
 
@@ -102,6 +108,7 @@ export class RuntimeActivities {
       things: [narratedObjectOf(pod)],
       facts,
       dueAt,
+      about: name,
     });
   }
 }
