@@ -26,7 +26,8 @@ function expressionOf(words: ParsedArgs, pattern: string): RegExp {
     : words.has('w')
       ? `(?<!\\w)(?:${any})(?!\\w)`
       : any;
-  return linearRegExp(whole, words.has('i') ? 'gi' : 'g');
+  // With the flag s, a dot also matches a carriage return.
+  return linearRegExp(whole, words.has('i') ? 'gis' : 'gs');
 }
 
 const matchesOption = (words: ParsedArgs, option: string, name: string): boolean =>

@@ -4,6 +4,7 @@ import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
 import { countSteps, throttle, countMatches } from '../../step-limits.ts';
+import { escapeText } from './escapes.ts';
 import type { LineReader } from './lines.ts';
 import type { Address, Command } from './script.ts';
 
@@ -165,10 +166,7 @@ export class SedInterpreter {
     if (name === 'p') this.print(this.patternSpace + this.lines.end);
     else if (name === 'P') this.print(`${this.patternSpace.split('\n')[0]}\n`);
     else if (name === '=') this.print(`${this.number}\n`);
-    else if (name === 'l')
-      this.print(
-        `${this.patternSpace.replaceAll('\\', '\\\\').replaceAll('\t', '\\t').replaceAll('\n', '\\n')}$\n`,
-      );
+    else if (name === 'l') this.print(`${escapeText(this.patternSpace)}$\n`);
     else if (name === 'i') this.print(`${text}\n`);
     else if (name === 'a') this.after.push(`${text}\n`);
     else if (name === 'r') this.after.push(files.read(normalizePath(text, cwd)) ?? '');
@@ -245,7 +243,7 @@ function expandReplacement(template: string, found: readonly string[]): string {
     else if (/\d/.test(letter)) put(String(found[Number(letter)] ?? ''));
     else if (/[ULE]/.test(letter)) mode = letter === 'E' ? '' : letter;
     else if (/[ul]/.test(letter)) once = letter;
-    else put(letter === 'n' ? '\n' : letter === 't' ? '\t' : letter);
+    else put(letter === 'n' ? '\n' : letter);
   }
   return result;
 }

@@ -1,6 +1,7 @@
 /** Parses sed scripts into commands and addresses. Follows GNU sed's manual. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { expandCharacterEscapes, unescapeText } from './escapes.ts';
 
 /** Selects the lines that a command applies to. */
 export type Address =
@@ -81,7 +82,9 @@ class Reader {
     const source = written || this.lastExpression;
     this.lastExpression = source;
     try {
-      return linearRegExp(posixToRegExpSource(source, this.isExtended), flags);
+      const expanded = expandCharacterEscapes(source);
+      // With the flag s, a dot also matches a carriage return and a newline.
+      return linearRegExp(posixToRegExpSource(expanded, this.isExtended), `${flags}s`);
     } catch (problem) {
       const isGroup = /group|parenthes/i.test((problem as Error).message);
       throw this.fail(isGroup ? 'Unmatched ( or \\(' : 'Invalid preceding regular expression');
@@ -124,7 +127,8 @@ function substitution(reader: Reader): Partial<Command> {
   reader.at += 1;
   const flags = reader.skip(/[gpiIme\d]*/);
   if (!/^[\s;}#]?$/.test(reader.next)) throw reader.fail("unknown option to `s'");
-  return { text, flags, pattern: reader.expression(source, /i/i.test(flags) ? 'gi' : 'g') };
+  const pattern = reader.expression(source, /i/i.test(flags) ? 'gi' : 'g');
+  return { text: expandCharacterEscapes(text, true), flags, pattern };
 }
 
 /** Parses `y/abc/xyz/`. The result's text is both lists concatenated. */
@@ -132,7 +136,7 @@ function translation(reader: Reader): Partial<Command> {
   const separator = reader.next;
   reader.at += 1;
   const [from, to] = [0, 1].map(() =>
-    reader.until(separator, "unterminated `y' command").replaceAll('\\n', '\n'),
+    unescapeText(reader.until(separator, "unterminated `y' command")),
   ) as [string, string];
   if (from.length !== to.length) {
     throw reader.fail("strings for `y' command are different lengths");
@@ -148,7 +152,7 @@ function lines(reader: Reader): Partial<Command> {
   else reader.skip(/[ \t]*\n/);
   const text = reader.skip(/(?:\\[\s\S]|[^\n\\])*/);
   if (text === '') throw reader.fail("expected \\ after `a', `c' or `i'");
-  return { text: text.replaceAll(/\\([\s\S])/g, (_, c: string) => ({ n: '\n', t: '\t' })[c] ?? c) };
+  return { text: unescapeText(text) };
 }
 
 const word = (reader: Reader): Partial<Command> => {
