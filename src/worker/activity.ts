@@ -57,6 +57,7 @@ export type ActivityType =
   | 'unit-stopped'
   | 'unit-started'
   | 'visited'
+  | 'helm-release'
   | SetupActivityType
   | RaftActivityType;
 

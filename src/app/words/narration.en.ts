@@ -372,6 +372,16 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
         ...(pods === 0 ? {} : { why }),
       };
     },
+    'helm-release': (activity) => {
+      const { name, version = '', status, action = '' } = activity.facts;
+      const done = { upgrade: 'upgraded', rollback: 'rolled back' }[action] ?? `${action}ed`;
+      return {
+        what: say`${who(activity)} ${status === 'failed' ? 'could not deploy' : done} the Helm release ${code(name)}`,
+        ...(action === 'uninstall'
+          ? {}
+          : { why: say`revision ${version} has the status ${code(status)}` }),
+      };
+    },
     'shut-down': (activity) => ({
       what: say`${who(activity)} stopped ${what(activity)}`,
       why: ['its disk keeps the cluster’s objects'],

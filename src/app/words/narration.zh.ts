@@ -332,6 +332,16 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
         ...(pods === 0 ? {} : { why }),
       };
     },
+    'helm-release': (activity) => {
+      const { name, version = '', status, action = '' } = activity.facts;
+      const done = { install: '安装了', upgrade: '升级了', rollback: '回滚了' }[action] ?? '卸载了';
+      return {
+        what: say`${who(activity)}${status === 'failed' ? '未能部署' : done} Helm Release ${code(name)}`,
+        ...(action === 'uninstall'
+          ? {}
+          : { why: say`修订版本 ${version} 的状态是 ${code(status)}` }),
+      };
+    },
     'shut-down': (activity) => ({
       what: say`${who(activity)}关闭了 ${what(activity)}`,
       why: ['集群的对象仍保存在它的磁盘上'],

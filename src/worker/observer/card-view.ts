@@ -19,6 +19,7 @@ import type {
   StorageClass,
 } from '../../api/types.gen.ts';
 import type { CardView, PodView } from '../protocol.ts';
+import { isReleaseSecret } from './activity/helm-releases.ts';
 
 /** Kinds that get no card: internal ones, and those with their own shape in the cluster view. */
 const hiddenKinds = new RegExp(
@@ -30,11 +31,13 @@ const hiddenKinds = new RegExp(
 const systemNamespaces = /^(kube-|local-path|ingress-nginx)/;
 
 /** Whether an object gets a card. Called only for objects created after the world opened. */
-export const isCard = ({ kind, metadata: { name, namespace } }: ApiObject): boolean =>
-  !hiddenKinds.test(kind) &&
-  !systemNamespaces.test(namespace ?? name) &&
-  name !== 'kube-root-ca.crt' &&
-  !(/^(Namespace|ServiceAccount)$/.test(kind) && name === 'default');
+export const isCard = (object: ApiObject): boolean => !isReleaseSecret(object) && !isHidden(object);
+
+const isHidden = ({ kind, metadata: { name, namespace } }: ApiObject): boolean =>
+  hiddenKinds.test(kind) ||
+  systemNamespaces.test(namespace ?? name) ||
+  name === 'kube-root-ca.crt' ||
+  (/^(Namespace|ServiceAccount)$/.test(kind) && name === 'default');
 
 type Facts = Partial<Pick<CardView, 'note' | 'leadsTo' | 'selector'>>;
 

@@ -118,6 +118,7 @@ describe('cards', () => {
     const { cards } = cardsOf(
       make('ConfigMap', 'settings', { data: { COLOR: 'blue' } }),
       make('Secret', 'login', { data: { password: 'aHVudGVyMg==' } }),
+      make('Secret', 'sh.helm.release.v1.shop.v1', { type: 'helm.sh/release.v1' }),
       make('Widget', 'mine'),
       make('ConfigMap', 'kube-root-ca.crt'),
       make('Lease', 'leader'),

@@ -9,6 +9,7 @@ import { type ActivityDraft, learner } from './draft.ts';
 import type { RequestHop } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';
 import { faultActivity, powerActivity } from './faults.ts';
+import { isReleaseSecret, releaseActivity } from './helm-releases.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
 import { podActivity } from './pods.ts';
@@ -128,6 +129,9 @@ export class ActivityReader {
     const write = { ...record, at, previous, cluster: this.cluster };
     if (kind === 'Pod') return podActivity(write);
     if (kind === 'Node') return nodeActivity(write);
+    // With kubectl, the learner treats a revision as an ordinary Secret.
+    if (isReleaseSecret(object) && !/\bkubectl /.test(String(record.because)))
+      return releaseActivity(write);
     if (kind === 'CertificateSigningRequest') {
       return csrActivity(write, this.machines) ?? objectActivity(write);
     }
