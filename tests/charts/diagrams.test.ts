@@ -8,7 +8,7 @@ import {
 } from '../../src/app/statecharts/layout.ts';
 import { layoutOf } from '../../src/app/statecharts/layouts.ts';
 import { placements } from '../../src/app/statecharts/placements.ts';
-import type { Box } from '../../src/app/statecharts/router.ts';
+import type { Box } from '../../src/scene/geometry.ts';
 import { dictionaryOf, wordsByChart } from '../../src/app/statecharts/words/index.ts';
 import { chartsByComponent, chartsOfSubject } from '../../src/lesson/chart-subjects.ts';
 import { shapeOf } from '../../src/worker/diagrams/statechart/shape.ts';

@@ -1,7 +1,8 @@
 /** Lays out a statechart: boxes in two columns, arrows between them, and labels where they fit. */
+import type { Box, Point } from '../../scene/geometry.ts';
 import type { ChartShape } from '../../worker/protocol.ts';
 import { placements } from './placements.ts';
-import { type Box, type Point, PORT_X, routeLinks } from './router.ts';
+import { PORT_X, routeLinks } from './router.ts';
 
 /** The pixels of one grid step. The other sizes are in grid steps. */
 const UNIT = 8;

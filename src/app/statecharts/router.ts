@@ -2,15 +2,7 @@
  * Routes arrows between boxes on a grid, with right angles and few crossings. Arrows to the same
  * box may join. Other arrows never share a line, and only meet where both go straight.
  */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Box, Point } from '../../scene/geometry.ts';
 
 export interface Link {
   readonly from: Box;
