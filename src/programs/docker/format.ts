@@ -7,6 +7,11 @@ import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Flavor } from './engine/errors.ts';
 import { headingFunctions, templateFunctions } from './template-functions.ts';
 
+/** The flag `--format` of the commands that print a list. */
+export const listFormatFlag = {
+  'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+};
+
 /** Formats a duration as `5 seconds`, `About a minute`, `3 weeks`. */
 export function humanDuration(ms: number): string {
   const seconds = Math.floor(ms / 1000);

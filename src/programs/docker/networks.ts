@@ -18,7 +18,7 @@ import {
   matchesName,
   pruneFlags,
 } from './filters.ts';
-import { formatList, tableOf } from './format.ts';
+import { formatList, tableOf, listFormatFlag } from './format.ts';
 
 /** Returns the containers that keep a network from being removed. For Podman, stopped ones do too. */
 const membersOf = (engine: Engine, network: Network): EngineContainer[] =>
@@ -106,7 +106,7 @@ const list: DockerCommand = {
   summary: 'List networks',
   flags: {
     'f,filter=filter': 'Provide filter values (e.g. "driver=bridge")',
-    'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+    ...listFormatFlag,
     'no-trunc': 'Do not truncate the output',
     'q,quiet': 'Only display network IDs',
   },

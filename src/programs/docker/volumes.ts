@@ -18,7 +18,7 @@ import {
   matchesName,
   pruneFlags,
 } from './filters.ts';
-import { formatList, humanSize, tableOf } from './format.ts';
+import { formatList, humanSize, tableOf, listFormatFlag } from './format.ts';
 
 export const describeVolume = ({
   name,
@@ -69,7 +69,7 @@ const list: DockerCommand = {
   summary: 'List volumes',
   flags: {
     'f,filter=filter': 'Provide filter values (e.g. "dangling=true")',
-    'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+    ...listFormatFlag,
     'q,quiet': 'Only display volume names',
   },
   notSimulated: 'cluster n,noheading',

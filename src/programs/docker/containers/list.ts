@@ -10,7 +10,14 @@ import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import { shortId } from '../engine/ids.ts';
 import { networkOf } from '../engine/start.ts';
 import { filterOf, labelsText, matchesName } from '../filters.ts';
-import { alignColumns, formatList, humanDuration, humanSize, tableOf } from '../format.ts';
+import {
+  alignColumns,
+  formatList,
+  humanDuration,
+  humanSize,
+  tableOf,
+  listFormatFlag,
+} from '../format.ts';
 
 function statusText(
   { status, startedAt = 0, finishedAt = 0, exitCode }: EngineContainer,
@@ -92,7 +99,7 @@ const ps: DockerCommand = {
   flags: {
     'a,all': 'Show all containers (default shows just running)',
     'f,filter=filter': 'Filter output based on conditions provided',
-    'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+    ...listFormatFlag,
     'n,last=int': 'Show n last created containers (includes all states)',
     'l,latest': 'Show the latest created container (includes all states)',
     'no-trunc': "Don't truncate output",
@@ -238,7 +245,7 @@ const stats: DockerCommand = {
   summary: 'Display the CPU and memory usage of containers',
   flags: {
     'no-stream': 'Disable streaming stats and only pull the first result',
-    'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+    ...listFormatFlag,
   },
   notSimulated: 'a,all no-trunc',
   argumentCount: [0, Infinity],

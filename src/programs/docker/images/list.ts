@@ -10,7 +10,7 @@ import { matchesWildcard } from '../../../lib/wildcard.ts';
 import type { CommandContext, DockerCommand } from '../command.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import type { StoredImage } from '../engine/image-store.ts';
-import { formatList, humanDuration, humanSize, tableOf } from '../format.ts';
+import { formatList, humanDuration, humanSize, tableOf, listFormatFlag } from '../format.ts';
 import { checkPlatform, shortDigest } from './connect.ts';
 
 export const createdAtOf = (image: Image): number => historyOf(image).at(-1)?.createdAt ?? 0;
@@ -212,7 +212,7 @@ function showHistory(context: CommandContext): void {
 }
 
 const outputFlags = {
-  'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+  ...listFormatFlag,
   'no-trunc': "Don't truncate output",
   'q,quiet': 'Only show image IDs',
 };
