@@ -278,7 +278,10 @@ export class ResultPrinter {
       if (this.isFresh) this.printer = this.makePrinter();
       return;
     }
-    const name = metadataOf(object).name ?? '';
-    this.context.print(`${kindName(resource)}/${name} ${operation}${suffixes[this.dryRun]}\n`);
+    // The API server answers some requests, such as a Binding, with a Status that has no name.
+    const kind =
+      object['kind'] === 'Status' && resource.group === '' ? 'status' : kindName(resource);
+    const name = metadataOf(object).name || '<unknown>';
+    this.context.print(`${kind}/${name} ${operation}${suffixes[this.dryRun]}\n`);
   }
 }
