@@ -21,6 +21,7 @@ steps:
       - {id: which-key, answer: {type: text, cel: 'answer.trim() in ["default/" + set.metadata.name, set.metadata.name]'}}
     hints:
       - {id: read-the-last-transition}
+      - {id: key-of-the-owner}
     quiz:
       id: added-three-times
       options: [once, three-times, with-the-pods]

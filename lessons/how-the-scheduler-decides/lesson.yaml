@@ -46,6 +46,7 @@ steps:
     hints:
       - {id: replace-the-name}
       - {id: another-node, when: 'po["manual"].spec.nodeName != "" && po["manual"].spec.nodeName != "control-plane"'}
+      - {id: pod-is-gone, when: '!("manual" in po)'}
     wait: 15s
   - id: no-node-fits
     setup: {files: [cache.yaml]}
@@ -138,6 +139,8 @@ solutions:
 rejects:
   another-node:
     bind-by-hand: {run: ['sed -i s/NODE/worker-1/ binding.yaml; kubectl create -f binding.yaml'], fails: [manual-is-bound], hint: another-node}
+  no-such-node:
+    bind-by-hand: {run: ['kubectl create -f binding.yaml', {wait: 80s}], fails: [manual-is-bound], hint: pod-is-gone}
   reports-scaled:
     your-turn: {run: ['kubectl scale deployment reports --replicas=1'], fails: [payments-runs, goes-first, reports-unchanged], hint: reports-changed}
   system-class:
