@@ -10,6 +10,8 @@ import { replay } from '../../src/session/replay.ts';
 
 const { BUILT } = process.env;
 const budget = 150_000;
+/** Docker needs a container runtime and the images as well, and Helm most of kubectl. */
+const largeProgramBudget = 250_000;
 
 interface Run {
   readonly output: string;
@@ -127,14 +129,14 @@ describe.skipIf(BUILT === undefined)('as the first command', () => {
   });
 
   it.each(BUILT === 'all' ? [...largest, ...others] : largest)(
-    '%s loads at most 150 kB, and has the same history as the source',
+    '%s stays within its download limit, and has the same history as the source',
     async (name, line, expected, program) => {
       const { output, files, session } = await typeFirst(line);
       expect(output).toMatch(expected);
       const bytes = files.reduce((sum, file) => sum + gzippedSize(file), 0);
       console.info(`${name}: ${Math.round(bytes / 1000)} kB in ${files.length} files`);
       expect(bytes).toBeGreaterThan(0);
-      expect(bytes).toBeLessThanOrEqual(budget);
+      expect(bytes).toBeLessThanOrEqual(/^(docker|helm) /.test(name) ? largeProgramBudget : budget);
 
       const folders = files.map(
         (file) => /^chunk-(?:programs|addons)\.([a-z-]+)\./.exec(file)?.[1],
