@@ -93,7 +93,7 @@ function machinesOf({ site, chart }: ChartScope, { observer }: DiagramSource): s
     .map(([name]) => name);
 }
 
-/** Returns the controllers that a scope leaves to choose from, busiest first. */
+/** Returns the controllers that a scope leaves to choose from. Those that handled users' keys come first. */
 async function controllersIn(scope: ChartScope, source: DiagramSource): Promise<string[]> {
   if (scope.chart !== 'work-queue-key' || scope.subjects !== undefined) return [];
   const query = { type: 'queues', since: source.observer.definition.openAt } as const;
@@ -104,7 +104,11 @@ async function controllersIn(scope: ChartScope, source: DiagramSource): Promise<
   return Object.entries(activity)
     .map(([subject, keys]) => ({ name: subject.replace('controller ', ''), keys }))
     .toSorted(
-      (a, b) => b.keys - a.keys || rankOf(a.name) - rankOf(b.name) || (a.name < b.name ? -1 : 1),
+      (a, b) =>
+        Math.sign(b.keys) - Math.sign(a.keys) ||
+        rankOf(a.name) - rankOf(b.name) ||
+        b.keys - a.keys ||
+        (a.name < b.name ? -1 : 1),
     )
     .map(({ name }) => name);
 }
