@@ -435,10 +435,10 @@ export class Files {
   writtenBytes(path = '/'): number {
     const below = path === '/' ? '/' : `${normalizePath(path)}/`;
     let sum = 0;
-    for (const [at, entry] of this.upper) {
-      if (entry === 'removed' || entry.type !== 'file' || entry.isGenerated) continue;
-      if (at.startsWith(below)) sum += allocatedBytes(entry.text);
-    }
+    this.upper.forEach((entry, at) => {
+      if (entry === 'removed' || entry.type !== 'file' || entry.isGenerated) return;
+      if (below === '/' || at.startsWith(below)) sum += allocatedBytes(entry.text);
+    });
     return sum;
   }
 

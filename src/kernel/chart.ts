@@ -73,11 +73,14 @@ export class Chart<M extends AnyStateMachine> {
   readonly machine: M;
   private readonly states = new Map<string, State>();
   private readonly first: Transition;
+  /** The state that was used last. One step needs the same state several times. */
+  private recent: State;
 
   constructor(machine: M) {
     this.machine = machine;
     const compiler = new Compiler(machine, this.states);
     this.first = compiler.initial();
+    this.recent = this.first.target as State;
   }
 
   /** Enters the initial state. */
@@ -114,7 +117,8 @@ export class Chart<M extends AnyStateMachine> {
   }
 
   private stateOf(live: ChartState<unknown>): State {
-    return this.states.get(live.value) as State;
+    if (live.value !== this.recent.path) this.recent = this.states.get(live.value) as State;
+    return this.recent;
   }
 
   /** Takes `always` transitions until none is enabled. Returns whether it took any. */
@@ -149,6 +153,7 @@ export class Chart<M extends AnyStateMachine> {
     if (transition.target !== undefined) {
       port.moved?.(live.value, transition.target.path, event);
       live.value = transition.target.path;
+      this.recent = transition.target;
     }
     for (const step of transition.steps) runStep(step, live, event, port);
   }
@@ -160,15 +165,14 @@ function runStep(
   event: ChartEvent,
   port: ChartPort<never>,
 ): void {
+  if (step.do === 'emit' && typeof step.what !== 'function') return port.effect(step.what as never);
   const args = { context: live.context, event };
   switch (step.do) {
     case 'assign':
       live.context = { ...(live.context as object), ...assigned(step, args) };
       return;
     case 'emit':
-      port.effect(
-        (typeof step.what === 'function' ? step.what(args, step.params) : step.what) as never,
-      );
+      port.effect((step.what as Evaluate<ChartEvent>)(args, step.params) as never);
       return;
     case 'arm': {
       const ms = typeof step.delay === 'function' ? step.delay(args, step.params) : step.delay;

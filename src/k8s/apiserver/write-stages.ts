@@ -13,18 +13,28 @@ export function* admitWrite(
   attributes: AdmissionAttributes,
   validate: Validate,
 ): Coroutine<ApiObject> {
-  const { stages } = attributes.context;
+  const { context, resource, operation, subresource = '', previous, options } = attributes;
+  const { stages } = context;
   let object = attributes.object as ApiObject;
   begin(stages, 'admit');
   while (stages.value !== 'writing.storing') {
     if (stages.value === 'writing.mutating') {
-      object = yield* runAdmission({ ...attributes, object });
+      object = yield* runAdmission(attributes);
       advance(stages, 'mutated');
     } else if (stages.value === 'writing.validating') {
       object = yield* validate(object);
       advance(stages, 'valid');
     } else {
-      yield* runValidation({ ...attributes, object });
+      // Written field by field, because a spread costs 1% of a large rollout.
+      yield* runValidation({
+        context,
+        resource,
+        operation,
+        subresource,
+        object,
+        previous,
+        options,
+      });
       advance(stages, 'admitted');
     }
   }

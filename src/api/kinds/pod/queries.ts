@@ -23,8 +23,13 @@ export const isPodTerminating = (pod: Pod): boolean => pod.metadata.deletionTime
 /** Whether the Pod counts as a replica: neither finished nor terminating. */
 export const isPodActive = (pod: Pod): boolean => !isPodFinished(pod) && !isPodTerminating(pod);
 
-export const podCondition = (pod: Pod, type: string): PodCondition | undefined =>
-  pod.status?.conditions?.find((condition) => condition.type === type);
+export function podCondition(pod: Pod, type: string): PodCondition | undefined {
+  const conditions = pod.status?.conditions ?? [];
+  // `find` is slow on frozen arrays, and controllers ask this for every Pod in every reconcile.
+  for (let i = 0; i < conditions.length; i++)
+    if (conditions[i]?.type === type) return conditions[i];
+  return undefined;
+}
 
 export const isPodReady = (pod: Pod): boolean => podCondition(pod, 'Ready')?.status === 'True';
 

@@ -17,8 +17,8 @@ export interface AdmissionAttributes {
   /** Absent for deletions. */
   readonly object?: ApiObject;
   /** Absent for creations. */
-  readonly previous?: ApiObject;
-  readonly options?: WriteOptions;
+  readonly previous?: ApiObject | undefined;
+  readonly options?: WriteOptions | undefined;
 }
 
 /** An admission plugin. It rejects a request by throwing a StatusError. */
