@@ -61,7 +61,10 @@ export const profileSteps: readonly ProfileStep[] = [
   { line: 'kubectl apply -f https://k8s.io/examples/application/web/web.yaml' },
   { line: 'kubectl explain pod.spec', hint: 'kubectl explain' },
   { line: 'docker run --rm hello-world', hint: 'docker' },
-  { line: `printf 'FROM nginx\\nRUN touch a' > Dockerfile; docker build -t a .`, hint: 'docker build' },
+  {
+    line: `printf 'FROM nginx\\nRUN touch a' > Dockerfile; docker build -t a .`,
+    hint: 'docker build',
+  },
   { line: 'helm create shop; helm template shop > /dev/null', hint: 'helm' },
   { line: 'helm install shop ./shop', hint: 'helm install' },
   { lesson, line: 'true', hint: 'lesson' },

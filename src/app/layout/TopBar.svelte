@@ -24,7 +24,10 @@
   const MAX_EARLIER_SESSIONS = 6;
 
   /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
-  function choose(options: { accept?: string; multiple?: true; webkitdirectory?: true }, use: (files: File[]) => Promise<void>): void {
+  function choose(
+    options: { accept?: string; multiple?: true; webkitdirectory?: true },
+    use: (files: File[]) => Promise<void>,
+  ): void {
     const input = Object.assign(document.createElement('input'), { type: 'file' }, options);
     input.addEventListener('change', () => void use([...(input.files ?? [])]));
     input.click();
