@@ -8,7 +8,9 @@ import type { TimedVerdict } from '../../src/cli/lesson/timed-check.ts';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
 import type { CheckTask } from '../../src/cli/lesson/thread.ts';
 import { formatProblem } from '../../src/lesson/read/index.ts';
+import { isRewriting } from '../rewriting.ts';
 import { shardOf } from '../shards.ts';
+import { isUnchangedSinceFullCheck, recordFullCheck } from './checked-lessons.ts';
 
 /**
  * The thread of the built checker, which is faster than the source and caches its results. Each
@@ -24,12 +26,12 @@ async function startThread(): Promise<Worker> {
   return worker;
 }
 
-async function check(id: string): Promise<TimedVerdict> {
+async function check(id: string, hasMutants: boolean): Promise<TimedVerdict> {
   const worker = thread ?? (await startThread());
   // A thread that has crashed or is still busy must not answer the next test.
   thread = undefined;
   onTestFinished(async () => void (thread === worker || (await worker.terminate())));
-  const options = { seeds: 0, hasMutants: true, usesCache: true };
+  const options = { seeds: 0, hasMutants, usesCache: true };
   worker.postMessage({ folder: 'lessons', id, options } satisfies CheckTask);
   const [verdict] = (await once(worker, 'message')) as [TimedVerdict];
   thread = worker;
@@ -44,11 +46,14 @@ export function testLessons(testFile: string): void {
       '%s has no problems',
       { timeout: 600_000 },
       async (id) => {
-        const { problems } = await check(id);
+        const isLesson = lessons.includes(id);
+        const hasMutants = !isLesson || isRewriting() || !isUnchangedSinceFullCheck(id);
+        const { problems } = await check(id, hasMutants);
         const lines = problems.map(
           (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
         );
         expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
+        if (isLesson && isRewriting()) recordFullCheck(id);
       },
     );
   });
