@@ -10,8 +10,8 @@ import { replay } from '../../src/session/replay.ts';
 
 const { BUILT } = process.env;
 const budget = 150_000;
-/** Docker needs a container runtime and the images as well, and Helm most of kubectl. */
-const largeProgramBudget = 250_000;
+/** It needs much of kubectl as well. */
+const helmInstallBudget = 200_000;
 
 interface Run {
   readonly output: string;
@@ -136,7 +136,7 @@ describe.skipIf(BUILT === undefined)('as the first command', () => {
       const bytes = files.reduce((sum, file) => sum + gzippedSize(file), 0);
       console.info(`${name}: ${Math.round(bytes / 1000)} kB in ${files.length} files`);
       expect(bytes).toBeGreaterThan(0);
-      expect(bytes).toBeLessThanOrEqual(/^(docker|helm) /.test(name) ? largeProgramBudget : budget);
+      expect(bytes).toBeLessThanOrEqual(name === 'helm install' ? helmInstallBudget : budget);
 
       const folders = files.map(
         (file) => /^chunk-(?:programs|addons)\.([a-z-]+)\./.exec(file)?.[1],
