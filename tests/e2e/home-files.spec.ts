@@ -20,7 +20,7 @@ test('a dropped folder reaches the laptop, and comes back in the downloaded home
   await drop();
   await expect(page.getByText('Copied 1 file to ~/shop. Left out: .git.')).toBeVisible();
   await run(page, 'wc -c shop/*; echo mine | tee shop/*.html');
-  expect(await consoleText(page)).toContain('7 shop/');
+  await expect.poll(() => consoleText(page)).toContain('7 shop/');
 
   await drop();
   await expect(page.getByText('1 replaced; the old version is in ~/.replaced.')).toBeVisible();
