@@ -20,7 +20,7 @@ test('one click types standin, and the Pod starts with a mark', async ({ page })
   await advanceUntil(page, offer);
   await expect(page.locator('g.stand-in')).toHaveCount(0);
   await untilFinished(page, () => offer.click());
-  expect(await consoleText(page)).toContain('$ standin jane/shop:1.0');
+  await expect.poll(() => consoleText(page)).toContain('$ standin jane/shop:1.0');
   await advanceUntil(page, readyPods(page, 'shop'));
   await expect(page.locator('g.stand-in')).toHaveText('stand-in');
   await page.locator('g.pod', { hasText: 'shop' }).click();
