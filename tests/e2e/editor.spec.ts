@@ -69,7 +69,8 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   await startCommand(page, 'kubectl edit deployment web');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
-  await expect(page.getByText('is waiting for this file')).toBeVisible();
+  const waiting = page.getByText('is waiting for this file');
+  await expect(waiting).toBeVisible();
   expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
   // The editor takes the focus, like an editor in a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
@@ -77,8 +78,11 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   // Saving without changes cancels the edit.
   await page.getByRole('button', { name: 'Save and close' }).click();
   await expect.poll(() => consoleText(page)).toContain('Edit cancelled, no changes made.');
+  await expect(waiting).toBeHidden();
 
   await startCommand(page, 'kubectl edit deployment web');
+  // The first file has the same text, and stays in the editor until another one has been read.
+  await expect(waiting).toBeVisible();
   await expect(lines).toContainText('Please edit the object below');
   await lines.click();
   await page.keyboard.press('Control+Home');
