@@ -14,6 +14,7 @@ import {
 } from '../bench/requests.ts';
 import { measureLessonChecks } from '../bench/lessons.ts';
 import { measureLessonLinks } from '../bench/lesson-links.ts';
+import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
@@ -40,6 +41,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   links: (bareMs) => measureLessonLinks('dist', bareMs),
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
   axe: () => measureAccessibility('dist'),
+  reopen: () => measureReopening('.'),
   crowd: () => measureManyPodsStarting('dist'),
   'slow laptop': () => measureSlowLaptop('dist'),
 };
