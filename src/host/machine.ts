@@ -1,5 +1,7 @@
 import type { Site, TimerHandle } from '../kernel/index.ts';
 import type { FileTable } from './files.ts';
+import type { Fleet } from './fleet.ts';
+import type { HollowPower } from './hollow-power.ts';
 import { Process, type SpawnOptions } from './process.ts';
 import type { Program } from './program.ts';
 import type { NetNamespace } from './socket.ts';
@@ -9,7 +11,7 @@ import { MachineFiles } from './machine-files.ts';
 export interface MachineDescription {
   readonly name: string;
   /** The role shown in the cluster view. The cluster itself does not use it. */
-  readonly role: 'control-plane' | 'worker' | 'workstation' | 'load-balancer';
+  readonly role: 'control-plane' | 'worker' | 'workstation' | 'load-balancer' | 'hollow-host';
   readonly ip: string;
   readonly mac: string;
   readonly cpus: number;
@@ -50,6 +52,10 @@ export class Machine {
   reach: (host: string) => Reachability = () => ({});
   /** Returns a machine that is off to its first state. The world sets this for a disposable machine. */
   erase: (() => void) | undefined;
+  /** The world's hollow nodes and zones, if it has any. The world sets this. */
+  fleet: Fleet | undefined;
+  /** The power switches of the hollow nodes, on the machine that hosts them. */
+  hollowPower: HollowPower | undefined;
   /** Whether the operating system is running. */
   isOn = false;
   /** The disk's fsync latency. etcd's manual considers 1 ms good. */

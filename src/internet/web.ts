@@ -71,7 +71,10 @@ export function webPage(url: string, choices?: Choices): string | undefined {
   // A course's init container fetches this for images/nodejs-course.ts.
   if (/^https:\/\/raw\.githubusercontent\.com\/bmuschko\/ckad-.*\/config\.json$/.test(url))
     return `${JSON.stringify({ dbConfig: { host: 'localhost', port: 5432, dbName: 'customers' } }, null, 2)}\n`;
-  if (isFlannel.test(url)) return flannelObjects.map((object) => yamlText(object)).join('---\n');
+  if (isFlannel.test(url))
+    return flannelObjects()
+      .map((object) => yamlText(object))
+      .join('---\n');
   const chartFile = /(\/index\.yaml|\.tgz)$/.test(url) ? chartRepositoryFile(url) : undefined;
   if (chartFile !== undefined) return chartFile;
   if (/^https:\/\/(get\.helm\.sh|raw\.githubusercontent\.com\/helm)\//.test(url))

@@ -33,6 +33,15 @@ export interface PowerRecord {
   readonly isErased?: true;
 }
 
+/** Hollow nodes were powered off or on. */
+export interface HollowPowerRecord {
+  readonly type: 'hollow-power';
+  /** The node or the zone that was switched. */
+  readonly target: string;
+  readonly nodes: readonly string[];
+  readonly isOn: boolean;
+}
+
 export interface CableRecord {
   readonly type: 'cable';
   readonly machine: string;
@@ -185,6 +194,7 @@ export interface RaftRecord {
 export type HistoryRecord =
   | WriteRecord
   | PowerRecord
+  | HollowPowerRecord
   | CableRecord
   | InputRecord
   | PromptRecord
@@ -201,6 +211,7 @@ export type HistoryRecord =
 const types: ReadonlySet<string> = new Set<HistoryRecord['type']>([
   'write',
   'power',
+  'hollow-power',
   'cable',
   'input',
   'prompt',

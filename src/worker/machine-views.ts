@@ -25,7 +25,7 @@ export interface ComponentView {
 
 export interface MachineView {
   readonly name: string;
-  readonly role: 'control-plane' | 'worker' | 'workstation' | 'load-balancer';
+  readonly role: 'control-plane' | 'worker' | 'workstation' | 'load-balancer' | 'hollow-host';
   readonly ip: string;
   readonly isOn: boolean;
   readonly isCableCut: boolean;

@@ -62,6 +62,8 @@ import {
 } from '../programs/index.ts';
 import { apiPort } from '../programs/minikube/constants.ts';
 import { makeErasable } from '../programs/minikube/node.ts';
+import { HollowPower } from '../host/hollow-power.ts';
+import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
 
@@ -188,6 +190,7 @@ function install(
   const machine = new Machine(shard.site(name), { ...description, disk });
   installUsageFiles(machine);
   machine.web = webPage;
+  machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byName : store.programs;
   const stack = installNetwork(machine, fabric);
@@ -200,6 +203,7 @@ function install(
   new InputHandler(machine, stack.nic, port);
   new Published(machine, store.registry, inputAddress);
   if (description.role === 'load-balancer') installLoadBalancer(machine);
+  if (description.role === 'hollow-host') installHollowHost(machine);
   if (!isNode(description)) return machine;
   if (definition.setup === 'rig') {
     installSystemd(machine, rigUnits(store.servers, description.ip));
@@ -213,6 +217,15 @@ function installLoadBalancer(machine: Machine): void {
   installSystemFiles(machine);
   for (const unit of ['haproxy', 'ssh']) setUnitEnabled(machine.files, `${unit}.service`, true);
   installSystemd(machine, []);
+}
+
+function installHollowHost(machine: Machine): void {
+  const { site, fleet } = machine;
+  if (fleet === undefined) return;
+  machine.hollowPower = new HollowPower(site, fleet);
+  installSystemFiles(machine);
+  setUnitEnabled(machine.files, 'ssh.service', true);
+  installSystemd(machine, [hollowNodesUnit(fleet, machine.hollowPower)]);
 }
 
 /** Installs minikube's node, which has the images of its cluster. `minikube start` enables the kubelet. */

@@ -1,3 +1,4 @@
+import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
 import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
 
@@ -23,6 +24,10 @@ export interface WorldDefinition {
   readonly system?: 'rocky';
   /** The Kubernetes release that a finished cluster starts at, such as `v1.33.0`. Absent for the newest. */
   readonly release?: string;
+  /** The Pod network of a finished cluster, if it needs more than the usual 256 node ranges. */
+  readonly podSubnet?: string;
+  /** The hollow nodes and the zones of `fleet-N`. */
+  readonly fleet?: Fleet;
 }
 
 /** Whether a world starts without a cluster, for the learner to build one. */
@@ -67,7 +72,24 @@ const cluster = (name: string, workers: number): WorldDefinition => ({
   latencyMs: 0.25,
   openAt: 120_000,
   setup: 'kubeadm',
+  ...(workers > 255 && { podSubnet: '10.244.0.0/14' }),
 });
+
+/** A cluster with two real workers, and a machine that hosts the others as hollow nodes. */
+function fleet(name: string, workers: number): WorldDefinition {
+  const real = cluster(name, Math.min(workers, 2));
+  const realWorkers = real.machines.filter(({ role }) => role === 'worker').map((one) => one.name);
+  return {
+    ...real,
+    machines: [...real.machines, machine(hollowHost, 'hollow-host', 100)],
+    podSubnet: fleetPodSubnet,
+    fleet: {
+      realWorkers,
+      hollowNodes: workers - realWorkers.length,
+      zones: workers > 600 ? ['zone-a', 'zone-b', 'zone-c'] : ['zone-a', 'zone-b'],
+    },
+  };
+}
 
 /** Three control planes behind one address, and two workers. */
 const highlyAvailable = (name: string): WorldDefinition => ({
@@ -102,10 +124,13 @@ export function worldByName(name: string): WorldDefinition | undefined {
   return last;
 }
 
+const hasVersions = (world: WorldDefinition | undefined): boolean =>
+  world?.setup === 'kubeadm' && world.fleet === undefined;
+
 /** For `NAME@ANYTHING`, returns NAME at each available version; empty unless NAME is a finished cluster. */
 export function versionedWorldNames(name: string): readonly string[] {
   const [base = '', version] = name.split('@');
-  if (version === undefined || define(base)?.setup !== 'kubeadm') return [];
+  if (version === undefined || !hasVersions(define(base))) return [];
   return kubernetesReleases.map((release) => `${base}@${release.slice(1)}`);
 }
 
@@ -128,8 +153,9 @@ function define(name: string): WorldDefinition | undefined {
   if (name === 'bare-rocky')
     return { ...cluster(name, 2), setup: 'bare', system: 'rocky', openAt: 30_000 };
   if (name === 'rig') return { ...cluster(name, 0), setup: 'rig' };
-  const workers = workersIn(name);
-  return workers === 0 || workers > maxWorkers ? undefined : cluster(name, workers);
+  const [, kind, workers] = /^(nodes|fleet)-([1-9]\d*)$/.exec(name) ?? [];
+  if (kind === undefined || isWorldTooLarge(name)) return undefined;
+  return (kind === 'fleet' ? fleet : cluster)(name, Number(workers));
 }
 
 /**
@@ -140,12 +166,14 @@ function define(name: string): WorldDefinition | undefined {
  */
 export const maxWorkers = 300;
 
-/** Returns the N of `nodes-N`, or 0 for another name. */
-const workersIn = (name: string): number => Number(/^nodes-([1-9]\d*)$/.exec(name)?.[1] ?? 0);
+/** The largest N of `fleet-N`: the number of nodes that Kubernetes supports. */
+export const maxFleetWorkers = 5_000;
 
-/** Whether a name is `nodes-N`, at any version, with more than `maxWorkers`. */
-export const isWorldTooLarge = (name: string): boolean =>
-  workersIn(name.split('@')[0] ?? '') > maxWorkers;
+/** Whether a name is `nodes-N` or `fleet-N`, at any version, with more workers than allowed. */
+export function isWorldTooLarge(name: string): boolean {
+  const [, kind, workers] = /^(nodes|fleet)-([1-9]\d*)(@|$)/.exec(name) ?? [];
+  return Number(workers) > (kind === 'fleet' ? maxFleetWorkers : maxWorkers);
+}
 
 /** The names shown in menus and error messages. */
 const worldNames = [
@@ -153,6 +181,7 @@ const worldNames = [
   'one-node',
   'minikube',
   'nodes-N',
+  'fleet-N',
   'ha',
   'prepared',
   'bare',

@@ -1,5 +1,6 @@
 /** A world, or the part of it that one shard runs: the composition root of everything simulated. */
 import type { Descriptions } from '../api/open-api.ts';
+import { hollowHost, isHollowTarget, realWorkersIn } from '../host/fleet.ts';
 import type { Machine, MachineDescription } from '../host/index.ts';
 import {
   type RecordedChoices,
@@ -123,9 +124,11 @@ export class World {
 
   /** Returns the names of the machines that an input is for. */
   private targetsOf(input: Input): readonly string[] {
-    const { machines } = this.definition;
+    const { machines, fleet } = this.definition;
     if (input.type === 'fault') {
       const { fault } = input;
+      if (fleet && 'machine' in fault && isHollowTarget(fleet, fault.machine))
+        return [hollowHost, ...realWorkersIn(fleet, fault.machine)];
       return 'machine' in fault ? [fault.machine] : machines.map(({ name }) => name);
     }
     const first = (role: MachineDescription['role']): string =>

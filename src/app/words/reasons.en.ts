@@ -82,6 +82,9 @@ export const reasonInEnglish = createReasonTranslator({
     `${node} is ${taint}: Pods without a toleration are evicted`,
   '{} tolerates the taints of {} no longer': (pod, node) =>
     `${pod} cannot tolerate the taints of ${node} any longer`,
+  'the hollow node {} started': (node) => `the hollow node ${node} started`,
+  'the hollow node {} reports the status of its Pod': (node) =>
+    `the hollow node ${node} reports the Pod’s status; no container runs`,
   'the kubelet started': () => 'the kubelet started',
   'the kubelet synced the Pod': () => 'the kubelet synced the Pod',
   'the kubelet knows better whether the Pod is ready': () =>

@@ -73,6 +73,9 @@ export const reasonInChinese = createReasonTranslator({
   '{} is {}: Pods that do not tolerate it must go': (node, taint) =>
     `${node} 是 ${taint}：不能容忍这个污点的 Pod 会被驱逐`,
   '{} tolerates the taints of {} no longer': (pod, node) => `${pod} 不再容忍 ${node} 的污点`,
+  'the hollow node {} started': (node) => `空心节点 ${node} 已启动`,
+  'the hollow node {} reports the status of its Pod': (node) =>
+    `空心节点 ${node} 上报 Pod 的状态，实际没有容器在运行`,
   'the kubelet started': () => 'kubelet 启动了',
   'the kubelet synced the Pod': () => 'kubelet 同步了这个 Pod',
   'the kubelet knows better whether the Pod is ready': () => 'kubelet 更正了这个 Pod 的就绪状态',

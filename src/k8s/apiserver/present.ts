@@ -28,6 +28,7 @@ const withoutManagedFields = new Set([
   'cloud-controller-manager',
   'kubeadm',
   'metrics-server',
+  'hollow-nodes',
 ]);
 const known = new Map<string, boolean>();
 

@@ -59,6 +59,19 @@ export function clientFromFlags(
   return new ApiClient(process, { ...options, server, credential, trust, userAgent });
 }
 
+/** Requests per second, and how many may be sent at once. */
+export interface RateLimit {
+  readonly qps: number;
+  readonly burst: number;
+}
+
+/** Reads `--kube-api-qps` and `--kube-api-burst`. As in client-go, a negative rate means no limit. */
+export function rateLimitOf(flags: ReadonlyMap<string, string>, defaults: RateLimit): RateLimit {
+  const qps = Number(flags.get('kube-api-qps')) || defaults.qps;
+  const burst = Number(flags.get('kube-api-burst'));
+  return { qps: qps < 0 ? 1e9 : qps, burst: burst > 0 ? burst : defaults.burst };
+}
+
 /** Responds with `ok` to /healthz, /livez and /readyz. */
 export const healthResponse = (path: string): { status: number; body: string } =>
   /^\/(healthz|livez|readyz)(\/|\?|$)/.test(path)

@@ -71,6 +71,8 @@ export interface ReasonArguments {
   '{} is now {}': [node: string, taint: string];
   '{} is {}: Pods that do not tolerate it must go': [node: string, taint: string];
   '{} tolerates the taints of {} no longer': [pod: string, node: string];
+  'the hollow node {} started': [node: string];
+  'the hollow node {} reports the status of its Pod': [node: string];
   'the kubelet started': [];
   'the kubelet synced the Pod': [];
   'the kubelet knows better whether the Pod is ready': [];

@@ -14,8 +14,8 @@ duration cluster-signing-duration horizontal-pod-autoscaler-downscale-stabilizat
 duration horizontal-pod-autoscaler-sync-period leader-elect-lease-duration=15s
 duration leader-elect-renew-deadline=10s leader-elect-retry-period=2s node-monitor-grace-period
 duration node-monitor-period
-float horizontal-pod-autoscaler-tolerance=0.1 kube-api-qps=20 node-eviction-rate=0.1
-int kube-api-burst=30 node-cidr-mask-size node-cidr-mask-size-ipv4 secure-port
+float horizontal-pod-autoscaler-tolerance=0.1 kube-api-qps node-eviction-rate=0.1
+int kube-api-burst node-cidr-mask-size node-cidr-mask-size-ipv4 secure-port
 int terminated-pod-gc-threshold
 ip bind-address
 list controllers

@@ -33,8 +33,6 @@ import { useServiceAccount } from './service-account-client.ts';
 import { type IsEnabled, namedControllers, parseControllersFlag } from './selection.ts';
 import { controllerNames } from './settings.ts';
 
-const qps = 20;
-const burst = 30;
 const defaultRateFactor = { qps: 1, burst: 1 };
 const healthPort = 10_257;
 
@@ -97,6 +95,7 @@ function signingKeyProblem(
 /** Starts the enabled controllers. Like upstream, skips those whose kinds are not served. */
 function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: IsEnabled): void {
   const informers = new InformerFactory(client.with({ qps: 200, burst: 200 }));
+  const { qps, burst } = options.rateLimit;
   const startController = (
     account: string,
     run: (context: ControllerContext) => void,

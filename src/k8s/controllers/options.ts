@@ -4,6 +4,8 @@ import type { Process } from '../../host/index.ts';
 import {
   type Controller,
   type ControllerContext,
+  type RateLimit,
+  rateLimitOf,
   type ServedResource,
   defaultTokenKey,
   publicKeyOfPrivateKey,
@@ -16,6 +18,8 @@ export interface ControllerManagerOptions {
   readonly served: readonly ServedResource[];
   /** Each loop has a service account of its own. */
   readonly hasOwnAccounts: boolean;
+  /** The limit of each controller's requests. */
+  readonly rateLimit: RateLimit;
   readonly clusterCidr: string | undefined;
   readonly allocateNodeCidrs: boolean;
   /** The prefix length of each node's Pod CIDR. */
@@ -90,6 +94,7 @@ export function optionsFrom(
   return {
     served,
     hasOwnAccounts: flags.get('use-service-account-credentials') === 'true',
+    rateLimit: rateLimitOf(flags, { qps: 20, burst: 30 }),
     clusterCidr: ipv4RangeOf(flags),
     nodeMaskSize: nodeMaskSizeOf(flags),
     autoscalerPeriodMs: durationMs(flags.get('horizontal-pod-autoscaler-sync-period'), 0) || 15_000,

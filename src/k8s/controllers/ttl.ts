@@ -10,7 +10,7 @@ import {
   type ReconcileView,
 } from '../client/index.ts';
 
-const annotation = 'node.alpha.kubernetes.io/ttl';
+export const ttlAnnotation = 'node.alpha.kubernetes.io/ttl';
 
 /** The TTL for up to `to` nodes. It only drops to the previous step below `from` nodes. */
 const steps = [
@@ -20,6 +20,10 @@ const steps = [
   { from: 900, to: 2_000, seconds: 60 },
   { from: 1_800, to: Infinity, seconds: 300 },
 ] as const;
+
+/** Returns the TTL in seconds for a cluster of this many nodes. */
+export const ttlFor = (nodes: number): number =>
+  (steps.find(({ to }) => nodes <= to) ?? steps[0]).seconds;
 
 export const ttlController = defineController({
   name: 'ttl-controller',
@@ -31,18 +35,18 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const node = view.get('Node', key);
   if (node === undefined) return nothingToDo;
   const { annotations } = node.metadata;
-  const now = Number(annotations?.[annotation] ?? Number.NaN);
+  const now = Number(annotations?.[ttlAnnotation] ?? Number.NaN);
   const count = view.of('Node').size;
   const known = steps.find(({ seconds }) => seconds === now);
   if (known !== undefined && known.from <= count && count <= known.to) return nothingToDo;
-  const { seconds } = steps.find(({ to }) => count <= to) ?? steps[0];
+  const seconds = ttlFor(count);
   return {
     writes: [
       {
         verb: 'patch',
         kind: 'Node',
         key,
-        body: { metadata: { annotations: { [annotation]: String(seconds) } } },
+        body: { metadata: { annotations: { [ttlAnnotation]: String(seconds) } } },
         accepts: [404],
         because: ['there are {} nodes', count],
       },

@@ -33,8 +33,8 @@ const cniConf = `{
   ]
 }
 `;
-const netConf = `{
-  "Network": "10.244.0.0/16",
+const netConf = (network: string): string => `{
+  "Network": "${network}",
   "EnableNFTables": false,
   "Backend": {
     "Type": "vxlan"
@@ -152,8 +152,8 @@ const flannelRole: JsonObject = {
   ],
 };
 
-/** All objects, in the manifest's order. */
-export const flannelObjects: readonly JsonObject[] = [
+/** Returns all objects, in the manifest's order. */
+export const flannelObjects = (network = '10.244.0.0/16'): readonly JsonObject[] => [
   {
     apiVersion: 'v1',
     kind: 'Namespace',
@@ -171,7 +171,7 @@ export const flannelObjects: readonly JsonObject[] = [
   configMap(
     'kube-flannel-cfg',
     'kube-flannel',
-    { 'cni-conf.json': cniConf, 'net-conf.json': netConf },
+    { 'cni-conf.json': cniConf, 'net-conf.json': netConf(network) },
     { labels: { ...flannelLabels, ...flannelMeta } },
   ),
   flannelDaemonSet,

@@ -6,8 +6,8 @@ export const schedulerFlags = componentFlags('kube-scheduler', {
   simulated: `bool leader-elect profiling=false
 duration leader-elect-lease-duration=15s leader-elect-renew-deadline=10s
 duration leader-elect-retry-period=2s
-float kube-api-qps=50
-int kube-api-burst=100 secure-port
+float kube-api-qps
+int kube-api-burst secure-port
 ip bind-address
 text authentication-kubeconfig authorization-kubeconfig config kubeconfig
 text leader-elect-resource-lock=leases leader-elect-resource-name

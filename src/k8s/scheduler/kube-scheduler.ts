@@ -14,6 +14,7 @@ import {
   isFlags,
   klog,
   missingFileError,
+  rateLimitOf,
   releaseOf,
   serveHealth,
   parseStartupFlags,
@@ -35,7 +36,9 @@ function start(process: Process): Daemon {
     : undefined;
   if (typeof configuration === 'string') return commandFailed(process, configuration);
   const flags = configuration?.flags ?? given;
-  const client = clientFromFlags(process, flags, { qps: 50, burst: 100 });
+  // A configuration file overrides these flags.
+  const rateLimit = rateLimitOf(configuration ? new Map() : flags, { qps: 50, burst: 100 });
+  const client = clientFromFlags(process, flags, rateLimit);
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
   const missing = missingFileError(process.files, flags, schedulerFiles);
   if (missing !== undefined) return commandFailed(process, missing);

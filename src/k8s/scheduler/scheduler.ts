@@ -96,7 +96,7 @@ export class Scheduler {
     this.process.onExit(() => site.unregister(this.address));
     this.informers = new InformerFactory(client.with({ qps: 50, burst: 100 }));
     this.view = new CacheView(this.informers, () => site.clock);
-    const events = client.with({ qps: 50, burst: 100 });
+    const events = client.with({});
     for (const component of profiles?.keys() ?? [defaultSchedulerName])
       this.recorders.set(
         component,

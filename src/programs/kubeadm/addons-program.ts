@@ -6,6 +6,7 @@
 import { lastAppliedKey } from '../../api/last-applied.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { mergePatch } from '../../api/patch/index.ts';
+import { hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
 import {
   type ApiRequest,
@@ -62,10 +63,17 @@ export const addonsProgram = (finished: FinishedCluster): Program =>
       ...finished.workers.map((node): NodeMark => ({
         node,
         because: ['kubeadm: which runtime the node has'],
-        patch: () => criSocketMark(),
+        patch: () => workerMark(finished),
       })),
     ],
   });
+
+/** Returns the patch for a worker's Node. Among hollow nodes, it also gets its zone and its kind. */
+function workerMark({ fleet }: FinishedCluster): JsonObject {
+  if (fleet === undefined) return criSocketMark();
+  const labels = { [hollowNodeKey]: 'false', [zoneLabel]: fleet.zones[0] };
+  return mergePatch(criSocketMark(), { metadata: { labels } }) as JsonObject;
+}
 
 const markTries = 60;
 

@@ -21,6 +21,7 @@ const controlPlaneDaemons = ['etcd', 'kube-apiserver', 'kube-controller-manager'
 const daemons = {
   workstation: [],
   'load-balancer': ['haproxy'],
+  'hollow-host': ['hollow-nodes'],
   worker: nodeDaemons,
   'control-plane': [...nodeDaemons, ...controlPlaneDaemons],
 };
@@ -106,6 +107,7 @@ export class InvariantView extends ClusterState {
     for (const machine of this.machines.values()) {
       const { role } = machine.description;
       if (!machine.isOn || machine.fsyncMs > 1) return false;
+      if (machine.hollowPower?.isAnyOff) return false;
       if (stackOf({ machine }).nic.blocked.size > 0) return false;
       const running = new Set([...machine.processes.values()].map(programOf));
       if (!daemons[role].every((name) => running.has(name))) return false;

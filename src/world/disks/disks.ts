@@ -20,6 +20,8 @@ import {
 } from '../../internet/repositories/node-packages.ts';
 import { minikubeDisk } from '../../programs/minikube/node.ts';
 import { rigFiles } from '../rig/files.ts';
+import { hollowHost } from '../../host/fleet.ts';
+import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
 import { homeOf } from '../../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
@@ -50,7 +52,7 @@ export function diskOf(
   if (known !== undefined) return known;
   const base = system(world, machine, programs);
   const disk = !isNode(machine)
-    ? { ...base, ...(machine.role === 'workstation' ? workstation : loadBalancer)(world) }
+    ? { ...base, ...otherMachine(world, machine) }
     : world.setup === 'bare'
       ? { ...bareDisk(base, world), ...serverFiles(world) }
       : { ...base, ...node(world, machine) };
@@ -176,6 +178,18 @@ const adminConfig = (world: WorldDefinition): string =>
     userName: 'kubernetes-admin',
     subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] },
   });
+
+function otherMachine(world: WorldDefinition, { role }: DefinedMachine): FileTable {
+  if (role === 'workstation') return workstation(world);
+  if (role === 'load-balancer') return loadBalancer(world);
+  const kubeconfig = writeKubeconfig({
+    clusterName: 'kubernetes',
+    server: serverUrl(world),
+    userName: hollowHost,
+    subject: { commonName: hollowHost, organizations: ['system:masters'] },
+  });
+  return { ...sshPackage, ...serverFiles(world), [hollowKubeconfig]: kubeconfig };
+}
 
 const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
   ...sshPackage,

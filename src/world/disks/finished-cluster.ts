@@ -3,8 +3,17 @@ import type { WorldDefinition } from '../definition.ts';
 import { finishedCluster } from '../../programs/kubeadm/configuration.ts';
 import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 
+/** Large clusters raise these rate limits. At the default, a controller needs 4 minutes for 5,000 writes. */
+const largeClusterRates = {
+  extraArgs: [
+    { name: 'kube-api-burst', value: '200' },
+    { name: 'kube-api-qps', value: '200' },
+  ],
+};
+
 /** Returns a world's finished cluster. Its load balancer, if any, is the controlPlaneEndpoint. */
-export function finishedClusterOf({ machines, release }: WorldDefinition): FinishedCluster {
+export function finishedClusterOf(world: WorldDefinition): FinishedCluster {
+  const { machines, release, podSubnet, fleet } = world;
   const controlPlanes = machines
     .filter(({ role }) => role === 'control-plane')
     .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));
@@ -13,10 +22,13 @@ export function finishedClusterOf({ machines, release }: WorldDefinition): Finis
     cluster: {
       ...finishedCluster,
       ...(release !== undefined && { kubernetesVersion: release }),
+      ...(podSubnet && { networking: { ...finishedCluster.networking, podSubnet } }),
+      ...(fleet && { controllerManager: largeClusterRates, scheduler: largeClusterRates }),
       ...(balancer && { controlPlaneEndpoint: `${balancer.ip}:6443` }),
     },
     first: controlPlanes[0] ?? { node: 'localhost', advertiseAddress: '127.0.0.1', bindPort: 6443 },
     controlPlanes,
     workers: machines.filter(({ role }) => role === 'worker').map(({ name }) => name),
+    fleet,
   };
 }

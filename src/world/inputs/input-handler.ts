@@ -170,7 +170,7 @@ export class InputHandler {
 
   private fault(fault: Fault): void {
     const { machine } = this;
-    if ('machine' in fault && fault.machine !== machine.name) return;
+    if ('machine' in fault && fault.machine !== machine.name) return this.fleetFault(fault);
     switch (fault.do) {
       case 'power-off':
         this.traceFault(`power off ${machine.name}`);
@@ -207,6 +207,15 @@ export class InputHandler {
       case 'kill-container':
         return this.killInPod(fault);
     }
+  }
+
+  /** Applies a fault of a hollow node, or this machine's part of a fault of a zone. */
+  private fleetFault({ do: what, machine: target }: Fault & { machine: string }): void {
+    const { hollowPower, name } = this.machine;
+    if (what !== 'power-off' && what !== 'power-on') return;
+    if (hollowPower === undefined) return this.fault({ do: what, machine: name });
+    this.traceFault(`${what.replace('-', ' ')} ${target}`);
+    hollowPower.set(target, what === 'power-on');
   }
 
   private unit(verb: string, unit: string): void {

@@ -4,6 +4,7 @@
  */
 import { withLastApplied } from '../../../api/last-applied.ts';
 import type { JsonObject } from '../../../lib/json.ts';
+import type { Fleet } from '../../../host/fleet.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   credentialPaths,
@@ -15,6 +16,7 @@ import {
 } from '../../../k8s/client/index.ts';
 import { joinedMemberFiles } from '../../../k8s/etcd/index.ts';
 import { flannelObjects } from '../../../k8s/flannel/manifest.ts';
+import { onRealNodesOnly } from '../../hollow-nodes/real-nodes-only.ts';
 import {
   type ClusterConfiguration,
   type ControlPlaneMachine,
@@ -46,6 +48,8 @@ export interface FinishedCluster {
   readonly controlPlanes: readonly ControlPlaneMachine[];
   /** The names of the other nodes. */
   readonly workers: readonly string[];
+  /** The hollow nodes and the zones, if there are any. */
+  readonly fleet?: Fleet | undefined;
 }
 
 /** Returns the files that `join` writes on a node. */
@@ -122,20 +126,22 @@ export const adminBinding = clusterBinding(
  * @param ca the CA certificate.
  */
 export function finishedObjects(
-  { cluster, first }: FinishedCluster,
+  { cluster, first, fleet }: FinishedCluster,
   ca: string,
   nowMs: number,
 ): readonly JsonObject[] {
   const server = serverUrlOf(cluster, first);
+  const place = (objects: readonly JsonObject[]) =>
+    fleet ? objects.map(onRealNodesOnly) : objects;
   return [
     adminBinding,
     ...uploadedConfig(cluster),
     tokenSecret(defaultToken(documentedToken), nowMs),
     ...tokenRbacObjects,
     ...clusterInfo(server, ca),
-    ...dnsObjects(cluster),
-    ...proxyObjects(cluster, server),
+    ...place(dnsObjects(cluster)),
+    ...place(proxyObjects(cluster, server)),
     // flannel is applied by the user.
-    ...flannelObjects.map(withLastApplied),
+    ...place(flannelObjects(cluster.networking.podSubnet)).map(withLastApplied),
   ];
 }
