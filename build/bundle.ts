@@ -1,4 +1,5 @@
 /** Parses a bundle and resolves its variables. */
+import { isSeparableBlock } from './blocks.ts';
 import {
   assignedNames,
   boundNames,
@@ -23,7 +24,7 @@ export interface Reference extends Span {
   readonly use: 'call' | 'object' | 'shorthand' | 'value';
 }
 
-/** A function or expression that a stub can replace. The span includes a method's name. */
+/** A function, block or expression that a stub can replace. The span includes a method's name. */
 export interface Movable extends Span {
   readonly node: Node;
   /** The method or property, if the function is one; otherwise the function itself. */
@@ -51,14 +52,14 @@ export interface Bundle {
 /** A variable of a function or block. */
 interface Local {
   readonly name: string;
-  /** The number of functions and long expressions around its scope. */
+  /** The number of functions, blocks and long expressions around its scope. */
   readonly depth: number;
   /** Absent if the variable has its value from the start of its scope. */
   readonly declarator: Node | undefined;
   isAssigned: boolean;
 }
 
-/** A function or long expression, and what it uses from the code around it. */
+/** A function, block or long expression, and what it uses from the code around it. */
 interface Candidate {
   readonly node: Node;
   readonly member: Node;
@@ -66,7 +67,7 @@ interface Candidate {
   /** The depth of the innermost function declaration that it is or is in. That may be called early. */
   readonly hoistedDepth: number;
   usesArguments: boolean;
-  /** It uses `super`, a private name, `import` or an outer `yield`, which only work where they are written. */
+  /** It uses `super`, a private name, `import` or an outer `await`, which only work where they are written. */
   isTied: boolean;
 }
 
@@ -125,15 +126,18 @@ class Resolver {
     if (/^(Super|PrivateIdentifier|MetaProperty|ImportExpression)$/.test(node.type)) {
       for (const scope of this.enclosing) scope.isTied = true;
     }
-    if (node.type === 'YieldExpression' || node.type === 'AwaitExpression') {
-      this.lastYield = node.start;
+    if (node.type === 'YieldExpression') this.lastYield = node.start;
+    if (/^(Await|Yield)Expression$/.test(node.type) || node['await'] === true) {
       const owner = this.enclosing.findLastIndex((scope) => isFunction(scope.node));
-      for (const scope of this.enclosing.slice(owner + 1)) scope.isTied = true;
+      // A stub in a plain generator delegates with `yield*`.
+      const isAsync = this.enclosing[owner]?.node['async'] !== false;
+      for (const scope of this.enclosing.slice(owner + 1)) scope.isTied ||= isAsync;
     }
     // A declaration's name belongs to the scope around the function.
     const id = node.type === 'FunctionDeclaration' ? (node['id'] as Node) : undefined;
     if (id !== undefined) this.resolve(id, node);
-    const isCandidate = isFunction(node) || isLongExpression(node, parent);
+    const isCandidate =
+      isFunction(node) || isLongExpression(node, parent) || isSeparableBlock(node, parent);
     if (isCandidate) this.enter(node, parent);
     const locals = localsOf(node, this.enclosing.length);
     for (const local of locals) {

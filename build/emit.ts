@@ -3,6 +3,7 @@
  * first file's top-level variables. Deferred code is reached through numbered slots, with the globals
  * that src/worker/deferred/chunk-loader.ts defines.
  */
+import { returns, yields } from './blocks.ts';
 import type { Movable, Reference } from './bundle.ts';
 import type { Chunk } from './chunks.ts';
 import type { Split, Unit } from './split.ts';
@@ -153,7 +154,12 @@ class ScriptWriter {
     if (!('node' in site)) return `get ${this.rewrite(site.key, parent)}(){return ${target}}`;
     const { node, member } = site;
     const captured = site.captured.map((name) => `${name},`).join('');
-    if (!isFunction(node)) return `${target}${usesThis(node) ? '.call(this,' : '('}${captured})`;
+    if (!isFunction(node)) {
+      const call = `${target}${usesThis(node) ? '.call(this,' : '('}${captured})`;
+      const value = yields(node) ? `(yield*${call})` : call;
+      if (node.type !== 'BlockStatement') return value;
+      return `{${returns(node) ? 'return ' : ''}${value}}`;
+    }
     if (node.type === 'ArrowFunctionExpression') {
       return usesThis(node)
         ? `(...$args)=>${target}.call(this,${captured}...$args)`
@@ -176,8 +182,10 @@ class ScriptWriter {
   /** Returns a part as a function expression whose first parameters are the captured variables. */
   private movedFunction({ node, captured }: Movable, unit: Unit): string {
     if (!isFunction(node)) {
-      const head = usesThis(node) ? `function(${captured.join()})` : `(${captured.join()})=>`;
-      return `${head}{return(${this.textOf(unit)})}`;
+      const keyword = yields(node) ? 'function*' : usesThis(node) ? 'function' : '';
+      const head = `${keyword}(${captured.join()})${keyword === '' ? '=>' : ''}`;
+      const text = this.textOf(unit);
+      return head + (node.type === 'BlockStatement' ? text : `{return(${text})}`);
     }
     const own = (node['params'] as Node[]).map((parameter) => this.rewrite(parameter, unit));
     const parameters = `(${[...captured, ...own].join()})`;

@@ -1,6 +1,6 @@
 /**
  * Decides which code of a bundle is needed at startup and which is deferred. Top-level declarations are
- * deferred whole. Inside those that stay, stubs replace the functions, expressions and constants that did not run.
+ * deferred whole. Inside those that stay, stubs replace the functions, blocks, expressions and constants that did not run.
  */
 import { type Bundle, type Movable, type Reference, topLevelNames } from './bundle.ts';
 import type { Constant } from './constants.ts';
