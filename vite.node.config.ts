@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { defineConfig } from 'vite';
+import { build, defineConfig, type Plugin } from 'vite';
 
 /**
  * Returns a hash of everything that can change what a lesson's play records: the simulation, the
@@ -16,12 +16,45 @@ function simulationHash(): string {
   return hash.digest('hex');
 }
 
+const outDir = process.env['KUBARIUM_OUT_DIR'] ?? 'dist-node';
+
+/** Builds the script of the startup snapshot. Node requires it to be one CommonJS file. */
+const snapshotScript = (): Plugin => ({
+  name: 'snapshot-script',
+  async writeBundle() {
+    await build({
+      configFile: false,
+      publicDir: false,
+      logLevel: 'warn',
+      ssr: { noExternal: true },
+      build: {
+        ssr: true,
+        outDir,
+        emptyOutDir: false,
+        target: 'node20',
+        rolldownOptions: {
+          input: { 'snapshot-entry': 'src/cli/snapshot/entry.ts' },
+          output: {
+            format: 'cjs',
+            strict: true,
+            codeSplitting: false,
+            // The snapshot contains the source text, and every start reads all of it.
+            comments: false,
+            entryFileNames: '[name].cjs',
+          },
+        },
+      },
+    });
+  },
+});
+
 /** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
+  plugins: [snapshotScript()],
   define: { SIMULATION_HASH: JSON.stringify(simulationHash()) },
   build: {
     ssr: true,
-    outDir: process.env['KUBARIUM_OUT_DIR'] ?? 'dist-node',
+    outDir,
     emptyOutDir: true,
     target: 'node20',
     minify: false,
@@ -32,6 +65,7 @@ export default defineConfig({
         kubarium: 'src/cli/main.ts',
         'shard-thread': 'src/cli/shard-thread.ts',
         'lesson-thread': 'src/cli/lesson/thread.ts',
+        'snapshot-launcher': 'src/cli/snapshot/launcher.ts',
       },
       output: {
         entryFileNames: '[name].js',

@@ -10,6 +10,11 @@ const built = path.join(root, 'dist-node');
 const program = path.join(built, 'kubarium.js');
 
 if (!isFresh()) build();
+// If `run` can start from a snapshot of the booted cluster, this process exits with that one.
+if (process.argv[2] === 'run') {
+  const launcher = await import(pathToFileURL(path.join(built, 'snapshot-launcher.js')).href);
+  await launcher.runFromSnapshot(built);
+}
 await import(pathToFileURL(program).href);
 
 function isFresh() {

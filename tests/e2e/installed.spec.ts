@@ -28,7 +28,9 @@ function npm(cwd: string, args: readonly string[]): string {
   const options = { offline: 'true', audit: 'false', fund: 'false', cache: join(folder, 'cache') };
   // Through the environment, they also apply to the npm that prepares a git dependency.
   const settings = Object.entries(options).map(([key, value]) => [`npm_config_${key}`, value]);
-  const env = { ...process.env, ...Object.fromEntries(settings) };
+  // tests/node/cli.test.ts uses the same startup snapshot.
+  const cacheHome = { XDG_CACHE_HOME: join(root, 'node_modules/.kubarium/cache') };
+  const env = { ...process.env, ...cacheHome, ...Object.fromEntries(settings) };
   return execFileSync('npm', args, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
 }
 

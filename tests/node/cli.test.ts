@@ -1,13 +1,19 @@
 /** Tests the kubarium command as a child process. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { bootScriptWorld } from '../../src/cli/commands/run.ts';
+import { cachedSnapshot } from '../../src/cli/snapshot/cache.ts';
 
-const bin = path.resolve(import.meta.dirname, '../../bin/kubarium.js');
+const root = path.resolve(import.meta.dirname, '../..');
+const bin = path.join(root, 'bin/kubarium.js');
+/** tests/e2e/installed.spec.ts uses the same startup snapshot. */
+const cacheHome = path.join(root, 'node_modules/.kubarium/cache');
 const folder = mkdtempSync(path.join(tmpdir(), 'kubarium-cli-'));
 const inFolder = (name: string) => path.join(folder, name);
 
@@ -20,7 +26,7 @@ interface ProcessResult {
 const start = (args: readonly string[]) =>
   spawn(process.execPath, [bin, ...args], {
     cwd: folder,
-    env: { ...process.env, TMPDIR: folder },
+    env: { ...process.env, TMPDIR: folder, XDG_CACHE_HOME: cacheHome, NODE_OPTIONS: '' },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
 
@@ -96,6 +102,9 @@ const script = [
   'exit 3',
 ].join('\n');
 
+const recordedHash = (file: string): string =>
+  JSON.parse(readFileSync(inFolder(file), 'utf8')).record.mark.hash;
+
 describe('run', { timeout: 180_000 }, () => {
   test("prints the script's output and returns its exit code", async () => {
     writeFileSync(inFolder('script.sh'), script);
@@ -119,7 +128,7 @@ describe('run', { timeout: 180_000 }, () => {
       hashes.push(stdout.trimEnd().split('\n').at(-1));
     }
     expect(hashes[0]).toMatch(/^[0-9a-f]{16}$/);
-    expect(new Set(hashes).size).toBe(1);
+    expect(new Set(hashes)).toEqual(new Set([recordedHash('session.json')]));
   });
 
   test('replay --console prints the console, and --then runs a command afterwards', async () => {
@@ -138,10 +147,24 @@ describe('run', { timeout: 180_000 }, () => {
 
   test('a different seed gives a different history', async () => {
     await kubarium(['run', 'script.sh', '--seed', '2', '--save', 'other.json']);
-    const [one, other] = await Promise.all(
-      ['session.json', 'other.json'].map((file) => kubarium(['replay', file])),
-    );
-    expect(one?.stdout).not.toBe(other?.stdout);
+    expect(recordedHash('other.json')).not.toBe(recordedHash('session.json'));
+  });
+
+  test('the startup snapshot contains the same history as a world that has just booted', () => {
+    vi.stubEnv('XDG_CACHE_HOME', cacheHome);
+    const snapshot = cachedSnapshot(path.join(root, 'dist-node/snapshot-entry.cjs')) ?? '';
+    vi.unstubAllEnvs();
+    const hash = execFileSync(process.execPath, ['--snapshot-blob', snapshot, bin]).toString();
+    const { world } = bootScriptWorld({ positional: [], rest: [], flags: {}, values: {} });
+    expect(hash).toBe(`${world.hash}\n`);
+  });
+
+  test('a signal ends the script, and no process keeps its output open', async () => {
+    const child = start(['run']);
+    child.stdin.end('echo started; while true; do sleep 1; done');
+    await once(child.stdout, 'data');
+    child.kill('SIGTERM');
+    expect(await once(child, 'close')).toEqual([null, 'SIGTERM']);
   });
 });
 

@@ -4,20 +4,35 @@ import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import { homeFilesOf } from '../../worker/queries/console-queries.ts';
-import type { Input, TimedInput } from '../../world/index.ts';
+import type { Input, TimedInput, World } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
-import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
+import {
+  type OpenWorldOptions,
+  openWorld,
+  saveSession,
+  sessionOf,
+  worldOf,
+} from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { readFolder } from '../read-folder.ts';
 import { ScriptRunner } from '../script-runner.ts';
 
-export async function run(args: ParsedArguments): Promise<number> {
-  if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
-  const script = cleanPastedText(await readText(args.positional[0] ?? '-'));
+/** A world that has booted, and is ready for a script. */
+export interface ScriptWorld {
+  readonly opening: OpenWorldOptions;
+  readonly world: World;
+  readonly scripts: ScriptRunner;
+  /** The inputs so far. */
+  readonly inputs: readonly TimedInput[];
+  readonly enter: (input: Input) => void;
+}
+
+/** Boots the world that the flags select. */
+export function bootScriptWorld(args: ParsedArguments): ScriptWorld {
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { ...worldOf(args), epoch: defaultEpoch, sink };
@@ -28,6 +43,14 @@ export async function run(args: ParsedArguments): Promise<number> {
   };
   const scripts = new ScriptRunner(enter);
   const world = openWorld(opening);
+  return { opening, world, scripts, inputs, enter };
+}
+
+/** @param booted the world from the startup snapshot, if the process started from it. */
+export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<number> {
+  if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
+  const script = cleanPastedText(await readText(args.positional[0] ?? '-'));
+  const { opening, world, scripts, inputs, enter } = booted ?? bootScriptWorld(args);
   const folder = textFlag(args, 'files');
   if (folder !== undefined) {
     enter({ type: 'files', files: readFolder(folder, homeFilesOf(world)) });

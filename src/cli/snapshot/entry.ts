@@ -1,0 +1,18 @@
+/**
+ * The script for `node --build-snapshot`. It boots the default world. A process that starts from the
+ * snapshot continues as `kubarium run` in that world.
+ */
+// This import comes first, because other modules use the methods while they load.
+import { removeArrayPolyfills } from './array-polyfills.ts';
+import { startupSnapshot } from 'node:v8';
+import { bootScriptWorld, run } from '../commands/run.ts';
+import { runAndExit } from '../run-and-exit.ts';
+
+const booted = bootScriptWorld({ positional: [], rest: [], flags: {}, values: {} });
+removeArrayPolyfills();
+
+startupSnapshot.setDeserializeMainFunction(() => {
+  // Without arguments, the process only shows that the snapshot loads.
+  if (process.argv.length <= 2) console.log(booted.world.hash);
+  else void runAndExit(() => ({ run: (args) => run(args, booted) }));
+});

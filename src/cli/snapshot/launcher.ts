@@ -1,0 +1,45 @@
+/**
+ * Starts `kubarium run` from a V8 startup snapshot of the booted default world. Loading the code and
+ * booting take most of the time of a short script, and always have the same result.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import path from 'node:path';
+import { parseArguments } from '../command.ts';
+import { usages } from '../usages.ts';
+import { cachedSnapshot } from './cache.ts';
+
+const forwardedSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/**
+ * Runs this process's command line in a child process, and ends as the child does. Returns only if
+ * there is no snapshot for this run.
+ * @param built the folder of the built command.
+ */
+export async function runFromSnapshot(built: string): Promise<void> {
+  // Node's options, such as a profiler or a memory limit, are meant for the process that does the work.
+  if (process.execArgv.length > 0 || process.env['NODE_OPTIONS']) return;
+  if (process.env['KUBARIUM_NO_SNAPSHOT'] || !usesDefaultWorld(process.argv.slice(3))) return;
+  const snapshot = cachedSnapshot(path.join(built, 'snapshot-entry.cjs'));
+  if (snapshot === undefined) return;
+
+  const args = ['--snapshot-blob', snapshot, ...process.argv.slice(1)];
+  const child = spawn(process.execPath, args, { stdio: 'inherit' });
+  child.on('error', () => undefined);
+  if (child.pid === undefined) return;
+  for (const name of forwardedSignals) process.on(name, () => child.kill(name));
+  await once(child, 'exit');
+  for (const name of forwardedSignals) process.removeAllListeners(name);
+  if (child.signalCode !== null) process.kill(process.pid, child.signalCode);
+  process.exit(child.exitCode ?? 1);
+}
+
+function usesDefaultWorld(argv: readonly string[]): boolean {
+  try {
+    const { flags } = parseArguments(usages.run, argv);
+    return flags['world'] === undefined && flags['seed'] === undefined;
+  } catch {
+    // The command itself prints the help or the usage error.
+    return false;
+  }
+}
