@@ -48,7 +48,7 @@ import { maxPlayedMs } from '../session/session-limits.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
-import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
+import { frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 
 type Task = () => Promise<void>;
@@ -432,7 +432,7 @@ export class SessionDirector extends Queries implements Director {
     pacer.elapse(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
     const end = engine.now + pacer.allowance;
     let until = Math.min(end, engine.now + passed * pacer.factor, maxPlayedMs);
-    const limits = this.limits(budgetMs, pacer.isExplaining);
+    const limits = this.limits(pacer.budgetMs, pacer.isExplaining);
     for (;;) {
       const pending = engine.advance(until, limits);
       const hasArrived = typeof pending === 'boolean' ? pending : await pending;

@@ -4,6 +4,7 @@
  * burst of events each gets less time. Pacing never changes the simulation's history.
  */
 import type { Activity, Pace } from '../protocol.ts';
+import { budgetMs } from './time-budgets.ts';
 
 /** Real ms to read a new type of sentence, and a sentence about the learner's own action. */
 const readMs = 2_600;
@@ -27,7 +28,9 @@ const fastest = 12;
 const fastestWait = 25;
 const atRest = 1;
 /** The speed at which an allowance is played, whatever the pace. */
-const allowanceFactor = 100;
+const allowanceFactor = 1_000;
+/** Real ms between two updates of an allowance. A test needs only the last one. */
+const allowanceBudgetMs = 200;
 /** The factor by which the speed grows per idle real ms. */
 const growth = 1.012;
 /** Real ms without an interesting event that end a burst. */
@@ -63,6 +66,11 @@ export class Pacer {
   get factor(): number {
     if (this.allowance < Infinity) return allowanceFactor;
     return this.pace === 'explain' ? this.explainFactor : this.pace;
+  }
+
+  /** Real ms for which the simulation may run before the next update. */
+  get budgetMs(): number {
+    return this.allowance < Infinity ? allowanceBudgetMs : budgetMs;
   }
 
   /** The speed to display: the measured one if the computer cannot keep up. */
