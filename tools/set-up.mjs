@@ -61,10 +61,26 @@ const browsers = [
 const findBrowser = () => browsers.find((path) => path && existsSync(path));
 
 /**
+ * Adds the headless shell to Debian's Chromium, if that needs no password. It asks for the installed
+ * version, so that the browser is not upgraded. If it fails, the tests use the full browser.
+ */
+function addHeadlessShell() {
+  if (process.getuid?.() !== 0) return;
+  const query = ['--show', '--showformat=${Version}', 'chromium-common'];
+  const version = spawnSync('dpkg-query', query, { encoding: 'utf8' }).stdout;
+  if (!version) return;
+  console.log("Installing Chromium's headless shell for the browser tests (once)…");
+  const apt = (...args) => spawnSync('apt-get', ['-qq', ...args], { stdio: 'ignore' }).status === 0;
+  const install = () => apt('install', '-y', `chromium-headless-shell=${version}`);
+  if (!install() && apt('update')) install();
+}
+
+/**
  * Returns the path of Chromium. If none is installed, installs Debian's package or Playwright's
  * download.
  */
 export function installBrowser() {
+  if (!process.env.CHROMIUM && findBrowser() === '/usr/bin/chromium') addHeadlessShell();
   const found = findBrowser();
   if (found) return found;
   if (existsSync('/usr/bin/apt-get')) {
