@@ -1,7 +1,7 @@
 /** axe must find no critical or serious accessibility violations in either theme. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { waitForAnimations, openPage } from './page.ts';
+import { openHeld, waitForAnimations } from './page.ts';
 
 /** The themes differ only in colours, so the second needs only the contrast rule. */
 const rules = { abyss: undefined, chart: ['color-contrast'] } as const;
@@ -33,8 +33,7 @@ test('the page, a lesson, the catalogue and the editor have no serious axe viola
       if (all.length > 0) found[`${where}, ${theme}`] = all;
     }
   };
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page);
+  await openHeld(page);
   await check('page');
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Begin' }).click();

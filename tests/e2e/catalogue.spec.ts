@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { collectErrors, inClusterView, openPage, run } from './page.ts';
+import { collectErrors, holdClock, inClusterView, openHeld, reloadHeld, run } from './page.ts';
 
 const entryOf = (page: Page, id: string): Locator =>
   page.locator(`li.entry:has(a.title[href="#lesson=${id}"])`);
@@ -17,7 +17,7 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   page,
 }) => {
   const errors = collectErrors(page);
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment mine --image=nginx:1.27');
   const mine = inClusterView(page, /^Deployment mine/);
   const lessons = page.getByRole('link', { name: 'Lessons', exact: true });
@@ -26,6 +26,7 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   // Keys do not reach the session behind the catalogue.
   await lessons.press('Enter');
   await expect(page).toHaveTitle('Catalogue · Kubarium');
+  await expect(field).toBeVisible();
   await page.keyboard.press('Control+z');
   await page.keyboard.press('/');
   await page.keyboard.type('zzz');
@@ -51,7 +52,7 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   await page.goForward();
   await page.goForward();
   await expect(page).toHaveTitle(title);
-  await page.reload();
+  await reloadHeld(page);
   await expect(page).toHaveTitle(title);
 
   await page.evaluate(() => (location.hash = 'lesson=100%'));
@@ -77,6 +78,7 @@ test('progress of an earlier release fills the cheat sheet, and survives export,
     localStorage.setItem('kubarium.progress', '{"name":"","steps":{"not-ready":["let-me-in"]}}');
   });
   await page.goto('./?lang=en#lessons');
+  await holdClock(page);
   const finished = entryOf(page, 'your-first-pod');
   await expect(finished).toContainText(/Finished\s+\d new step/);
   await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute(

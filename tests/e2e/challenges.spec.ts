@@ -1,12 +1,12 @@
 /** A challenge, from its address to its tick in the catalogue. tests/lessons proves that each can be solved. */
 import { expect, test } from '@playwright/test';
-import { advanceUntil, collectErrors, run } from './page.ts';
+import { advanceUntil, collectErrors, openLesson, run } from './page.ts';
 
 test('a solved challenge is ticked in the catalogue, and Surprise me opens another', async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en#lesson=never-heard-of-it');
+  await openLesson(page, 'never-heard-of-it');
   await expect(page.locator('.reader').getByRole('listitem').getByText(/nginx/)).toBeVisible();
   await run(page, 'kubectl set image deployment/web ngnix=nginx:1.27');
   const more = page.getByRole('button', { name: 'More challenges' });

@@ -23,18 +23,27 @@ declare const kubarium: {
 /** Real ms between two checks of a condition. */
 const intervals = [20];
 
+/** What a test knows about the page after `synchronize`. */
+interface Status {
+  readonly isHeld: boolean;
+  readonly isAtPrompt: boolean;
+  /** How many prompts the console's shell has shown; -1 if it is not known yet. */
+  readonly prompts: number;
+}
+
 /** Waits until the simulation is open and the page has received its current state. */
-async function synchronize(page: Page): Promise<void> {
-  await page.waitForFunction(() => 'kubarium' in globalThis);
-  await page.evaluate(async () => {
+function synchronize(page: Page): Promise<Status> {
+  return page.evaluate(async () => {
+    const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
+    while (!('kubarium' in globalThis)) await pause();
     const { world } = kubarium;
     await world.opened;
     const { resets } = world;
     const { now = 0 } = await world.director.stats();
     const isBehind = (): boolean => world.now < now && world.resets === resets;
-    while (world.isOpening || world.playback.isSeeking || isBehind()) {
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
+    while (world.isOpening || world.playback.isSeeking || isBehind()) await pause();
+    const { isHeld = false, prompts = -1 } = kubarium;
+    return { isHeld, isAtPrompt: world.isAtPrompt, prompts };
   });
 }
 
@@ -63,6 +72,11 @@ const isClockHeld = (page: Page): Promise<boolean> => page.evaluate(() => kubari
 /** Runs this many simulated ms, or up to a breakpoint, and holds the clock there. */
 export async function advance(page: Page, ms: number): Promise<void> {
   if (!(await isClockHeld(page))) await holdClock(page);
+  await play(page, ms);
+}
+
+/** Runs this many simulated ms of a held clock. */
+async function play(page: Page, ms: number): Promise<void> {
   await page.evaluate(async (allowed) => {
     const { world } = kubarium;
     const { resets, playback, director } = world;
@@ -92,33 +106,43 @@ interface AdvanceOptions {
 export async function advanceUntil(
   page: Page,
   condition: Locator | (() => Promise<boolean>),
-  { step, limit = 600_000 }: AdvanceOptions = {},
+  options: AdvanceOptions = {},
 ): Promise<void> {
   const isMet =
     typeof condition === 'function' ? condition : async () => (await condition.count()) > 0;
   if (!(await isClockHeld(page))) await holdClock(page);
+  if (await isMet()) return;
+  await playUntil(page, isMet, `advancing simulated time until ${String(condition)}`, options);
+}
+
+/** Plays a held clock in steps, and checks a condition after each. */
+async function playUntil(
+  page: Page,
+  isMet: () => Promise<boolean>,
+  message: string,
+  { step, limit = 600_000 }: AdvanceOptions = {},
+): Promise<void> {
   let passed = 0;
   const check = async (): Promise<boolean> => {
-    if (await isMet()) return true;
     const ms = Math.min(step ?? Math.min(5_000, 250 + Math.round(passed / 4)), limit - passed);
-    if (ms > 0) await advance(page, ms);
+    if (ms > 0) await play(page, ms);
     passed += ms;
     return await isMet();
   };
-  const message = `advancing simulated time until ${String(condition)}`;
   await expect.poll(check, { message, intervals, timeout: 120_000 }).toBe(true);
 }
 
-/** Returns how many prompts the console's shell has shown. */
-export const countPrompts = (page: Page): Promise<number> =>
-  page.evaluate(() => kubarium.prompts ?? 0);
-
-/** Waits until the shell is at its prompt and has shown at least `count` prompts. */
-export async function waitForPrompts(page: Page, count: number): Promise<void> {
-  await synchronize(page);
-  const isAtPrompt = (): Promise<boolean> =>
-    page.evaluate((least) => kubarium.world.isAtPrompt && (kubarium.prompts ?? -1) >= least, count);
-  if (await isClockHeld(page)) return await advanceUntil(page, isAtPrompt);
+/** Waits until the shell is at its prompt and has shown at least `count`. Returns how many. */
+export async function waitForPrompts(page: Page, count: number): Promise<number> {
+  let status = await synchronize(page);
+  const isMet = (): boolean => status.isAtPrompt && status.prompts >= count;
+  const isAtPrompt = async (): Promise<boolean> => {
+    status = await synchronize(page);
+    return isMet();
+  };
   const message = 'waiting for the prompt (use startCommand for a command that keeps running)';
-  await expect.poll(isAtPrompt, { message, intervals }).toBe(true);
+  if (isMet()) return status.prompts;
+  if (status.isHeld) await playUntil(page, isAtPrompt, message);
+  else await expect.poll(isAtPrompt, { message, intervals }).toBe(true);
+  return status.prompts;
 }

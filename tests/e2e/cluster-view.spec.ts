@@ -1,10 +1,12 @@
 import { expect, test } from '@playwright/test';
-import { inClusterView, openPage, run, setSpeed, smallestFontSize } from './page.ts';
+import { advanceUntil, inClusterView, openHeld, readyPods, run, smallestFontSize } from './page.ts';
+
+test.use({ reducedMotion: 'no-preference' });
 
 test('the cluster view zooms, shows and explains new objects, and hides Secret values', async ({
   page,
 }) => {
-  await openPage(page);
+  await openHeld(page);
   await expect(page.locator('.stage')).toContainText('A cluster with three nodes.');
   await page.locator('.picture').hover();
   const all = page.getByRole('button', { name: 'Show everything' });
@@ -19,12 +21,12 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
     button.click();
   });
   await expect(all).toHaveCount(0);
-  await setSpeed(page, '10');
   await run(page, 'kubectl create secret generic login --from-literal=password=hunter2');
   await run(page, 'kubectl create deployment web --image=nginx --port=80');
   await run(page, 'kubectl set env deployment/web --from=secret/login');
   await run(page, 'kubectl expose deployment web');
   await run(page, 'kubectl create ingress way-in --rule=hello.local/=web:80');
+  await advanceUntil(page, readyPods(page, 'web-'));
 
   const card = (name: string) => page.locator('g.card', { hasText: name });
   await expect(card('way-in')).toContainText('hello.local');

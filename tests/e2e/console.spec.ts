@@ -13,12 +13,13 @@ import {
   untilFinished,
 } from './page.ts';
 
-/** Advances simulated time until the console's text matches. That text lags, so the steps are small. */
+/** Advances simulated time until the console's text matches. */
 const advanceToText = (page: Page, pattern: RegExp): Promise<void> =>
-  advanceUntil(page, async () => pattern.test(await consoleText(page)), { step: 50 });
+  advanceUntil(page, async () => pattern.test(await consoleText(page)));
 
 test('the console supports history, Tab completion and Ctrl-C', async ({ page }) => {
   const errors = collectErrors(page);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openHeld(page);
   await run(page, 'echo one');
   await expect.poll(() => consoleText(page)).toMatch(/\none\s/);
@@ -32,8 +33,15 @@ test('the console supports history, Tab completion and Ctrl-C', async ({ page })
   await page.keyboard.press('Control+c');
   await run(page, 'echo after');
   await expect.poll(() => consoleText(page)).toMatch(/\nafter\s/);
+  // Screen readers get the same rows.
+  await expect
+    .poll(() => page.locator('.xterm-accessibility-tree').innerText())
+    .toMatch(/\nafter\s/);
   // An endless animation would make the browser recalculate styles on every frame.
-  await expect(page.locator('[data-unseen-cursor]')).toBeAttached();
+  // The default interval between checks is a second, and so is the period of the blinking.
+  await expect
+    .poll(() => page.locator('[data-unseen-cursor]').count(), { intervals: [100] })
+    .toBe(1);
   expect(await page.evaluate(endlessAnimations)).toEqual([]);
   expect(errors).toEqual([]);
 });
@@ -216,6 +224,7 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
 test('typing also goes to the plain-text console', async ({ page }) => {
   await openHeld(page);
   await page.getByRole('button', { name: 'Plain text' }).click();
+  await expect(page.getByLabel('Command')).toBeVisible();
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.keyboard.type('echo typed');
   await expect(page.getByLabel('Command')).toHaveValue('echo typed');
@@ -223,7 +232,9 @@ test('typing also goes to the plain-text console', async ({ page }) => {
   await expect(page.getByRole('log')).toContainText(/\ntyped|\$ echo typed\s*typed/);
   // Typing in another input field stays there.
   await page.getByRole('tab', { name: 'Editor' }).click();
+  await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await page.getByRole('button', { name: 'New file' }).click();
+  await expect(page.getByLabel('File name')).toBeFocused();
   await page.keyboard.type('kube.yaml');
   await expect(page.getByLabel('File name')).toHaveValue('kube.yaml');
 });

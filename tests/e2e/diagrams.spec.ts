@@ -1,15 +1,14 @@
 /** The diagrams beside the cluster view. */
 import { expect, test } from '@playwright/test';
-import { advance, advanceUntil, collectErrors, holdClock, inClusterView, run } from './page.ts';
+import { advance, advanceUntil, collectErrors, inClusterView, openLesson, run } from './page.ts';
 
 test("a step's diagram follows the timeline, gives way to a selection, and can be closed", async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en&theme=abyss#lesson=probes');
+  await openLesson(page, 'probes');
   const probes = page.getByRole('region', { name: 'Diagram: Probes' });
   await expect(probes).toBeVisible();
-  await holdClock(page);
   const [diagram, stage] = [await probes.boundingBox(), await page.locator('.stage').boundingBox()];
   expect((diagram?.x ?? 0) + (diagram?.width ?? Infinity)).toBeLessThanOrEqual((stage?.x ?? 0) + 1);
 

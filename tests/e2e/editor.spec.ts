@@ -1,23 +1,26 @@
 import { expect, type Page, test } from '@playwright/test';
 import { apply, askForHints, editorShows, press } from './lesson-panel.ts';
 import {
+  advanceUntil,
   collectErrors,
   consoleText,
-  waitUntilStored,
   inClusterView,
-  openPage,
+  openHeld,
+  openLesson,
+  reloadHeld,
   run,
   startCommand,
-  setSpeed,
   storeText,
+  untilFinished,
+  waitForPrompt,
+  waitUntilStored,
 } from './page.ts';
 
 test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   const lines = page.locator('.monaco-editor .view-lines').first();
@@ -37,7 +40,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
 
   // The unsaved draft survives a reload.
   await waitUntilStored(page, 'minReadx: 1');
-  await page.reload();
+  await reloadHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(lines).toContainText('Deployment');
   await lines.click();
@@ -54,7 +57,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
   await page.getByRole('button', { name: 'Compare' }).click();
   await expect(page.locator('.monaco-diff-editor')).toBeVisible();
   await page.getByRole('button', { name: 'Back to editing' }).click();
-  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await untilFinished(page, () => page.getByRole('button', { name: 'Apply', exact: true }).click());
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/nginx-deployment created');
   await expect(inClusterView(page, /^Deployment nginx-deployment/)).toBeAttached();
   expect(errors).toEqual([]);
@@ -62,49 +65,59 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
 
 test('kubectl edit opens the editor and continues when the file is saved', async ({ page }) => {
   const errors = collectErrors(page);
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
+  const waiting = page.getByText('is waiting for this file');
+  const saveAndClose = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Save and close' }).click();
+    await waitForPrompt(page);
+  };
   await startCommand(page, 'kubectl edit deployment web');
+  await advanceUntil(page, waiting);
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
-  const waiting = page.getByText('is waiting for this file');
   await expect(waiting).toBeVisible();
   expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
   // The editor takes the focus, like an editor in a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 
   // Saving without changes cancels the edit.
-  await page.getByRole('button', { name: 'Save and close' }).click();
+  await saveAndClose();
   await expect.poll(() => consoleText(page)).toContain('Edit cancelled, no changes made.');
   await expect(waiting).toBeHidden();
 
   await startCommand(page, 'kubectl edit deployment web');
   // The first file has the same text, and stays in the editor until another one has been read.
-  await expect(waiting).toBeVisible();
+  await advanceUntil(page, waiting);
   await expect(lines).toContainText('Please edit the object below');
   await lines.click();
   await page.keyboard.press('Control+Home');
   await page.keyboard.press('Control+h');
-  await page.keyboard.type('  replicas: 1');
+  await expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused();
+  await page.keyboard.insertText('  replicas: 1');
+  const matches = page.locator('.find-widget .matchesCount');
+  await expect(matches).toHaveText(/ of [12]$/);
   await page.keyboard.press('Tab');
-  await page.keyboard.type('  replicas: 2');
+  await expect(page.getByRole('textbox', { name: 'Replace' })).toBeFocused();
+  await page.keyboard.insertText('  replicas: 2');
   await page.keyboard.press('Control+Alt+Enter');
+  await expect(matches).toHaveText('No results');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Save and close' }).click();
+  await saveAndClose();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/web edited');
-  await expect(inClusterView(page, /^Deployment web, 2 of 2 ready/)).toBeAttached();
+  await advanceUntil(page, inClusterView(page, /^Deployment web, 2 of 2 ready/));
 
   // A file that is not a manifest is plain text, and is not checked against the schema.
   await startCommand(page, 'ssh -t worker-1 vi /etc/hosts');
+  await advanceUntil(page, waiting);
   await expect(lines).toContainText('localhost');
   await expect(page.locator('.sheets [data-mode-id="plaintext"]')).toBeAttached();
   expect(errors).toEqual([]);
 });
 
 test('New file asks for a name and does not overwrite an existing file', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   const lines = page.locator('.monaco-editor .view-lines').first();
@@ -115,6 +128,7 @@ test('New file asks for a name and does not overwrite an existing file', async (
   };
   await name('quota.yaml');
   await expect(page.locator('.editor select').first()).toHaveValue('quota.yaml');
+  await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
   await page.keyboard.type('kind: ResourceQuota');
   await expect(lines).toHaveText('kind: ResourceQuota');
   // The API server parses `yes` as a boolean, and so does the editor.
@@ -125,7 +139,7 @@ test('New file asks for a name and does not overwrite an existing file', async (
 
   // The draft is kept even if the user switches to another file immediately.
   await waitUntilStored(page, 'name: yes');
-  await page.reload();
+  await reloadHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.locator('.editor select').first().selectOption('quota.yaml');
   await expect(lines).toContainText('kind: ResourceQuota');
@@ -136,7 +150,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
 }) => {
   const errors = collectErrors(page);
   await page.setViewportSize({ width: 1024, height: 768 });
-  await page.goto('./?lang=en#lesson=your-first-manifest');
+  await openLesson(page, 'your-first-manifest');
   await editorShows(page, 'web.yaml');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await lines.click();
@@ -160,7 +174,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   // The restart is stored as a branch; the first list in the store is that of the drafts.
   await waitUntilStored(page, '"branches"');
   await expect.poll(() => storeText(page)).toMatch(/^\[\["[^"]*mine: 1"\]/);
-  await page.reload();
+  await reloadHeld(page);
   await editorShows(page, 'web.yaml');
   await expect(lines).toContainText('mine');
 
@@ -196,12 +210,14 @@ const editorLines = async (page: Page): Promise<string[]> => {
 test('Enter inserts a new line after a complete word, and Tab accepts a suggestion', async ({
   page,
 }) => {
-  await openPage(page);
+  await openHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await page.getByRole('button', { name: 'New file' }).click();
+  await expect(page.getByLabel('File name')).toBeFocused();
   await page.keyboard.type('typed.yaml\n');
   await expect(page.locator('.editor select').first()).toHaveValue('typed.yaml');
+  await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
   const list = page.locator('.suggest-widget.visible');
   // Type slowly, so that the typed value is being suggested when Enter is pressed.
   await page.keyboard.type('apiVersion: apps/v1', { delay: 30 });
@@ -221,7 +237,7 @@ test('Enter inserts a new line after a complete word, and Tab accepts a suggesti
 });
 
 test('the console and the editor follow a theme change, even while hidden', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   const backgroundOf = (of: string): Promise<string> =>
     page
       .locator(of)
@@ -234,14 +250,14 @@ test('the console and the editor follow a theme change, even while hidden', asyn
   const terminal = '.screen .xterm-scrollable-element';
   const dark = await backgroundOf('.dock');
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-  expect(await backgroundOf('.dock')).not.toBe(dark);
+  await expect.poll(() => backgroundOf('.dock')).not.toBe(dark);
   await expectDockBackground(terminal);
   // The editor loads after the theme change, and the console is now hidden.
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('button', { name: 'Switch to the dark theme' }).click();
-  expect(await backgroundOf('.dock')).toBe(dark);
+  await expect.poll(() => backgroundOf('.dock')).toBe(dark);
   await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('tab', { name: 'Console' }).click();
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();

@@ -1,19 +1,28 @@
 /** The help that the page gives a beginner when something is stuck. */
 import { expect, test } from '@playwright/test';
 import { atStep, guess } from './lesson-panel.ts';
-import { collectErrors, openPage, readyPods, run, setSpeed } from './page.ts';
+import {
+  advance,
+  advanceToCount,
+  advanceUntil,
+  collectErrors,
+  openHeld,
+  openPage,
+  readyPods,
+  run,
+} from './page.ts';
 
 test('the panel explains a stuck object and suggests a command; a rollout marks new Pods', async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   const reader = page.getByRole('region', { name: 'Lesson' });
   await run(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=4');
-  await expect(readyPods(page, 'web')).toHaveCount(4);
+  await advanceToCount(page, readyPods(page, 'web'), 4);
   await run(page, 'kubectl set image deployment/web nginx=nginx:1.277');
-  await expect(reader).toContainText('its image cannot be pulled');
+  await advance(page, 15_000);
+  await advanceUntil(page, reader.filter({ hasText: 'its image cannot be pulled' }));
   await expect(reader.getByRole('button', { name: 'kubectl describe pod web-' })).toBeVisible();
   await expect(page.locator('g.version[data-new]')).toHaveText(['1.277', '1.277']);
   await expect(page.locator('g.version:not([data-new])')).toHaveText(['1.27', '1.27', '1.27']);
@@ -29,7 +38,8 @@ test('the panel explains a stuck object and suggests a command; a rollout marks 
   await atStep(page, 0);
   await guess(page);
   await run(page, 'kubectl create service clusterip shop --tcp=80');
-  await expect(reader).toContainText('Service shop has no endpoints');
+  await advance(page, 10_000);
+  await advanceUntil(page, reader.filter({ hasText: 'Service shop has no endpoints' }));
   expect(errors).toEqual([]);
 });
 

@@ -1,12 +1,11 @@
 /** The diagram of an image's layers. */
 import { expect, test } from '@playwright/test';
-import { holdClock, run } from './page.ts';
+import { openLesson, run } from './page.ts';
 
 test("a build's layers appear in the lesson's diagram, and Undo removes them", async ({ page }) => {
-  await page.goto('./?lang=en&theme=abyss#lesson=images-and-dockerfile');
+  await openLesson(page, 'images-and-dockerfile');
   const diagram = page.getByRole('region', { name: 'Diagram: Image layers' });
   await expect(diagram).toContainText('No image has been built yet');
-  await holdClock(page);
   await run(page, 'docker build -t learner/site:v1 site');
   await expect(diagram.getByRole('listitem').nth(2)).toHaveText(
     /^layer 1: COPY index.html .*built$/,

@@ -4,7 +4,6 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import {
   advanceUntil,
-  waitForAnimations,
   consoleField,
   consoleText,
   inClusterView,
@@ -12,6 +11,7 @@ import {
   openPage,
   readyPods,
   run,
+  waitForAnimations,
 } from './page.ts';
 
 test('arrow keys move through the cluster view, Enter opens the inspector and Escape returns', async ({
@@ -86,7 +86,7 @@ const isInTerminal = (page: import('@playwright/test').Page): Promise<boolean> =
 test('single-key shortcuts work only in the cluster view, and can be switched off', async ({
   page,
 }) => {
-  await openPage(page);
+  await openHeld(page);
   const html = page.locator('html');
   await inClusterView(page, /^worker-2,/).focus();
   await page.keyboard.press('t');
@@ -114,6 +114,7 @@ test("a menu's first item is harmless, and a double click triggers no item", asy
 });
 
 test('Ctrl+Z undoes the last action and names it, and Redo restores it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
   await page.getByRole('button', { name: 'Just look around' }).click();
   await page.getByRole('button', { name: 'kubectl apply -f nginx-deployment.yaml' }).click();
@@ -141,7 +142,7 @@ test('Ctrl+Z undoes the last action and names it, and Redo restores it', async (
 test('reduced motion turns off animations and transitions', async ({ browser }) => {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   const page = await context.newPage();
-  await openPage(page);
+  await openHeld(page);
   await expect(page.locator('.stage')).not.toHaveClass(/glides/);
   await page.evaluate(() =>
     addEventListener('transitionrun', () => (document.body.dataset['faded'] = 'true')),

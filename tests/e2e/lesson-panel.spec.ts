@@ -6,21 +6,23 @@ import {
   collectErrors,
   consoleField,
   consoleText,
-  waitUntilStored,
   inClusterView,
-  openPage,
+  openHeld,
+  openLesson,
+  reloadHeld,
   run,
   startCommand,
   storeText,
+  untilFinished,
+  waitForPrompt,
+  waitUntilStored,
 } from './page.ts';
-
-test.use({ reducedMotion: 'reduce' });
 
 test('a guess comes before the action and is repeated after it; Show me earns nothing', async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);
 
   const term = inPanel(page, '.term').first();
@@ -50,7 +52,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await waitUntilStored(page, '"do":"show"');
   await page.getByRole('button', { name: 'Stop and let me try' }).click();
   await expect.poll(() => storeText(page)).not.toContain('"do":"show"');
-  await page.reload();
+  await reloadHeld(page);
   await atStep(page, 1);
   await expect(inPanel(page, '.guess')).toContainText(wrong);
 
@@ -71,7 +73,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
 
 /** Opens the first lesson, and returns the command button of its hints: `kubectl get nodes`. */
 async function openWithButton(page: Page) {
-  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);
   await askForHints(page);
   return turnTo(inPanel(page, '.hint .command'));
@@ -91,6 +93,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
   await queue.getByRole('button', { name: 'Cancel' }).click();
   await page.getByRole('button', { name: 'Close without saving' }).click();
   await advanceUntil(page, shows('Edit cancelled'));
+  await waitForPrompt(page);
 
   await startCommand(page, 'ssh worker-1');
   await advanceUntil(page, shows('@worker-1'));
@@ -108,7 +111,8 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
 
 test('on a phone, a command that only prints brings up the console', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await (await openWithButton(page)).click();
+  const button = await openWithButton(page);
+  await untilFinished(page, () => button.click());
   await expect(page.getByRole('log')).toContainText('worker-2');
   await expect(page.getByRole('log')).toBeInViewport();
   await finishStep(page);
@@ -124,7 +128,7 @@ test('on a phone, a command that only prints brings up the console', async ({ pa
 test("a lesson does not change the user's own cluster, and the user can return to it", async ({
   page,
 }) => {
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment mine --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
   const reader = page.getByRole('region', { name: 'Lesson' });

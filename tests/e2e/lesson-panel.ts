@@ -92,6 +92,15 @@ export async function typeManifest(page: Page, text: string): Promise<void> {
   }
 }
 
+/** Replaces the editor's text by pasting it. */
+export async function pasteManifest(page: Page, text: string): Promise<void> {
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.locator('.monaco-editor').first().click();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.press('Control+v');
+  await expect(page.locator('.editor select option:checked').first()).toContainText('•');
+}
+
 /** Presses Apply, and returns kubectl's answer as the editor shows it. */
 export async function apply(page: Page): Promise<string> {
   await page.locator('.editor .apply').click();

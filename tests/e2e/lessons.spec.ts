@@ -14,13 +14,12 @@ import {
   advanceUntil,
   collectErrors,
   consoleText,
-  openPage,
+  openHeld,
+  openLesson,
   run,
   startCommand,
   untilFinished,
 } from './page.ts';
-
-test.use({ reducedMotion: 'reduce' });
 
 async function importFile(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Session', exact: true }).click();
@@ -34,7 +33,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);
   await run(page, 'kubectl get nodes');
   await finishStep(page);
@@ -85,7 +84,7 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   page,
 }) => {
   await page.addInitScript(() => localStorage.setItem('kubarium.finished', '["your-first-pod"]'));
-  await openPage(page);
+  await openHeld(page);
   await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.result.json', 'utf8'));
   await expect(page.locator('.notice')).toContainText(/solved 4 of 4 steps. The lesson has gained/);
   await expect(inPanel(page, '.new')).toContainText('You have already finished this lesson');
@@ -99,7 +98,7 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
 
 test('fault buttons work, and Next leads to a quiz instead of past it', async ({ page }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en#lesson=pull-the-plug');
+  await openLesson(page, 'pull-the-plug');
   for (const step of [0, 1, 2]) {
     await atStep(page, step);
     await guess(page);
@@ -126,7 +125,7 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
 test('a step blocks the commands it denies, and a lesson links to its prerequisite', async ({
   page,
 }) => {
-  await page.goto('./?lang=en#lesson=one-too-many');
+  await openLesson(page, 'one-too-many');
   await expect(page.getByText('Recommended first').getByRole('link')).toBeVisible();
   await atStep(page, 0);
   await guess(page);

@@ -2,12 +2,16 @@
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
 import {
+  advance,
+  advanceUntil,
   consoleField,
   consoleText,
+  holdClock,
   inClusterView,
   openHeld,
-  openPage,
+  reloadHeld,
   run,
+  setSpeed,
   startCommand,
   storeText,
   waitUntilStored,
@@ -29,8 +33,9 @@ test('Ctrl-C restarts a worker that does not answer, and a reload avoids the fre
     const response = await route.fetch();
     await route.fulfill({ response, body: `${trap}${await response.text()}` });
   });
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create configmap kept');
+  await setSpeed(page, '1');
   const stalled = page.getByText('The simulation is not responding');
   await startCommand(page, 'echo freeze');
   await expect(stalled).toBeVisible();
@@ -44,11 +49,13 @@ test('Ctrl-C restarts a worker that does not answer, and a reload avoids the fre
   await consoleField(page).press('Control+u');
 
   // This line is stored before it freezes.
-  await startCommand(page, 'until [ -e go ]; do sleep 1; done & sleep 900; echo freeze');
+  await holdClock(page);
+  await startCommand(page, 'until [ -e go ]; do sleep 1; done & sleep 10; echo freeze');
+  await advance(page, 2_000);
   await waitUntilStored(page, 'echo freeze');
-  await page.evaluate('kubarium.world.setPace(1000)');
+  await setSpeed(page, '10');
   await expect.poll(() => storeText(page)).not.toContain('echo freeze');
-  await page.reload();
+  await reloadHeld(page);
   await run(page, 'kubectl get configmap kept -o name');
   await expect.poll(() => consoleText(page)).toContain('\nconfigmap/kept\n');
   await expect(inClusterView(page, /^ConfigMap kept/)).toBeAttached();
@@ -86,15 +93,17 @@ test("no link in a Pod's HTML leaves the browser's frame", async ({ page }) => {
       `echo '${html}' | kubectl exec -i web -- tee /usr/share/nginx/html/index.html >/dev/null`,
     );
     await run(page, 'kubectl port-forward pod/web 8080:80 >/dev/null & sleep 1');
-    await page.evaluate('kubarium.world.director.setPace(1, Infinity)');
     await page.getByRole('tab', { name: 'Browser' }).click();
     const targets = page.frameLocator('iframe').locator('.try');
     for (let index = 0; index < 9; index++) {
-      await page.evaluate(
-        `kubarium.world.act({ type: 'visit', url: 'http://localhost:8080/?${index}' })`,
-      );
+      const url = `http://localhost:8080/?${index}`;
+      await page.evaluate(`kubarium.world.act({ type: 'visit', url: '${url}' })`);
+      // The previous visit had the same targets.
+      const shownUrl = () => page.evaluate('kubarium.world.browser?.page?.url');
+      await advanceUntil(page, async () => (await shownUrl()) === url);
       await expect(targets).toHaveCount(9);
       await targets.nth(index).click({ force: true });
+      // Nothing must happen, so there is no condition to wait for.
       await page.waitForTimeout(200);
       expect(
         page

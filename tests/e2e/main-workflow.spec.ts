@@ -7,19 +7,21 @@ import {
   collectErrors,
   consoleText,
   holdClock,
-  waitUntilStored,
   inClusterView,
   openHeld,
   openPage,
   readyPods,
+  reloadHeld,
   run,
   untilFinished,
+  waitUntilStored,
 } from './page.ts';
 
 test('a Deployment recovers from faults, and the session can be rewound and reloaded', async ({
   page,
 }) => {
   const errors = collectErrors(page);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
   await page.getByRole('button', { name: 'Just look around' }).click();
   await expect(page.locator('.try')).toContainText('Your cluster runs nothing yet');
@@ -66,7 +68,7 @@ test('a Deployment recovers from faults, and the session can be rewound and relo
 
   // A reload restores the state.
   await waitUntilStored(page, 'power-off');
-  await page.reload();
+  await reloadHeld(page);
   await expect(inClusterView(page, /^worker-1,.*powered off/)).toBeAttached();
   await expect.poll(() => consoleText(page)).toContain('kubectl delete pod');
   expect(errors).toEqual([]);

@@ -2,6 +2,8 @@
 import { expect, test } from '@playwright/test';
 import { collectErrors, consoleField, consoleText, openPage, startCommand } from './page.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 test("a Pod's creation is narrated, and F8 steps through it from the console", async ({ page }) => {
   const errors = collectErrors(page);
   await openPage(page);

@@ -10,10 +10,19 @@ import {
   finishStep,
   guess,
   inPanel,
+  pasteManifest,
   press,
   typeManifest,
 } from './lesson-panel.ts';
-import { advance, advanceUntil, collectErrors, readyPods, run, untilFinished } from './page.ts';
+import {
+  advance,
+  advanceUntil,
+  collectErrors,
+  holdClock,
+  readyPods,
+  run,
+  untilFinished,
+} from './page.ts';
 
 const solution = (name: string): string =>
   readFileSync(`lessons/your-first-manifest/solutions/${name}`, 'utf8');
@@ -23,8 +32,8 @@ for (const language of ['en', 'zh']) {
     page,
   }) => {
     const errors = collectErrors(page);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`./?lang=${language}`);
+    await holdClock(page);
     await inPanel(page, '.welcome .big').click();
 
     await atStep(page, 0);
@@ -56,7 +65,7 @@ for (const language of ['en', 'zh']) {
     await answerQuestions(page);
     await finishStep(page);
     await atStep(page, 2);
-    await typeManifest(page, solution('web.yaml'));
+    await pasteManifest(page, solution('web.yaml'));
     expect(await apply(page)).toBe('deployment.apps/web configured');
     await finishStep(page);
     await atStep(page, 3);
@@ -69,7 +78,7 @@ for (const language of ['en', 'zh']) {
     expect(await apply(page)).toContain('yaml: line');
     await expect(page.locator('.editor .answer.error')).toBeVisible();
     await untilFinished(page, () => press(page, '.task .command'));
-    await typeManifest(page, solution('shop.yaml'));
+    await pasteManifest(page, solution('shop.yaml'));
     expect(await apply(page)).toBe('deployment.apps/shop created');
     await finishStep(page);
     await editorShows(page, 'service.yaml');

@@ -47,7 +47,6 @@ test('a first command needs no chunk, and a later one waits for its chunks', asy
   await startCommand(page, 'echo typed meanwhile');
   release();
   await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
-  // The text for screen readers follows the screen by up to a second.
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
   const text = await consoleText(page);
   expect(text.match(/deployment.apps\/nginx-deployment created/g)).toHaveLength(1);
@@ -70,7 +69,8 @@ test('a file that fails to load is requested again, and the page offers a reload
 
   await page.context().unroute(missing);
   await page.context().route(/chunk-/, (route) => route.abort());
-  await reload.click();
+  // The old page has the same controls.
+  await Promise.all([page.waitForEvent('load'), reload.click()]);
   await setSpeed(page, '10');
   await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
   await expect(reload).toBeVisible();

@@ -1,7 +1,7 @@
 /** Test helpers that use the page through what a learner sees. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { advanceUntil, countPrompts, holdClock, releaseClock, waitForPrompts } from './clock.ts';
+import { advanceUntil, holdClock, releaseClock, waitForPrompts } from './clock.ts';
 
 export { advance, advanceUntil, holdClock, releaseClock } from './clock.ts';
 
@@ -20,19 +20,46 @@ export function collectErrors(page: Page): string[] {
   return errors;
 }
 
+const addressOf = (query: string): string => `./?lang=en&theme=abyss${query}`;
+
+/** Opens the page with simulated time running. That costs CPU time for as long as the test lasts. */
 export async function openPage(page: Page, query = ''): Promise<void> {
-  await page.goto(`./?lang=en&theme=abyss${query}`);
+  await page.goto(addressOf(query));
+  // On a busy computer the simulation starts long after the first render.
+  await waitForPrompt(page);
+  await expectOpen(page);
+}
+
+async function expectOpen(page: Page): Promise<void> {
+  await expect(page.locator('[data-open=true]')).toBeAttached();
   await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
   await expect(page.locator('div.screen')).toHaveAttribute('data-ready', 'true');
   await expect.poll(() => consoleText(page)).toContain('$');
-  // On a busy computer the simulation starts long after the first render.
-  await expect(page.locator('[data-open=true]')).toBeAttached();
 }
 
 /** Opens the page with simulated time stopped: only `run`, `advance` and `advanceUntil` move it. */
 export async function openHeld(page: Page, query = ''): Promise<void> {
-  await openPage(page, query);
+  await page.goto(addressOf(query));
   await holdClock(page);
+  await expectOpen(page);
+}
+
+/** Opens a lesson with simulated time stopped. */
+export async function openLesson(page: Page, id: string): Promise<void> {
+  await page.goto(addressOf(`#lesson=${id}`));
+  await holdClock(page);
+}
+
+/** Reloads the page, waits until its session has been replayed, and stops simulated time. */
+export async function reloadHeld(page: Page): Promise<void> {
+  await page.reload();
+  await holdClock(page);
+}
+
+/** Waits until the service worker has cached the app and controls the page. */
+export async function waitForServiceWorker(page: Page): Promise<void> {
+  const isControlled = () => page.evaluate(() => navigator.serviceWorker.controller !== null);
+  await expect.poll(isControlled, { timeout: 200_000 }).toBe(true);
 }
 
 /** Advances simulated time until a locator matches exactly `count` elements. */
@@ -51,10 +78,12 @@ export async function waitForAnimations(page: Page): Promise<void> {
   });
 }
 
-/** Returns the console's text from its accessibility tree. */
-export async function consoleText(page: Page): Promise<string> {
-  return page.evaluate(
-    () => document.querySelector<HTMLElement>('.xterm-accessibility-tree')?.innerText ?? '',
+/** Returns the rows that the console shows. They follow its output by a frame, so poll them. */
+export function consoleText(page: Page): Promise<string> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('.xterm-rows > div')]
+      .map((row) => row.textContent.replaceAll('\u00a0', ' '))
+      .join('\n'),
   );
 }
 
@@ -82,12 +111,21 @@ async function readStore(): Promise<string> {
 /** Returns the console's input field. */
 export const consoleField = (page: Page): Locator => page.locator('.xterm-helper-textarea');
 
+/** Focuses the console. Waits while it is hidden, because `focus()` then does nothing. */
+async function focusConsole(page: Page): Promise<void> {
+  await page.waitForFunction(() => {
+    const field = document.querySelector<HTMLElement>('.xterm-helper-textarea');
+    field?.focus();
+    return document.activeElement === field;
+  });
+}
+
 /**
  * Types a command and presses Enter, without waiting for anything. For commands that keep running
  * (`kubectl edit`, `get -w`), that the lesson refuses, or that are typed ahead.
  */
 export async function startCommand(page: Page, command: string): Promise<void> {
-  await consoleField(page).focus();
+  await focusConsole(page);
   for (const line of command.split('\n')) {
     // One input event instead of three per letter; console.spec.ts tests single keys.
     await page.keyboard.insertText(line);
@@ -106,16 +144,12 @@ export async function untilFinished(
   enter: () => Promise<void>,
   lines = 1,
 ): Promise<void> {
-  await waitForPrompt(page);
-  const before = await countPrompts(page);
+  const before = await waitForPrompts(page, 0);
   await enter();
   await waitForPrompts(page, before + lines);
 }
 
-/**
- * Runs a command and waits for the prompt after it. `consoleText` follows the screen by up to a
- * second, so poll it.
- */
+/** Runs a command and waits for the prompt after it. */
 export async function run(page: Page, command: string): Promise<void> {
   await untilFinished(page, () => startCommand(page, command), command.split('\n').length);
 }

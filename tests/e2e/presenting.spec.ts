@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { collectErrors } from './page.ts';
+import { advanceUntil, collectErrors, openLesson } from './page.ts';
 
 test("a presenter's remote steps a demo forwards and back in the projector window", async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.goto('./?lang=en&theme=abyss#lesson=one-goes-one-comes');
+  await openLesson(page, 'one-goes-one-comes');
   const onward = page.locator('.foot .big');
   await expect(onward).toContainText('Run');
   await expect(page.locator('.body .notes')).toContainText('Who started these three Pods?');
@@ -22,8 +22,12 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   // The remote's keys go to the window that has the focus.
   await projector.bringToFront();
   await projector.keyboard.press('PageDown');
-  await expect(projector.locator('.typed')).toContainText('kubectl create deployment web');
-  await expect(caption).toContainText('We only described the state');
+  await advanceUntil(
+    page,
+    projector.locator('.typed', { hasText: 'kubectl create deployment web' }),
+    { step: 50 },
+  );
+  await advanceUntil(page, caption.filter({ hasText: 'We only described the state' }));
   await projector.reload();
   await expect(caption).toContainText('We only described the state');
   const deployment = projector.locator('[data-tree]', { hasText: 'Deployment web' });

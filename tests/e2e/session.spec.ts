@@ -2,15 +2,14 @@ import { expect, test } from '@playwright/test';
 import {
   consoleField,
   consoleText,
-  waitUntilStored,
   inClusterView,
   openHeld,
-  openPage,
+  reloadHeld,
   run,
   untilFinished,
+  waitForServiceWorker,
+  waitUntilStored,
 } from './page.ts';
-
-test.use({ serviceWorkers: 'allow' });
 
 test('a shared link opens the same session in another browser', async ({ page, browser }) => {
   await openHeld(page);
@@ -80,18 +79,22 @@ test('language and theme change without touching anything else', async ({ page }
   await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
 });
 
-test('the page works offline after the first visit', async ({ page, context }) => {
-  await openPage(page);
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  await context.setOffline(true);
-  // Programs that were never used work, both before and after a reload.
-  await run(page, `awk 'BEGIN { print 6 * 7 }'`);
-  await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
-  await page.reload();
-  await run(page, 'ssh control-plane sudo kubeadm version');
-  await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
-  await page.getByRole('tab', { name: 'Editor' }).click();
-  await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-  await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
-  await expect(page.locator('.reader .option').first()).toBeAttached();
+test.describe(() => {
+  test.use({ serviceWorkers: 'allow' });
+
+  test('the page works offline after the first visit', async ({ page, context }) => {
+    await openHeld(page);
+    await waitForServiceWorker(page);
+    await context.setOffline(true);
+    // Programs that were never used work, both before and after a reload.
+    await run(page, `awk 'BEGIN { print 6 * 7 }'`);
+    await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
+    await reloadHeld(page);
+    await run(page, 'ssh control-plane sudo kubeadm version');
+    await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
+    await page.getByRole('tab', { name: 'Editor' }).click();
+    await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
+    await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
+    await expect(page.locator('.reader .option').first()).toBeAttached();
+  });
 });

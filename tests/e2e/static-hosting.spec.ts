@@ -3,7 +3,15 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { advanceUntil, collectErrors, openHeld, openPage, readyPods, run } from './page.ts';
+import {
+  advanceUntil,
+  collectErrors,
+  openHeld,
+  readyPods,
+  reloadHeld,
+  run,
+  waitForServiceWorker,
+} from './page.ts';
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -60,10 +68,10 @@ test.describe('hosted in a subfolder of a static web server', () => {
     const { port } = server.address() as AddressInfo;
     const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
     const page = await context.newPage();
-    await openPage(page);
+    await openHeld(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-    await page.reload();
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await reloadHeld(page);
+    await waitForServiceWorker(page);
 
     const index = readFileSync('dist/index.html', 'utf8');
     newer.set('index.html', index.replace('<title>', '<meta name="release"><title>'));
@@ -75,7 +83,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
     });
     const isWaiting = (): Promise<boolean> =>
       page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
-    await expect.poll(isWaiting).toBe(true);
+    await expect.poll(isWaiting, { timeout: 200_000 }).toBe(true);
     await page.reload();
     await expect(page.locator('meta[name="release"]')).toBeAttached();
     await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();

@@ -3,14 +3,16 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import {
   consoleText,
-  waitUntilStored,
   inClusterView,
   openHeld,
   openPage,
   readyPods,
+  reloadHeld,
   run,
   setSpeed,
   startCommand,
+  waitForPrompt,
+  waitUntilStored,
 } from './page.ts';
 
 const create = async (page: Page, name: string): Promise<void> => {
@@ -63,7 +65,7 @@ test('the page opens even if IndexedDB never responds', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => new EventTarget() as IDBOpenDBRequest;
   });
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'echo still here');
   await expect.poll(() => consoleText(page)).toMatch(/\nstill here\s/);
   await expect(page.locator('.notice')).toContainText('does not allow the page to save');
@@ -92,6 +94,8 @@ test('a corrupt saved session starts a new cluster and can still be downloaded',
 }) => {
   await openHeld(page);
   await create(page, 'mine');
+  // Leave the app first, or its next save would repair the session.
+  await page.goto('./favicon.svg');
   await page.evaluate(async () => {
     const db = await new Promise<IDBDatabase>((resolve) => {
       const request = indexedDB.open('kubarium');
@@ -109,7 +113,7 @@ test('a corrupt saved session starts a new cluster and can still be downloaded',
     });
     db.close();
   });
-  await page.reload();
+  await page.goto('./?lang=en');
   await expect(page.locator('.notice')).toContainText('could not be opened');
   await expect(inClusterView(page, /^worker-1/)).toBeAttached();
   await expect(inClusterView(page, /^Deployment mine/)).toHaveCount(0);
@@ -125,7 +129,8 @@ test('a rewound session reopens at that time and keeps its later history', async
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(inClusterView(page, /^Deployment early/)).toHaveCount(0);
-  await page.reload();
+  // Until the replay has finished, the page shows a snapshot.
+  await reloadHeld(page);
   await expect(inClusterView(page, /^worker-1/)).toBeAttached();
   await expect(inClusterView(page, /^Deployment early/)).toHaveCount(0);
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
@@ -163,6 +168,7 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.reload();
+  await waitForPrompt(page);
   await expect(page.getByText('Replaying…')).toBeHidden();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(readyPods(page, 'mine')).toHaveCount(1);

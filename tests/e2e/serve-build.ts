@@ -1,0 +1,23 @@
+/**
+ * Playwright's global setup: serves `dist` as `kubarium serve` does, with the headers of `npm start`.
+ * `vite preview` would compress each file again for each test.
+ */
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
+import { CSP } from '../../build/csp.ts';
+import { sendFile } from '../../src/cli/bridge/static-files.ts';
+
+/** Starts the server, and returns the function that stops it. */
+export default async function serveBuild(): Promise<() => void> {
+  const root = resolve(import.meta.dirname, '../../dist');
+  const server = createServer(({ url = '/' }, out) => {
+    out.setHeader('Content-Security-Policy', CSP);
+    void sendFile(root, url, out);
+  });
+  const port = Number(process.env['E2E_PORT'] ?? 0);
+  await new Promise<void>((listening) => server.listen(port, '127.0.0.1', listening));
+  // Playwright's workers inherit the environment, and load the configuration again.
+  process.env['E2E_PORT'] = String((server.address() as AddressInfo).port);
+  return () => void server.close();
+}
