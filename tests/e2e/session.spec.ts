@@ -1,15 +1,5 @@
 import { expect, test } from '@playwright/test';
-import {
-  consoleField,
-  consoleText,
-  inClusterView,
-  openHeld,
-  reloadHeld,
-  run,
-  untilFinished,
-  waitForServiceWorker,
-  waitUntilStored,
-} from './page.ts';
+import { consoleField, consoleText, inClusterView, openHeld, reloadHeld, run, untilFinished, waitForServiceWorker, waitUntilStored } from './page.ts';
 
 test('a shared link opens the same session in another browser', async ({ page, browser }) => {
   await openHeld(page);
@@ -85,6 +75,8 @@ test.describe(() => {
   test('the page works offline after the first visit', async ({ page, context }) => {
     await openHeld(page);
     await waitForServiceWorker(page);
+    // Only the service worker may answer, and not the HTTP cache.
+    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     await context.setOffline(true);
     // Programs that were never used work, both before and after a reload.
     await run(page, `awk 'BEGIN { print 6 * 7 }'`);
