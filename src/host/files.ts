@@ -4,6 +4,7 @@
  */
 import { programIn } from './executable.ts';
 import { normalizePath, parentOf } from './file-paths.ts';
+import { type MountPoint, inside } from './mount-point.ts';
 import {
   executeBit,
   type Identity,
@@ -48,12 +49,8 @@ export type FileError =
 /** An image's or disk's files: absolute path → text. `/srv/` is an empty directory. */
 export type FileTable = Readonly<Record<string, string>>;
 
-interface Mount {
-  readonly at: string;
-  /** The mount point with a trailing slash: the prefix of all paths below it. */
-  readonly below: string;
+interface Mount extends MountPoint {
   readonly files: Files;
-  readonly from: string;
   readonly isReadOnly: boolean;
   readonly memoryBytes: number | undefined;
 }
@@ -153,6 +150,8 @@ export class Files {
       from: normalizePath(from),
       isReadOnly,
       memoryBytes,
+      lastPath: '',
+      lastInside: '',
     });
     this.mounts.sort((a, b) => b.at.length - a.at.length);
   }
@@ -188,7 +187,8 @@ export class Files {
 
   /** Returns the entry at a path, following links. */
   stat(path: string): FileEntry | undefined {
-    return this.entry(this.follow(path));
+    const entry = this.entry(path);
+    return entry?.type === 'link' ? this.entry(this.follow(path)) : entry;
   }
 
   /** Returns the path that a chain of links leads to. For a loop, the result is still a link. */
@@ -494,6 +494,4 @@ const ownerOf = (entry: FileEntry): Ownership => {
   return { owner: entry.owner, ...(entry.group === undefined ? {} : { group: entry.group }) };
 };
 
-const inside = (mount: Mount, path: string) =>
-  normalizePath(`${mount.from}/${path.slice(mount.at.length)}`);
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);

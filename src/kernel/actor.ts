@@ -1,7 +1,10 @@
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
 import { ChartLog } from './chart-log.ts';
+import { wordOf } from './hash.ts';
 import type { Site, TimerHandle } from './site.ts';
+
+const stateWord = wordOf('state');
 
 /**
  * A running statechart on a site: its `{value, context}`, and its timers in the kernel's queue.
@@ -11,6 +14,8 @@ export class Actor<M extends AnyStateMachine> {
   readonly chart: Chart<M>;
   /** Identifies it in the trace, such as `container web-1/nginx`. */
   readonly subject: string;
+  private readonly chartWord: number;
+  private readonly subjectWord: number;
   private readonly log: ChartLog;
   private readonly live: ChartState<ContextFrom<M>>;
   private readonly site: Site;
@@ -31,14 +36,16 @@ export class Actor<M extends AnyStateMachine> {
     this.site = site;
     this.chart = chart;
     this.subject = subject;
+    this.chartWord = wordOf(chart.id);
+    this.subjectWord = wordOf(subject);
     this.perform = perform;
     this.address = site.register(this);
-    this.log = new ChartLog(site, chart.machine.id, subject, this.timers);
+    this.log = new ChartLog(site, chart, subject, this.timers);
     this.port = {
       arm: (id, ms, event) => this.timers.set(id, site.after(ms, this.address, event)),
       disarm: (id) => this.disarm(id),
       effect: (effect) => this.effects.push(effect),
-      moved: (from, to, event) => this.log.record(from, to, event),
+      moved: (from, to, event, index) => this.log.record(from, to, event, index),
     };
     this.live = chart.start(input, this.port);
     this.traceState();
@@ -99,12 +106,14 @@ export class Actor<M extends AnyStateMachine> {
   }
 
   private traceState(): void {
-    this.site.trace({
-      type: 'state',
-      chart: this.chart.machine.id,
-      subject: this.subject,
-      value: this.live.value,
-    });
+    const { site, chart, subject } = this;
+    const { value } = this.live;
+    const hash = site.beginRecord();
+    hash.mix(stateWord);
+    hash.mix(this.chartWord);
+    hash.mix(this.subjectWord);
+    hash.text(value);
+    site.report({ type: 'state', chart: chart.id, subject, value });
   }
 
   /**

@@ -14,21 +14,30 @@ export function formatMicroTime(epochMs: number): string {
   return `${dateTime(seconds)}.${rest}Z`;
 }
 
-const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(\.\d+)?([Zz]|[+-]\d\d:\d\d)$/;
+const rfc3339 = /^\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d(?:\.\d+)?(?:[Zz]|[+-]\d\d:\d\d)$/;
 
 /** Parses an RFC 3339 time to milliseconds since 1970. Returns undefined if it is invalid. */
 export function parseTime(text: string): number | undefined {
-  const parts = rfc3339.exec(text);
-  if (parts === null) return undefined;
-  const [, year, month, day, hour, minute, second, fraction = '', zone = 'Z'] = parts;
-  const [y, m, d] = [Number(year), Number(month), Number(day)];
-  const [h, min, s] = [Number(hour), Number(minute), Number(second)];
+  if (!rfc3339.test(text)) return undefined;
+  const y = digitsAt(text, 0) * 100 + digitsAt(text, 2);
+  const m = digitsAt(text, 5);
+  const d = digitsAt(text, 8);
+  const h = digitsAt(text, 11);
+  const min = digitsAt(text, 14);
+  const s = digitsAt(text, 17);
   if (m < 1 || m > 12 || d < 1 || d > daysInMonth(y, m) || h > 23 || min > 59 || s > 59) {
     return undefined;
   }
-  const seconds = daysSince1970(y, m, d) * 86_400 + h * 3_600 + min * 60 + s - offset(zone);
-  return seconds * 1000 + Number(`0${fraction}`) * 1000;
+  const isUtc = text.endsWith('Z') || text.endsWith('z');
+  const fraction = text.slice(19, isUtc ? -1 : -6);
+  const east = isUtc ? 0 : offset(text.slice(-6));
+  const seconds = daysSince1970(y, m, d) * 86_400 + h * 3_600 + min * 60 + s - east;
+  return seconds * 1000 + Number(fraction) * 1000;
 }
+
+/** Returns the number that two digits of a text stand for. */
+const digitsAt = (text: string, at: number): number =>
+  (text.charCodeAt(at) - 48) * 10 + text.charCodeAt(at + 1) - 48;
 
 /** Abbreviated month names, January first. */
 export const monthNames: readonly string[] =
@@ -82,7 +91,6 @@ export const twoDigits = (n: number): string => (n < 10 ? `0${n}` : String(n));
 
 /** Returns a zone's offset in seconds east of UTC: `+02:00` is 7200. */
 function offset(zone: string): number {
-  if (zone === 'Z' || zone === 'z') return 0;
   const seconds = Number(zone.slice(1, 3)) * 3_600 + Number(zone.slice(4, 6)) * 60;
   return zone.startsWith('-') ? -seconds : seconds;
 }

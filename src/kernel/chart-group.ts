@@ -4,7 +4,7 @@
  */
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
-import { type ChartTransition, keptTransitions } from './chart-log.ts';
+import { type ChartTransition, EntryCounts, keptTransitions } from './chart-log.ts';
 import type { Site, TimerHandle } from './site.ts';
 import type { Ms } from './time.ts';
 
@@ -31,7 +31,7 @@ export class ChartGroup<M extends AnyStateMachine, Item = unknown> {
   /** The latest finished instances, oldest first. */
   readonly finished: ChartInstance<M, Item>[] = [];
   /** How often each state has been entered. */
-  readonly entries = new Map<string, number>();
+  readonly entries: EntryCounts;
   /** The instance that made the latest transition. */
   last: ChartInstance<M, Item> | undefined;
   private readonly address: number;
@@ -41,6 +41,7 @@ export class ChartGroup<M extends AnyStateMachine, Item = unknown> {
   constructor(site: Site, options: ChartGroupOptions<M, Item>) {
     this.site = site;
     this.options = options;
+    this.entries = new EntryCounts(options.chart);
     this.address = site.register(this);
   }
 
@@ -82,9 +83,9 @@ export class ChartGroup<M extends AnyStateMachine, Item = unknown> {
   }
 
   /** Called by an instance only. */
-  record(instance: ChartInstance<M, Item>, transition: ChartTransition): void {
+  record(instance: ChartInstance<M, Item>, transition: ChartTransition, index: number): void {
     this.last = instance;
-    this.entries.set(transition.to, (this.entries.get(transition.to) ?? 0) + 1);
+    this.entries.add(index);
     this.site.report(transition);
   }
 
@@ -174,13 +175,13 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
     else this.effects.push(effect);
   }
 
-  moved(from: string, to: string, { type, detail = '' }: ChartEvent): void {
+  moved(from: string, to: string, { type, detail = '' }: ChartEvent, index: number): void {
     const { group, key, instance, isKept, transitions } = this;
     const { chart, subject } = group.options;
     const transition: ChartTransition = {
       type: 'transition',
       at: group.site.now,
-      chart: chart.machine.id,
+      chart: chart.id,
       subject,
       key,
       instance,
@@ -191,6 +192,6 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
       detail,
     };
     if (transitions.push(transition) > 2 * keptTransitions) transitions.splice(0, keptTransitions);
-    group.record(this, transition);
+    group.record(this, transition, index);
   }
 }

@@ -42,7 +42,34 @@ export interface ChartLogs {
   /** The latest instances that have finished or were stopped, oldest first. */
   readonly finished: ChartLog[];
   /** How often each state has been entered, by all instances so far. */
-  readonly entries: Map<string, number>;
+  readonly entries: EntryCounts;
+}
+
+/** The parts of a chart that a log uses. */
+interface LoggedChart {
+  readonly id: string;
+  readonly paths: readonly string[];
+}
+
+/** Counts how often each state of a chart has been entered. */
+export class EntryCounts implements Iterable<[state: string, count: number]> {
+  private readonly paths: readonly string[];
+  private readonly counts: number[];
+
+  constructor({ paths }: LoggedChart) {
+    this.paths = paths;
+    this.counts = paths.map(() => 0);
+  }
+
+  /** @param index the state's index in the chart's `paths`. */
+  add(index: number): void {
+    (this.counts[index] as number) += 1;
+  }
+
+  *[Symbol.iterator](): Iterator<[string, number]> {
+    for (const [index, count] of this.counts.entries())
+      if (count > 0) yield [this.paths[index] as string, count];
+  }
 }
 
 /** How many of its latest transitions an instance keeps, at least. */
@@ -56,30 +83,31 @@ export class ChartLog {
   /** The latest transitions, oldest first. */
   readonly transitions: ChartTransition[] = [];
   /** How often this instance has entered each state. */
-  readonly entries = new Map<string, number>();
+  readonly entries: EntryCounts;
   /** Its active timers, by their event's type. */
-  readonly timers: ReadonlyMap<string, { readonly at: Ms }>;
+  readonly timers: Iterable<readonly [string, { readonly at: Ms }]>;
   private readonly site: LoggingSite;
   private readonly chart: string;
   private readonly instance: number;
   private readonly logs: ChartLogs;
 
-  constructor(site: LoggingSite, chart: string, subject: string, timers: ChartLog['timers']) {
+  constructor(site: LoggingSite, chart: LoggedChart, subject: string, timers: ChartLog['timers']) {
     this.site = site;
-    this.chart = chart;
+    this.chart = chart.id;
+    this.entries = new EntryCounts(chart);
     this.subject = subject;
     this.timers = timers;
     this.instance = ++site.chartInstanceCount;
-    this.logs = site.chartLogs.get(chart) ?? {
-      running: new Set(),
-      finished: [],
-      entries: new Map(),
-    };
-    site.chartLogs.set(chart, this.logs);
+    let logs = site.chartLogs.get(chart.id);
+    if (logs === undefined) {
+      logs = { running: new Set(), finished: [], entries: new EntryCounts(chart) };
+      site.chartLogs.set(chart.id, logs);
+    }
+    this.logs = logs;
     this.logs.running.add(this);
   }
 
-  record(from: string, to: string, { type, detail = '' }: ChartEvent): void {
+  record(from: string, to: string, { type, detail = '' }: ChartEvent, index: number): void {
     const { site, chart, subject, instance, transitions, entries, logs } = this;
     const transition: ChartTransition = {
       type: 'transition',
@@ -95,8 +123,8 @@ export class ChartLog {
       detail,
     };
     if (transitions.push(transition) > 2 * keptTransitions) transitions.splice(0, keptTransitions);
-    entries.set(to, (entries.get(to) ?? 0) + 1);
-    logs.entries.set(to, (logs.entries.get(to) ?? 0) + 1);
+    entries.add(index);
+    logs.entries.add(index);
     site.report(transition);
   }
 

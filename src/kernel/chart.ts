@@ -25,21 +25,12 @@ export interface ChartEvent {
   readonly detail?: string | undefined;
 }
 
-type Step =
-  | { readonly do: 'assign'; readonly by: Evaluate<object> | Readonly<Record<string, unknown>> }
-  | { readonly do: 'emit'; readonly what: ChartEvent | Evaluate<ChartEvent> }
-  | {
-      readonly do: 'arm';
-      readonly id: string;
-      readonly event: ChartEvent;
-      readonly delay: number | Evaluate<number>;
-    }
-  | { readonly do: 'disarm'; readonly id: string };
-type BoundStep = Step & { readonly params: unknown };
+/** One compiled action. */
+type Step = (live: ChartState<unknown>, event: ChartEvent, port: ChartPort<never>) => void;
 
 interface Transition {
   readonly guard: ((args: ActionArgs) => boolean) | undefined;
-  readonly steps: readonly BoundStep[];
+  readonly steps: readonly Step[];
   /** Undefined for a targetless transition, which only runs its actions. */
   readonly target: State | undefined;
 }
@@ -47,6 +38,8 @@ interface Transition {
 interface State {
   /** Dotted path: `running.ready`. */
   readonly path: string;
+  /** Its index in the chart's `paths`. */
+  readonly index: number;
   readonly isFinal: boolean;
   readonly transitions: Map<string, Transition[]>;
   readonly always: Transition[];
@@ -58,8 +51,11 @@ export interface ChartPort<Effect> {
   arm(id: string, ms: number, event: ChartEvent): void;
   disarm(id: string): void;
   effect(effect: Effect): void;
-  /** Called for each transition that has a target. `from` is empty for the initial one. */
-  moved?(from: string, to: string, event: ChartEvent): void;
+  /**
+   * Called for each transition that has a target. `from` is empty for the initial one.
+   * @param index the index of `to` in the chart's `paths`.
+   */
+  moved?(from: string, to: string, event: ChartEvent, index: number): void;
 }
 
 /** The complete state of a running chart. A copy of it can continue independently. */
@@ -71,6 +67,10 @@ export interface ChartState<Context> {
 /** A compiled statechart, shared by all its running instances. */
 export class Chart<M extends AnyStateMachine> {
   readonly machine: M;
+  readonly id: string;
+  /** The paths of all atomic states. */
+  readonly paths: readonly string[];
+  private readonly initialContext: unknown;
   private readonly states = new Map<string, State>();
   private readonly first: Transition;
   /** The state that was used last. One step needs the same state several times. */
@@ -79,13 +79,16 @@ export class Chart<M extends AnyStateMachine> {
   constructor(machine: M) {
     this.machine = machine;
     const compiler = new Compiler(machine, this.states);
+    this.id = machine.id;
+    this.paths = [...this.states.keys()];
+    this.initialContext = (machine.config as { context?: unknown }).context;
     this.first = compiler.initial();
     this.recent = this.first.target as State;
   }
 
   /** Enters the initial state. */
   start(input: InputFrom<M>, port: ChartPort<EmittedFrom<M>>): ChartState<ContextFrom<M>> {
-    const { context } = this.machine.config as { context?: unknown };
+    const context = this.initialContext;
     const initial = typeof context === 'function' ? context({ input }) : (context ?? {});
     const live = { value: '', context: initial as ContextFrom<M> };
     const event = { type: 'xstate.init' };
@@ -124,9 +127,10 @@ export class Chart<M extends AnyStateMachine> {
   /** Takes `always` transitions until none is enabled. Returns whether it took any. */
   private settle(live: ChartState<unknown>, event: ChartEvent, port: ChartPort<never>): boolean {
     for (let turns = 0; ; turns++) {
-      assert(turns < 100, "'always' transitions must not loop:", this.machine.id, live.value);
-      const transition = this.choose(this.stateOf(live).always, live, event);
+      const { always } = this.stateOf(live);
+      const transition = always.length === 0 ? undefined : this.choose(always, live, event);
       if (transition === undefined) return turns > 0;
+      assert(turns < 99, "'always' transitions must not loop:", this.id, live.value);
       this.take(transition, live, event, port);
     }
   }
@@ -151,47 +155,34 @@ export class Chart<M extends AnyStateMachine> {
     port: ChartPort<never>,
   ): void {
     if (transition.target !== undefined) {
-      port.moved?.(live.value, transition.target.path, event);
+      port.moved?.(live.value, transition.target.path, event, transition.target.index);
       live.value = transition.target.path;
       this.recent = transition.target;
     }
-    for (const step of transition.steps) runStep(step, live, event, port);
+    for (const step of transition.steps) step(live, event, port);
   }
 }
 
-function runStep(
-  step: BoundStep,
-  live: ChartState<unknown>,
-  event: ChartEvent,
-  port: ChartPort<never>,
-): void {
-  if (step.do === 'emit' && typeof step.what !== 'function') return port.effect(step.what as never);
-  const args = { context: live.context, event };
-  switch (step.do) {
-    case 'assign':
-      live.context = { ...(live.context as object), ...assigned(step, args) };
-      return;
-    case 'emit':
-      port.effect((step.what as Evaluate<ChartEvent>)(args, step.params) as never);
-      return;
-    case 'arm': {
-      const ms = typeof step.delay === 'function' ? step.delay(args, step.params) : step.delay;
-      port.arm(step.id, ms, step.event);
-      return;
+/** Compiles `assign`. A context is never changed, and it is copied only if a value differs. */
+function assignStep(by: Evaluate<object> | Record<string, unknown>, params: unknown): Step {
+  if (typeof by === 'function') {
+    return (live, event) => {
+      const { context } = live;
+      live.context = Object.assign({}, context, by({ context, event }, params));
+    };
+  }
+  const assignments = Object.entries(by);
+  return (live, event) => {
+    const context = live.context as Record<string, unknown>;
+    let next = context;
+    for (const [key, each] of assignments) {
+      const value: unknown = typeof each === 'function' ? each({ context, event }, params) : each;
+      if (value === context[key] && value !== undefined) continue;
+      if (next === context) next = Object.assign({}, context);
+      next[key] = value;
     }
-    case 'disarm':
-      port.disarm(step.id);
-  }
-}
-
-function assigned(step: BoundStep & { do: 'assign' }, args: ActionArgs): object {
-  if (typeof step.by === 'function') return step.by(args, step.params);
-  const values: Record<string, unknown> = {};
-  for (const key in step.by) {
-    const by = step.by[key];
-    values[key] = typeof by === 'function' ? (by as Evaluate<unknown>)(args, step.params) : by;
-  }
-  return values;
+    live.context = next;
+  };
 }
 
 /** The part of XState's StateNode that the compiler reads. */
@@ -251,6 +242,7 @@ class Compiler {
       const path = node.path.join('.');
       this.states.set(path, {
         path,
+        index: this.states.size,
         isFinal: node.type === 'final',
         transitions: new Map(),
         always: [],
@@ -335,14 +327,15 @@ class Compiler {
     const found: unknown = this.machine.implementations.guards[type];
     if (typeof found !== 'function' || 'check' in found) this.reject(node, `the guard '${type}'`);
     const check = found as Evaluate<boolean>;
+    if (params === undefined) return check;
     return (args) => check(args, typeof params === 'function' ? params(args) : params);
   }
 
-  private steps(actions: readonly unknown[]): BoundStep[] {
+  private steps(actions: readonly unknown[]): Step[] {
     return actions.map((action) => this.step(action));
   }
 
-  private step(action: unknown, params?: unknown): BoundStep {
+  private step(action: unknown, params?: unknown): Step {
     const root = this.machine.root as unknown as Node;
     if (typeof action === 'string') return this.step({ type: action });
     if (typeof action === 'object') {
@@ -355,11 +348,17 @@ class Compiler {
     const built = action as BuiltIn;
     switch (built.type) {
       case 'xstate.assign':
-        return { do: 'assign', by: built.assignment as Evaluate<object>, params };
-      case 'xstate.emit':
-        return { do: 'emit', what: built.event as ChartEvent, params };
-      case 'xstate.cancel':
-        return { do: 'disarm', id: built.sendId as string, params };
+        return assignStep(built.assignment as Evaluate<object>, params);
+      case 'xstate.emit': {
+        const what = built.event as ChartEvent | Evaluate<ChartEvent>;
+        return typeof what === 'function'
+          ? ({ context }, event, port) => port.effect(what({ context, event }, params) as never)
+          : (_live, _event, port) => port.effect(what as never);
+      }
+      case 'xstate.cancel': {
+        const id = built.sendId as string;
+        return (_live, _event, port) => port.disarm(id);
+      }
       case 'xstate.raise':
         return this.raise(built, params);
       default:
@@ -367,11 +366,17 @@ class Compiler {
     }
   }
 
-  private raise({ id, delay, event }: BuiltIn, params: unknown): BoundStep {
+  private raise({ id, delay, event }: BuiltIn, params: unknown): Step {
     if (delay === undefined || id === undefined || typeof event !== 'object') {
       this.reject(this.machine.root as unknown as Node, 'a raise without delay, id or plain event');
     }
-    return { do: 'arm', id, event: event as ChartEvent, delay: this.delay(delay), params };
+    const ms = this.delay(delay);
+    return ({ context }, cause, port) =>
+      port.arm(
+        id,
+        typeof ms === 'number' ? ms : ms({ context, event: cause }, params),
+        event as ChartEvent,
+      );
   }
 
   private delay(delay: unknown): number | Evaluate<number> {

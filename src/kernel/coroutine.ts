@@ -40,17 +40,17 @@ export class CoroutineRunner {
   }
 
   start(): void {
-    this.advance(() => this.coroutine.next());
+    this.advance(undefined, false);
   }
 
   /** Resumes the coroutine with the result of its pending request. */
   resume(answer: unknown): void {
-    this.advance(() => this.coroutine.next(answer as never));
+    this.advance(answer, false);
   }
 
   /** Throws an error into the coroutine at its pending request. The coroutine may catch it. */
   fail(error: unknown): void {
-    this.advance(() => this.coroutine.throw(error));
+    this.advance(error, true);
   }
 
   /** Stops the coroutine at its pending request. Its `finally` blocks run, but cannot yield. */
@@ -60,10 +60,10 @@ export class CoroutineRunner {
     if (!this.isRunning) this.coroutine.return(undefined);
   }
 
-  private advance(first: () => IteratorResult<CoroutineRequest, unknown>): void {
+  private advance(value: unknown, isError: boolean): void {
     if (this.done) return;
     assert(!this.isRunning, 'a running coroutine must not be resumed');
-    let step = this.guarded(first);
+    let step = this.step(value, isError);
     while (!step.done) {
       if (this.done) {
         this.coroutine.return(undefined);
@@ -71,19 +71,17 @@ export class CoroutineRunner {
       }
       const answer = this.handleRequest(step.value, this);
       if (answer === blocked) return;
-      step = this.guarded(() => this.coroutine.next(answer as never));
+      step = this.step(answer, false);
     }
     if (this.done) return;
     this.done = true;
     this.onDone(step.value);
   }
 
-  private guarded(
-    advance: () => IteratorResult<CoroutineRequest, unknown>,
-  ): IteratorResult<CoroutineRequest, unknown> {
+  private step(value: unknown, isError: boolean): IteratorResult<CoroutineRequest, unknown> {
     this.isRunning = true;
     try {
-      return advance();
+      return isError ? this.coroutine.throw(value) : this.coroutine.next(value);
     } finally {
       this.isRunning = false;
     }

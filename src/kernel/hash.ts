@@ -1,6 +1,9 @@
 /** An incremental 64-bit hash in two 32-bit halves (Murmur-like), identical in every JS engine. */
 import { fnv1a } from './fnv.ts';
 
+/** Returns the word that stands for a text in a hash. A caller can keep it for a text that recurs. */
+export const wordOf = (text: string): number => fnv1a(text, text.length);
+
 export class RunningHash {
   private high = 0x9e3779b9 | 0;
   private low = 0x85ebca6b | 0;
@@ -13,7 +16,11 @@ export class RunningHash {
   }
 
   text(value: string): void {
-    this.mix(fnv1a(value, value.length));
+    this.mix(wordOf(value));
+  }
+
+  boolean(value: boolean): void {
+    this.mix(value ? 1 : 2);
   }
 
   mix(word: number): void {

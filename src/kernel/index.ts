@@ -6,7 +6,7 @@ export { assert, AssertionError, unreachable } from './assert.ts';
 export { type Ms, timeResolution, hour, minute, second, roundTime } from './time.ts';
 export { SeededRandom } from './random.ts';
 export { type RecordedChoices, Choices } from './choices.ts';
-export { RunningHash } from './hash.ts';
+export { RunningHash, wordOf } from './hash.ts';
 export type { ScheduledEvent } from './queue.ts';
 export { type EventReceiver, Site, type TimerHandle } from './site.ts';
 export { type ShardMessage, Shard, type ShardPlan } from './shard.ts';

@@ -20,72 +20,106 @@ export interface ScheduledEvent {
 /** The address of a cancelled event. No receiver has it. */
 export const cancelled = -1;
 
-/** A binary heap of pending events, earliest first. */
+/** The span of time whose events are sorted together, in ms. */
+const windowMs = 8;
+
+/**
+ * The pending events, earliest first. Most events are packets, which are due at once, and most
+ * timers are timeouts, which are cancelled at once. So the events before `horizon` have their own
+ * small heap, and a later one is sorted only if it is still wanted when that heap is empty.
+ */
 export class EventQueue {
-  private readonly heap: ScheduledEvent[] = [];
+  private readonly soon: ScheduledEvent[] = [];
+  private readonly later: ScheduledEvent[] = [];
+  private readonly unsorted: ScheduledEvent[] = [];
+  private horizon = -Infinity;
 
   get size(): number {
-    return this.heap.length;
+    return this.soon.length + this.later.length + this.unsorted.length;
   }
 
   /** The time of the earliest event that is not cancelled, or Infinity if there is none. */
   get nextAt(): Ms {
-    for (;;) {
-      const first = this.heap[0];
-      if (first === undefined) return Infinity;
-      if (first.to !== cancelled) return first.at;
-      this.pop();
-    }
+    return this.peek()?.at ?? Infinity;
   }
 
   push(item: ScheduledEvent): void {
-    const heap = this.heap;
-    let i = heap.length;
-    heap.push(item);
-    while (i > 0) {
-      const parent = (i - 1) >> 1;
-      const above = heap[parent] as ScheduledEvent;
-      if (!isBefore(item, above)) break;
-      heap[i] = above;
-      i = parent;
-    }
-    heap[i] = item;
+    if (item.at < this.horizon) heapPush(this.soon, item);
+    else this.unsorted.push(item);
   }
 
-  pop(): ScheduledEvent | undefined {
-    const heap = this.heap;
-    const first = heap[0];
-    const last = heap.pop();
-    if (first === undefined || last === undefined || heap.length === 0) return first;
-    let i = 0;
-    const half = heap.length >> 1;
-    while (i < half) {
-      let child = 2 * i + 1;
-      let least = heap[child] as ScheduledEvent;
-      const right = heap[child + 1];
-      if (right !== undefined && isBefore(right, least)) {
-        child += 1;
-        least = right;
-      }
-      if (!isBefore(least, last)) break;
-      heap[i] = least;
-      i = child;
-    }
-    heap[i] = last;
-    return first;
+  /** Removes and returns the earliest event that is not cancelled, if it is before `limit`. */
+  pop(limit: Ms = Infinity): ScheduledEvent | undefined {
+    const first = this.peek();
+    return first !== undefined && first.at < limit ? heapPop(this.soon) : undefined;
   }
 
   /** Removes all events that fail the predicate. Handles of the remaining events stay valid. */
   retain(isKept: (item: ScheduledEvent) => boolean): void {
     const kept = this.items.filter(isKept);
-    this.heap.length = 0;
+    this.soon.length = this.later.length = this.unsorted.length = 0;
     for (const item of kept) this.push(item);
   }
 
   /** All events that are not cancelled, unordered. For inspection. */
   get items(): readonly ScheduledEvent[] {
-    return this.heap.filter((item) => item.to !== cancelled);
+    return [...this.soon, ...this.later, ...this.unsorted].filter(({ to }) => to !== cancelled);
   }
+
+  private peek(): ScheduledEvent | undefined {
+    const { soon } = this;
+    while (soon.length > 0 || this.advanceHorizon()) {
+      const first = soon[0] as ScheduledEvent;
+      if (first.to !== cancelled) return first;
+      heapPop(soon);
+    }
+    return undefined;
+  }
+
+  /** Moves the next window's events to `soon`. Returns false if there are none. */
+  private advanceHorizon(): boolean {
+    const { soon, later, unsorted } = this;
+    for (let item = unsorted.pop(); item !== undefined; item = unsorted.pop())
+      if (item.to !== cancelled) heapPush(later, item);
+    if (later.length === 0) return false;
+    this.horizon = (later[0] as ScheduledEvent).at + windowMs;
+    // A sorted array is a heap.
+    do soon.push(heapPop(later));
+    while (later.length > 0 && (later[0] as ScheduledEvent).at < this.horizon);
+    return true;
+  }
+}
+
+function heapPush(heap: ScheduledEvent[], item: ScheduledEvent): void {
+  let i = heap.length;
+  heap.push(item);
+  while (i > 0) {
+    const parent = (i - 1) >> 1;
+    const above = heap[parent] as ScheduledEvent;
+    if (!isBefore(item, above)) break;
+    heap[i] = above;
+    i = parent;
+  }
+  heap[i] = item;
+}
+
+/** Removes and returns the earliest event of a binary heap that is not empty. */
+function heapPop(heap: ScheduledEvent[]): ScheduledEvent {
+  const first = heap[0] as ScheduledEvent;
+  const last = heap.pop() as ScheduledEvent;
+  const { length } = heap;
+  if (length === 0) return first;
+  let i = 0;
+  for (let child = 1; child < length; child = 2 * i + 1) {
+    let least = heap[child] as ScheduledEvent;
+    if (child + 1 < length && isBefore(heap[child + 1] as ScheduledEvent, least))
+      least = heap[++child] as ScheduledEvent;
+    if (!isBefore(least, last)) break;
+    heap[i] = least;
+    i = child;
+  }
+  heap[i] = last;
+  return first;
 }
 
 const isBefore = (a: ScheduledEvent, b: ScheduledEvent): boolean =>

@@ -1,6 +1,6 @@
 import { assert } from './assert.ts';
 import { type RecordedChoices, Choices } from './choices.ts';
-import { type ScheduledEvent, EventQueue, cancelled } from './queue.ts';
+import { type ScheduledEvent, EventQueue } from './queue.ts';
 import { Site } from './site.ts';
 import type { Ms } from './time.ts';
 import type { TraceSink } from './trace.ts';
@@ -35,6 +35,8 @@ export class Shard {
   readonly sites = new Map<number, Site>();
   readonly queue = new EventQueue();
   readonly choices: Choices;
+  /** The same sites by index, because an array is faster than a map. */
+  private readonly byIndex: (Site | undefined)[];
   private outbox: ScheduledEvent[] = [];
   private outboxDue = Infinity;
 
@@ -42,9 +44,10 @@ export class Shard {
   constructor(plan: ShardPlan, isMine: (name: string) => boolean, sink: TraceSink) {
     this.plan = plan;
     this.choices = new Choices(plan.book);
-    plan.sites.forEach((name, index) => {
-      if (isMine(name)) this.sites.set(index, new Site(this, index, name, sink));
-    });
+    this.byIndex = plan.sites.map((name, index) =>
+      isMine(name) ? new Site(this, index, name, sink) : undefined,
+    );
+    for (const site of this.byIndex) if (site !== undefined) this.sites.set(site.index, site);
   }
 
   site(name: string): Site {
@@ -56,7 +59,7 @@ export class Shard {
   /** Adds an event to the queue, or to the outbox if its site is in another shard. */
   post(item: ScheduledEvent): void {
     assert(item.at >= this.now, 'an event must not be scheduled in the past:', item.at);
-    if (this.sites.has(item.site)) {
+    if (this.byIndex[item.site] !== undefined) {
       this.queue.push(item);
     } else {
       this.outbox.push(item);
@@ -66,15 +69,12 @@ export class Shard {
 
   /** Processes the earliest event if it is before `limit`. Returns whether there was one. */
   step(limit: Ms): boolean {
-    for (;;) {
-      if (this.queue.nextAt >= limit) return false;
-      const item = this.queue.pop() as ScheduledEvent;
-      if (item.to === cancelled) continue;
-      this.now = item.at;
-      this.steps += 1;
-      this.sites.get(item.site)?.deliver(item);
-      return true;
-    }
+    const item = this.queue.pop(limit);
+    if (item === undefined) return false;
+    this.now = item.at;
+    this.steps += 1;
+    this.byIndex[item.site]?.deliver(item);
+    return true;
   }
 
   /**
@@ -103,7 +103,11 @@ export class Shard {
    * those sites are dropped too, because the other shards also have them.
    */
   retainSites(isMine: (name: string) => boolean): void {
-    for (const [index, { name }] of this.sites) if (!isMine(name)) this.sites.delete(index);
+    for (const [index, { name }] of this.sites) {
+      if (isMine(name)) continue;
+      this.sites.delete(index);
+      this.byIndex[index] = undefined;
+    }
     this.queue.retain(({ site }) => this.sites.has(site));
   }
 

@@ -105,15 +105,23 @@ export class Site {
 
   /** Appends a record to the trace and adds its scalar fields to the history hash. */
   trace(record: TraceRecord): void {
-    const { running } = this;
-    running.number(this.shard.now);
+    const running = this.beginRecord();
     for (const field in record) {
       const value = record[field];
       if (typeof value === 'string') running.text(value);
       else if (typeof value === 'number') running.number(value);
-      else if (typeof value === 'boolean') running.mix(value ? 1 : 2);
+      else if (typeof value === 'boolean') running.boolean(value);
     }
     this.sink({ at: this.shard.now, site: this.index, record });
+  }
+
+  /**
+   * Starts to hash a very frequent record, whose texts the caller has hashed before. The caller adds
+   * the scalar fields in order, as `trace` would, and then passes the record to `report`.
+   */
+  beginRecord(): RunningHash {
+    this.running.number(this.shard.now);
+    return this.running;
   }
 
   /** Passes a record to the trace's readers without hashing it. */

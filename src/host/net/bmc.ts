@@ -6,6 +6,7 @@ import type { Machine } from '../machine.ts';
 import { systemdOf } from '../systemd-manager.ts';
 import type { FabricMachine } from './fabric.ts';
 import type { NetEvent, PowerResponse, PowerVerb } from './net-event.ts';
+import { Flight } from './nic.ts';
 import type { LinkLayer } from './link-layer.ts';
 
 /** The machine that a BMC controls, and its network access. */
@@ -89,7 +90,7 @@ export class Bmc {
     const { nic, self } = this.station;
     const id = this.station.packetId();
     const dst = `${to.ip}:${port}`;
-    const flight = { id, what: `IPMI: ${what}`, protocol: 'udp', src: self.ip, dst };
-    nic.send(to, event, { ...flight, isEncapsulated: false }, this.isUnplugged);
+    const flight = new Flight('udp', { src: self.ip, dst });
+    nic.send(to, event, { id, what: `IPMI: ${what}`, flight }, this.isUnplugged);
   }
 }

@@ -4,6 +4,7 @@
  */
 import { isAttached } from './bridge.ts';
 import { type Netfilter, translate } from './netfilter.ts';
+import { Flight } from './nic.ts';
 import { type Packet, endsOf } from './packet.ts';
 import type { PacketPath, PacketPathStack } from './path.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
@@ -26,13 +27,10 @@ export function briefPath(stack: Stack, namespace: RoutedNamespace, packet: Pack
     namespace.isHost ||
     (namespace.route(packet.dst) !== undefined && isAttached(host, namespace));
   if (!isLocal) applyNat(stack.filter, packet);
-  const { src, dst } = endsOf(packet);
   const way = (to: BriefPath['to'], isEncapsulated = false): BriefPath => ({
     version,
     to,
-    isEncapsulated,
-    src,
-    dst,
+    flight: new Flight('tcp', endsOf(packet), isEncapsulated, packet.sender, true),
   });
   if (!isOut) return way(undefined);
   if (isLocal || host.isLocal(packet.dst) || stack.podAt(packet.dst) !== undefined)
@@ -62,8 +60,8 @@ export function admitsBrief(
       ? { ...outgoing, src, sport, dst, dport }
       : { ...outgoing, src: dst, sport: dport, dst: src, dport: sport };
   const translated = { ...outgoing };
-  const { to, isEncapsulated } = briefPath(stack, namespace, translated);
-  if (isEncapsulated && to !== undefined && !stack.path.admitsTunnel(hook, to)) return false;
+  const { to, flight } = briefPath(stack, namespace, translated);
+  if (flight.isEncapsulated && to !== undefined && !stack.path.admitsTunnel(hook, to)) return false;
   if (namespace.filter?.admits(hook, passing(outgoing)) === false) return false;
   if (namespace.isHost || !stack.filter.isStrict) return true;
   // If the peer is in the Pod or is the machine itself, its own hooks see the segment.

@@ -66,7 +66,11 @@ export class Conntrack {
 
   /** Adds a flow. Changes the source port if another flow has the same reply tuple. */
   add(packet: Packet, original: Tuple, connection?: ServiceConnection): Flow {
-    while (this.isTaken(packet)) packet.sport = packet.sport >= 65_535 ? 1_024 : packet.sport + 1;
+    let replyKey = keyOf(packet.protocol, reversed(packet));
+    while (this.isTaken(replyKey)) {
+      packet.sport = packet.sport >= 65_535 ? 1_024 : packet.sport + 1;
+      replyKey = keyOf(packet.protocol, reversed(packet));
+    }
     const flow: Flow = {
       protocol: packet.protocol,
       original,
@@ -85,7 +89,7 @@ export class Conntrack {
     }
     const { protocol } = flow;
     this.byTuple.set(keyOf(protocol, original), { flow, isReply: false });
-    this.byTuple.set(keyOf(protocol, flow.reply), { flow, isReply: true });
+    this.byTuple.set(replyKey, { flow, isReply: true });
     if (this.byTuple.size > this.sweepSize) this.sweep();
     return flow;
   }
@@ -145,8 +149,8 @@ export class Conntrack {
     this.sweepSize = sweepAt;
   }
 
-  private isTaken(packet: Packet): boolean {
-    const other = this.byTuple.get(keyOf(packet.protocol, reversed(packet)));
+  private isTaken(key: string): boolean {
+    const other = this.byTuple.get(key);
     return other !== undefined && other.flow.expiresAt >= this.site.now;
   }
 
@@ -170,7 +174,11 @@ export class Conntrack {
 
   private sweep(): void {
     const { now } = this.site;
-    this.delete((flow) => flow.expiresAt < now, 'timeout');
+    for (const [key, { flow, isReply }] of this.byTuple) {
+      if (flow.expiresAt >= now) continue;
+      if (flow.connection === undefined) this.byTuple.delete(key);
+      else if (!isReply) this.end(flow, 'timeout');
+    }
     this.sweepSize = Math.max(sweepAt, this.byTuple.size * 2);
   }
 }

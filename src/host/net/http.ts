@@ -41,8 +41,8 @@ export function httpResponse(
   headers: Readonly<Record<string, string>> = {},
 ): HttpResponse {
   const reason = reasons[status] ?? '';
-  const length = { 'Content-Length': String(byteLength(body)) };
-  return { type: 'http-response', status, reason, headers: { ...length, ...headers }, body };
+  const all = { 'Content-Length': String(byteLength(body)), ...headers };
+  return { type: 'http-response', status, reason, headers: all, body };
 }
 
 /** Returns the response to send for a request: for HEAD, the same headers without the body. */

@@ -11,10 +11,15 @@ export class Links {
   private readonly local = new Set<string>();
   private readonly changed: () => void;
   private lastDevice = 0;
+  /** Incremented by every change that could affect a packet's path. */
+  version = 0;
 
   /** @param changed called after every change that could affect a packet's path. */
   constructor(changed: () => void) {
-    this.changed = changed;
+    this.changed = () => {
+      this.version += 1;
+      changed();
+    };
     this.addDevice({ name: 'lo', kind: 'loopback', mac: '00:00:00:00:00:00', mtu: 65_536 });
     this.addAddress('lo', '127.0.0.1', 8);
   }

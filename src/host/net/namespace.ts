@@ -1,4 +1,4 @@
-import { withinRequestLimits } from './request-limits.ts';
+import { reportExceededLimit } from './request-limits.ts';
 import { parameterPath } from '../kernel-facts/sysctl.ts';
 import type { Process } from '../process.ts';
 import type {
@@ -308,7 +308,11 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       return;
     }
     const from = { ip: packet.src, port: packet.sport };
-    withinRequestLimits(socket.owner, () => socket.received({ from, payload: packet.payload }));
+    try {
+      socket.received({ from, payload: packet.payload });
+    } catch (problem) {
+      reportExceededLimit(socket.owner, problem);
+    }
   }
 
   private answerEcho(packet: Packet): void {

@@ -6,6 +6,7 @@
 import type { TimerHandle } from '../../kernel/index.ts';
 import { type FabricMachine, nicAddress } from './fabric.ts';
 import type { NetEvent } from './net-event.ts';
+import { Flight } from './nic.ts';
 import type { Packet } from './packet.ts';
 import type { LinkLayer } from './link-layer.ts';
 
@@ -67,6 +68,7 @@ export class Neighbours {
 
   /** Marks a neighbour as reachable because a packet has arrived from it. */
   confirm(site: number): void {
+    if (this.unconfirmed.size === 0) return;
     const timer = this.unconfirmed.get(site)?.timer;
     if (timer !== undefined) this.station.site.cancel(timer);
     this.unconfirmed.delete(site);
@@ -89,6 +91,6 @@ export class Neighbours {
 
   private flight(what: string, src: string, dst: string) {
     const id = this.station.packetId();
-    return { id, what: `ARP: ${what}`, protocol: 'arp', src, dst, isEncapsulated: false };
+    return { id, what: `ARP: ${what}`, flight: new Flight('arp', { src, dst }) };
   }
 }

@@ -1,6 +1,7 @@
 import type { Site } from '../../kernel/index.ts';
 import { isInCidr } from './address.ts';
 import { Conntrack, type Flow, type Tuple, tupleOf } from './conntrack.ts';
+import { type Decision, DecisionCache, type Walk } from './decision-cache.ts';
 import type { Packet } from './packet.ts';
 import {
   type ConnectionState,
@@ -37,6 +38,8 @@ export type Firewall = (
 
 /** The namespace's address lookups that rules need. */
 export interface HostAddresses {
+  /** Changes whenever the addresses do. */
+  readonly version: number;
   isLocal(ip: string): boolean;
   /** The address that MASQUERADE gives to a packet for `ip`. */
   sourceFor(ip: string): string | undefined;
@@ -44,11 +47,6 @@ export interface HostAddresses {
   deviceFor(ip: string): string | undefined;
   /** The address that REDIRECT gives to a packet that arrives on a device. */
   addressOf(device: string): string | undefined;
-}
-
-interface Decision {
-  readonly rule: IptablesRule | undefined;
-  readonly chains: string[];
 }
 
 /** iptables and conntrack of one network namespace. */
@@ -65,30 +63,25 @@ export class Netfilter {
   private firewall: Firewall | undefined;
   private readonly site: Site;
   private readonly addresses: HostAddresses;
+  private readonly decisions = new DecisionCache();
   private readonly recent = new Map<string, Map<string, number>>();
 
   constructor(site: Site, addresses: HostAddresses, changed: () => void) {
     this.site = site;
     this.addresses = addresses;
-    this.tables = new Iptables(changed);
+    this.tables = new Iptables(() => {
+      this.decisions.clear();
+      changed();
+    });
     this.conntrack = new Conntrack(site);
   }
 
   /** Runs the first hook for a packet, which may translate its destination. */
   enter(hook: 'PREROUTING' | 'OUTPUT', packet: Packet, inDevice: string | undefined): HookState {
     const original = tupleOf(packet);
-    // Written field by field, because a spread is ten times slower here.
-    const untracked = (state: ConnectionState, chains: readonly string[] = []): HookState => ({
-      state,
-      flow: undefined,
-      isReply: false,
-      original,
-      chains,
-      inDevice,
-    });
     if (packet.about !== undefined) {
       this.conntrack.translateError(packet, packet.about);
-      return untracked('RELATED');
+      return untracked('RELATED', original, inDevice);
     }
     const found = this.conntrack.find(packet);
     if (found !== undefined) {
@@ -100,7 +93,7 @@ export class Netfilter {
     }
     // A reply to a flow that is no longer tracked.
     if (packet.kind === 'RST' || packet.kind === 'SYN-ACK' || packet.kind === 'ECHO-REPLY') {
-      return untracked('INVALID');
+      return untracked('INVALID', original, inDevice);
     }
     const decision = this.walk('nat', hook, packet, { in: inDevice, out: undefined }, 'NEW');
     const target = decision.rule?.target;
@@ -131,7 +124,7 @@ export class Netfilter {
       packet.dst = this.addresses.addressOf(inDevice ?? 'lo') ?? packet.dst;
       packet.dport = target.port ?? packet.dport;
     }
-    return untracked('NEW', decision.chains);
+    return untracked('NEW', original, inDevice, decision.chains);
   }
 
   /** Returns the filter table's verdict, and then the firewall's. */
@@ -226,52 +219,58 @@ export class Netfilter {
     devices: Devices,
     state: ConnectionState,
   ): Decision {
-    const decision: { rule: IptablesRule | undefined; chains: string[] } = {
-      rule: undefined,
-      chains: [],
-    };
-    this.runChain(
+    const { decisions, addresses } = this;
+    const { src, protocol, dport, mark } = packet;
+    const walk: Walk = {
       table,
       hook,
-      (rule) => this.matches(rule, packet, devices, state),
-      packet,
-      decision,
-    );
-    return decision;
+      src,
+      protocol,
+      dport,
+      mark,
+      devices,
+      state,
+      rule: undefined,
+      chains: [],
+      finalMark: mark,
+      readsPort: false,
+      isRepeatable: true,
+    };
+    const known = decisions.find(packet.dst, walk, addresses.version);
+    if (known !== undefined) {
+      packet.mark = known.finalMark;
+      return known;
+    }
+    this.runChain(hook, packet, walk);
+    walk.finalMark = packet.mark;
+    if (walk.isRepeatable) decisions.add(packet.dst, walk);
+    return walk;
   }
 
   /** Runs a chain. Returns true if a rule reached a final decision. */
-  private runChain(
-    table: TableName,
-    name: string,
-    matches: (rule: IptablesRule) => boolean,
-    packet: Packet,
-    decision: { rule: IptablesRule | undefined; chains: string[] },
-  ): boolean {
-    for (const rule of this.tables.chain(table, name)?.rules ?? []) {
-      if (!matches(rule)) continue;
+  private runChain(name: string, packet: Packet, walk: Walk): boolean {
+    for (const rule of this.tables.chain(walk.table, name)?.rules ?? []) {
+      if (!this.matches(rule, packet, walk)) continue;
       const { target } = rule;
       if (target.type === 'RETURN') return false;
       if (target.type === 'MARK') {
         packet.mark = (packet.mark & ~target.mask) ^ target.bits;
       } else if (target.type === 'jump') {
-        const depth = decision.chains.push(target.chain);
-        if (this.runChain(table, target.chain, matches, packet, decision)) return true;
-        decision.chains.length = depth - 1;
+        const depth = walk.chains.push(target.chain);
+        if (this.runChain(target.chain, packet, walk)) return true;
+        walk.chains.length = depth - 1;
       } else if (target.type !== 'none') {
-        decision.rule = rule;
+        walk.rule = rule;
         return true;
       }
     }
     return false;
   }
 
-  private matches(
-    rule: IptablesRule,
-    packet: Packet,
-    devices: Devices,
-    state: ConnectionState,
-  ): boolean {
+  private matches(rule: IptablesRule, packet: Packet, walk: Walk): boolean {
+    const { devices, state } = walk;
+    if ((rule.compiled ?? rule.probability ?? rule.recent) !== undefined) walk.isRepeatable = false;
+    if (rule.destinationPort !== undefined) walk.readsPort = true;
     if (rule.compiled !== undefined) return rule.compiled.test(packet, devices, state);
     if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false;
     if (rule.destinationPort !== undefined && rule.destinationPort !== packet.dport) return false;
@@ -307,6 +306,14 @@ export class Netfilter {
     return at !== undefined && this.site.now - at <= seconds * 1000;
   }
 }
+
+/** Returns the state of a packet that belongs to no flow yet. */
+const untracked = (
+  state: ConnectionState,
+  original: Tuple,
+  inDevice: string | undefined,
+  chains: readonly string[] = [],
+): HookState => ({ state, flow: undefined, isReply: false, original, chains, inDevice });
 
 function matchesAddresses(rule: IptablesRule, { src, dst }: Packet): boolean {
   if (rule.destination !== undefined && !isInCidr(dst, rule.destination)) return false;

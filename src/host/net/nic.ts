@@ -1,19 +1,45 @@
-import type { Site } from '../../kernel/index.ts';
+import { type Site, wordOf } from '../../kernel/index.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 
-/** The description of a packet in transit, for the trace. */
-export interface PacketInFlight {
-  readonly id: number;
-  readonly what: string;
+/** The description of packets in transit, for the trace. A connection uses one for all its packets. */
+export class Flight {
   readonly protocol: string;
   readonly src: string;
   readonly dst: string;
   readonly isEncapsulated: boolean;
   /** The program that sent the packet, if known. */
-  readonly program?: string;
+  readonly program: string;
   /** Whether the packet belongs to a connection that is not traced hop by hop. */
-  readonly isBrief?: boolean;
+  readonly isBrief: boolean;
+  /** The hashes of the texts. */
+  readonly words: readonly [protocol: number, src: number, dst: number, program: number];
+
+  // oxlint-disable-next-line max-params -- the fields of a trace record
+  constructor(
+    protocol: string,
+    { src, dst }: { readonly src: string; readonly dst: string },
+    isEncapsulated = false,
+    program = '',
+    isBrief = false,
+  ) {
+    this.protocol = protocol;
+    this.src = src;
+    this.dst = dst;
+    this.isEncapsulated = isEncapsulated;
+    this.program = program;
+    this.isBrief = isBrief;
+    this.words = [wordOf(protocol), wordOf(src), wordOf(dst), wordOf(program)];
+  }
 }
+
+/** A packet in transit. */
+export interface PacketInFlight {
+  readonly id: number;
+  readonly what: string;
+  readonly flight: Flight;
+}
+
+const flightWord = wordOf('flight');
 
 /** A machine's network card and cable, with their injected faults. */
 export class Nic {
@@ -35,12 +61,14 @@ export class Nic {
   private readonly site: Site;
   private readonly fabric: Fabric;
   private readonly name: string;
+  private readonly nameWord: number;
   private readonly lastDue = new Map<number, number>();
 
   constructor(site: Site, fabric: Fabric, name: string) {
     this.site = site;
     this.fabric = fabric;
     this.name = name;
+    this.nameWord = wordOf(name);
   }
 
   /** Unplugs the cable, or plugs it back in. */
@@ -66,12 +94,12 @@ export class Nic {
   }
 
   /** Sends plain data to another machine's card. Returns false if it is dropped on the way out. */
-  send(to: FabricMachine, event: unknown, flight: PacketInFlight, isCut = this.isCut): boolean {
+  send(to: FabricMachine, event: unknown, packet: PacketInFlight, isCut = this.isCut): boolean {
     const { site } = this;
     if (isCut || this.blocked.has(to.name)) {
-      return this.drop(flight.id, isCut ? 'link down' : `blocked ${to.name}`);
+      return this.drop(packet.id, isCut ? 'link down' : `blocked ${to.name}`);
     }
-    if (this.isLost()) return this.drop(flight.id, 'lost');
+    if (this.isLost()) return this.drop(packet.id, 'lost');
     const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
     const due = Math.max(
       site.now + this.fabric.latencyMs + this.extraDelayMs + jitter,
@@ -79,7 +107,7 @@ export class Nic {
     );
     this.lastDue.set(to.site, due);
     site.send(to.site, due - site.now, nicAddress, event);
-    this.traceFlight(flight, to.name, due);
+    this.traceFlight(packet, to.name, due);
     return true;
   }
 
@@ -98,20 +126,35 @@ export class Nic {
   }
 
   /** Traces a packet in transit. */
-  traceFlight(flight: PacketInFlight, to: string, dueAt: number): void {
-    this.site.trace({
+  traceFlight({ id, what, flight }: PacketInFlight, to: string, dueAt: number): void {
+    const { site, name, nameWord } = this;
+    const { protocol, src, dst, isEncapsulated, program, isBrief, words } = flight;
+    const hash = site.beginRecord();
+    hash.mix(flightWord);
+    hash.number(id);
+    hash.mix(nameWord);
+    hash.mix(to === name ? nameWord : wordOf(to));
+    hash.number(dueAt);
+    hash.text(what);
+    hash.mix(words[0]);
+    hash.mix(words[1]);
+    hash.mix(words[2]);
+    hash.boolean(isEncapsulated);
+    hash.mix(words[3]);
+    hash.boolean(isBrief);
+    site.report({
       type: 'flight',
-      id: flight.id,
-      from: this.name,
+      id,
+      from: name,
       to,
       dueAt,
-      what: flight.what,
-      protocol: flight.protocol,
-      src: flight.src,
-      dst: flight.dst,
-      encapsulated: flight.isEncapsulated,
-      program: flight.program ?? '',
-      isBrief: flight.isBrief ?? false,
+      what,
+      protocol,
+      src,
+      dst,
+      encapsulated: isEncapsulated,
+      program,
+      isBrief,
     });
   }
 

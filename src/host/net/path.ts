@@ -3,6 +3,7 @@ import { isAttached } from './bridge.ts';
 import type { Device, Route } from './device.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { NetEvent } from './net-event.ts';
+import { Flight } from './nic.ts';
 import type { Netfilter, HookState } from './netfilter.ts';
 import { type HopDetail, type IcmpErrorInfo, type Packet, blankPacket, endsOf } from './packet.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
@@ -158,7 +159,7 @@ export class PacketPath {
     const route = pod.route(packet.dst);
     if (route === undefined) return this.reject(pod, packet, 'net');
     const { peer } = pod.devices.get(route.device) as Device;
-    this.hop(packet, 'route', route.device, routeText(route));
+    this.hopRoute(packet, route);
     if (peer === undefined) return this.drop(packet, `${route.device} leads nowhere`);
     packet.mark = 0;
     if (pod.netem === undefined) return this.crossVeth(pod, packet, route, peer.device);
@@ -232,7 +233,7 @@ export class PacketPath {
     const { filter, host } = this.stack;
     const route = host.route(packet.dst);
     if (route === undefined) return this.reject(host, packet, 'net');
-    this.hop(packet, 'route', route.device, routeText(route));
+    this.hopRoute(packet, route);
     const { src } = packet;
     filter.leave(packet, passage, route.device);
     if (packet.src !== src) {
@@ -389,6 +390,10 @@ export class PacketPath {
     return undefined;
   }
 
+  private hopRoute(packet: Packet, route: Route): void {
+    if (!packet.isBrief) this.hop(packet, 'route', route.device, routeText(route));
+  }
+
   private hopNat(hook: string, packet: Packet, passage: HookState): void {
     const { original, chains } = passage;
     if (packet.dst === original.dst && packet.src === original.src) return;
@@ -445,15 +450,9 @@ export class PacketPath {
 
   private flight(packet: Packet, isEncapsulated: boolean) {
     const { id, protocol, note, sender = '', isBrief } = packet;
-    return {
-      id,
-      what: note,
-      protocol,
-      isEncapsulated,
-      program: protocol === 'tcp' ? sender : '',
-      isBrief,
-      ...endsOf(packet),
-    };
+    const program = protocol === 'tcp' ? sender : '';
+    const flight = new Flight(protocol, endsOf(packet), isEncapsulated, program, isBrief);
+    return { id, what: note, flight };
   }
 }
 

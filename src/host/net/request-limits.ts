@@ -2,14 +2,8 @@
 import { LimitError } from '../../kernel/limits.ts';
 import type { Process } from '../process.ts';
 
-/** Runs a server's handler. Returns false, and logs the limit, if the handler exceeds one. */
-export function withinRequestLimits(server: Process, handle: () => void): boolean {
-  try {
-    handle();
-    return true;
-  } catch (problem) {
-    if (!(problem instanceof LimitError)) throw problem;
-    server.printError(`${server.program.name}: a request ${problem.message}\n`);
-    return false;
-  }
+/** Logs the limit that a server's handler has exceeded. Throws any other problem again. */
+export function reportExceededLimit(server: Process, problem: unknown): void {
+  if (!(problem instanceof LimitError)) throw problem;
+  server.printError(`${server.program.name}: a request ${problem.message}\n`);
 }

@@ -10,7 +10,7 @@ import { Namespace } from './namespace.ts';
 import type { BriefSegment, NetEvent } from './net-event.ts';
 import type { Netfilter } from './netfilter.ts';
 import { Neighbours } from './neighbours.ts';
-import { type PacketInFlight, Nic } from './nic.ts';
+import { Flight, type PacketInFlight, Nic } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet } from './packet.ts';
 import { PacketPath } from './path.ts';
@@ -264,22 +264,11 @@ export class NetStack {
       site: index,
       to: connection.peer,
     };
-    const { src, dst, isEncapsulated } = path;
-    const program = connection.owner.program.name;
-    const flight: PacketInFlight = {
-      id,
-      what: note,
-      protocol: 'tcp',
-      src,
-      dst,
-      isEncapsulated,
-      program,
-      isBrief: true,
-    };
+    const packet: PacketInFlight = { id, what: note, flight: path.flight };
     const { netem } = namespace;
     if (netem === undefined || namespace.isLocal(connection.remote.ip))
-      this.deliverBrief(event, flight, connection.peerSite);
-    else if (!netem.enqueue(() => this.deliverBrief(event, flight, connection.peerSite)))
+      this.deliverBrief(event, packet, connection.peerSite);
+    else if (!netem.enqueue(this.deliverBrief.bind(this, event, packet, connection.peerSite)))
       this.nic.drop(id, 'lost');
   }
 
@@ -288,23 +277,24 @@ export class NetStack {
     return this.filter.isStrict || namespace.filter?.isStrict === true;
   }
 
-  private deliverBrief(event: BriefSegment, flight: PacketInFlight, site: number): void {
+  private deliverBrief(event: BriefSegment, packet: PacketInFlight, site: number): void {
     if (site === this.site.index) {
       this.site.after(loopbackMs, nicAddress, event);
-      this.nic.traceFlight(flight, this.self.name, this.site.now + loopbackMs);
+      this.nic.traceFlight(packet, this.self.name, this.site.now + loopbackMs);
       return;
     }
     const to = this.bySite.get(site);
-    if (to !== undefined) this.nic.send(to, event, flight);
+    if (to !== undefined) this.nic.send(to, event, packet);
   }
 
   private receiveBrief(event: BriefSegment): void {
-    const from = this.bySite.get(event.site);
-    if (event.site !== this.site.index && !this.nic.accepts(from, 0)) return;
+    const isLocal = event.site === this.site.index;
+    const from = isLocal ? this.self : this.bySite.get(event.site);
+    if (!isLocal && !this.nic.accepts(from, 0)) return;
     this.neighbours.confirm(event.site);
     const connection = this.connections.get(event.to);
     if (connection !== undefined && !this.admits(connection, event)) return;
-    const isForwarded = event.site !== this.site.index && connection?.namespace.isHost === false;
+    const isForwarded = !isLocal && connection?.namespace.isHost === false;
     if (isForwarded && !this.forwards) return;
     if (connection !== undefined && connection.peerSite === event.site) {
       connection.receive(event);
@@ -334,15 +324,8 @@ export class NetStack {
       site: this.site.index,
       to: event.from,
     };
-    const flight = {
-      id: this.packetId(),
-      what: 'RST',
-      protocol: 'tcp',
-      src: this.self.ip,
-      dst: from?.ip ?? '',
-      isEncapsulated: false,
-    };
-    this.deliverBrief(reset, flight, event.site);
+    const flight = new Flight('tcp', { src: this.self.ip, dst: from?.ip ?? '' });
+    this.deliverBrief(reset, { id: this.packetId(), what: 'RST', flight }, event.site);
   }
 
   private receiveFrame(event: NetEvent & { type: 'frame' }): void {

@@ -1,6 +1,7 @@
-import { withinRequestLimits } from './request-limits.ts';
+import { reportExceededLimit } from './request-limits.ts';
 import {
   ChartLog,
+  type ChartEvent,
   type ChartPort,
   type ChartState,
   type Site,
@@ -10,6 +11,7 @@ import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
 import type { FabricMachine } from './fabric.ts';
 import type { Segment } from './net-event.ts';
+import type { Flight } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
 import { type TcpStatus, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
@@ -46,9 +48,7 @@ export interface BriefPath {
   readonly version: number;
   /** The destination machine, or undefined if there is no route. */
   readonly to: FabricMachine | undefined;
-  readonly isEncapsulated: boolean;
-  readonly src: string;
-  readonly dst: string;
+  readonly flight: Flight;
 }
 
 /** A segment that has been sent but not yet acknowledged. */
@@ -70,7 +70,7 @@ const linuxTimeouts = { keepAlive: 7_200_000, giveUp: 924_600, rtoFirst: 200 };
  * One side of a TCP connection. `tcpChart` drives its states; this class keeps the sequence
  * numbers.
  */
-export class TcpConnection implements Connection, TcpStatus {
+export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect> {
   readonly id: number;
   readonly namespace: ConnectionNamespace;
   readonly owner: Process;
@@ -86,8 +86,8 @@ export class TcpConnection implements Connection, TcpStatus {
   readonly keepAlive: number;
   private handler: ConnectionHandler | undefined;
   private live!: ChartState<{ readonly book: TcpStatus; readonly tries: number }>;
-  private readonly timers = new Map<string, TimerHandle>();
-  private readonly port: ChartPort<TcpEffect>;
+  /** The chart's timer, if any. No state has more than one. */
+  private readonly timers: [id: string, timer: TimerHandle][] = [];
   private readonly log: ChartLog;
   private effects: TcpEffect[] = [];
   private isPerforming = false;
@@ -121,23 +121,34 @@ export class TcpConnection implements Connection, TcpStatus {
     const { stack } = namespace;
     const { local, remote } = ends;
     const subject = `tcp ${local.ip}:${local.port} ↔ ${remote.ip}:${remote.port}`;
-    this.log = new ChartLog(stack.site, tcpChart.machine.id, subject, this.timers);
-    this.port = {
-      arm: (id, ms) => this.timers.set(id, stack.timer(this.id, id, ms)),
-      disarm: (id) => {
-        const timer = this.timers.get(id);
-        if (timer !== undefined) stack.site.cancel(timer);
-        this.timers.delete(id);
-      },
-      effect: (effect) => this.effects.push(effect),
-      moved: (from, to, event) => this.log.record(from, to, event),
-    };
+    this.log = new ChartLog(stack.site, tcpChart, subject, this.timers);
+  }
+
+  /** Called by the chart only. */
+  arm(id: string, ms: number): void {
+    this.timers.push([id, this.namespace.stack.timer(this.id, id, ms)]);
+  }
+
+  /** Called by the chart only. */
+  disarm(): void {
+    const armed = this.timers.pop();
+    if (armed !== undefined) this.namespace.stack.site.cancel(armed[1]);
+  }
+
+  /** Called by the chart only. */
+  effect(effect: TcpEffect): void {
+    this.effects.push(effect);
+  }
+
+  /** Called by the chart only. */
+  moved(from: string, to: string, event: ChartEvent, index: number): void {
+    this.log.record(from, to, event, index);
   }
 
   /** Starts the connection as the client. */
   dial(handler: ConnectionHandler, options: ConnectOptions): void {
     this.handler = handler;
-    this.live = tcpChart.start({ book: this, isServer: false }, this.port);
+    this.live = tcpChart.start({ book: this, isServer: false }, this);
     if (options.timeoutMs !== undefined) {
       this.deadline = this.namespace.stack.timer(this.id, 'deadline', options.timeoutMs);
     }
@@ -148,7 +159,7 @@ export class TcpConnection implements Connection, TcpStatus {
   accept(syn: Packet, accept: (connection: Connection) => ConnectionHandler): void {
     this.peer = syn.from;
     this.peerSite = syn.site;
-    this.live = tcpChart.start({ book: this, isServer: true }, this.port);
+    this.live = tcpChart.start({ book: this, isServer: true }, this);
     this.perform();
     // A brief handshake has no third packet.
     if (this.isBrief) this.step({ type: 'ack' });
@@ -197,7 +208,7 @@ export class TcpConnection implements Connection, TcpStatus {
 
   /** Handles one of this connection's timers. */
   timeout(id: string): void {
-    this.timers.delete(id);
+    if (id !== 'deadline') this.timers.pop();
     this.step({ type: id });
   }
 
@@ -212,7 +223,10 @@ export class TcpConnection implements Connection, TcpStatus {
     this.probedAt = undefined;
     if (packet.kind === 'RST') return this.step({ type: 'reset' });
     if (packet.kind === 'SYN-ACK') return this.established(packet);
-    if (packet.kind === 'SYN') return this.perform([{ type: 'sendSynAck' }]);
+    if (packet.kind === 'SYN') {
+      this.effect({ type: 'sendSynAck' });
+      return this.perform();
+    }
     if (this.live.value === 'synReceived') {
       this.step({ type: 'ack' });
       this.flush();
@@ -257,8 +271,12 @@ export class TcpConnection implements Connection, TcpStatus {
     if (packet.seq !== this.received + 1) return;
     this.received = packet.seq;
     if (packet.kind === 'FIN') return this.step({ type: 'fin' });
-    if (!withinRequestLimits(this.owner, () => this.handler?.received(packet.payload, this)))
+    try {
+      this.handler?.received(packet.payload, this);
+    } catch (problem) {
+      reportExceededLimit(this.owner, problem);
       this.close();
+    }
   }
 
   private acknowledge(ack: number): void {
@@ -280,6 +298,7 @@ export class TcpConnection implements Connection, TcpStatus {
 
   private flush(): void {
     const { waiting } = this;
+    if (waiting.length === 0) return;
     this.waiting = [];
     for (const { payload, note } of waiting) this.put('DATA', payload, note);
   }
@@ -305,13 +324,12 @@ export class TcpConnection implements Connection, TcpStatus {
   }
 
   private step(event: { readonly type: string }): void {
-    tcpChart.send(this.live, event as TcpEvent, this.port);
+    tcpChart.send(this.live, event as TcpEvent, this);
     if (this.effects.length > 0) this.perform();
     else if (this.live.value === 'closed') this.finish();
   }
 
-  private perform(more: readonly TcpEffect[] = []): void {
-    this.effects.push(...more);
+  private perform(): void {
     if (this.isPerforming) return;
     this.isPerforming = true;
     for (let effect = this.effects.shift(); effect; effect = this.effects.shift()) this.act(effect);
@@ -355,10 +373,8 @@ export class TcpConnection implements Connection, TcpStatus {
   }
 
   private cancelTimers(): void {
-    const { site } = this.namespace.stack;
-    for (const timer of this.timers.values()) site.cancel(timer);
-    this.timers.clear();
-    if (this.deadline !== undefined) site.cancel(this.deadline);
+    this.disarm();
+    if (this.deadline !== undefined) this.namespace.stack.site.cancel(this.deadline);
   }
 }
 

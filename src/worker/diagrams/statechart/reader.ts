@@ -19,7 +19,7 @@ interface LiveInstance {
   readonly isRunning: boolean;
   readonly isKept: boolean;
   /** Absent in a group, which counts for all its instances together. */
-  readonly entries?: ReadonlyMap<string, number>;
+  readonly entries?: Iterable<readonly [string, number]>;
   due(): Iterable<readonly [string, number]>;
 }
 
