@@ -45,7 +45,7 @@ export function decode(
     fatal: undefined,
   };
   const object = read(walk, toSchema(schema), value) as JsonObject;
-  const problems = [...new Set(walk.problems)];
+  const problems = walk.problems?.length ? [...new Set(walk.problems)] : [];
   return walk.fatal === undefined ? { object, problems } : { object, problems, fatal: walk.fatal };
 }
 

@@ -6,6 +6,7 @@ import type { WriteContext } from '../../api/kind.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
 import { type FieldError, invalid } from '../../api/field.ts';
 import { StatusError, conflict, invalidObject } from '../../api/status.ts';
+import { withField } from '../../lib/copy.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Resource } from './resource.ts';
@@ -59,10 +60,10 @@ function* validateUpdate(
   options: WriteOptions,
 ): Coroutine<ApiObject> {
   const { kind } = resource;
-  const complete = {
-    ...admitted,
-    metadata: withServerMetadata(admitted.metadata, previous.metadata),
-  };
+  const complete =
+    admitted.metadata === previous.metadata
+      ? admitted
+      : withField(admitted, 'metadata', withServerMetadata(admitted.metadata, previous.metadata));
   const allocated =
     subresource === 'status' || !isService(resource)
       ? complete

@@ -90,7 +90,7 @@ export class EtcdClient implements ConnectionHandler {
   /** Sends a request. Returns an id for `cancel`. */
   request(ask: EtcdRequestBody, callback: EtcdCallback): number {
     const id = (this.lastId += 1);
-    const outstanding = { request: { ...ask, id } as EtcdRequest, answered: callback };
+    const outstanding = { request: { id, ...ask } as EtcdRequest, answered: callback };
     if (this.isConnected) this.send(outstanding);
     else this.waiting.set(id, outstanding);
     return id;

@@ -5,6 +5,7 @@
  */
 import { type ManagedWrite, updateManagedFields } from '../../api/managed-fields.ts';
 import type { ApiObject, ManagedFieldsEntry } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 
 export type ManagedFieldsEntries = readonly ManagedFieldsEntry[];
 
@@ -16,6 +17,8 @@ interface Pending {
   readonly previous: ApiObject | undefined;
   readonly next: ApiObject;
   readonly write: ManagedWrite;
+  /** How many writes in a row, up to this one, were renewals of a Lease by the same manager. */
+  readonly renewals: number;
 }
 
 /**
@@ -56,7 +59,12 @@ export class FieldHistory {
     next: ApiObject,
     write: ManagedWrite,
   ): FieldHistory {
-    const history = new FieldHistory(undefined, { before, previous, next, write });
+    const last = before?.[pendingWrite];
+    const earlier = last?.write.manager === write.manager ? last.renewals : 0;
+    const renewals = isRenewal(previous, next) ? earlier + 1 : 0;
+    // A renewal between two others leaves no trace: the next one claims the same field.
+    const base = renewals > 2 ? last?.before : before;
+    const history = new FieldHistory(undefined, { before: base, previous, next, write, renewals });
     if (history.depth > pendingMax) history.compute();
     return history;
   }
@@ -89,6 +97,19 @@ export class FieldHistory {
     this[pendingWrite] = undefined;
     return this.known;
   }
+}
+
+/** Whether a write changes nothing but a Lease's renewTime. */
+function isRenewal(previous: ApiObject | undefined, next: ApiObject): boolean {
+  if (previous?.metadata !== next.metadata || next.apiVersion !== 'coordination.k8s.io/v1')
+    return false;
+  const { spec: before = {} } = previous as { spec?: JsonObject };
+  const { spec: after = {} } = next as { spec?: JsonObject };
+  const { renewTime } = after;
+  if (renewTime === undefined || renewTime === before['renewTime']) return false;
+  for (const key in after) if (key !== 'renewTime' && after[key] !== before[key]) return false;
+  for (const key in before) if (after[key] === undefined) return false;
+  return true;
 }
 
 /** Returns the object with these managedFields. An empty list is omitted. */

@@ -17,6 +17,7 @@ const authentication = 'authentication.k8s.io';
  * Replaces the request's user with the one in the headers, if the caller may impersonate that user.
  */
 export function handleImpersonation(context: RequestContext): void {
+  if (!hasImpersonationHeader(context)) return;
   const name = header(context, 'impersonate-user');
   const groups = valuesOf(context, 'impersonate-group');
   const uid = header(context, 'impersonate-uid');
@@ -49,6 +50,11 @@ export function handleImpersonation(context: RequestContext): void {
     ...(uid === '' ? {} : { uid }),
     ...(extras.length === 0 ? {} : { extra }),
   };
+}
+
+function hasImpersonationHeader({ request }: RequestContext): boolean {
+  for (const name in request.headers) if (name.startsWith('impersonate-')) return true;
+  return false;
 }
 
 /** Adds system:authenticated or system:unauthenticated, unless the caller has specified one. */

@@ -46,13 +46,41 @@ const verbs: Readonly<Record<string, Verb>> = {
 /** The subresources of a Namespace. Any other segment there names a namespaced resource. */
 const namespaceParts = new Set(['status', 'finalize']);
 
-export function routeOf(request: ApiRequest, registry: ResourceRegistry): Route {
-  const { method, path, query } = request;
+/** The part of a route that depends only on the method and the path. */
+type ParsedPath = Omit<Route, 'resource'> & {
+  readonly method: string;
+  readonly resourcePath: string;
+};
+
+/** The latest parsed paths. Leases and watches use the same ones again and again. */
+const parsedPaths = new Map<string, ParsedPath>();
+
+export function routeOf({ method, path, query }: ApiRequest, registry: ResourceRegistry): Route {
+  let parsed = parsedPaths.get(path);
+  if (parsed?.method !== method) {
+    if (parsedPaths.size >= 1_000) parsedPaths.clear();
+    parsedPaths.set(path, (parsed = parsePath(method, path)));
+  }
+  const { verb, group, version, plural, namespace, name, subresource, rest } = parsed;
+  return {
+    verb: verb === 'list' && verbs[method] === 'get' && isTrue(query?.['watch']) ? 'watch' : verb,
+    resource: registry.at(parsed.resourcePath),
+    group,
+    version,
+    plural,
+    namespace,
+    name,
+    subresource,
+    rest,
+  };
+}
+
+function parsePath(method: string, path: string): ParsedPath {
   const parts = path.split('/');
   // `/api/v1/…` or `/apis/g/v1/…`. The first part is empty because of the leading slash.
   const first = parts[1] === 'api' ? 3 : parts[1] === 'apis' ? 4 : 0;
   if (first === 0 || parts.length <= first || parts[first] === '') {
-    return { ...nonResourceRoute, verb: method.toLowerCase(), resource: undefined };
+    return { ...nonResourceRoute, verb: method.toLowerCase(), method, resourcePath: '' };
   }
   const group = first === 3 ? '' : (parts[2] as string);
   const version = parts[first - 1] as string;
@@ -67,8 +95,9 @@ export function routeOf(request: ApiRequest, registry: ResourceRegistry): Route 
   const plural = parts[at] as string;
   const name = decoded(parts[at + 1]);
   return {
-    verb: isOldWatch ? 'watch' : verbOf(method, name === '', query),
-    resource: registry.find(group, version, plural),
+    verb: isOldWatch ? 'watch' : verbOf(method, name === ''),
+    method,
+    resourcePath: `${group}/${version}/${plural}`,
     group,
     version,
     plural,
@@ -88,10 +117,10 @@ export function routeOf(request: ApiRequest, registry: ResourceRegistry): Route 
 const isNamespaceSubresource = (parts: readonly string[], at: number): boolean =>
   parts.length === at + 3 && (namespaceParts.has(parts[at + 2] as string) || parts[at + 2] === '');
 
-function verbOf(method: string, isCollection: boolean, query: ApiRequest['query']): string {
+function verbOf(method: string, isCollection: boolean): string {
   const verb = verbs[method];
   if (!isCollection) return verb ?? method.toLowerCase();
-  if (verb === 'get') return isTrue(query?.['watch']) ? 'watch' : 'list';
+  if (verb === 'get') return 'list';
   return verb === 'delete' ? 'deletecollection' : (verb ?? method.toLowerCase());
 }
 
@@ -113,4 +142,5 @@ export const firstValue = (value: Query): string =>
   value === undefined ? '' : typeof value === 'string' ? value : (value[0] ?? '');
 
 /** Parses a query parameter like Go's ParseBool. Invalid values are false. */
-export const isTrue = (value: Query): boolean => parseBool(firstValue(value)) === true;
+export const isTrue = (value: Query): boolean =>
+  value !== undefined && parseBool(firstValue(value)) === true;

@@ -16,10 +16,11 @@ export function isAllowedByRbac(
   user: User,
   attempted: AccessAttributes,
 ): boolean {
-  for (const rule of rulesOf(registry, user, attempted.namespace)) {
-    if (isAllowedByRule(rule, attempted)) return true;
-  }
-  return false;
+  const granted = grantedTo(registry, user, attempted.namespace);
+  if (granted.last !== undefined && isAllowedByRule(granted.last, attempted)) return true;
+  const rule = granted.rules.find((each) => isAllowedByRule(each, attempted));
+  granted.last = rule ?? granted.last;
+  return rule !== undefined;
 }
 
 /** Returns upstream's text that names the binding that allows the action, if any does. */
@@ -52,23 +53,34 @@ export function reasonOfRbac(
   return undefined;
 }
 
+/** A user's rules in one namespace. */
+interface GrantedRules {
+  readonly rules: readonly PolicyRule[];
+  /** The rule that allowed the latest request, and probably allows the next. */
+  last: PolicyRule | undefined;
+}
+
 /** Cached rules by user and namespace. They are valid until a role or binding changes. */
 interface RuleCache {
   readonly stamp: number;
-  readonly rules: WeakMap<User, Map<string, readonly PolicyRule[]>>;
+  readonly rules: WeakMap<User, Map<string, GrantedRules>>;
 }
 const ruleCaches = new WeakMap<ResourceRegistry, RuleCache>();
 
-const kinds = ['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings'];
+const kinds = ['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings'].map(
+  (plural) => `${plural}.${group}`,
+);
 
 /** Returns a user's cluster-wide rules, and those in one namespace. */
-export function rulesOf(
+export const rulesOf = (
   registry: ResourceRegistry,
   user: User,
   namespace: string,
-): readonly PolicyRule[] {
+): readonly PolicyRule[] => grantedTo(registry, user, namespace).rules;
+
+function grantedTo(registry: ResourceRegistry, user: User, namespace: string): GrantedRules {
   let stamp = 0;
-  for (const kind of kinds) stamp += registry.named(`${kind}.${group}`)?.cache.changes ?? 0;
+  for (const kind of kinds) stamp += registry.named(kind)?.cache.changes ?? 0;
   let ruleCache = ruleCaches.get(registry);
   if (ruleCache === undefined || ruleCache.stamp !== stamp) {
     ruleCache = { stamp, rules: new WeakMap() };
@@ -81,9 +93,9 @@ export function rulesOf(
   }
   const cached = ofUser.get(namespace);
   if (cached !== undefined) return cached;
-  const rules = [...collectRules(registry, user, namespace)].flat();
-  ofUser.set(namespace, rules);
-  return rules;
+  const granted = { rules: [...collectRules(registry, user, namespace)].flat(), last: undefined };
+  ofUser.set(namespace, granted);
+  return granted;
 }
 
 function* collectRules(

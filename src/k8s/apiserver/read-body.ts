@@ -2,6 +2,7 @@
  * Decodes a request's body into an object of the kind that its path names. Follows apiserver
  * pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
  */
+import { copyOf } from '../../lib/copy.ts';
 import { parseJsonWithinDepth } from '../../lib/depth.ts';
 import { cannotHandle, decode, strictDecodingError } from '../../api/decode.ts';
 import { duplicateFields } from '../../lib/go/json-duplicates.ts';
@@ -23,7 +24,8 @@ const accepted = ['application/json', 'application/yaml', 'application/vnd.kuber
  * @param repeated collects a message for each duplicate field.
  */
 export function parseBody(context: RequestContext, repeated?: string[]): Json {
-  const type = header(context, 'content-type').split(';')[0]?.trim() ?? '';
+  const given = header(context, 'content-type');
+  const type = given && (given.split(';')[0] as string).trim();
   if (type !== '' && type !== '*/*' && !accepted.includes(type)) {
     throw new StatusError(
       unsupportedMediaType([
@@ -174,18 +176,19 @@ export function decodeObject(
 /** Drops the top-level fields that are identical (by reference) to the previous object's. */
 function withoutShared(data: JsonObject, previous: ApiObject): JsonObject {
   const before = previous as unknown as JsonObject;
-  let fresh: Record<string, Json> | undefined;
+  const fresh: Record<string, Json> = {};
+  let isAnyShared = false;
   for (const key in data) {
-    const value = data[key];
-    if (typeof value !== 'object' || value !== before[key]) continue;
-    fresh ??= { ...data } as Record<string, Json>;
-    delete fresh[key];
+    const value = data[key] as Json;
+    if (typeof value === 'object' && value === before[key]) isAnyShared = true;
+    else fresh[key] = value;
   }
-  return fresh ?? data;
+  // An assignment cannot copy a field of this name.
+  return isAnyShared && !Object.hasOwn(data, '__proto__') ? fresh : data;
 }
 
 function withShared(decoded: JsonObject, data: JsonObject, fresh: JsonObject): JsonObject {
-  const whole = { ...decoded } as Record<string, Json>;
+  const whole = copyOf(decoded) as Record<string, Json>;
   for (const key in data) if (fresh[key] === undefined) whole[key] = data[key] as Json;
   return whole;
 }

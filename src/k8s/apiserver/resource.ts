@@ -135,7 +135,12 @@ export class ResourceRegistry {
   }
 
   find(group: string, version: string, plural: string): Resource | undefined {
-    return this.byPath.get(`${group}/${version}/${plural}`);
+    return this.at(`${group}/${version}/${plural}`);
+  }
+
+  /** Looks up a resource by `group/version/plural`. */
+  at(path: string): Resource | undefined {
+    return this.byPath.get(path);
   }
 
   /** Looks up a resource by a name such as `pods` or `deployments.apps`. */

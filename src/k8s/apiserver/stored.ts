@@ -4,6 +4,7 @@
  * upstream, the stored object has no resourceVersion, which is the key's etcd revision.
  */
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
+import { withField } from '../../lib/copy.ts';
 import type { KeyValue } from '../etcd/index.ts';
 import { FieldHistory } from './field-history.ts';
 
@@ -48,16 +49,14 @@ export class EntryReader {
       return known;
     }
     const { object, history, cipher } = kv.value as StoredValue;
-    const entry: StoredEntry = {
-      key: kv.key,
-      object: atRevision(
-        this.convert === undefined ? object : this.convert(object),
-        kv.modRevision,
-      ),
-      modRevision: kv.modRevision,
+    const { key, modRevision } = kv;
+    const plain: StoredEntry = {
+      key,
+      object: atRevision(this.convert === undefined ? object : this.convert(object), modRevision),
+      modRevision,
       history: FieldHistory.revive(history),
-      ...(cipher === undefined ? {} : { cipher }),
     };
+    const entry = cipher === undefined ? plain : { ...plain, cipher };
     this.cache[slot] = entry;
     return entry;
   }
@@ -69,11 +68,16 @@ export const asStored = (stored: StoredValue, apiVersion: string): StoredValue =
     ? stored
     : { ...stored, object: Object.freeze({ ...stored.object, apiVersion }) };
 
+/** The latest result of `atRevision`. The trace and the API server ask for the same one in turn. */
+let last: { readonly stored: ApiObject; revision: number; readonly object: ApiObject } | undefined;
+
 /** Returns the object with its resourceVersion. */
-export function atRevision(object: ApiObject, revision: number): ApiObject {
-  const metadata: ObjectMeta = { ...object.metadata, resourceVersion: String(revision) };
-  Object.freeze(metadata);
-  return Object.freeze({ ...object, metadata });
+export function atRevision(stored: ApiObject, revision: number): ApiObject {
+  if (last?.stored === stored && last.revision === revision) return last.object;
+  const metadata = Object.freeze(withField(stored.metadata, 'resourceVersion', String(revision)));
+  const object = Object.freeze(withField(stored, 'metadata', metadata));
+  last = { stored, revision, object };
+  return object;
 }
 
 /** Returns the object without resourceVersion and managedFields, as it is stored. */
@@ -82,5 +86,5 @@ export function withoutRevision(object: ApiObject): ApiObject {
     return object;
   }
   const { resourceVersion: _, managedFields: __, ...metadata } = object.metadata;
-  return { ...object, metadata: metadata as ObjectMeta };
+  return withField(object, 'metadata', metadata as ObjectMeta);
 }

@@ -43,6 +43,7 @@ export interface ApiStream {
 export class ApiClient {
   private readonly shared: InFlightRequests;
   private readonly options: ClientOptions;
+  private readonly headers: Readonly<Record<string, string>>;
   private credential: ClientOptions['credential'];
   private onUnauthorized: (() => void) | undefined;
   private readonly bucket: TokenBucket | undefined;
@@ -54,6 +55,7 @@ export class ApiClient {
   ) {
     this.shared = shared;
     this.options = options;
+    this.headers = { 'user-agent': options.userAgent };
     this.credential = options.credential;
     const { qps, burst } = options;
     this.bucket = qps === undefined ? undefined : new TokenBucket(qps, burst ?? qps * 2);
@@ -84,11 +86,13 @@ export class ApiClient {
     timeoutMs?: number,
   ): number {
     const { onUnauthorized } = this;
+    if (onUnauthorized === undefined)
+      return this.enqueue(request, onResponse, undefined, timeoutMs);
     const respond = (response: ApiResponse) => {
-      if (response.status === 401) onUnauthorized?.();
+      if (response.status === 401) onUnauthorized();
       onResponse(response);
     };
-    return this.enqueue(request, onUnauthorized ? respond : onResponse, undefined, timeoutMs);
+    return this.enqueue(request, respond, undefined, timeoutMs);
   }
 
   /** Opens a stream: a watch, logs, exec. */
@@ -140,16 +144,22 @@ export class ApiClient {
     timeoutMs = this.options.timeoutMs ?? 60_000,
   ): number {
     const credential = typeof this.credential === 'function' ? this.credential() : this.credential;
-    const { userAgent, trust } = this.options;
-    const headers =
-      request.headers?.['user-agent'] === undefined
-        ? { 'user-agent': userAgent, ...request.headers }
-        : request.headers;
-    const complete: ApiRequest & { trust?: VerifyOptions } =
-      credential === undefined || request.credential !== undefined
-        ? { ...request, headers }
-        : { ...request, headers, credential };
-    if (trust !== undefined) complete.trust = trust;
+    // Written field by field: a spread is slow, and gives the server requests of many shapes.
+    const complete = {
+      method: request.method,
+      path: request.path,
+      query: request.query,
+      headers:
+        request.headers === undefined
+          ? this.headers
+          : request.headers['user-agent'] === undefined
+            ? { 'user-agent': this.options.userAgent, ...request.headers }
+            : request.headers,
+      credential: request.credential ?? credential,
+      trust: this.options.trust ?? request.trust,
+      body: request.body,
+      because: request.because,
+    } satisfies Record<keyof ApiRequest, unknown> as ApiRequest;
     const wait = this.bucket?.reserve(this.process.site.now) ?? 0;
     return this.shared.add(complete, onResponse, handlers, timeoutMs, wait);
   }

@@ -4,6 +4,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import type { Lease, LeaseSpec } from '../../api/types.gen.ts';
+import { copyOf, withField } from '../../lib/copy.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { ApiClient } from './api-client.ts';
@@ -11,7 +12,7 @@ import { EventRecorder } from './event-recorder.ts';
 import { isOk } from './network-failure.ts';
 import { leaderChart, type leaderMachine } from './leader-chart.ts';
 import { collectionPath, objectPath, resources } from './resources.ts';
-import type { ApiResponse } from './wire.ts';
+import type { ApiRequest, ApiResponse } from './wire.ts';
 import type { Reason } from './reason.ts';
 
 const leaseDurationSeconds = 15;
@@ -30,6 +31,8 @@ export class LeaderElection {
   readonly identity: string;
   private readonly client: ApiClient;
   private readonly name: string;
+  private readonly path: string;
+  private readonly because: Reason;
   private readonly callbacks: LeaderCallbacks;
   private readonly recorder: EventRecorder;
   private readonly actor: Actor<typeof leaderMachine>;
@@ -40,6 +43,8 @@ export class LeaderElection {
   constructor(client: ApiClient, name: string, callbacks: LeaderCallbacks) {
     this.client = client;
     this.name = name;
+    this.path = objectPath(resources.Lease, `${namespace}/${name}`);
+    this.because = ['leader election of {}', name];
     this.callbacks = callbacks;
     const { process } = client;
     this.identity = `${process.machine.name}_${process.site.random.uuid()}`;
@@ -74,8 +79,7 @@ export class LeaderElection {
   }
 
   private read(): void {
-    const path = objectPath(resources.Lease, `${namespace}/${this.name}`);
-    this.request({ method: 'GET', path }, (response) => {
+    this.request('GET', this.path, undefined, (response) => {
       if (response.status === 404) return this.create();
       if (!isOk(response)) return this.denied();
       this.observe(response.body as unknown as Lease);
@@ -103,38 +107,31 @@ export class LeaderElection {
       },
     };
     const path = collectionPath(resources.Lease, namespace);
-    this.request({ method: 'POST', path, body }, (answer) => this.handleWriteResponse(answer));
+    this.request('POST', path, body, (answer) => this.handleWriteResponse(answer));
   }
 
   private put(lease: Lease, onResponse: (response: ApiResponse) => void): void {
     const { spec } = lease;
-    const isMine = spec.holderIdentity === this.identity;
-    const next: LeaseSpec = {
-      ...spec,
-      holderIdentity: this.identity,
-      leaseDurationSeconds,
-      renewTime: this.now,
-      ...(isMine
-        ? {}
-        : {
-            acquireTime: this.now,
-            leaseTransitions: (spec.leaseTransitions ?? 0) + 1,
-          }),
-    };
-    const path = objectPath(resources.Lease, `${namespace}/${this.name}`);
-    this.request(
-      { method: 'PUT', path, body: { ...lease, spec: next } as unknown as Json },
-      onResponse,
-    );
+    const next: { -readonly [Key in keyof LeaseSpec]: LeaseSpec[Key] } = copyOf(spec);
+    next.holderIdentity = this.identity;
+    next.leaseDurationSeconds = leaseDurationSeconds;
+    next.renewTime = this.now;
+    if (spec.holderIdentity !== this.identity) {
+      next.acquireTime = this.now;
+      next.leaseTransitions = (spec.leaseTransitions ?? 0) + 1;
+    }
+    this.request('PUT', this.path, withField(lease, 'spec', next) as unknown as Json, onResponse);
   }
 
   private request(
-    request: { method: 'GET' | 'PUT' | 'POST'; path: string; body?: Json },
+    method: 'GET' | 'PUT' | 'POST',
+    path: string,
+    body: Json | undefined,
     onResponse: (response: ApiResponse) => void,
   ): void {
-    const because: Reason = ['leader election of {}', this.name];
+    const request = { method, path, body, because: this.because } as ApiRequest;
     // Upstream's timeout for these requests is half the renew deadline.
-    this.client.request({ ...request, because }, onResponse, 5_000);
+    this.client.request(request, onResponse, 5_000);
   }
 
   private handleWriteResponse(response: ApiResponse): void {

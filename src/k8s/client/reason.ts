@@ -174,6 +174,13 @@ export type Reason = {
 
 /** Returns the key with its arguments filled in, or '' without a reason. The trace hashes this text. */
 export function formatReason(reason: Reason | undefined): string {
-  let index = 0;
-  return reason?.[0].replace(/\{\}/g, () => `${reason[++index]}`) ?? '';
+  if (reason === undefined) return '';
+  const key = reason[0];
+  let text = '';
+  let from = 0;
+  for (let at = key.indexOf('{}'), index = 1; at >= 0; at = key.indexOf('{}', from)) {
+    text += `${key.slice(from, at)}${reason[index++]}`;
+    from = at + 2;
+  }
+  return text + key.slice(from);
 }

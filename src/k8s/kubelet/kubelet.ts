@@ -281,8 +281,19 @@ export class Kubelet {
 
   traceProbe(pod: Pod, name: string, probe: string, failure?: ProbeFailure): void {
     const isSuccess = failure === undefined;
-    const record = { type: 'probe', name, probe: probe.toLowerCase(), isSuccess };
-    this.tracePod(pod, isSuccess ? record : { ...record, failure });
+    const { machine } = this;
+    const { metadata } = pod;
+    // Not through `tracePod`, because a spread would cost more than the probe's request.
+    const record = {
+      type: 'probe',
+      name,
+      probe: probe.toLowerCase(),
+      isSuccess,
+      machine: machine.name,
+      pod: `${metadata.namespace ?? ''}/${metadata.name}`,
+      uid: metadata.uid,
+    };
+    machine.site.trace(isSuccess ? record : { ...record, failure });
   }
 
   /** Returns the worker of the Pod with this name. */

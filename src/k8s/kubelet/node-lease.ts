@@ -2,6 +2,7 @@
  * The node's heartbeat: a Lease that is renewed every ten seconds. Upstream:
  * component-helpers/apimachinery/lease/controller.go.
  */
+import { withField } from '../../lib/copy.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Node } from '../../api/types.gen.ts';
@@ -60,7 +61,7 @@ export class NodeLease {
    * @param onExhausted called if all fail.
    */
   private put(lease: Json, attempt: number, onExhausted: () => void): void {
-    const body = { ...(lease as object), spec: this.spec() } as unknown as Json;
+    const body = withField(lease as { spec: Json }, 'spec', this.spec());
     this.client.request({ method: 'PUT', path: this.path, body }, (response) => {
       if (isOk(response)) return this.renewed(response);
       const error = goQuote(formatRequestError(this.kubelet, 'Put', this.path, response));
@@ -107,7 +108,7 @@ export class NodeLease {
     this.kubelet.log('E', location, `"${what}" ${error} interval="${interval}"`);
   }
 
-  private spec(): object {
+  private spec(): Json {
     return {
       holderIdentity: this.kubelet.config.nodeName,
       leaseDurationSeconds: 40,

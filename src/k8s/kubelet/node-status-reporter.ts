@@ -15,7 +15,13 @@ import { ensureCsiNode } from './csi-node.ts';
 import { events } from './events.ts';
 import { formatRequestError } from './request-error.ts';
 import { NodeLease } from './node-lease.ts';
-import { newNode, nodeIpProblem, type NodeStatusInputs, nodeStatus } from './node-status.ts';
+import {
+  newNode,
+  nodeIpProblem,
+  type NodeStatusInputs,
+  nodeStatus,
+  statusSources,
+} from './node-status.ts';
 import { responseErrorMessage } from './object-reader.ts';
 
 interface ReporterContext extends NodeContext {
@@ -38,6 +44,8 @@ export class NodeStatusReporter {
   private isUpdating = false;
   private hasCsiNode = false;
   private pressures: readonly string[] = [];
+  /** The sources of the latest status, if there was nothing to report or to log. */
+  private unchangedSources: readonly unknown[] = [];
   private wasReady: boolean | undefined;
 
   constructor(kubelet: ReporterContext, client: ApiClient) {
@@ -163,6 +171,10 @@ export class NodeStatusReporter {
     const { kubelet } = this;
     const { now } = kubelet.machine.site;
     const old = this.node?.status;
+    const isDue = now - this.lastReportAt >= kubelet.config.nodeStatusReportMs;
+    const sources = statusSources(kubelet.nodeStatusInputs, old);
+    if (!isDue && isSameList(sources, this.unchangedSources)) return;
+    this.unchangedSources = [];
     const status = nodeStatus(kubelet.nodeStatusInputs, old);
     this.recordReadinessChange(status);
     this.recordPressureChanges();
@@ -176,8 +188,10 @@ export class NodeStatusReporter {
         `"Failed to set some node status fields" ${fields}`,
       );
     }
-    const isDue = now - this.lastReportAt >= kubelet.config.nodeStatusReportMs;
-    if (!isDue && !hasChanged(old, status)) return;
+    if (!isDue && !hasChanged(old, status)) {
+      if (invalid === undefined) this.unchangedSources = sources;
+      return;
+    }
     this.lastReportAt = now;
     // A resource that is no longer advertised stays unless the patch removes it.
     const allocatable: Record<string, string | null> = { ...status.allocatable };
@@ -222,6 +236,9 @@ const pressureReasons = [
   ['MemoryPressure', 'NodeHasInsufficientMemory', 'NodeHasSufficientMemory'],
   ['DiskPressure', 'NodeHasDiskPressure', 'NodeHasNoDiskPressure'],
 ] as const;
+
+const isSameList = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((item, index) => item === b[index]);
 
 const readyOf = (status: NodeStatus | undefined): boolean =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';

@@ -83,6 +83,28 @@ export function newNode(inputs: NodeStatusInputs): Node {
   } as unknown as Node;
 }
 
+/**
+ * Returns everything that can change while a kubelet runs and that `nodeStatus` reads, apart from the
+ * time. While these stay identical, so does the status.
+ */
+export function statusSources(inputs: NodeStatusInputs, old: NodeStatus | undefined): unknown[] {
+  const { config, machine, runtime, problem, pressures } = inputs;
+  const sources: unknown[] = [
+    old,
+    config,
+    problem,
+    pressures.join(),
+    nodeIpProblem(inputs),
+    machine.description,
+    machine.files.read('/etc/os-release'),
+    kernelRelease(machine.files),
+    runtime.release,
+    runtime.config,
+  ];
+  runtime.images.byName.forEach((image, name) => sources.push(name, image));
+  return sources;
+}
+
 /** The status now; conditions that did not change keep their times. */
 export function nodeStatus(inputs: NodeStatusInputs, old: NodeStatus | undefined): NodeStatus {
   const { config, machine, runtime } = inputs;

@@ -134,11 +134,14 @@ class Prober {
 
   private finish({ isSuccess, isError, isWarning, output }: ProbeResult): void {
     const { kubelet, pod, spec, type } = this;
-    const about = { fieldPath: fieldPathOf(pod, spec.name) };
-    if (isError) kubelet.recordEvent(pod, { ...events.probeError(type, output), ...about });
-    else if (!isSuccess) kubelet.recordEvent(pod, { ...events.unhealthy(type, output), ...about });
-    else if (isWarning)
-      kubelet.recordEvent(pod, { ...events.probeWarning(type, output), ...about });
+    if (isError || !isSuccess || isWarning) {
+      const draft = isError
+        ? events.probeError
+        : isSuccess
+          ? events.probeWarning
+          : events.unhealthy;
+      kubelet.recordEvent(pod, { ...draft(type, output), fieldPath: fieldPathOf(pod, spec.name) });
+    }
     const { last, run } = this.actor.context;
     const count = isError ? undefined : last === 'failure' ? run + 1 : 1;
     kubelet.traceProbe(pod, spec.name, type, isSuccess ? undefined : { output, count });

@@ -39,7 +39,7 @@ export function* runAll(coroutines: readonly Coroutine<unknown>[], tasks: Task[]
 
 /** A running coroutine. */
 export interface Task {
-  readonly isDone: boolean;
+  readonly done: boolean;
   /** Ends the coroutine at the point where it waits. */
   cancel(): void;
 }
@@ -55,15 +55,9 @@ export function runTask<R>(
   begun?: (task: Task) => void,
 ): Task {
   const runner = new CoroutineRunner(coroutine, handleWait, ended as (result: unknown) => void);
-  const task: Task = {
-    get isDone() {
-      return runner.done;
-    },
-    cancel: () => runner.cancel(),
-  };
-  begun?.(task);
+  begun?.(runner);
   runner.start();
-  return task;
+  return runner;
 }
 
 function handleWait(request: CoroutineRequest, runner: CoroutineRunner): unknown {

@@ -29,6 +29,7 @@ import {
   secretData,
 } from './environment.ts';
 import { TokenManager } from './token-manager.ts';
+import { isDeepEqual } from '../../api/equal.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { volumeSourcesOf } from '../../api/storage.ts';
 
@@ -55,12 +56,13 @@ export class PodDisk {
   private readonly machine: Machine;
   private readonly client: ApiClient | undefined;
   private readonly tokens: TokenManager;
+  private readonly verified: Disk['verified'];
 
   constructor(machine: Machine, client: ApiClient | undefined) {
     this.machine = machine;
     this.client = client;
     this.tokens = new TokenManager(machine.site, client);
-    this.files = diskOf(machine);
+    ({ files: this.files, verified: this.verified } = diskOf(machine));
   }
 
   /** Writes a file into the Pod's directory, such as `etc-hosts`. */
@@ -100,7 +102,8 @@ export class PodDisk {
       return { files: this.files, path, isReadOnly: false, memoryBytes };
     }
     const payload = yield* this.payloadOf(pod, volume, inputs);
-    this.writeAtomically(pod, path, payload, modesOf(pod, volume));
+    if (!this.isCurrent(path, payload))
+      this.writeAtomically(pod, path, payload, modesOf(pod, volume));
     // Content that may be secret is kept in memory, never on disk.
     const isInMemory = volume.configMap === undefined;
     const { memoryBytes } = this.machine.description;
@@ -223,7 +226,6 @@ export class PodDisk {
     const { files } = this;
     const data = files.entry(`${path}/..data`);
     const old = data?.type === 'link' ? data.target : undefined;
-    if (old !== undefined && this.isCurrent(path, payload)) return;
     const version = versionName(this.machine.site.clock, path);
     const group = spec?.securityContext?.fsGroup;
     if (old === undefined) {
@@ -250,9 +252,14 @@ export class PodDisk {
 
   private isCurrent(path: string, payload: Payload): boolean {
     const { files } = this;
-    if (Object.keys(payload).some((key) => files.read(`${path}/${key}`) !== payload[key]))
-      return false;
-    return this.keysIn(path).length === new Set(Object.keys(payload).map(topOf)).size;
+    if (isDeepEqual(this.verified.get(path), payload)) return true;
+    const keys = Object.keys(payload);
+    const isCurrent =
+      files.entry(`${path}/..data`)?.type === 'link' &&
+      keys.every((key) => files.read(`${path}/${key}`) === payload[key]) &&
+      this.keysIn(path).length === new Set(keys.map(topOf)).size;
+    if (isCurrent) this.verified.set(path, payload);
+    return isCurrent;
   }
 
   /**
@@ -327,16 +334,24 @@ function modesOf({ spec }: Pod, { configMap, secret, downwardAPI, projected }: V
   return { modes, owners };
 }
 
-const disks = new WeakMap<Machine, Files>();
+interface Disk {
+  readonly files: Files;
+  /** The content that was found in each volume, by path, since the last change of any file. */
+  readonly verified: Map<string, Payload>;
+}
 
-function diskOf(machine: Machine): Files {
-  let files = disks.get(machine);
-  if (files === undefined) {
-    files = new Files({}, () => machine.site.clock);
-    disks.set(machine, files);
+const disks = new WeakMap<Machine, Disk>();
+
+function diskOf(machine: Machine): Disk {
+  let disk = disks.get(machine);
+  if (disk === undefined) {
+    const files = new Files({}, () => machine.site.clock);
+    const verified = new Map<string, Payload>();
+    files.watch(() => verified.size > 0 && verified.clear());
+    disks.set(machine, (disk = { files, verified }));
     machine.files.mount('/var/lib/kubelet/pods', files);
   }
-  return files;
+  return disk;
 }
 
 function kindOf({ configMap, secret, projected, downwardAPI, emptyDir, ...rest }: Volume): string {

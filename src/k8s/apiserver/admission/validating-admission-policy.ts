@@ -39,7 +39,9 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   handles: ({ context, resource }) => {
     const { registry } = context.server;
-    const bindings = registry.named(`validatingadmissionpolicybindings.${group}`);
+    const bindings = registry.named(
+      'validatingadmissionpolicybindings.admissionregistration.k8s.io',
+    );
     if (bindings === undefined || bindings.cache.size === 0) return false;
     return !exempt.has(`${resource.plural}.${resource.group}`);
   },
