@@ -61,10 +61,14 @@ export default defineConfig({
     copyPublicDir: false,
     chunkSizeWarningLimit: 20_000,
     rolldownOptions: {
+      // The snapshot's script is a second build, so it always takes much of the time.
+      checks: { pluginTimings: false },
       input: {
         kubarium: 'src/cli/main.ts',
         'shard-thread': 'src/cli/shard-thread.ts',
         'lesson-thread': 'src/cli/lesson/thread.ts',
+        'bench-world': 'src/cli/bench/world-process.ts',
+        'bench-peer': 'src/cli/bench/peer-process.ts',
         'snapshot-launcher': 'src/cli/snapshot/launcher.ts',
       },
       output: {

@@ -7,6 +7,8 @@ export interface Usage {
   readonly usage: string;
   /** One sentence for the list of commands. */
   readonly about: string;
+  /** More text for the command's own `--help`. */
+  readonly details?: string;
   /** Flags by name: `true` for a switch, otherwise a description of the value. */
   readonly flags: Readonly<Record<string, string | true>>;
 }

@@ -53,8 +53,8 @@ function help(): string {
   return `Kubarium: a whole Kubernetes cluster, simulated.\n\n${lines.join('')}`;
 }
 
-function helpOf({ usage, about }: Usage): string {
-  return `${about}\n\nusage: kubarium ${usage}\n`;
+function helpOf({ usage, about, details }: Usage): string {
+  return `${about}\n\nusage: kubarium ${usage}\n${details === undefined ? '' : `\n${details}`}`;
 }
 
 /** Waits until stdout and stderr are flushed. Writes to pipes are asynchronous. */

@@ -1,6 +1,27 @@
 /** The names, usage texts and flags of the commands. It does not import their code. */
 import type { Usage } from './command.ts';
 
+const benchDetails = `Without --only, all benchmarks run, which takes an hour or more. These print the median of --runs (3):
+  start-up *    run of one command
+  replay *      replay of a session of --minutes (60), with ten commands a minute
+  night *       run of an idle cluster, for 8 times as long
+  fleet *       --pods (1000) on a fleet of --nodes (100); the baseline has real machines
+  large-fleet   ten times as many Pods and nodes, as cost per Pod
+  per-pod       CPU and memory per Pod on 1, 10 and 50 times --nodes
+  idle-fleet    memory and speed of 50 times --nodes
+  peer          100, 300 and 700 Pods (or --pods) here and in Webernetes; needs a clone
+  pods          --pods on --nodes real machines
+  reopen *      reopening the session on the page; needs npm run build and Chromium
+  crowd *       the page while 1000 Pods start; needs the same
+An unknown name lists the other benchmarks.
+
+* With --baseline, also measures that checkout, and prints the ratio. The commands run side by side
+on one core, or in turn without taskset. The targets are ratios to cd656bc. To build it:
+  git worktree add ../baseline cd656bc
+  (cd ../baseline && npm ci && npm run build && node bin/kubarium.js --help)
+  npx kubarium bench --baseline ../baseline --only start-up,replay,night,fleet
+`;
+
 export const usages = {
   run: {
     usage: 'run [FILE|-] [--files DIR] [--world W] [--seed N] [--save FILE]',
@@ -89,12 +110,17 @@ export const usages = {
     },
   },
   bench: {
-    usage: 'bench [--json] [--only NAME] [--pods N] [--nodes N] [--watchers N]',
+    usage:
+      'bench [--json] [--only NAME,...] [--baseline DIR] [--runs N] [--minutes N] [--pods N] [--nodes N] [--watchers N]',
     about:
-      'Benchmark the simulation and the page against a baseline loop measured in the same run.',
+      'Benchmark the simulation and the page, and compare them with another release and with Webernetes.',
+    details: benchDetails,
     flags: {
       json: true,
-      only: "part of a benchmark's name",
+      only: "benchmarks' names, or parts of them",
+      baseline: 'the folder of a built checkout',
+      runs: 'a number',
+      minutes: 'simulated minutes',
       pods: 'a number',
       nodes: 'a number',
       watchers: 'a number',

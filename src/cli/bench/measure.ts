@@ -69,3 +69,60 @@ function step(mark: Mark): void {
   }
   mark.count += 1;
 }
+
+/** Returns a row that is not compared with the baseline loop. */
+export function measurement(name: string, value: number, unit: string, aim?: string): Measurement {
+  return { name, value, unit, bareSteps: 0, ...(aim === undefined ? {} : { aim }) };
+}
+
+/** Returns the results of some runs, one after the other. */
+export async function repeat<T>(runs: number, run: () => Promise<T>): Promise<readonly T[]> {
+  const results: T[] = [];
+  for (let i = 0; i < runs; i += 1) results.push(await run());
+  return results;
+}
+
+export interface Comparison {
+  readonly name: string;
+  /** The name of what our figure is compared with. */
+  readonly other: string;
+  readonly unit: string;
+  /** The target for the ratio. */
+  readonly aim?: string | undefined;
+}
+
+/**
+ * Returns our median. If each sample has a second value, also returns the median of those, and the
+ * median of the runs' ratios.
+ */
+export function compare(
+  { name, other, unit, aim }: Comparison,
+  samples: readonly (readonly number[])[],
+): readonly Measurement[] {
+  const own = measurement(name, median(samples.map(([ours = NaN]) => ours)), unit);
+  if (samples.some((sample) => sample.length < 2)) return [own];
+  const ratios = samples.map(([ours = NaN, theirs = NaN]) => ours / theirs);
+  return [
+    own,
+    measurement(`${name}, ${other}`, median(samples.map(([, theirs = NaN]) => theirs)), unit),
+    measurement(`${name}, ratio`, median(ratios), '', aim),
+  ];
+}
+
+/**
+ * Returns our rows, each followed by the baseline's row of the same name and their ratio.
+ * @param aim the target for the ratios.
+ */
+export function withBaselineRows(
+  ours: readonly Measurement[],
+  baseline: readonly Measurement[],
+  aim?: string,
+): readonly Measurement[] {
+  return ours.flatMap((row) => {
+    const other = baseline.find(({ name }) => name === row.name);
+    if (other === undefined) return [row];
+    const comparison = { name: row.name, other: 'baseline', unit: row.unit, aim };
+    const [, ...added] = compare(comparison, [[row.value, other.value]]);
+    return [row, ...added.filter(({ value }) => Number.isFinite(value))];
+  });
+}

@@ -7,7 +7,8 @@ import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/install-kubectl.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
-import { definitionOf, deployment, deployments, requestInput } from './worlds.ts';
+import { deployment, deployments } from './manifests.ts';
+import { definitionOf, requestInput } from './worlds.ts';
 
 function tenMinutes(): SessionFile {
   const { name, openAt } = definitionOf('three-nodes');

@@ -4,7 +4,9 @@ import type { JsonObject } from '../../lib/json.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
 import { defaultEpoch } from '../../world/definition.ts';
+import { deployment, deployments } from './manifests.ts';
 import { type Measurement, median, medianMs, timed } from './measure.ts';
+import type { BenchOptions } from './options.ts';
 
 export function definitionOf(name: string): WorldDefinition {
   const definition = worldByName(name);
@@ -42,22 +44,6 @@ export function measureIdle(bareMs: number, name: string, aim: number): Measurem
   };
 }
 
-export const deployments = '/apis/apps/v1/namespaces/default/deployments';
-
-export const deployment = (name: string, replicas: number): JsonObject => ({
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name },
-  spec: {
-    replicas,
-    selector: { matchLabels: { app: name } },
-    template: {
-      metadata: { labels: { app: name } },
-      spec: { containers: [{ name: 'nginx', image: 'nginx:1.16.1' }] },
-    },
-  },
-});
-
 export function requestInput(
   at: number,
   id: number,
@@ -79,41 +65,49 @@ export function requestInput(
   return { at, input: { type: 'api', client: 1, message } };
 }
 
-/** Measures the time until a Deployment of 1,000 replicas on 100 nodes is Ready. */
-export function measureThousandPods(
-  bareMs: number,
-  pods = 1_000,
-  nodes = 100,
-): readonly Measurement[] {
-  const definition = definitionOf(`nodes-${nodes}`);
-  const simulated: number[] = [];
-  const real: number[] = [];
-  for (let run = 0; run < 3; run += 1) {
-    let ready = 0;
-    const world = open(definition, ({ record }) => {
-      const object = record['object'] as Deployment | undefined;
-      if (
-        record.type === 'write' &&
-        object?.kind === 'Deployment' &&
-        object.metadata.name === 'web'
-      ) {
-        ready = object.status?.readyReplicas ?? 0;
-      }
-    });
+export interface WorldWithDeployment {
+  readonly world: World;
+  /** Creates a Deployment, runs until all its Pods are Ready, and returns their number. */
+  readonly startPods: (pods: number) => number;
+}
+
+export function openWithDeployment(
+  definition: WorldDefinition,
+  sink?: (entry: TraceEntry) => void,
+): WorldWithDeployment {
+  let ready = 0;
+  const world = open(definition, (entry) => {
+    sink?.(entry);
+    const object = entry.record['object'] as Deployment | undefined;
+    if (entry.record.type !== 'write' || object?.kind !== 'Deployment') return;
+    if (object.metadata.name === 'web') ready = object.status?.readyReplicas ?? 0;
+  });
+  const startPods = (pods: number): number => {
     const start = world.now;
     world.enter(
       requestInput(start + timeResolution, 1, 'POST', deployments, deployment('web', pods)),
     );
-    real.push(
-      timed(() => {
-        while (ready < pods) {
-          world.runUntil(world.now + 50);
-          if (world.now - start > 1_800_000)
-            throw new Error(`only ${ready} of ${pods} became Ready`);
-        }
-      }),
-    );
-    simulated.push((world.now - start) / 1_000);
+    while (ready < pods) {
+      world.runUntil(world.now + 50);
+      if (world.now - start > 1_800_000) throw new Error(`only ${ready} of ${pods} became Ready`);
+    }
+    return ready;
+  };
+  return { world, startPods };
+}
+
+/** Measures the time until a Deployment of 1,000 replicas on 100 nodes is Ready. */
+export function measureThousandPods(
+  bareMs: number,
+  { pods = 1_000, nodes, runs }: BenchOptions,
+): readonly Measurement[] {
+  const definition = definitionOf(`nodes-${nodes}`);
+  const simulated: number[] = [];
+  const real: number[] = [];
+  for (let run = 0; run < runs; run += 1) {
+    const { world, startPods } = openWithDeployment(definition);
+    real.push(timed(() => void startPods(pods)));
+    simulated.push((world.now - definition.openAt) / 1_000);
   }
   const ms = median(real);
   const name = `${pods} Pods on ${nodes} nodes`;

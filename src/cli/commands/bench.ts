@@ -1,10 +1,20 @@
 /** `kubarium bench`: runs the benchmarks and compares them with their targets. */
 import { measureAccessibility } from '../bench/accessibility.ts';
+import {
+  measureFleet,
+  measureIdleNight,
+  measureLargeFleet,
+  measureReplay,
+  measureStartUp,
+} from '../bench/command-line.ts';
 import { measureManyPodsStarting } from '../bench/many-pods.ts';
 import { measureFirstPod } from '../bench/first-pod.ts';
 import { measureFrames } from '../bench/frames.ts';
 import { measureKernelEvents, measureChartSteps } from '../bench/kernel.ts';
-import { bareStepMs, type Measurement } from '../bench/measure.ts';
+import { bareStepMs, type Measurement, withBaselineRows } from '../bench/measure.ts';
+import { measureCostPerPod, measureIdleFleet } from '../bench/large-worlds.ts';
+import { type BenchOptions, readOptions } from '../bench/options.ts';
+import { measurePeer } from '../bench/peer.ts';
 import { measurePageLoads } from '../bench/page.ts';
 import {
   fanOutInside,
@@ -18,10 +28,10 @@ import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
-import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
+import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 
 type Figures = Measurement | readonly Measurement[];
-type Benchmark = (bareMs: number, args: ParsedArguments) => Figures | Promise<Figures>;
+type Benchmark = (bareMs: number, options: BenchOptions) => Figures | Promise<Figures>;
 
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   kernel: measureKernelEvents,
@@ -29,40 +39,56 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   boot: measureBoot,
   idle: (bareMs) => [measureIdle(bareMs, 'three-nodes', 1_000), measureIdle(bareMs, 'ha', 500)],
   seek: measureSeek,
-  pods: (bareMs, args) =>
-    measureThousandPods(bareMs, numberFlag(args, 'pods', 1_000), numberFlag(args, 'nodes', 100)),
+  pods: measureThousandPods,
+  'start-up': (_, options) => measureStartUp(options),
+  replay: (_, options) => measureReplay(options),
+  night: (_, options) => measureIdleNight(options),
+  fleet: (_, options) => measureFleet(options),
+  'large-fleet': (_, options) => measureLargeFleet(options),
+  'per-pod': (_, options) => measureCostPerPod(options),
+  'idle-fleet': (_, options) => measureIdleFleet(options),
+  peer: (_, options) => measurePeer(options),
   'requests inside': requestsInside,
   'requests over HTTP': requestsThroughBridge,
-  'fan-out inside': (bareMs, args) => fanOutInside(bareMs, watchersOf(args, 5_000)),
-  'fan-out over HTTP': (bareMs, args) => fanOutThroughBridge(bareMs, watchersOf(args, 1_000)),
+  'fan-out inside': (bareMs, { watchers = 5_000 }) => fanOutInside(bareMs, watchers),
+  'fan-out over HTTP': (bareMs, { watchers = 1_000 }) => fanOutThroughBridge(bareMs, watchers),
   frames: measureFrames,
   lessons: measureLessonChecks,
   page: (bareMs) => measurePageLoads('dist', bareMs),
   links: (bareMs) => measureLessonLinks('dist', bareMs),
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
   axe: () => measureAccessibility('dist'),
-  reopen: () => measureReopening('.'),
+  reopen: async (_, { baseline, minutes, runs: reloads }) =>
+    withBaselineRows(
+      await measureReopening('.', { minutes, reloads }),
+      baseline === undefined ? [] : await measureReopening(baseline, { minutes, reloads }),
+      '<= 0.5',
+    ),
   crowd: () => measureManyPodsStarting('dist'),
   'slow laptop': () => measureSlowLaptop('dist'),
 };
 
-const watchersOf = (args: ParsedArguments, fallback: number): number =>
-  numberFlag(args, 'watchers', fallback);
+/** Returns the benchmark with this name, or else all whose names contain it. */
+function findBenchmarks(part: string): readonly Benchmark[] {
+  const isExact = Object.hasOwn(benchmarks, part);
+  const found = Object.entries(benchmarks).filter(([name]) =>
+    isExact ? name === part : name.includes(part),
+  );
+  if (found.length > 0) return found.map(([, benchmark]) => benchmark);
+  throw new UsageError(
+    `unknown benchmark "${part}"; available: ${Object.keys(benchmarks).join(', ')}`,
+  );
+}
 
 export async function run(args: ParsedArguments): Promise<number> {
-  const only = textFlag(args, 'only') ?? '';
-  const chosen = Object.entries(benchmarks).filter(([name]) => name.includes(only));
-  if (chosen.length === 0) {
-    throw new UsageError(
-      `unknown benchmark "${only}"; available: ${Object.keys(benchmarks).join(', ')}`,
-    );
-  }
+  const chosen = new Set((textFlag(args, 'only') ?? '').split(',').flatMap(findBenchmarks));
+  const options = readOptions(args);
   const isJson = args.flags['json'] === true;
   const bareMs = bareStepMs();
   const figures: Measurement[] = [];
   if (!isJson) console.log(`baseline loop: ${formatNumber(1_000 / bareMs)} steps/s\n${heading}`);
-  for (const [, benchmark] of chosen) {
-    for (const figure of [await benchmark(bareMs, args)].flat()) {
+  for (const benchmark of chosen) {
+    for (const figure of [await benchmark(bareMs, options)].flat()) {
       figures.push(figure);
       if (!isJson) console.log(row(figure));
     }
@@ -72,7 +98,7 @@ export async function run(args: ParsedArguments): Promise<number> {
 }
 
 const columns = (name: string, value: string, unit: string, aim: string, bare: string): string =>
-  `${name.padEnd(36)}${value.padStart(12)} ${unit.padEnd(10)}${aim.padEnd(10)}${bare.padStart(14)}`;
+  `${name.padEnd(56)}${value.padStart(12)} ${unit.padEnd(12)}${aim.padEnd(10)}${bare.padStart(14)}`;
 
 const heading = columns('', 'median', '', 'target', 'baseline steps');
 

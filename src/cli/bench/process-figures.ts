@@ -1,0 +1,25 @@
+/** The figures that a benchmark's child process prints as JSON. */
+
+export interface PodFigures {
+  /** The CPU time after the boot. */
+  readonly workCpuSeconds: number;
+  readonly readyPods: number;
+}
+
+export interface WorldFigures extends PodFigures {
+  readonly workRealSeconds: number;
+  readonly readyNodes: number;
+  /** The growth of the live heap after the boot. */
+  readonly addedHeapBytes: number;
+  /** The largest resident size of the process. */
+  readonly peakBytes: number;
+}
+
+/** Returns a pattern for the figures of a process whose Pods have all become Ready. */
+export const allPodsReady = (pods: number): RegExp => new RegExp(`"readyPods":${pods}\\b`);
+
+/** Returns the CPU time of this process so far. */
+export function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
