@@ -1,72 +1,127 @@
-/** Measures long tasks on the page's main thread while many Pods start. They delay user input. */
-import type { Browser } from 'playwright';
+/** Measures the page while 1,000 Pods start: long tasks, frames per second, and bytes received. */
+import type { Browser, Page } from 'playwright';
 import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, median } from './measure.ts';
 
-const runs = 3;
-const pods = 300;
+const pods = 1_000;
+/** Real ms for the page to render and to finish prefetching. */
+const settledMs = 3_000;
+/** Real ms after which a world that has not opened, or not started its Pods, is an error. */
+const timeout = 180_000;
 
-/** Five nodes have room for all the Pods. */
-const address = '?lang=en&world=nodes-5';
+/** The test hook that src/app/main.ts exposes. */
+declare const kubarium: {
+  readonly world: { readonly model: { readonly owners: Map<string, { readonly ready: number }> } };
+};
+declare function requestAnimationFrame(callback: () => void): number;
 
-/** Real ms. At ten times normal speed, this is long enough for all Pods to start. */
-const watchedMs = 15_000;
-/** Time for the page to render and to finish prefetching. */
-const settledMs = 5_000;
+/** The page's figures from the command until the last Pod is Ready. */
+export interface PodStartFigures {
+  /** The durations of the main thread's tasks over 50 ms, which delay user input. */
+  readonly longTasks: readonly number[];
+  readonly frames: number;
+  readonly seconds: number;
+  /** The size of the worker's updates as JSON. */
+  readonly bytes: number;
+}
 
-/** Returns nothing without a built page (`npm start` builds it) or Chromium. */
-export function measureManyPodsStarting(root: string): Promise<readonly Measurement[]> {
+/**
+ * Returns the medians of some runs. Returns nothing without a built page or Chromium.
+ * @param root the folder of a built page, of this or an earlier release.
+ */
+export function measureManyPodsStarting(
+  root: string,
+  worlds: readonly string[] = ['nodes-20', 'fleet-100'],
+  runs = 3,
+): Promise<readonly Measurement[]> {
   return measureBuiltPage(root, async (browser, url) => {
-    const samples: (readonly number[])[] = [];
-    for (let run = 0; run < runs; run += 1) samples.push(await longTasks(browser, url + address));
-    const row = (
-      name: string,
-      unit: string,
-      values: readonly number[],
-      aim?: string,
-    ): Measurement => ({
-      name: `${pods} Pods start, ${name}`,
-      value: median(values),
-      unit,
-      bareSteps: 0,
-      ...(aim === undefined ? {} : { aim }),
-    });
-    return [
-      row(
-        'tasks over 50 ms',
-        '',
-        samples.map((tasks) => tasks.length),
-        '0',
-      ),
-      row(
-        'long task time',
-        'ms',
-        samples.map((tasks) => tasks.reduce((sum, ms) => sum + ms, 0)),
-      ),
-    ];
+    const rows: Measurement[] = [];
+    for (const world of worlds) {
+      const samples: PodStartFigures[] = [];
+      for (let run = 0; run < runs; run += 1)
+        samples.push(await measureRun(browser, `${url}?lang=en&world=${world}`));
+      rows.push(...rowsOf(world, samples));
+    }
+    return rows;
   });
 }
 
-/** Returns the durations of the main thread's tasks over 50 ms, as the browser reports them. */
-async function longTasks(browser: Browser, url: string): Promise<readonly number[]> {
+function rowsOf(world: string, samples: readonly PodStartFigures[]): Measurement[] {
+  const row = (
+    name: string,
+    unit: string,
+    valueOf: (sample: PodStartFigures) => number,
+    aim?: string,
+  ): Measurement => ({
+    name: `page, ${pods} Pods on ${world}: ${name}`,
+    value: median(samples.map(valueOf)),
+    unit,
+    bareSteps: 0,
+    ...(aim === undefined ? {} : { aim }),
+  });
+  return [
+    row('tasks over 50 ms', '', ({ longTasks }) => longTasks.length, '0'),
+    row('long task time', 'ms', ({ longTasks }) => longTasks.reduce((sum, ms) => sum + ms, 0)),
+    row('frames per second', '', ({ frames, seconds }) => frames / seconds, '>= 50'),
+    row('updates sent', 'MB', ({ bytes }) => bytes / 1e6),
+    row('time until Ready', 's', ({ seconds }) => seconds),
+  ];
+}
+
+async function measureRun(browser: Browser, url: string): Promise<PodStartFigures> {
   const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
   try {
     await page.goto(url);
-    await page.locator('div.screen[data-ready=true]').waitFor();
+    await page.locator('div.screen[data-ready=true]').waitFor({ timeout });
     await page.waitForTimeout(settledMs);
-    await page.getByLabel('Speed').selectOption('10');
-    const tasks = await page.evaluateHandle(() => {
-      const durations: number[] = [];
-      const onEntries = (list: PerformanceObserverEntryList) =>
-        durations.push(...list.getEntries().map(({ duration }) => duration));
-      new PerformanceObserver(onEntries).observe({ type: 'longtask' });
-      return durations;
-    });
-    await page.locator('#pane-console textarea').focus();
-    await page.keyboard.type(`kubectl create deployment web --image=nginx --replicas=${pods}\n`);
-    await page.waitForTimeout(watchedMs);
-    return await tasks.jsonValue();
+    return await startPods(page);
   } finally {
     await page.close();
   }
+}
+
+/** Creates the Pods at ten times normal speed, and waits until all are Ready. */
+export async function startPods(page: Page): Promise<PodStartFigures> {
+  await page.getByLabel('Speed').selectOption('10');
+  await page.locator('#pane-console textarea').focus();
+  await page.keyboard.type(`kubectl create deployment web --image=nginx --replicas=${pods}`);
+  // The director's worker starts first. Counting there adds no work to the main thread.
+  const sent = await page.workers()[0]?.evaluateHandle(countBytes);
+  const watched = await page.evaluateHandle(watchMainThread);
+  await page.keyboard.press('Enter');
+  await page.waitForFunction(
+    (count) => [...kubarium.world.model.owners.values()].some(({ ready }) => ready === count),
+    pods,
+    { polling: 250, timeout },
+  );
+  return { ...(await watched.jsonValue()), bytes: (await sent?.jsonValue())?.bytes ?? NaN };
+}
+
+/** Runs in the worker. Comlink sends each update as a call, whose type is `APPLY`. */
+function countBytes(): { bytes: number } {
+  const sent = { bytes: 0 };
+  const { prototype } = MessagePort;
+  const post = prototype.postMessage;
+  prototype.postMessage = function postAndCount(...args: unknown[]) {
+    const message = args[0] as { readonly type?: string } | null;
+    if (message?.type === 'APPLY') sent.bytes += JSON.stringify(message).length;
+    Reflect.apply(post, this, args);
+  };
+  return sent;
+}
+
+/** Runs on the page. Returns figures that it keeps up to date. */
+function watchMainThread(): Omit<PodStartFigures, 'bytes'> {
+  const figures = { longTasks: [] as number[], frames: 0, seconds: 0 };
+  const began = performance.now();
+  const onEntries = (list: PerformanceObserverEntryList) =>
+    figures.longTasks.push(...list.getEntries().map(({ duration }) => duration));
+  new PerformanceObserver(onEntries).observe({ type: 'longtask' });
+  const onFrame = (): void => {
+    figures.frames += 1;
+    figures.seconds = (performance.now() - began) / 1_000;
+    requestAnimationFrame(onFrame);
+  };
+  requestAnimationFrame(onFrame);
+  return figures;
 }
