@@ -8,15 +8,14 @@
   import { OPEN_SCALE } from '../../scene/pack.ts';
   import type { SceneRenderer } from '../../scene/renderer.ts';
   import { createRenderer } from '../../scene/renderer.ts';
-  import { hasStandIn, flagsOf } from '../../scene/text.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
-  import { nameOf, termOf } from '../state/subject.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { isSlow, startRenderLoop } from './render-loop.ts';
+  import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
   import { Camera, BASE_FONT_SIZE, transformToFit, unitOf } from './camera.ts';
   import { annotated, cued } from './cued.svelte.ts';
+  import { hintFor } from './hint.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import { awaitLongPress } from './long-press.ts';
   import { sceneMessages } from './scene-messages.ts';
@@ -49,12 +48,13 @@
   let looked: Parameters<typeof lookAt> | undefined;
   let hint = $state<{ text: string; meaning: string; x: number; y: number } | undefined>();
   /** The signature of the state that the current frame was composed from. */
-  let drawn = '';
+  let drawn = $state('');
   let hasManyPods = $state(false);
   let isFar = $state(false);
 
   const MANY_PODS = 60;
-  const MANY_PODS_FRAME_MS = 40;
+  /** The real ms between two frames with many Pods. It grows with their number. */
+  const CROWD_MS = { least: 40, most: 160 };
   let cardArea: CardArea | undefined;
   let composedAt = 0;
   /** The real ms per frame that drawing may take, not counting style, layout and paint. */
@@ -83,9 +83,10 @@
     }
     const wanted = signature();
     if (wanted === drawn) return;
-    // With many Pods, single changes cannot be followed, so compose at half the frame rate.
-    const isCrowd = world.model.pods.size > MANY_PODS;
-    if (isCrowd && now() - composedAt < MANY_PODS_FRAME_MS) return;
+    // With many Pods, single changes cannot be followed, so compose less often.
+    const { size } = world.model.pods;
+    const isCrowd = size > MANY_PODS;
+    if (isCrowd && now() - composedAt < Math.min(CROWD_MS.most, CROWD_MS.least + size / 10)) return;
     composedAt = now();
     drawn = wanted;
     const { x, y, k } = camera?.transform ?? { x: 0, y: 0, k: 1 };
@@ -135,12 +136,15 @@
 
   function renderFrame(): boolean {
     isSlowDevice = isSlow();
-    // With many Pods, objects and flights are drawn in alternate frames to keep each one short.
-    isTurnOfFlights = !isTurnOfFlights;
-    if (!hasManyPods || !isTurnOfFlights) redraw();
-    return (hasManyPods && !isTurnOfFlights) || tick();
+    redraw();
+    if (isBehind || (width > 0 && signature() !== drawn)) requestDraw();
+    return tick();
   }
-  let isTurnOfFlights = false;
+
+  // Updates request their own frame. This requests one for the user's and the lesson's changes.
+  $effect(() => {
+    if (signature() !== drawn) requestDraw();
+  });
 
   function tick(): boolean {
     const { model, playback } = world;
@@ -163,6 +167,7 @@
         hide();
       }
       renderer?.setCamera(shot);
+      requestDraw();
       isFar = shot.k < 0.72;
     });
     const observer = new ResizeObserver(() => resize());
@@ -182,12 +187,14 @@
     renderer?.resize(width, height, Math.min(2, devicePixelRatio));
     renderer?.restyle();
     isPlaced = false;
+    requestDraw();
     if (!isZoomed) showAll(true);
   }
 
   $effect(() => {
-    void settings.theme;
+    void [settings.theme, settings.isMotionReduced];
     renderer?.restyle();
+    requestDraw();
   });
 
   $effect(() => {
@@ -313,19 +320,6 @@
   function hide(): void {
     clearTimeout(hinting);
     hint = undefined;
-  }
-
-  /** Returns the tooltip for an object. */
-  function hintFor(key: string | undefined): { text: string; meaning: string } | undefined {
-    if (key === undefined || key.startsWith('machine/')) return undefined;
-    const pod = world.model.pods.get(key);
-    if (pod === undefined) {
-      return { text: nameOf(key, world.model), meaning: i18n.meaning(termOf(key, world.model)) };
-    }
-    const labels = flagsOf(pod.labels).map(({ text }) => text);
-    const mark = hasStandIn(pod) ? `  ${i18n.current.standIn}` : '';
-    const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}${mark}`;
-    return { text: [pod.name, facts, labels.join('  ')].join('\n'), meaning: '' };
   }
 
   function menu(event: MouseEvent): void {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { beforeNextDraw, drawLater, startRenderLoop } from './render-loop.ts';
+import { beforeNextDraw, drawLater, requestDraw, startRenderLoop } from './render-loop.ts';
 
 /** A fake browser that starts a frame every 17 ms, unless it is still busy with the last one. */
 let frames: (() => void)[] = [];
@@ -44,7 +44,10 @@ function browse(ms: number, costMs: number): void {
 
 test('draws every frame on a fast computer; on a slow one half as often, and typing has priority', () => {
   let draws = 0;
-  const stop = startRenderLoop(() => (draws += 1));
+  const stop = startRenderLoop(() => {
+    requestDraw();
+    return (draws += 1);
+  });
   browse(1_000, 3);
   expect(draws).toBeGreaterThan(55);
 
@@ -88,5 +91,17 @@ test('scheduled work runs before the next draw, or at once if the page is hidden
   vi.stubGlobal('document', Object.assign(new EventTarget(), { hidden: true }));
   void beforeNextDraw(false, () => seen.push('told'));
   expect(seen).toEqual(['told']);
+  stop();
+});
+
+test('requests no frames while nothing changes', () => {
+  let draws = 0;
+  const stop = startRenderLoop(() => (draws += 1));
+  browse(1_000, 1);
+  expect([draws, frames.length]).toEqual([1, 0]);
+  requestDraw();
+  requestDraw();
+  browse(1_000, 1);
+  expect([draws, frames.length]).toEqual([2, 0]);
   stop();
 });

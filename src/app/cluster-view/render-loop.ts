@@ -1,7 +1,7 @@
 /**
  * The render loop. It draws on every animation frame if there is time, and less often if not.
  * Updates from the director wait for the next draw, so that one frame shows them all. Typing has
- * priority.
+ * priority. While nothing changes, it requests no frames.
  */
 
 /** The frame costs in real ms (script, style, layout, paint) that enter and leave slow mode. */
@@ -17,16 +17,21 @@ const MAX_TYPING_DELAY_MS = 90;
 let waiting: (() => void)[] = [];
 let cost = 0;
 let isBusy = false;
-let isDrawing = false;
+/** Requests a frame from the loop. Undefined while no loop runs. */
+let wake: (() => void) | undefined;
 /** Whether a key was pressed and no frame has started since. */
 let isKeyPending = false;
 
 /** Whether this computer is too slow to draw on every frame. */
 export const isSlow = (): boolean => isBusy;
 
+/** Requests a draw, after a change that did not come through `beforeNextDraw`. */
+export const requestDraw = (): void => wake?.();
+
 /** Runs work just before the next draw; at once if it is urgent or nothing is being drawn. */
 export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promise<void> {
-  if (isUrgent || document.hidden || !isDrawing) {
+  requestDraw();
+  if (isUrgent || document.hidden || wake === undefined) {
     runWaiting();
     return work();
   }
@@ -53,15 +58,18 @@ function runWaiting(): void {
 
 /**
  * Starts the loop. Returns a function that stops it.
- * @param draw returns whether anything changed.
+ * @param draw returns whether anything changed. It calls `requestDraw` if it has more to draw.
  */
 export function startRenderLoop(draw: () => boolean): () => void {
   let began = performance.now();
   let frame = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const painted = new MessageChannel();
+  let isWanted = true;
+  let isAsleep = false;
   const ask = (): void => {
-    frame = requestAnimationFrame(begin);
+    isAsleep = !isWanted;
+    if (isWanted) frame = requestAnimationFrame(begin);
   };
 
   function begin(): void {
@@ -70,6 +78,7 @@ export function startRenderLoop(draw: () => boolean): () => void {
     isKeyPending = false;
     if (isKeyFirst) return ask();
     began = now;
+    isWanted = false;
     let hasChanged = true;
     try {
       runWaiting();
@@ -96,10 +105,13 @@ export function startRenderLoop(draw: () => boolean): () => void {
   };
   addEventListener('keydown', type, true);
   document.addEventListener('visibilitychange', runWaiting);
-  isDrawing = true;
+  wake = () => {
+    isWanted = true;
+    if (isAsleep) ask();
+  };
   ask();
   return () => {
-    isDrawing = false;
+    wake = undefined;
     removeEventListener('keydown', type, true);
     document.removeEventListener('visibilitychange', runWaiting);
     cancelAnimationFrame(frame);

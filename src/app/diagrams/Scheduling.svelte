@@ -4,6 +4,7 @@
   import { schedulingAnnotation } from '../../scene/scheduling/node-panels.ts';
   import type { SchedulingData } from '../../worker/protocol.ts';
   import { annotated } from '../cluster-view/cued.svelte.ts';
+  import { requestDraw } from '../cluster-view/render-loop.ts';
   import type { DrawingProps } from './definition.ts';
   import { messages } from './messages.ts';
   import PodBox from './PodBox.svelte';
@@ -41,9 +42,11 @@
       schedulingAnnotation(data, { memory: words.memory, verdict: verdictOf }),
     );
     annotated.version += 1;
+    requestDraw();
     return () => {
       annotated.annotation = undefined;
       annotated.version += 1;
+      requestDraw();
     };
   });
 </script>
