@@ -59,6 +59,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   const touched =
     update.reset ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
+    (update.podChanges ?? update.hasOtherWrites) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
@@ -66,6 +67,10 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   for (const uid of update.removed) remove(model, uid);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
   for (const pod of update.pods) model.pods.set(pod.uid, pod);
+  for (const change of update.podChanges ?? []) {
+    const known = model.pods.get(change.uid);
+    if (known !== undefined) model.pods.set(change.uid, { ...known, ...change });
+  }
   for (const owner of update.owners) model.owners.set(owner.uid, owner);
   for (const service of update.services) model.services.set(service.uid, service);
   for (const card of update.cards ?? []) model.cards.set(card.uid, card);
@@ -119,7 +124,8 @@ function mergeTicks(known: readonly Tick[], fresh: readonly Tick[]): Tick[] {
   const last = known.at(-1);
   const first = fresh[0] as Tick;
   if (last === undefined || last.at < first.at) return [...known, ...fresh];
-  const all = new Map(known.map((tick) => [keyOf(tick), tick]));
-  for (const tick of fresh) all.set(keyOf(tick), tick);
-  return [...all.values()].sort((a, b) => a.at - b.at);
+  // Only the ticks from the first fresh one on can be duplicates, or out of order.
+  const from = known.findLastIndex(({ at }) => at < first.at) + 1;
+  const later = new Map([...known.slice(from), ...fresh].map((tick) => [keyOf(tick), tick]));
+  return [...known.slice(0, from), ...[...later.values()].sort((a, b) => a.at - b.at)];
 }

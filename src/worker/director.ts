@@ -395,7 +395,7 @@ export class SessionDirector extends Queries implements Director {
     }
     void this.guarded(async () => {
       if (this.engine === undefined || chunkLoad.hasFailed) return;
-      this.publisher.publish(this.engine, () => this.playback);
+      this.publisher.publish(this.engine, () => this.playback, real);
     });
   }
 
@@ -457,7 +457,7 @@ export class SessionDirector extends Queries implements Director {
   private afterAdvance(): void {
     this.lastGood = this.engine?.now ?? 0;
     this.timeline.reach(this.lastGood);
-    this.publisher.markDirty();
+    this.publisher.markDirty(!this.isPlaying || this.pacer.allowance < Infinity);
     this.pacer.reach(this.lastGood, this.environment.now());
   }
 

@@ -106,6 +106,8 @@ export interface PodView {
   readonly createdAt: number;
 }
 
+export type PodChange = Pick<PodView, 'uid'> & Partial<PodView>;
+
 /** An object that owns Pods, directly or indirectly. */
 export interface OwnerView {
   readonly uid: string;
@@ -192,6 +194,10 @@ export interface ViewUpdate {
   readonly reset: boolean;
   readonly machines: readonly MachineView[];
   readonly pods: readonly PodView[];
+  /** The changed fields of Pods that the page already has. */
+  readonly podChanges?: readonly PodChange[];
+  /** Set if objects were written, but their views stayed the same and are left out. */
+  readonly hasOtherWrites?: true;
   readonly owners: readonly OwnerView[];
   readonly services: readonly ServiceView[];
   /** Absent when there are none. */

@@ -105,6 +105,9 @@ class Page {
     }
     this.now = update.now;
     for (const { uid, name, status } of update.pods) this.pods.set(uid, `${name} ${status}`);
+    for (const { uid, status } of update.podChanges ?? []) {
+      if (status) this.pods.set(uid, `${this.pods.get(uid)?.split(' ')[0]} ${status}`);
+    }
     for (const uid of update.removed) this.pods.delete(uid);
     for (const { text } of update.terminals) this.text += text;
   }

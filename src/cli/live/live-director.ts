@@ -18,6 +18,7 @@ import {
 } from '../../worker/queries/console-queries.ts';
 import { diffOf } from '../../worker/queries/diff.ts';
 import { Breakpoints } from '../../worker/playback/breakpoints.ts';
+import { SentViews } from '../../worker/playback/sent-views.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import { editorSchema } from '../../worker/queries/editor-schema.ts';
 import { descriptions } from '../descriptions.ts';
@@ -221,11 +222,12 @@ export class LiveDirector implements Director {
     this.close();
     this.sentUntil = Infinity;
     this.breakpoints.stop = undefined;
+    const sent = new SentViews();
     this.unfollow = this.live.world.subscribe({
       isReady: () => this.isReady(),
       onUpdate: (update, playback) => {
         if (playback.isPlaying) this.breakpoints.stop = undefined;
-        void this.listener?.(update, { ...playback, ...this.breakpoints.stop });
+        void this.listener?.(sent.omitKnown(update), { ...playback, ...this.breakpoints.stop });
       },
       onEntry: (entry) => this.checkBreakpoints(entry),
     });

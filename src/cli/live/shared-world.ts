@@ -112,8 +112,10 @@ export class SharedWorld implements Simulation {
       else if (needs === 'changes') subscriber.onUpdate(changes, playback);
     }
     if (newcomers.length === 0) return;
+    // A full update consumes the changes that are left over, so the other pages need it too.
+    const receivers = engine.observer.hasMore ? wanted : newcomers;
     const everything = engine.observer.update(engine.now, true);
-    for (const [subscriber] of newcomers) {
+    for (const [subscriber] of receivers) {
       subscribers.set(subscriber, 'changes');
       subscriber.onUpdate(everything, playback);
     }

@@ -4,6 +4,8 @@ import type { Flight } from '../protocol.ts';
 
 /** The maximum number of messages in one update. The newest are kept. */
 const maxFlights = 400;
+/** The page draws a message for at least this long (`progressOf` in scene/canvas.ts). */
+const minDrawnMs = 1;
 
 export class InFlightMessages {
   private flights: Flight[] = [];
@@ -24,10 +26,19 @@ export class InFlightMessages {
     this.pruneThreshold = Math.max(4 * maxFlights, 2 * this.flights.length);
   }
 
-  /** Returns the messages not yet sent to the page; with `reset`, all that are in flight. */
+  /** Whether the page could draw no message at the time of the last update. */
+  get isEmpty(): boolean {
+    return this.flights.length === 0;
+  }
+
+  /**
+   * Returns the messages in flight that the page does not have; with `reset`, all in flight. The
+   * page draws only the time `now`, so it never needs a message that has arrived before.
+   */
   update(now: Ms, reset: boolean): readonly Flight[] {
-    const unsent = this.flights.slice(this.sentCount);
-    this.flights = this.flights.filter(({ dueAt }) => dueAt >= now);
+    const isDrawn = ({ sentAt, dueAt }: Flight) => Math.max(dueAt, sentAt + minDrawnMs) >= now;
+    const unsent = this.flights.slice(this.sentCount).filter(isDrawn);
+    this.flights = this.flights.filter(isDrawn);
     this.sentCount = this.flights.length;
     return (reset ? this.flights : unsent).slice(-maxFlights);
   }

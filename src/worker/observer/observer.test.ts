@@ -59,7 +59,7 @@ describe('updates', () => {
     const observer = new Observer(definition, 0);
     write(observer, openAt + 1, 1);
     flight(observer, openAt + 1, 1, openAt + 100);
-    flight(observer, openAt + 1, 2, openAt + 2);
+    flight(observer, openAt + 1, 2, openAt + 3);
     const first = observer.update(openAt + 3, false);
     expect(first.ticks).toHaveLength(1);
     expect(first.flights).toHaveLength(2);
@@ -68,6 +68,14 @@ describe('updates', () => {
     const again = observer.update(openAt + 4, true);
     expect(again.ticks).toEqual(first.ticks);
     expect(again.flights).toEqual(first.flights.slice(0, 1));
+  });
+
+  it('have only the messages that the page draws at their time', () => {
+    const observer = new Observer(definition, 0);
+    flight(observer, openAt, 1, openAt + 0.25);
+    flight(observer, openAt + 1, 2, openAt + 1.25);
+    const { flights } = observer.update(openAt + 1.5, false);
+    expect(flights).toMatchObject([{ sentAt: openAt + 1 }]);
   });
 
   it('handle many in-flight messages in linear time and keep the newest', () => {

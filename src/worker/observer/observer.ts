@@ -173,6 +173,11 @@ export class Observer {
     return this.changedObjects.size > 0;
   }
 
+  /** Whether the page shows fast movement that follows the clock: a message, or an image pull. */
+  get isAnimated(): boolean {
+    return !this.inFlight.isEmpty || this.pulls.size > 0;
+  }
+
   /**
    * Returns the changes since the last update; with `reset`, the whole state. If many objects
    * changed, the rest come with the following updates.

@@ -3,9 +3,10 @@ import type { Engine } from '../engine.ts';
 import type { Playback, ViewUpdate } from '../protocol.ts';
 import { UpdatePublisher } from './update-publisher.ts';
 
+const empty = { machines: [], pods: [], owners: [], services: [], removed: [] };
 const engine = {
   now: 5,
-  observer: { hasMore: false, update: (now: number, reset: boolean) => ({ now, reset }) },
+  observer: { hasMore: false, update: (now: number, reset: boolean) => ({ ...empty, now, reset }) },
 } as unknown as Engine;
 
 it('sends the full update on the next try if building it threw', async () => {
@@ -17,7 +18,7 @@ it('sends the full update on the next try if building it threw', async () => {
   };
   expect(() => publisher.publish(engine, broken)).toThrow('no branches');
   publisher.publish(engine, () => ({}) as Playback);
-  expect(received).toEqual([{ now: 5, reset: true }]);
+  expect(received).toEqual([{ ...empty, now: 5, reset: true }]);
 });
 
 it('sends the next update only after the page has processed the last', async () => {

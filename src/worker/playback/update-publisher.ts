@@ -1,13 +1,22 @@
 /** Sends changes to the page, one update at a time, so a busy page gets fewer, larger updates. */
 import type { Engine } from '../engine.ts';
-import type { LessonView, UpdateListener, Playback } from '../protocol.ts';
+import type { LessonView, UpdateListener, Playback, ViewUpdate } from '../protocol.ts';
+import { SentViews } from './sent-views.ts';
+
+/** Real ms between two updates that only move the clock, which shows tenths of a second. */
+const clockIntervalMs = 90;
 
 export class UpdatePublisher {
   private listener: UpdateListener | undefined;
   private isDirty = true;
+  private isUrgent = true;
   private isReset = true;
   private isSending = false;
   private sentLesson: LessonView | undefined;
+  private readonly sentViews = new SentViews();
+  /** The real time of the last update, and whether it showed something moving. */
+  private sentAt = 0;
+  private wasAnimated = false;
 
   /** Sets the listener. Its first update contains the whole state. */
   setListener(listener: UpdateListener): void {
@@ -15,26 +24,36 @@ export class UpdatePublisher {
     this.reset();
   }
 
-  /** Marks that there are changes to send. */
-  markDirty(): void {
+  /**
+   * Marks that there are changes to send.
+   * @param isUrgent false if playback has only advanced, which may have changed nothing else.
+   */
+  markDirty(isUrgent = true): void {
     this.isDirty = true;
+    this.isUrgent ||= isUrgent;
   }
 
   /** Makes the next update contain the whole state, as needed after a seek or a new world. */
   reset(): void {
     this.isReset = true;
-    this.isDirty = true;
+    this.markDirty();
   }
 
   /** Sends the changes, unless the page is still processing the last update. */
-  publish({ observer, now, lesson }: Engine, playbackNow: () => Playback): void {
+  publish({ observer, now, lesson }: Engine, playbackNow: () => Playback, real = 0): void {
     const { listener } = this;
     if (listener === undefined || !this.isDirty || this.isSending) return;
     // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();
     const view = lesson?.view;
     const isSent = view === undefined || (!this.isReset && view === this.sentLesson);
-    const update = { ...observer.update(now, this.isReset), ...(isSent ? {} : { lesson: view }) };
+    const changes = this.sentViews.omitKnown(observer.update(now, this.isReset));
+    const update = isSent ? changes : { ...changes, lesson: view };
+    const isDue = this.isUrgent || this.wasAnimated || real - this.sentAt >= clockIntervalMs;
+    if (!isDue && isClockOnly(update)) return;
+    this.sentAt = real;
+    this.wasAnimated = observer.isAnimated;
+    this.isUrgent = false;
     this.sentLesson = view;
     this.isDirty = observer.hasMore;
     this.isReset = false;
@@ -45,3 +64,7 @@ export class UpdatePublisher {
     });
   }
 }
+
+/** Whether an update has nothing but the time. */
+const isClockOnly = ({ now: _now, reset, ...changes }: ViewUpdate): boolean =>
+  !reset && Object.values(changes).every((value) => Array.isArray(value) && value.length === 0);
