@@ -3,8 +3,11 @@ import type { Engine } from '../engine.ts';
 import type { LessonView, UpdateListener, Playback, ViewUpdate } from '../protocol.ts';
 import { SentViews } from './sent-views.ts';
 
-/** Real ms between two updates that only move the clock, which shows tenths of a second. */
-const clockIntervalMs = 90;
+/**
+ * An update that only moves the clock waits until one of these has passed. The clock shows tenths
+ * of a second.
+ */
+const clockInterval = { realMs: 90, simulatedMs: 500 };
 
 export class UpdatePublisher {
   private listener: UpdateListener | undefined;
@@ -14,9 +17,8 @@ export class UpdatePublisher {
   private isSending = false;
   private sentLesson: LessonView | undefined;
   private readonly sentViews = new SentViews();
-  /** The real time of the last update, and whether it showed something moving. */
-  private sentAt = 0;
-  private wasAnimated = false;
+  /** The real and simulated time of the last update, and whether it showed something moving. */
+  private last = { real: 0, now: 0, isAnimated: false };
 
   /** Sets the listener. Its first update contains the whole state. */
   setListener(listener: UpdateListener): void {
@@ -49,10 +51,13 @@ export class UpdatePublisher {
     const isSent = view === undefined || (!this.isReset && view === this.sentLesson);
     const changes = this.sentViews.omitKnown(observer.update(now, this.isReset));
     const update = isSent ? changes : { ...changes, lesson: view };
-    const isDue = this.isUrgent || this.wasAnimated || real - this.sentAt >= clockIntervalMs;
+    const isDue =
+      this.isUrgent ||
+      this.last.isAnimated ||
+      real - this.last.real >= clockInterval.realMs ||
+      now - this.last.now >= clockInterval.simulatedMs;
     if (!isDue && isClockOnly(update)) return;
-    this.sentAt = real;
-    this.wasAnimated = observer.isAnimated;
+    this.last = { real, now, isAnimated: observer.isAnimated };
     this.isUrgent = false;
     this.sentLesson = view;
     this.isDirty = observer.hasMore;
