@@ -160,8 +160,9 @@ export function idleNodeCount(model: SceneModel): number | undefined {
   const isIdle =
     [...pods.values(), ...owners.values()].every((each) => isSystem(each.namespace)) &&
     ![...services.values()].some(isOwnService);
-  const nodes = [...machines.values()].filter(({ nodeStatus }) => nodeStatus !== undefined);
-  return isIdle && machines.size > 0 ? nodes.length : undefined;
+  if (!isIdle || machines.size === 0) return undefined;
+  const all = [...machines.values(), ...model.hollowNodes.values()];
+  return all.filter(({ nodeStatus }) => nodeStatus !== undefined).length;
 }
 
 /** Returns the notes of the introduction, which fill the empty owner area. */
@@ -176,7 +177,7 @@ function introduction(lines: readonly string[], { x, y, width }: Box): NoteGlyph
 
 /** Returns the horizontal span of the workers. Owners and Services are centred above it. */
 function spanOfWorkers(machineBoxes: readonly MachineBox[], machineArea: Box): Box {
-  const workers = machineBoxes.filter(({ machine }) => machine.role === 'worker');
+  const workers = machineBoxes.filter(({ machine }) => /worker|hollow/.test(machine.role));
   if (workers.length === 0) return machineArea;
   const x = Math.min(...workers.map(({ box }) => box.x));
   return { ...machineArea, x, width: Math.max(...workers.map(({ box }) => box.x + box.width)) - x };

@@ -104,6 +104,12 @@ export interface Figure {
   readonly box?: Box;
 }
 
+/** Something that can be selected although it has no element of its own. */
+export interface Target {
+  readonly key: string;
+  readonly box: Box;
+}
+
 /** A column of the lower row: for an owner, a Service, a Deployment's future ReplicaSet, or cards. */
 export interface OwnerSlot {
   readonly thing?: OwnerView | ServiceView;
@@ -311,6 +317,8 @@ export interface Frame {
   readonly figures?: readonly Figure[];
   /** An annotation's figures, and the layer that draws them. */
   readonly annotated?: { readonly layer: Layer; readonly figures: readonly Figure[] };
+  /** The zones of hollow nodes, and the parts of them that can be selected. */
+  readonly fleet?: { readonly figures: readonly Figure[]; readonly targets: readonly Target[] };
   readonly focus: readonly FocusGlyph[];
   /** Where each machine's cable leaves it, and the height of the trunk that it joins. */
   readonly ports: ReadonlyMap<string, Port>;

@@ -212,7 +212,7 @@ function bestColumns(count: number, area: Box): number {
   return best.columns;
 }
 
-function machineBoxOf(machine: MachineView, box: Box, trunkY: number): Placed {
+export function machineBoxOf(machine: MachineView, box: Box, trunkY: number): Placed {
   const detail = detailOf(machine, box);
   const port = { x: box.x + Math.min(24, box.width / 4), y: box.y + box.height };
   return { machine, box, detail, port, trunkY };

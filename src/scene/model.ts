@@ -6,6 +6,7 @@ import type {
   CardView,
   Activity,
   Flight,
+  HollowNodeView,
   MachineView,
   NotSimulatedView,
   OwnerView,
@@ -21,6 +22,7 @@ export interface SceneModel {
   /** Increases whenever anything but the clock and the flights changes. */
   version: number;
   readonly machines: Map<string, MachineView>;
+  readonly hollowNodes: Map<string, HollowNodeView>;
   readonly pods: Map<string, PodView>;
   readonly owners: Map<string, OwnerView>;
   readonly services: Map<string, ServiceView>;
@@ -42,6 +44,7 @@ export function emptyModel(): SceneModel {
     now: 0,
     version: 0,
     machines: new Map(),
+    hollowNodes: new Map(),
     pods: new Map(),
     owners: new Map(),
     services: new Map(),
@@ -59,13 +62,14 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   const touched =
     update.reset ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
-    (update.podChanges ?? update.hasOtherWrites) !== undefined ||
+    (update.hollowNodes ?? update.podChanges ?? update.hasOtherWrites) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
   model.now = update.now;
   for (const uid of update.removed) remove(model, uid);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
+  for (const node of update.hollowNodes ?? []) model.hollowNodes.set(node.name, node);
   for (const pod of update.pods) model.pods.set(pod.uid, pod);
   for (const change of update.podChanges ?? []) {
     const known = model.pods.get(change.uid);
@@ -85,6 +89,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
 
 function resetModel(model: SceneModel, now: number): void {
   model.machines.clear();
+  model.hollowNodes.clear();
   model.pods.clear();
   model.owners.clear();
   model.services.clear();

@@ -6,7 +6,7 @@ import { applyCamera, clearCanvas, drawDots, isFlightVisible, readPalette } from
 import { showFlights } from './flight-canvas.ts';
 import { flightPlanner } from './flights.ts';
 import type { Frame } from './frame.ts';
-import type { Point } from './geometry.ts';
+import type { Box, Point } from './geometry.ts';
 import { layers } from './layers/index.ts';
 import { updateRings } from './layers/rings.ts';
 import type { Layer, LayerRoot } from './layer.ts';
@@ -43,7 +43,7 @@ export interface SceneRenderer {
   restyle(): void;
   /** Adds a layer on top of the others. */
   add(layer: Layer): void;
-  /** Returns the uid of the Pod dot at a point, given in pixels from the view's corner. */
+  /** Returns the key of the Pod dot or hollow node at a point, in pixels from the view's corner. */
   hit(at: Point): string | undefined;
 }
 
@@ -128,9 +128,11 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
     hit(at) {
       const x = (at.x - camera.x) / camera.k;
       const y = (at.y - camera.y) / camera.k;
-      return frame?.dots.find(
-        (dot) => x >= dot.x && x <= dot.x + dot.width && y >= dot.y && y <= dot.y + dot.height,
-      )?.uid;
+      const isHit = (box: Box): boolean =>
+        x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+      return (
+        frame?.dots.find(isHit)?.uid ?? frame?.fleet?.targets.find(({ box }) => isHit(box))?.key
+      );
     },
   };
 }

@@ -47,6 +47,15 @@ export interface MachineView {
   readonly raft?: RaftView;
 }
 
+/** A Node of a fleet that has no machine. Its key in the cluster view is that of a machine. */
+export interface HollowNodeView {
+  readonly name: string;
+  readonly zone: string;
+  readonly isOn: boolean;
+  /** The STATUS column of `kubectl get nodes`. Absent after the Node was deleted. */
+  readonly nodeStatus?: string;
+}
+
 /** Why a Node is NotReady, according to its Ready condition. */
 export interface NotReadyReason {
   readonly cause: 'network' | 'runtime' | 'silent' | 'other';

@@ -11,7 +11,7 @@ import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { DiagramRequest, DiagramView, StateBreakpoint, StateHit } from './diagrams/types.ts';
 import type { Activity } from './activity.ts';
-import type { MachineView, Wait } from './machine-views.ts';
+import type { HollowNodeView, MachineView, Wait } from './machine-views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
 
 /** Re-exported so that the page's texts use the controller's real value. */
@@ -193,6 +193,8 @@ export interface ViewUpdate {
   readonly now: number;
   readonly reset: boolean;
   readonly machines: readonly MachineView[];
+  /** Absent when there are none. */
+  readonly hollowNodes?: readonly HollowNodeView[];
   readonly pods: readonly PodView[];
   /** The changed fields of Pods that the page already has. */
   readonly podChanges?: readonly PodChange[];

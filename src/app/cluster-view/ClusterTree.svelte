@@ -4,6 +4,7 @@
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { drawLater } from './render-loop.ts';
+  import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import type { OutlineNode } from './outline.ts';
   import { flatten, outline } from './outline.ts';
@@ -25,12 +26,24 @@
   $effect(() => {
     void world.version;
     void i18n.language;
-    void setupOverlay.module;
+    void [setupOverlay.module, fleetView.module];
     timer ??= drawLater(world.model.pods.size > 60 ? 700 : 250, () => {
       timer = undefined;
-      shown = outline(world.model, i18n.current, setupOverlay.module?.branches);
+      refresh();
     });
   });
+
+  function refresh(): void {
+    const zones = fleetView.module?.outline() ?? [];
+    shown = outline(world.model, i18n.current, (machine) =>
+      machine.role === 'hollow-host' ? zones : (setupOverlay.module?.branches(machine) ?? []),
+    );
+  }
+
+  function toggle(id: string): void {
+    world.toggleExpanded(id);
+    refresh();
+  }
 
   const rows = $derived(flatten(shown));
   /** The number of rows above which the tree counts as large. */
@@ -65,7 +78,9 @@
       onmenu(row.key, { x: (rect?.left ?? 0) + 60, y: (rect?.top ?? 0) + 60 });
       return event.preventDefault();
     }
-    const act = moves[event.key];
+    const togglingKeys = ['Enter', ' ', row?.isExpanded ? 'ArrowLeft' : 'ArrowRight'];
+    const isToggle = row?.isExpanded !== undefined && togglingKeys.includes(event.key);
+    const act = isToggle ? () => toggle(row.id) : moves[event.key];
     if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();
@@ -87,6 +102,7 @@
     <div
       role="treeitem"
       aria-level={row.depth + 1}
+      aria-expanded={row.isExpanded}
       aria-selected={row.key !== undefined && row.key === world.selected}
       tabindex={index === at ? 0 : -1}
       data-tree={row.key}

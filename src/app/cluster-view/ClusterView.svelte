@@ -13,9 +13,10 @@
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
-  import { Camera, BASE_FONT_SIZE, transformToFit, unitOf } from './camera.ts';
+  import { Camera, BASE_FONT_SIZE, SCALE_MAX, transformToFit, unitOf } from './camera.ts';
   import { annotated, cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';
+  import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import { awaitLongPress } from './long-press.ts';
   import { sceneMessages } from './scene-messages.ts';
@@ -98,7 +99,7 @@
     const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.keys };
     const unit = unitOf(width, height, fontSize);
     const room = { width: width / unit, height: height / unit };
-    frame = compose(
+    frame = (fleetView.moduleFor(world.model)?.compose ?? compose)(
       world.model,
       { ...room, scale: k / unit, view },
       { ...viewState, messages: sceneMessages(), annotation: annotated.annotation },
@@ -197,11 +198,13 @@
     requestDraw();
   });
 
-  $effect(() => {
-    if (setupOverlay.module === undefined) return;
-    renderer?.add(setupOverlay.module.layer);
-    drawn = '';
-  });
+  for (const lazy of [setupOverlay, fleetView]) {
+    $effect(() => {
+      if (lazy.module === undefined) return;
+      renderer?.add(lazy.module.layer);
+      drawn = '';
+    });
+  }
 
   export function showAll(isCut = false): void {
     isZoomed = false;
@@ -231,7 +234,11 @@
   });
 
   export function zoomTo(key: string): void {
-    if (frame?.places.has(key) === true) lookAt([key], key.startsWith('group/') ? 8 : 3);
+    const box = frame?.places.get(key);
+    if (box === undefined) return;
+    // A hollow node may be only a few pixels wide.
+    const closest = frame?.fleet ? Math.min(SCALE_MAX, Math.max(3, 130 / box.width)) : 3;
+    lookAt([key], key.startsWith('group/') ? 8 : closest);
   }
 
   /** Zooms in as far as still shows all of these keys. */

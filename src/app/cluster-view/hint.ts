@@ -2,10 +2,12 @@ import { flagsOf, hasStandIn } from '../../scene/text.ts';
 import { nameOf, termOf } from '../state/subject.ts';
 import { world } from '../state/world.svelte.ts';
 import { i18n } from '../words/index.svelte.ts';
+import { fleetView } from './lazy-fleet.svelte.ts';
 
 /** Returns the tooltip for an object. */
 export function hintFor(key: string | undefined): { text: string; meaning: string } | undefined {
-  if (key === undefined || key.startsWith('machine/')) return undefined;
+  if (key === undefined) return undefined;
+  if (key.startsWith('machine/')) return fleetView.module?.hintFor(key);
   const pod = world.model.pods.get(key);
   if (pod === undefined) {
     return { text: nameOf(key, world.model), meaning: i18n.meaning(termOf(key, world.model)) };

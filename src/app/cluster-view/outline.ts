@@ -18,13 +18,12 @@ export interface OutlineNode {
   /** Its key in the cluster view. Absent for a heading. */
   readonly key?: string;
   readonly text: string;
+  /** Set if the node can be expanded. Its id is then its name in the expanded parts. */
+  readonly isExpanded?: boolean;
   readonly children: readonly OutlineNode[];
 }
 
-export interface OutlineRow {
-  readonly id: string;
-  readonly key?: string;
-  readonly text: string;
+export interface OutlineRow extends Omit<OutlineNode, 'children'> {
   readonly depth: number;
 }
 

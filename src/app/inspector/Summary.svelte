@@ -5,6 +5,7 @@
   import { flagsOf } from '../../scene/text.ts';
   import type { EventLine, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
+  import HollowNode from './HollowNode.svelte';
   import Setup from './Setup.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -47,6 +48,13 @@
     return world.model.pods.get(key)?.containers ?? [];
   });
 
+  /** The hollow node that is selected, or that the selected Pod is on. */
+  const hollow = $derived.by(() => {
+    void world.version;
+    const { pods, hollowNodes } = world.model;
+    return hollowNodes.get(pods.get(key)?.node ?? key.replace('machine/', ''));
+  });
+
   /** The other tables. Containers have their own section above them. */
   const more = $derived(
     containers.length > 0
@@ -81,6 +89,12 @@
         ['NAMESPACE', service.namespace],
       ];
     }
+    if (hollow !== undefined) {
+      return [
+        ['ZONE', hollow.zone],
+        ['POWER', hollow.isOn ? '' : i18n.current.poweredOff],
+      ];
+    }
     const machine = machines.get(target.split('/')[1] ?? '');
     if (machine === undefined) return [];
     const component = machine.components.find((each) => each.name === target.split('/')[2]);
@@ -108,6 +122,7 @@
   {/each}
 </dl>
 <Setup {key} />
+{#if hollow}<HollowNode name={hollow.name} isPod={!key.startsWith('machine/')} />{/if}
 {#if warning}
   <p class="trouble"><b>{warning.reason}</b> {warning.message}</p>
 {/if}

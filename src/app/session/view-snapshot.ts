@@ -21,6 +21,7 @@ export function viewSnapshotOf(
       now,
       reset: true,
       machines: [...machines.values()],
+      hollowNodes: [...model.hollowNodes.values()],
       pods: [...pods.values()],
       owners: [...owners.values()],
       services: [...services.values()],

@@ -2,7 +2,13 @@
  * The actions available for an object. If Kubernetes has a command for one, that command is typed
  * in the console so that the learner sees it. Faults have no command and are injected directly.
  */
-import type { Fault, MachineView, OwnerView, PodView } from '../../worker/protocol.ts';
+import type {
+  Fault,
+  HollowNodeView,
+  MachineView,
+  OwnerView,
+  PodView,
+} from '../../worker/protocol.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import type { PageMessages } from '../words/en.ts';
@@ -27,7 +33,11 @@ export interface Action {
 
 export function actionsFor(key: string, model: SceneModel, words: PageMessages): Action[] {
   const pod = model.pods.get(key);
-  if (pod !== undefined) return podActions(pod, words);
+  if (pod !== undefined) {
+    // A hollow node has no process to kill.
+    const isHollow = model.hollowNodes.has(pod.node ?? '');
+    return podActions(pod, words).filter(({ fault }) => !isHollow || fault === undefined);
+  }
   const owner = model.owners.get(key);
   if (owner !== undefined) return ownerActions(owner, words);
   const service = model.services.get(key);
@@ -35,6 +45,8 @@ export function actionsFor(key: string, model: SceneModel, words: PageMessages):
   const card = model.cards.get(key);
   if (card !== undefined) return genericActions(card.kind, card, words);
   const [type, name, component] = key.split('/');
+  const hollow = model.hollowNodes.get(name ?? '');
+  if (hollow !== undefined) return hollowNodeActions(hollow, words);
   const machine = model.machines.get(name ?? '');
   if (machine === undefined) return [];
   if (type === 'machine') return machineActions(machine, words);
@@ -134,14 +146,7 @@ function genericActions(
 function machineActions(machine: MachineView, words: PageMessages): Action[] {
   const { name, nodeName = name } = machine;
   const faults: Action[] = [
-    machine.isOn
-      ? {
-          id: 'off',
-          text: words.powerOff,
-          fault: { do: 'power-off', machine: name },
-          isBreaking: true,
-        }
-      : { id: 'on', text: words.powerOn, fault: { do: 'power-on', machine: name } },
+    powerAction(machine, words),
     machine.isCableCut
       ? { id: 'mend', text: words.mendCable, fault: { do: 'mend-cable', machine: name } }
       : {
@@ -152,12 +157,40 @@ function machineActions(machine: MachineView, words: PageMessages): Action[] {
         },
   ];
   if (machine.nodeStatus === undefined) return machine.role === 'workstation' ? [] : faults;
-  const isCordoned = machine.nodeStatus.includes('SchedulingDisabled');
   const kubelet = machine.components.find((each) => each.name === 'kubelet');
   return [
     ...faults,
     ...(kubelet === undefined ? [] : [unitAction(name, 'kubelet', kubelet.isRunning, words)]),
-    isCordoned
+    ...nodeActions(nodeName, machine.nodeStatus, words),
+  ];
+}
+
+function hollowNodeActions(node: HollowNodeView, words: PageMessages): Action[] {
+  const { name, zone, isOn, nodeStatus = '' } = node;
+  const forZone = powerAction({ name: zone, isOn }, words);
+  return [
+    powerAction(node, words),
+    { ...forZone, id: `${forZone.id}/zone`, text: words.switchZone(zone, !isOn) },
+    ...nodeActions(name, nodeStatus, words),
+  ];
+}
+
+const powerAction = (
+  { name, isOn }: Pick<MachineView, 'name' | 'isOn'>,
+  words: PageMessages,
+): Action =>
+  isOn
+    ? {
+        id: 'off',
+        text: words.powerOff,
+        fault: { do: 'power-off', machine: name },
+        isBreaking: true,
+      }
+    : { id: 'on', text: words.powerOn, fault: { do: 'power-on', machine: name } };
+
+function nodeActions(nodeName: string, status: string, words: PageMessages): Action[] {
+  return [
+    status.includes('SchedulingDisabled')
       ? { id: 'uncordon', text: words.uncordon, command: `kubectl uncordon ${nodeName}` }
       : { id: 'cordon', text: words.cordon, command: `kubectl cordon ${nodeName}` },
     { id: 'drain', text: words.drain, command: `kubectl drain ${nodeName} --ignore-daemonsets` },

@@ -14,11 +14,12 @@ export function subjectOf(key: string): InspectorSubject {
 /** Returns a key's glossary term: a component's name, a machine's role or an object's kind. */
 export function termOf(
   key: string,
-  { pods, owners, services, cards, machines }: SceneModel,
+  { pods, owners, services, cards, machines, hollowNodes }: SceneModel,
 ): string {
   const [type, name = '', component = ''] = key.split('/');
   if (type === 'component') return component;
-  if (type === 'machine') return machines.get(name)?.role ?? '';
+  if (type === 'machine')
+    return machines.get(name)?.role ?? (hollowNodes.has(name) ? 'hollow-node' : '');
   if (pods.has(key)) return 'Pod';
   return services.has(key) ? 'Service' : ((owners.get(key) ?? cards.get(key))?.kind ?? '');
 }

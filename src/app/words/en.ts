@@ -195,6 +195,7 @@ export const en = {
   describe: 'Describe',
   powerOff: 'Power off',
   powerOn: 'Power on',
+  switchZone: (zone: string, isOn: boolean) => `Power ${isOn ? 'on' : 'off'} all of ${zone}`,
   cutCable: 'Cut the cable',
   mendCable: 'Reconnect the cable',
   cordon: 'Cordon',

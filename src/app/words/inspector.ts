@@ -12,6 +12,11 @@ const en = {
   actions: 'Actions',
   stateNow: 'now',
   openInEditor: 'Open in the editor',
+  hollowNode:
+    'The control plane treats it like any other node: it renews its Lease and reports the status of its Pods. But no container runs on it, so ssh, logs and exec are not possible.',
+  hollowPod:
+    'This Pod is on a hollow node, which has no machine. The node reports its status, but no container runs, so logs and exec are not possible.',
+  podsOnNode: 'Pods on this node',
 };
 
 const zh: typeof en = {
@@ -25,6 +30,11 @@ const zh: typeof en = {
   actions: '操作',
   stateNow: '当前',
   openInEditor: '在编辑器中打开',
+  hollowNode:
+    '控制平面把它当作普通节点：它会续约 Lease，也会上报 Pod 的状态。但它上面不运行任何容器，所以无法使用 ssh、logs 和 exec。',
+  hollowPod:
+    '这个 Pod 位于空心节点上，该节点没有对应的机器。节点会上报它的状态，但不运行任何容器，所以无法使用 logs 和 exec。',
+  podsOnNode: '此节点上的 Pod',
 };
 
 export const inspectorMessages = {

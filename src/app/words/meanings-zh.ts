@@ -6,6 +6,8 @@ export const meaningsInChinese: Meanings = {
   'control-plane': '运行集群管理组件的节点。',
   worker: '运行你的 Pod 的节点。',
   'load-balancer': '为所有控制平面节点提供统一的地址。它本身不是节点。',
+  'hollow-host': '运行一个代表所有空心节点的程序。它本身不是节点。',
+  'hollow-node': '空心节点：只有 Node 对象，没有对应的机器，与 kubemark 和 kwok 的做法相同。',
   haproxy: '把每个连接转给一台健康的 API 服务器。',
   'kube-apiserver': '接收所有发往集群的请求，并把对象保存到 etcd。',
   etcd: '保存所有对象的数据库，只有 API 服务器访问它。',

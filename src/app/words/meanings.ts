@@ -7,6 +7,8 @@ export const meanings = {
   'control-plane': 'A node that runs the components which manage the cluster.',
   worker: 'A node that runs your Pods.',
   'load-balancer': 'Gives the control plane nodes one shared address. It is not a node.',
+  'hollow-host': 'Runs one program that acts for all hollow nodes. It is not a node.',
+  'hollow-node': 'A hollow node: a Node object without a machine, as in kubemark and kwok.',
   // Programs
   haproxy: 'Forwards each connection to a healthy API server.',
   'kube-apiserver': 'Receives every request to the cluster and stores its objects in etcd.',

@@ -206,6 +206,7 @@ export const zh: PageMessages = {
   describe: '描述',
   powerOff: '断电',
   powerOn: '通电',
+  switchZone: (zone, isOn) => `给整个 ${zone} ${isOn ? '通电' : '断电'}`,
   cutCable: '剪断网线',
   mendCable: '接好网线',
   cordon: '设为不可调度',

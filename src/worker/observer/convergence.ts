@@ -2,6 +2,8 @@
 import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
+import { hollowHost } from '../../host/fleet.ts';
+import type { HollowNodeObserver } from './hollow-nodes.ts';
 import { type MachineFacts, machineOfNode, notReadyOf } from './machine-view.ts';
 import { isOwner, ownerView } from './owner-view.ts';
 
@@ -12,6 +14,7 @@ const checkIntervalMs = 500;
 interface ObservedState {
   readonly objects: ReadonlyMap<string, ApiObject>;
   readonly machines: ReadonlyMap<string, MachineFacts>;
+  readonly hollow?: HollowNodeObserver | undefined;
 }
 
 export class ConvergenceCheck {
@@ -30,7 +33,7 @@ export class ConvergenceCheck {
  * Whether a Pod is unready or terminating, a replica count is unmet, or a Node's Ready condition is
  * out of date. Pods on a lost node count only until they are evicted.
  */
-function isConverging({ objects, machines }: ObservedState): boolean {
+function isConverging({ objects, machines, hollow }: ObservedState): boolean {
   if ([...machines.values()].some(isBusy)) return true;
   const all = [...objects.values()];
   const lost = new Set<string>();
@@ -38,8 +41,11 @@ function isConverging({ objects, machines }: ObservedState): boolean {
   for (const object of all) {
     if (object.kind !== 'Node') continue;
     const { name } = object.metadata;
-    const machine = machineOfNode(object as Node, machines);
-    const isReachable = !isUnreachable(machine);
+    const isHollow = hollow?.has(name) === true;
+    const machine = isHollow ? machines.get(hollowHost) : machineOfNode(object as Node, machines);
+    const isReachable = isHollow
+      ? hollow.isOn(name) && machine?.isOn === true && !machine.isCableCut
+      : !isUnreachable(machine);
     // Waiting installs no Pod network, and tokens would expire while the learner reads about one.
     if (notReadyOf(object as Node)?.cause === 'network' && !machine?.components.has('flanneld')) {
       lacksNetwork = true;

@@ -5,20 +5,21 @@
 import { podRequests } from '../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../api/types.gen.ts';
-import type { Reason } from '../../k8s/client/reason.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
-import type { NotSimulatedRecord } from '../../trace/records.ts';
+import type { HollowPowerRecord, NotSimulatedRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
-import type { Cause, PodView, ViewUpdate, Tick } from '../protocol.ts';
+import type { PodView, ViewUpdate } from '../protocol.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
 import { BrowserObserver } from './browser.ts';
 import { cardView, isCard } from './card-view.ts';
+import { CauseLog } from './cause-log.ts';
 import { FlightReader } from './flights.ts';
+import { HollowNodeObserver, isHollow } from './hollow-nodes.ts';
 import {
   type MachineFacts,
   isNodeUnknown,
@@ -33,7 +34,7 @@ import { type PullFacts, type RuntimeFacts, podView } from './pod-view.ts';
 import { ClusterSetupTracker } from './setup/cluster-setup.ts';
 import { Narrator } from './narrator.ts';
 import { Terminals } from './terminals.ts';
-import { tickOf } from './ticks.ts';
+import { TickLog, tickOf } from './ticks.ts';
 
 /** A scheduling decision, as the scheduler traced it. */
 export interface DecisionFacts {
@@ -43,17 +44,10 @@ export interface DecisionFacts {
   readonly table: DecisionTable;
 }
 
-/** How many causes are remembered for each object. */
-const maxCauses = 60;
-
 /**
  * The maximum number of objects in one update. The rest follow, to keep the page's frames short.
  */
 const maxObjects = 300;
-
-/** Limits on ticks and on deleted objects whose causes are kept. The oldest are dropped. */
-const maxTicks = 5_000;
-const maxDeleted = 1_000;
 
 type Fields = Readonly<Record<string, unknown>>;
 const text = (fields: Fields, name: string): string => String(fields[name] ?? '');
@@ -62,14 +56,15 @@ const number = (fields: Fields, name: string): number => Number(fields[name] ?? 
 export class Observer {
   /** The cluster as of the last entry. */
   readonly cluster = new ClusterState();
-  /** The recent writes to each object, oldest first, by uid. */
-  readonly causes = new Map<string, Cause[]>();
+  readonly causes = new CauseLog();
   /** The scheduler's last decision about each Pod, by the Pod's key. */
   readonly decisions = new Map<string, DecisionFacts>();
   readonly machines = new Map<string, MachineFacts>();
   readonly history = new DiagramHistory();
   /** Created with the first packet that is traced hop by hop after the world has opened. */
   requests: RequestTracker | undefined;
+  /** Set only in a fleet. */
+  readonly hollow: HollowNodeObserver | undefined;
   readonly narrator: Narrator;
   readonly definition: WorldDefinition;
   private readonly epoch: number;
@@ -87,10 +82,7 @@ export class Observer {
   private readonly removed = new Set<string>();
   private readonly messages = new FlightReader((ip) => this.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
-  private ticks: Tick[] = [];
-  private ticksSent = 0;
-  /** Uids of deleted objects whose causes are still kept. */
-  private readonly deleted: string[] = [];
+  private readonly ticks = new TickLog();
   private readonly terminals = new Terminals();
   private readonly notSimulated = new NotSimulatedSettings();
   private readonly openFiles = new OpenFiles();
@@ -100,6 +92,7 @@ export class Observer {
   constructor(definition: WorldDefinition, epoch: number) {
     this.definition = definition;
     this.epoch = epoch;
+    this.hollow = definition.fleet && new HollowNodeObserver();
     this.narrator = new Narrator(
       definition.openAt,
       this.cluster,
@@ -127,7 +120,7 @@ export class Observer {
     for (const { description } of this.setup.take(entry))
       this.changedMachines.add(description.name);
     const tick = tickOf(entry, this.definition.openAt, previous);
-    if (tick !== undefined) this.addTick(tick);
+    if (tick !== undefined) this.ticks.add(tick);
     switch (entry.record.type) {
       case 'write':
         return this.write(entry.at, fields);
@@ -147,6 +140,8 @@ export class Observer {
         return this.pull(fields);
       case 'power':
         return this.power(fields);
+      case 'hollow-power':
+        return this.hollow?.power(fields as unknown as HollowPowerRecord);
       case 'cable':
         this.facts(text(fields, 'machine')).isCableCut = fields['isCut'] === true;
         this.changedMachines.add(text(fields, 'machine'));
@@ -205,20 +200,22 @@ export class Observer {
       now,
       reset,
       machines: [...this.changedMachines].map((name) => this.machineViewOf(name)),
+      ...this.hollow?.update(reset),
       pods,
       owners,
       services,
       ...(cards.length === 0 ? {} : { cards }),
       removed: reset ? [] : [...this.removed],
       flights: this.inFlight.update(now, reset),
-      ticks: reset ? [...this.ticks] : this.ticks.slice(this.ticksSent),
+      ticks: this.ticks.update(reset),
       ...(story.length === 0 ? {} : { story }),
       terminals: this.terminals.update(reset),
       ...this.openFiles.update(reset),
       ...this.notSimulated.update(reset),
       ...this.browser?.update(reset),
     };
-    this.markSent();
+    this.changedMachines.clear();
+    this.removed.clear();
     return update;
   }
 
@@ -228,9 +225,9 @@ export class Observer {
     return undefined;
   }
 
-  /** Returns the Node that a machine's kubelet registered. */
+  /** Returns the Node that a machine's kubelet registered, or the hollow Node with this name. */
   nodeOn(machine: string): Node | undefined {
-    return this.nodes.get(machine);
+    return this.nodes.get(machine) ?? this.hollow?.nodeOf(machine);
   }
 
   /** Returns the name of the machine that a Pod is bound to, or '' if it is unscheduled. */
@@ -246,8 +243,9 @@ export class Observer {
       runtime: this.runtime.get(pod.metadata.uid),
       // While minikube is stopped, no control plane could update its Pods' status.
       isNodeLost:
-        isNodeUnknown(this.nodes.get(node)) ||
+        isNodeUnknown(this.nodeOn(node)) ||
         (node === 'minikube' && this.machines.get(node)?.isOn === false),
+      isHollow: this.hollow?.has(node) === true,
       pullOf: (image) => this.pulls.get(`${node} ${normalizeImage(image)}`),
     });
     return node === (view.node ?? '') ? view : { ...view, node };
@@ -286,30 +284,16 @@ export class Observer {
     const object = fields['object'] as ApiObject;
     const { uid } = object.metadata;
     const isGone = fields['verb'] === 'delete';
-    this.recordCause(at, fields, object);
+    this.causes.record(at, fields, object);
     if (isGone) {
       this.removed.add(uid);
-      this.forgetCauses(uid);
+      this.causes.forgetLater(uid, this.objects);
       this.changedObjects.delete(uid);
     } else this.changedObjects.add(uid);
     if (object.kind === 'Pod') this.podWritten(object as Pod, isGone);
     else if (object.kind === 'Node') this.nodeWritten(object as Node, isGone);
     else if (object.kind === 'Service') this.serviceWritten(object as Service, isGone);
     else if (object.kind === 'EndpointSlice') this.sliceWritten(object as EndpointSlice, isGone);
-  }
-
-  private recordCause(at: Ms, fields: Fields, object: ApiObject): void {
-    if (object.kind === 'Lease' || object.kind === 'Event') return;
-    const { uid } = object.metadata;
-    const causes = this.causes.get(uid) ?? [];
-    this.causes.set(uid, causes);
-    causes.push({
-      at,
-      by: text(fields, 'user'),
-      what: text(fields, 'verb'),
-      because: fields['because'] as Reason | undefined,
-    });
-    if (causes.length > maxCauses) causes.splice(1, 1);
   }
 
   private podWritten(pod: Pod, isGone: boolean): void {
@@ -319,7 +303,7 @@ export class Observer {
       this.decisions.delete(keyOf(pod));
     }
     const node = this.machineOf(pod);
-    if (!this.machines.has(node)) return;
+    if (!this.machines.has(node)) return this.hollow?.podWritten(pod, isGone);
     const bound = this.podsByNode.get(node) ?? new Map<string, Pod>();
     this.podsByNode.set(node, bound);
     const known = bound.get(uid);
@@ -343,6 +327,10 @@ export class Observer {
   }
 
   private nodeWritten(node: Node, isGone: boolean): void {
+    if (this.hollow !== undefined && (this.hollow.has(node.metadata.name) || isHollow(node))) {
+      for (const uid of this.hollow.nodeWritten(node, isGone)) this.changedObjects.add(uid);
+      return;
+    }
     const name = machineOfNode(node, this.machines)?.description.name;
     if (name === undefined) return;
     this.machineNames.set(node.metadata.name, name);
@@ -465,27 +453,6 @@ export class Observer {
     this.changedObjects.clear();
     for (const uid of this.objects.keys()) this.changedObjects.add(uid);
     for (const name of this.machines.keys()) this.changedMachines.add(name);
-  }
-
-  private markSent(): void {
-    this.changedMachines.clear();
-    this.removed.clear();
-    this.ticksSent = this.ticks.length;
-  }
-
-  private addTick(tick: Tick): void {
-    const { ticks } = this;
-    ticks.push(tick);
-    if (ticks.length < 2 * maxTicks) return;
-    ticks.splice(0, maxTicks);
-    this.ticksSent = Math.max(0, this.ticksSent - maxTicks);
-  }
-
-  private forgetCauses(uid: string): void {
-    this.deleted.push(uid);
-    if (this.deleted.length <= maxDeleted) return;
-    const oldest = this.deleted.shift() as string;
-    if (!this.objects.has(oldest)) this.causes.delete(oldest);
   }
 }
 

@@ -35,6 +35,8 @@ export interface PodViewContext {
   readonly epoch: number;
   readonly runtime: RuntimeFacts | undefined;
   readonly isNodeLost: boolean;
+  /** A hollow node has no container runtime, so the Pod's status says whether a container runs. */
+  readonly isHollow?: boolean;
   readonly pullOf: (image: string) => PullFacts | undefined;
 }
 
@@ -115,7 +117,10 @@ function containerView(
   const isPulling = pull !== undefined && !isRunning && facts?.state !== 'exited';
   const [look, statusText] = isPulling
     ? (['pulling', 'Pulling'] as const)
-    : containerDisplayState(facts?.state, status);
+    : containerDisplayState(
+        context.isHollow && status?.state?.running ? 'running' : facts?.state,
+        status,
+      );
   const wait = isPulling
     ? { since: pull.since, until: pull.until }
     : waitOf(facts, status, context.epoch);

@@ -17,6 +17,29 @@ const marked = new Set([
   'Namespace',
 ]);
 
+/** At least this many ticks are kept. The oldest are dropped. */
+const maxTicks = 5_000;
+
+export class TickLog {
+  private readonly ticks: Tick[] = [];
+  private sentCount = 0;
+
+  add(tick: Tick): void {
+    const { ticks } = this;
+    ticks.push(tick);
+    if (ticks.length < 2 * maxTicks) return;
+    ticks.splice(0, maxTicks);
+    this.sentCount = Math.max(0, this.sentCount - maxTicks);
+  }
+
+  /** Returns the ticks since the last update; with `reset`, all of them. */
+  update(reset: boolean): readonly Tick[] {
+    const unsent = this.ticks.slice(reset ? 0 : this.sentCount);
+    this.sentCount = this.ticks.length;
+    return unsent;
+  }
+}
+
 /** @param previous the object before this write. */
 export function tickOf(
   { at, record }: TraceEntry,

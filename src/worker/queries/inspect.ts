@@ -134,8 +134,13 @@ function inspectMachine(
   details: MachineDetails | undefined,
 ): Inspection | undefined {
   const { observer } = context;
-  if (!observer.machines.has(subject.name)) return undefined;
   const node = observer.nodeOn(subject.name);
+  if (!observer.machines.has(subject.name)) {
+    // A hollow node is only an object.
+    const found =
+      node && inspectObject(context, { type: 'object', uid: node.metadata.uid }, undefined);
+    return found && { ...found, subject, hasCharts: false };
+  }
   return {
     subject,
     title: subject.name,

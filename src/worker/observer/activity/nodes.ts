@@ -1,7 +1,7 @@
 /** Narrates Nodes: missed heartbeats, taints, evictions and recovery. */
 import { isPodActive } from '../../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
+import type { Lease, Node, Pod, Taint } from '../../../api/types.gen.ts';
 import { nodeMonitorGracePeriodMs } from '../../../k8s/controllers/node-lifecycle/grace-period.ts';
 import { toleratedSeconds } from '../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
@@ -17,6 +17,8 @@ import {
 
 /** Kubelets renew their Lease every 10 seconds. After this long a renewal counts as missed. */
 const missedMs = 14_000;
+const kubeletLeaseSeconds = 40;
+
 /** Tracks when each node last renewed its Lease. */
 export class Heartbeats {
   private readonly lastHeartbeats = new Map<string, number>();
@@ -44,10 +46,13 @@ export class Heartbeats {
     return undefined;
   }
 
-  remember(at: number, { kind, metadata }: ApiObject): void {
-    if (kind !== 'Lease') return;
+  remember(at: number, object: ApiObject): void {
+    if (object.kind !== 'Lease') return;
+    const { metadata, spec } = object as Lease;
     this.renewedAt = at;
-    if (metadata.namespace === 'kube-node-lease') {
+    // Hollow nodes have a longer Lease, and renew it less often.
+    const isOfKubelet = (spec?.leaseDurationSeconds ?? 0) <= kubeletLeaseSeconds;
+    if (metadata.namespace === 'kube-node-lease' && isOfKubelet) {
       this.lastHeartbeats.set(metadata.name, at);
       this.missed.delete(metadata.name);
     }
