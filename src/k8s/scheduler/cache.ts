@@ -5,6 +5,7 @@
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { keyOf } from '../../api/object.ts';
 import { updateGroupCount, type PodGroup, NodeInfo, podInfo } from './node-info.ts';
+import { NodeMemos } from './node-memo.ts';
 import type { Profiles } from './plugin.ts';
 import { Nominations } from './nominations.ts';
 
@@ -14,13 +15,16 @@ export interface SchedulerSnapshot {
   readonly nodes: readonly NodeInfo[];
   /** Whether any Pod has required anti-affinity. Usually none does, and the check is skipped. */
   readonly hasPodsWithAntiAffinity: boolean;
-  readonly hasPodsWithAffinity: boolean;
+  /** The nodes that have Pods with any inter-Pod affinity or anti-affinity. */
+  readonly nodesWithAffinity: ReadonlySet<NodeInfo>;
   readonly hasSoftTaints: boolean;
   /** Every group of placed Pods, with its count across all nodes. */
   readonly groups: ReadonlyMap<string, PodGroup>;
   /** How many nodes have an image, by its name. */
   readonly imageSpread: ReadonlyMap<string, number>;
   readonly nominations: Nominations;
+  readonly memos: NodeMemos;
+  readonly byName: ReadonlyMap<string, NodeInfo>;
   /** The configured plugins by scheduler name. Undefined for the default profile. */
   readonly profiles?: Profiles | undefined;
 }
@@ -32,22 +36,27 @@ export class SchedulerCache {
   private readonly nodeOfPod = new Map<string, string>();
   /** Pods whose node is not in the cache (yet). */
   private readonly podsOnUnknownNodes = new Map<string, Map<string, Pod>>();
-  private nodes: readonly NodeInfo[] = [];
+  /** Undefined after a node was added or removed, until the order is needed. */
+  private ordered: readonly NodeInfo[] | undefined;
+  private nextIndex = 0;
+  private readonly memos = new NodeMemos();
   private antiAffinityCount = 0;
-  private affinityCount = 0;
+  private readonly nodesWithAffinity = new Set<NodeInfo>();
   private softTaints = 0;
   private readonly groups = new Map<string, PodGroup>();
   private readonly imageSpread = new Map<string, number>();
 
   get snapshot(): SchedulerSnapshot {
     return {
-      nodes: this.nodes,
+      nodes: this.orderNodes(),
       hasPodsWithAntiAffinity: this.antiAffinityCount > 0,
-      hasPodsWithAffinity: this.affinityCount > 0,
+      nodesWithAffinity: this.nodesWithAffinity,
       hasSoftTaints: this.softTaints > 0,
       groups: this.groups,
       imageSpread: this.imageSpread,
       nominations: this.nominations,
+      memos: this.memos,
+      byName: this.byName,
       profiles: this.profiles,
     };
   }
@@ -61,6 +70,8 @@ export class SchedulerCache {
     const known = this.byName.get(name);
     if (known !== undefined) {
       this.softTaints += softTaints(node) - softTaints(known.node);
+      // A node that moves to another zone keeps its place until a node is added or removed.
+      if (zoneOf(node) !== zoneOf(known.node)) this.orderNodes();
       const { images } = known;
       known.update(node);
       if (known.images !== images) {
@@ -69,11 +80,11 @@ export class SchedulerCache {
       }
       return;
     }
-    const info = new NodeInfo(node);
+    const info = new NodeInfo(node, this.nextIndex++);
     this.softTaints += softTaints(node);
     this.countImages(info.images, 1);
     this.byName.set(name, info);
-    this.nodes = inZoneOrder([...this.byName.values()]);
+    this.ordered = undefined;
     for (const pod of this.podsOnUnknownNodes.get(name)?.values() ?? []) this.addPod(pod, name);
     this.podsOnUnknownNodes.delete(name);
   }
@@ -89,7 +100,7 @@ export class SchedulerCache {
       left.set(key, pod);
     }
     this.byName.delete(name);
-    this.nodes = inZoneOrder([...this.byName.values()]);
+    this.ordered = undefined;
     if (left.size > 0) this.podsOnUnknownNodes.set(name, left);
   }
 
@@ -108,7 +119,7 @@ export class SchedulerCache {
     updateGroupCount(this.groups, entry, 1);
     this.nodeOfPod.set(key, nodeName);
     if (entry.antiAffinity.length > 0) this.antiAffinityCount += 1;
-    if (entry.hasAffinity) this.affinityCount += 1;
+    if (entry.hasAffinity) this.nodesWithAffinity.add(info);
   }
 
   removePod(key: string): void {
@@ -123,7 +134,11 @@ export class SchedulerCache {
     updateGroupCount(this.groups, entry, -1);
     this.nodeOfPod.delete(key);
     if (entry.antiAffinity.length > 0) this.antiAffinityCount -= 1;
-    if (entry.hasAffinity) this.affinityCount -= 1;
+    if (info?.podsWithAffinity.size === 0) this.nodesWithAffinity.delete(info);
+  }
+
+  private orderNodes(): readonly NodeInfo[] {
+    return (this.ordered ??= inZoneOrder([...this.byName.values()]));
   }
 
   private countImages(images: ReadonlyMap<string, number>, sign: 1 | -1): void {
@@ -136,14 +151,14 @@ export class SchedulerCache {
 const softTaints = ({ spec }: Node): number =>
   spec.taints?.filter(({ effect }) => effect === 'PreferNoSchedule').length ?? 0;
 
+const zoneOf = ({ metadata: { labels = {} } }: Node): string =>
+  `${labels['topology.kubernetes.io/region'] ?? ''}:${labels['topology.kubernetes.io/zone'] ?? ''}`;
+
 /** Orders the nodes round robin over their zones, as upstream's node tree does. */
 function inZoneOrder(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
   const zones = new Map<string, NodeInfo[]>();
   for (const info of nodes) {
-    const labels = info.node.metadata.labels ?? {};
-    const zone =
-      `${labels['topology.kubernetes.io/region'] ?? ''}:` +
-      `${labels['topology.kubernetes.io/zone'] ?? ''}`;
+    const zone = zoneOf(info.node);
     const members = zones.get(zone);
     if (members === undefined) zones.set(zone, [info]);
     else members.push(info);

@@ -91,6 +91,10 @@ export interface PodGroup {
 export class NodeInfo {
   node: Node;
   readonly name: string;
+  /** A small number that no other node of the cache has. */
+  readonly index: number;
+  /** Incremented whenever the node or its Pods change. */
+  generation = 0;
   readonly pods = new Map<string, PodInfo>();
   readonly groups = new Map<string, PodGroup>();
   /** The Pods with required anti-affinity. */
@@ -113,7 +117,8 @@ export class NodeInfo {
   images: ReadonlyMap<string, number> = new Map();
   private allocatable: Amounts = {};
 
-  constructor(node: Node) {
+  constructor(node: Node, index: number) {
+    this.index = index;
     this.node = node;
     this.name = node.metadata.name;
     this.update(node);
@@ -122,6 +127,7 @@ export class NodeInfo {
   update(node: Node): void {
     const isNewStatus = this.node === node || this.node.status !== node.status;
     this.node = node;
+    this.generation += 1;
     const { unschedulable = false, taints = [] } = node.spec;
     this.isUnschedulable = unschedulable;
     this.taints = taints.length === 0 ? undefined : taints;
@@ -163,6 +169,7 @@ export class NodeInfo {
   }
 
   private count(info: PodInfo, sign: 1 | -1): void {
+    this.generation += 1;
     this.milliCpu += sign * info.milliCpu;
     this.memory += sign * info.memory;
     this.assumedMilliCpu += sign * info.assumedMilliCpu;

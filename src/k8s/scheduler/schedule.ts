@@ -8,9 +8,16 @@ import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
 import type { SchedulerPlugin, NodeRejection } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
+import { nodeAffinity, onlyNodeAllowed } from './plugins/node-affinity.ts';
 
 /** In a cluster with fewer nodes than this, all nodes are evaluated. */
 const minFeasible = 100;
+/**
+ * In a cluster with more nodes than this, a DaemonSet's Pod is tried on its own node first, as
+ * upstream's NodeAffinity plugin does in any cluster. In a smaller one, the decision also shows why
+ * each of the other nodes is ruled out.
+ */
+const maxNodesExplained = 256;
 
 /** A rejected node, with the plugin that rejected it and the reason. */
 export interface RejectedNode {
@@ -51,7 +58,9 @@ export function findNodesThatFitPod(
   start: number,
 ): SchedulingDecision {
   const { feasible, rejected, evaluated } =
-    nominatedNode(pod, snapshot, view) ?? filterNodes(pod, snapshot, view, start);
+    nominatedNode(pod, snapshot, view) ??
+    pinnedNode(pod, snapshot, view) ??
+    filterNodes(pod, snapshot, view, start);
   const node = feasible.length === 1 ? feasible[0] : undefined;
   return { node, nodes: feasible, columns: [], totals: [], rejected, evaluated };
 }
@@ -88,11 +97,31 @@ export function numFeasibleNodesToFind(total: number): number {
 
 /** Tries the Pod's nominated node before all others. */
 function nominatedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: ReconcileView) {
-  const name = info.pod.status?.nominatedNodeName;
-  const node = name ? snapshot.nodes.find((one) => one.name === name) : undefined;
+  const node = fittingNode(info.pod.status?.nominatedNodeName, info, snapshot, view);
+  return node && { feasible: [node], rejected: [], evaluated: 1 };
+}
+
+/** Tries the only node that the Pod's node affinity allows. This rules out all others. */
+function pinnedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: ReconcileView) {
+  const { length } = snapshot.nodes;
+  if (length <= maxNodesExplained || !pluginsFor(info, snapshot).some(filtersByAffinity))
+    return undefined;
+  const node = fittingNode(onlyNodeAllowed(info.pod.spec), info, snapshot, view);
+  return node && { feasible: [node], rejected: [], evaluated: length };
+}
+
+const filtersByAffinity = ({ filter }: SchedulerPlugin): boolean => filter === nodeAffinity.filter;
+
+/** Returns the node with this name if the Pod fits on it. */
+function fittingNode(
+  name: string | undefined,
+  info: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: ReconcileView,
+): NodeInfo | undefined {
+  const node = name ? snapshot.byName.get(name) : undefined;
   if (node === undefined || runPreFilters(info, snapshot, view) !== undefined) return undefined;
-  if (runFiltersWithNominatedPods(info, node, snapshot, view) !== undefined) return undefined;
-  return { feasible: [node], rejected: [], evaluated: 1 };
+  return runFiltersWithNominatedPods(info, node, snapshot, view) === undefined ? node : undefined;
 }
 
 function filterNodes(

@@ -15,13 +15,13 @@ const normalName = (name: string): string =>
 export const imageLocality: SchedulerPlugin = {
   name: 'ImageLocality',
   weight: 1,
-  score: ({ pod: { spec } }, { nodes, imageSpread }) => {
+  score: ({ pod: { spec } }, { nodes, imageSpread, memos }) => {
     const names = spec.containers.map(({ image = '' }) => normalName(image));
     const spread = names.map((name) => imageSpread.get(name) ?? 0);
     if (spread.every((count) => count === 0)) return undefined;
     const most = mostPerContainer * names.length;
     return {
-      of: (info) => {
+      of: memos.memoize(`image ${names} ${spread} ${nodes.length}`, (info) => {
         const sum = names.reduce(
           (total, name, index) =>
             total +
@@ -30,7 +30,7 @@ export const imageLocality: SchedulerPlugin = {
         );
         const bounded = Math.min(most, Math.max(least, sum));
         return Math.floor((maxScore * (bounded - least)) / (most - least));
-      },
+      }),
     };
   },
 };

@@ -48,21 +48,31 @@ const topologyOf = ({ node }: NodeInfo, key: string): string | undefined => {
   return value === undefined ? undefined : `${key}=${value}`;
 };
 
-/** Counts the Pods that pass `test`, by topology domain. */
-function countByTopology(
-  nodes: readonly NodeInfo[],
+/** Returns the part of a memo's key that stands for a Pod's labels and those of all namespaces. */
+function labelsKey({ group }: PodInfo, view: ReconcileView): string {
+  const namespaces = view.of('Namespace').list();
+  return `${group} ${namespaces.map(({ metadata }) => metadata.resourceVersion)}`;
+}
+
+/** Returns the domains that have a Pod which matches all of the terms. */
+function domainsWithPods(
   key: string,
-  test: MatchesPod,
-): Map<string, number> {
-  const counts = new Map<string, number>();
+  terms: readonly PodAffinityTerm[],
+  owner: PodInfo,
+  { nodes, memos }: SchedulerSnapshot,
+  view: ReconcileView,
+): Set<string> {
+  const tests = terms.map((term) => compileTerm(term, owner.pod, view));
+  const hasPod = memos.memoize(`has ${JSON.stringify(terms)} ${labelsKey(owner, view)}`, (info) =>
+    [...info.pods.values()].some(({ pod }) => tests.every((test) => test(pod))),
+  );
+  const valueOf = memos.label(key);
+  const domains = new Set<string>();
   for (const info of nodes) {
-    const domain = topologyOf(info, key);
-    if (domain === undefined) continue;
-    for (const { pod } of info.pods.values()) {
-      if (test(pod)) counts.set(domain, (counts.get(domain) ?? 0) + 1);
-    }
+    const value = valueOf(info);
+    if (value !== undefined && hasPod(info)) domains.add(value);
   }
-  return counts;
+  return domains;
 }
 
 export const interPodAffinity: SchedulerPlugin = {
@@ -82,39 +92,41 @@ export const interPodAffinity: SchedulerPlugin = {
     return filterBy(info, required, snapshot, view);
   },
   score: (info, snapshot, _nodes, view) =>
-    info.hasAffinity || snapshot.hasPodsWithAffinity ? scoreBy(info, snapshot, view) : undefined,
+    info.hasAffinity || snapshot.nodesWithAffinity.size > 0
+      ? scoreBy(info, snapshot, view)
+      : undefined,
 };
 
 function filterBy(
-  { pod, antiAffinity }: PodInfo,
+  owner: PodInfo,
   required: readonly PodAffinityTerm[],
   snapshot: SchedulerSnapshot,
   view: ReconcileView,
 ) {
-  const { nodes } = snapshot;
-  const forbidden = forbiddenDomains(pod, nodes, view);
-  const wanted = required.map((term) => ({
-    key: term.topologyKey,
-    test: compileTerm(term, pod, view),
-  }));
-  const all: MatchesPod = (other) => wanted.every(({ test }) => test(other));
-  const near = wanted.map(({ key }) => ({ key, counts: countByTopology(nodes, key, all) }));
-  const away = antiAffinity.map((term) => ({
-    key: term.topologyKey,
-    counts: countByTopology(nodes, term.topologyKey, compileTerm(term, pod, view)),
-  }));
+  const { pod, antiAffinity } = owner;
+  const occupied = (key: string, terms: readonly PodAffinityTerm[]) => ({
+    valueOf: snapshot.memos.label(key),
+    domains: domainsWithPods(key, terms, owner, snapshot, view),
+  });
+  const forbidden = forbiddenDomains(owner, snapshot, view);
+  const near = required.map(({ topologyKey }) => occupied(topologyKey, required));
+  const away = antiAffinity.map((term) => occupied(term.topologyKey, [term]));
   // The first Pod of a group with affinity to itself must be allowed on some node.
-  const isFirst = near.every(({ counts }) => counts.size === 0) && all(pod);
+  const isFirst =
+    near.every(({ domains }) => domains.size === 0) &&
+    required.every((term) => compileTerm(term, pod, view)(pod));
   return (info: NodeInfo) => {
-    const isNear = near.every(({ key, counts }) => {
-      const domain = topologyOf(info, key);
-      return domain !== undefined && (isFirst || (counts.get(domain) ?? 0) > 0);
-    });
-    if (!isNear) return noAffinity;
-    const isCrowded = away.some(({ key, counts }) => counts.has(topologyOf(info, key) ?? ''));
-    if (isCrowded) return noAntiAffinity;
+    for (const { valueOf, domains } of near) {
+      const value = valueOf(info);
+      if (value === undefined || !(isFirst || domains.has(value))) return noAffinity;
+    }
+    for (const { valueOf, domains } of away) {
+      const value = valueOf(info);
+      if (value !== undefined && domains.has(value)) return noAntiAffinity;
+    }
     for (const [key, domains] of forbidden) {
-      if (domains.has(topologyOf(info, key) ?? '')) return existingAntiAffinity;
+      const value = info.node.metadata.labels?.[key];
+      if (value !== undefined && domains.has(value)) return existingAntiAffinity;
     }
     return undefined;
   };
@@ -122,45 +134,61 @@ function filterBy(
 
 /** Returns the domains that existing Pods' anti-affinity forbids for this Pod, by topology key. */
 function forbiddenDomains(
-  pod: Pod,
-  nodes: readonly NodeInfo[],
+  incoming: PodInfo,
+  { nodes, memos }: SchedulerSnapshot,
   view: ReconcileView,
 ): Map<string, Set<string>> {
+  const keysOn = memos.memoize(`forbids ${labelsKey(incoming, view)}`, (info) =>
+    [...info.podsWithAntiAffinity.values()].flatMap(({ pod, antiAffinity }) =>
+      antiAffinity
+        .filter((term) => compileTerm(term, pod, view)(incoming.pod))
+        .map(({ topologyKey }) => topologyKey),
+    ),
+  );
   const domains = new Map<string, Set<string>>();
   for (const info of nodes) {
-    for (const { pod: other, antiAffinity } of info.podsWithAntiAffinity.values()) {
-      for (const term of antiAffinity) {
-        const domain = topologyOf(info, term.topologyKey);
-        if (domain === undefined || !compileTerm(term, other, view)(pod)) continue;
-        const known = domains.get(term.topologyKey) ?? new Set<string>();
-        domains.set(term.topologyKey, known.add(domain));
-      }
+    for (const key of keysOn(info)) {
+      const value = info.node.metadata.labels?.[key];
+      if (value !== undefined) domains.set(key, (domains.get(key) ?? new Set<string>()).add(value));
     }
   }
   return domains;
 }
 
-function scoreBy(info: PodInfo, { nodes }: SchedulerSnapshot, view: ReconcileView) {
-  const scores = new Map<string, number>();
-  const add = (node: NodeInfo, key: string, weight: number) => {
+/** Returns what a node's Pods add to the score of each domain, for the incoming Pod. */
+function weightsOn(
+  node: NodeInfo,
+  incoming: Pod,
+  preferences: readonly Preference[],
+  view: ReconcileView,
+): readonly (readonly [domain: string, weight: number])[] {
+  const weights = new Map<string, number>();
+  const add = (key: string, weight: number) => {
     const domain = topologyOf(node, key);
-    if (domain !== undefined) scores.set(domain, (scores.get(domain) ?? 0) + weight);
+    if (domain !== undefined) weights.set(domain, (weights.get(domain) ?? 0) + weight);
   };
-  const mine = preferredTerms(info.pod, view);
-  for (const node of nodes) {
-    if (mine.length > 0) {
-      for (const { pod } of node.pods.values()) {
-        for (const { key, weight, test } of mine) if (test(pod)) add(node, key, weight);
-      }
-    }
-    for (const { pod } of node.podsWithAffinity.values()) {
-      for (const { key, weight, test } of [
-        ...preferredTerms(pod, view),
-        ...requiredTerms(pod, view),
-      ]) {
-        if (test(info.pod)) add(node, key, weight);
-      }
-    }
+  for (const { key, weight, test } of preferences) {
+    for (const { pod } of node.pods.values()) if (test(pod)) add(key, weight);
+  }
+  for (const { pod } of node.podsWithAffinity.values()) {
+    for (const { key, weight, test } of [...preferredTerms(pod, view), ...requiredTerms(pod, view)])
+      if (test(incoming)) add(key, weight);
+  }
+  return [...weights];
+}
+
+function scoreBy(info: PodInfo, snapshot: SchedulerSnapshot, view: ReconcileView) {
+  const { nodes, nodesWithAffinity, memos } = snapshot;
+  const { pod } = info;
+  const preferences = preferredTerms(pod, view);
+  const terms = preferences.length === 0 ? '' : JSON.stringify(pod.spec.affinity);
+  const weightsOf = memos.memoize(`weights ${terms} ${labelsKey(info, view)}`, (node) =>
+    weightsOn(node, pod, preferences, view),
+  );
+  const scores = new Map<string, number>();
+  for (const node of preferences.length === 0 ? nodesWithAffinity : nodes) {
+    for (const [domain, weight] of weightsOf(node))
+      scores.set(domain, (scores.get(domain) ?? 0) + weight);
   }
   if (scores.size === 0) return undefined;
   const keys = [

@@ -1,8 +1,20 @@
 /** nodeSelector and node affinity. Upstream: plugins/nodeaffinity. */
+import type { PodSpec } from '../../../api/types.gen.ts';
 import { matchesRequiredAffinity, matchesTerm } from '../../client/index.ts';
 import { normalizeByMax, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const mismatch = rejection(true, "node(s) didn't match Pod's node affinity/selector");
+
+/** Returns the name of the node that a Pod's required affinity asks for, if it allows no other. */
+export function onlyNodeAllowed({ affinity }: PodSpec): string | undefined {
+  const terms =
+    affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
+  if (terms?.length !== 1) return undefined;
+  return terms[0]?.matchFields?.find(
+    ({ key, operator, values }) =>
+      key === 'metadata.name' && operator === 'In' && values?.length === 1,
+  )?.values?.[0];
+}
 
 export const nodeAffinity: SchedulerPlugin = {
   name: 'NodeAffinity',

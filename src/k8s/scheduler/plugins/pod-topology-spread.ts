@@ -18,6 +18,7 @@ import {
 } from '../../client/index.ts';
 import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodGroup, PodInfo } from '../node-info.ts';
+import type { NodeMemos } from '../node-memo.ts';
 import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const hostname = 'kubernetes.io/hostname';
@@ -36,6 +37,8 @@ interface Constraint {
   readonly matchesSelf: boolean;
   /** Whether the Pods of this node are counted. */
   readonly counts: (info: NodeInfo) => boolean;
+  /** Returns a node's value of the topology key. */
+  readonly domainOf: (info: NodeInfo) => string | undefined;
 }
 
 export const podTopologySpread: SchedulerPlugin = {
@@ -43,29 +46,29 @@ export const podTopologySpread: SchedulerPlugin = {
   weight: 2,
   requeueOn: ['node added', 'node updated', 'pod added', 'pod deleted'],
   filter: (pod, snapshot) => {
-    const constraints = podConstraints(pod.pod, 'DoNotSchedule');
+    const constraints = podConstraints(pod.pod, 'DoNotSchedule', snapshot.memos);
     return constraints.length === 0 ? undefined : filterBy(pod, constraints, snapshot);
   },
   score: (pod, snapshot, nodes, view) => {
-    const softConstraints = podConstraints(pod.pod, 'ScheduleAnyway');
+    const softConstraints = podConstraints(pod.pod, 'ScheduleAnyway', snapshot.memos);
     const hasOwn = (pod.pod.spec.topologySpreadConstraints ?? []).length > 0;
-    const constraints = hasOwn ? softConstraints : defaultConstraints(pod, view);
+    const constraints = hasOwn ? softConstraints : defaultConstraints(pod, view, snapshot.memos);
     return constraints.length === 0
       ? undefined
       : scoreBy(pod, constraints, nodes, snapshot, hasOwn);
   },
 };
 
-function podConstraints(pod: Pod, whenUnsatisfiable: string): Constraint[] {
+function podConstraints(pod: Pod, whenUnsatisfiable: string, memos: NodeMemos): Constraint[] {
   const { topologySpreadConstraints: list } = pod.spec;
   if (list === undefined || list.length === 0) return [];
   return list
     .filter((constraint) => constraint.whenUnsatisfiable === whenUnsatisfiable)
-    .map((constraint) => compile(pod, constraint));
+    .map((constraint) => compile(pod, constraint, memos));
 }
 
-function compile(pod: Pod, constraint: TopologySpreadConstraint): Constraint {
-  const { labelSelector, matchLabelKeys = [], nodeAffinityPolicy, nodeTaintsPolicy } = constraint;
+function compile(pod: Pod, constraint: TopologySpreadConstraint, memos: NodeMemos): Constraint {
+  const { labelSelector, matchLabelKeys = [] } = constraint;
   const labels = pod.metadata.labels ?? {};
   const same = matchLabelKeys.filter((key) => labels[key] !== undefined);
   const base = selectorMatches(labelSelector);
@@ -79,23 +82,47 @@ function compile(pod: Pod, constraint: TopologySpreadConstraint): Constraint {
     minDomains: constraint.minDomains ?? 1,
     matches,
     matchesSelf: matches(labels),
-    counts: ({ node }) =>
-      (nodeAffinityPolicy === 'Ignore' || matchesRequiredAffinity(pod.spec, node)) &&
-      (nodeTaintsPolicy !== 'Honor' ||
-        untoleratedTaint(node.spec.taints, pod.spec.tolerations, hardEffects) === undefined),
+    counts: countedNodes(pod, constraint, memos),
+    domainOf: memos.label(constraint.topologyKey),
   };
 }
 
+/** Returns whether a node's Pods are counted, by the node inclusion policies. */
+function countedNodes(
+  { spec }: Pod,
+  { nodeAffinityPolicy, nodeTaintsPolicy }: Partial<TopologySpreadConstraint>,
+  memos: NodeMemos,
+): (info: NodeInfo) => boolean {
+  const { nodeSelector, affinity, tolerations } = spec;
+  const honorsAffinity =
+    nodeAffinityPolicy !== 'Ignore' && (nodeSelector ?? affinity) !== undefined;
+  const honorsTaints = nodeTaintsPolicy === 'Honor';
+  if (!honorsAffinity && !honorsTaints) return () => true;
+  const inputs = [honorsAffinity && [nodeSelector, affinity], honorsTaints && tolerations];
+  return memos.memoize(
+    `counted ${JSON.stringify(inputs)}`,
+    ({ node, taints }) =>
+      (!honorsAffinity || matchesRequiredAffinity(spec, node)) &&
+      (!honorsTaints || untoleratedTaint(taints, tolerations, hardEffects) === undefined),
+  );
+}
+
 /** Returns the default constraints: spread over hosts and zones, by the default selector. */
-function defaultConstraints({ pod }: PodInfo, view: ReconcileView): Constraint[] {
+function defaultConstraints({ pod }: PodInfo, view: ReconcileView, memos: NodeMemos): Constraint[] {
   const matches = defaultSelector(pod, view);
   if (matches === undefined) return [];
-  const counts = ({ node }: NodeInfo) => matchesRequiredAffinity(pod.spec, node);
-  const both = { minDomains: 1, matches, matchesSelf: matches(pod.metadata.labels), counts };
-  return [
-    { ...both, key: hostname, maxSkew: 3 },
-    { ...both, key: 'topology.kubernetes.io/zone', maxSkew: 5 },
-  ];
+  const counts = countedNodes(pod, {}, memos);
+  const matchesSelf = matches(pod.metadata.labels);
+  const constraint = (key: string, maxSkew: number): Constraint => ({
+    key,
+    maxSkew,
+    minDomains: 1,
+    matches,
+    matchesSelf,
+    counts,
+    domainOf: memos.label(key),
+  });
+  return [constraint(hostname, 3), constraint('topology.kubernetes.io/zone', 5)];
 }
 
 /**
@@ -128,7 +155,7 @@ function defaultSelector(pod: Pod, view: ReconcileView): LabelPredicate | undefi
 function counter(
   pod: PodInfo,
   { matches, matchesSelf }: Constraint,
-  all: SchedulerSnapshot['groups'],
+  { groups: all, memos }: SchedulerSnapshot,
 ): (info: NodeInfo) => number {
   const { namespace = '' } = pod.pod.metadata;
   const matching = new Set<string>();
@@ -140,7 +167,7 @@ function counter(
   const isDefault = !pod.pod.spec.topologySpreadConstraints?.length;
   const sizeOf = (group: PodGroup | undefined) =>
     group === undefined ? 0 : group.count - (isDefault ? 0 : group.terminating);
-  return ({ groups }) => {
+  return memos.memoize(`spread ${isDefault} ${[...matching].join(' ')}`, ({ groups }) => {
     let count = 0;
     if (matching.size < groups.size) {
       for (const name of matching) count += sizeOf(groups.get(name));
@@ -148,32 +175,28 @@ function counter(
       for (const group of groups.values()) if (matching.has(group.name)) count += sizeOf(group);
     }
     return count;
-  };
+  });
 }
 
-const hasAllKeys = ({ node }: NodeInfo, constraints: readonly Constraint[]): boolean =>
-  constraints.every(({ key }) => node.metadata.labels?.[key] !== undefined);
+const hasAllKeys = (info: NodeInfo, constraints: readonly Constraint[]): boolean =>
+  constraints.every(({ domainOf }) => domainOf(info) !== undefined);
 
-function filterBy(
-  pod: PodInfo,
-  constraints: readonly Constraint[],
-  { nodes, groups }: SchedulerSnapshot,
-) {
+function filterBy(pod: PodInfo, constraints: readonly Constraint[], snapshot: SchedulerSnapshot) {
   const counted = constraints.map((constraint) => {
     const domains = new Map<string, number>();
-    const countOn = counter(pod, constraint, groups);
-    for (const info of nodes) {
+    const countOn = counter(pod, constraint, snapshot);
+    for (const info of snapshot.nodes) {
       if (!hasAllKeys(info, constraints) || !constraint.counts(info)) continue;
-      const value = info.node.metadata.labels?.[constraint.key] ?? '';
+      const value = constraint.domainOf(info) ?? '';
       domains.set(value, (domains.get(value) ?? 0) + countOn(info));
     }
     const least = domains.size < constraint.minDomains ? 0 : Math.min(...domains.values());
     const self = constraint.matchesSelf ? 1 : 0;
     return { constraint, domains, least, self };
   });
-  return ({ node }: NodeInfo) => {
+  return (info: NodeInfo) => {
     for (const { constraint, domains, least, self } of counted) {
-      const value = node.metadata.labels?.[constraint.key];
+      const value = constraint.domainOf(info);
       if (value === undefined) return unlabelled;
       if ((domains.get(value) ?? 0) + self - least > constraint.maxSkew) return skewed;
     }
@@ -185,7 +208,7 @@ function scoreBy(
   pod: PodInfo,
   constraints: readonly Constraint[],
   nodes: readonly NodeInfo[],
-  { nodes: all, groups }: SchedulerSnapshot,
+  snapshot: SchedulerSnapshot,
   needsAllKeys: boolean,
 ) {
   const ignored = needsAllKeys
@@ -193,17 +216,19 @@ function scoreBy(
     : new Set<NodeInfo>();
   const terms = constraints.map((constraint) => {
     const isHost = constraint.key === hostname;
-    const countOn = counter(pod, constraint, groups);
-    const domains = isHost ? undefined : domainCounts(constraint, countOn, nodes, all, ignored);
+    const countOn = counter(pod, constraint, snapshot);
+    const domains = isHost
+      ? undefined
+      : domainCounts(constraint, countOn, nodes, snapshot.nodes, ignored);
     const size = isHost ? nodes.length - ignored.size : (domains?.size ?? 0);
     return { constraint, countOn, domains, weight: Math.log(size + 2) };
   });
   return {
     of: (info: NodeInfo) => {
-      if (ignored.has(info)) return -1;
+      if (needsAllKeys && ignored.has(info)) return -1;
       let score = 0;
       for (const { constraint, countOn, domains, weight } of terms) {
-        const value = info.node.metadata.labels?.[constraint.key];
+        const value = constraint.domainOf(info);
         if (value === undefined) continue;
         const count = domains === undefined ? countOn(info) : (domains.get(value) ?? 0);
         score += count * weight + (constraint.maxSkew - 1);
@@ -215,7 +240,7 @@ function scoreBy(
 }
 
 function domainCounts(
-  constraint: Constraint,
+  { domainOf, counts }: Constraint,
   countOn: (info: NodeInfo) => number,
   nodes: readonly NodeInfo[],
   all: readonly NodeInfo[],
@@ -223,14 +248,13 @@ function domainCounts(
 ): Map<string, number> {
   const domains = new Map<string, number>();
   for (const info of nodes) {
-    if (!ignored.has(info)) domains.set(info.node.metadata.labels?.[constraint.key] ?? '', 0);
+    if (ignored.size === 0 || !ignored.has(info)) domains.set(domainOf(info) ?? '', 0);
   }
   if (domains.size === 1 && domains.has('')) return domains;
   for (const info of all) {
-    const value = info.node.metadata.labels?.[constraint.key] ?? '';
+    const value = domainOf(info) ?? '';
     const count = domains.get(value);
-    if (count === undefined || !constraint.counts(info)) continue;
-    domains.set(value, count + countOn(info));
+    if (count !== undefined && counts(info)) domains.set(value, count + countOn(info));
   }
   return domains;
 }
