@@ -4,6 +4,7 @@
  * client-go/tools/record/events_cache.go. The cache holds 4,096 entries, as upstream's does, and
  * evicts the oldest.
  */
+import { BoundedMap } from './bounded-map.ts';
 import { TokenBucket } from './token-bucket.ts';
 
 const entriesMax = 4_096;
@@ -38,9 +39,9 @@ export interface Correlation {
 }
 
 export class EventCorrelator {
-  private readonly similar = new Map<string, { messages: Set<string>; lastAt: number }>();
-  private readonly observed = new Map<string, KnownEvent>();
-  private readonly spam = new Map<string, TokenBucket>();
+  private readonly similar = new BoundedMap<{ messages: Set<string>; lastAt: number }>(entriesMax);
+  private readonly observed = new BoundedMap<KnownEvent>(entriesMax);
+  private readonly spam = new BoundedMap<TokenBucket>(entriesMax);
 
   /**
    * Returns undefined if the Event is spam.
@@ -62,7 +63,7 @@ export class EventCorrelator {
   }
 
   remember(key: string, event: KnownEvent): void {
-    put(this.observed, key, event);
+    this.observed.set(key, event);
   }
 
   /** Forgets an Event that no longer exists on the server. */
@@ -74,7 +75,7 @@ export class EventCorrelator {
     let record = this.similar.get(key);
     if (record === undefined || nowMs - record.lastAt > aggregateWithinMs) {
       record = { messages: new Set(), lastAt: nowMs };
-      put(this.similar, key, record);
+      this.similar.set(key, record);
     }
     record.messages.add(message);
     record.lastAt = nowMs;
@@ -87,14 +88,8 @@ export class EventCorrelator {
     let bucket = this.spam.get(subject);
     if (bucket === undefined) {
       bucket = new TokenBucket(spamQps, spamBurst);
-      put(this.spam, subject, bucket);
+      this.spam.set(subject, bucket);
     }
     return bucket.tryAccept(nowMs);
   }
-}
-
-/** Adds an entry, and evicts the oldest one if the map is full. */
-function put<T>(map: Map<string, T>, key: string, value: T): void {
-  if (map.size >= entriesMax && !map.has(key)) map.delete(map.keys().next().value as string);
-  map.set(key, value);
 }

@@ -9,6 +9,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';
 import type { ApiClient } from './api-client.ts';
+import { BoundedMap } from './bounded-map.ts';
 import { type Correlation, EventCorrelator, type KnownEvent } from './event-correlator.ts';
 import { collectionPath, resources } from './resources.ts';
 import type { ApiRequest, ApiResponse } from './wire.ts';
@@ -63,7 +64,7 @@ export class EventRecorder {
   private readonly client: ApiClient;
   private readonly source: EventSource;
   private readonly correlator = new EventCorrelator();
-  private readonly series = new Map<string, KnownEvent & { lastAt: number }>();
+  private readonly series = new BoundedMap<KnownEvent & { lastAt: number }>(seriesMax);
   private readonly queue: Pending[] = [];
   private readonly address: number;
   private isSending = false;
@@ -169,7 +170,6 @@ export class EventRecorder {
       return;
     }
     const name = this.nameFor(subject.name);
-    if (this.series.size >= seriesMax) this.series.delete(this.series.keys().next().value ?? '');
     this.series.set(key, { name, firstTimestamp: time, count: 1, lastAt: site.now });
     this.post(key, subject.namespace, {
       ...this.commonFields(name, subject, draft),
