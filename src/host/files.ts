@@ -3,6 +3,7 @@
  * layer over the image's read-only files, with other file systems mounted into it.
  */
 import { programIn } from './executable.ts';
+import { FileLayer } from './file-layer.ts';
 import { normalizePath, parentOf } from './file-paths.ts';
 import { type MountPoint, inside } from './mount-point.ts';
 import {
@@ -14,7 +15,6 @@ import {
   rootIdentity,
   writeBit,
 } from './identity.ts';
-import { allocatedBytes } from './large-files.ts';
 
 export { normalizePath, parentOf };
 
@@ -78,7 +78,7 @@ export class Files {
   /** The user whose permissions this view checks. Undefined means root. */
   private readonly user: Identity | undefined = undefined;
   private frozen: FileError | undefined = undefined;
-  protected readonly upper = new Map<string, FileEntry | 'removed'>();
+  protected readonly upper = new FileLayer<FileEntry | 'removed'>();
   private readonly lower: ReadonlyMap<string, string>;
   private readonly lowerDirectories: ReadonlySet<string>;
   private readonly mounts: Mount[] = [];
@@ -387,9 +387,9 @@ export class Files {
     };
     for (const other of this.lower.keys()) add(other);
     this.lowerDirectories.forEach(add);
-    for (const [other, entry] of this.upper) if (entry !== 'removed') add(other);
-    for (const [other, entry] of this.upper) {
-      if (entry === 'removed' && parentOf(other) === at) names.delete(nameOf(other));
+    for (const other of this.upper.pathsIn(at)) {
+      if (this.upper.get(other) === 'removed') names.delete(nameOf(other));
+      else names.add(nameOf(other));
     }
     for (const { at: other } of this.mounts) add(other);
     return [...names].sort();
@@ -433,13 +433,7 @@ export class Files {
 
   /** Returns the space that the files written below a path take, without mounted trees. */
   writtenBytes(path = '/'): number {
-    const below = path === '/' ? '/' : `${normalizePath(path)}/`;
-    let sum = 0;
-    this.upper.forEach((entry, at) => {
-      if (entry === 'removed' || entry.type !== 'file' || entry.isGenerated) return;
-      if (below === '/' || at.startsWith(below)) sum += allocatedBytes(entry.text);
-    });
-    return sum;
+    return this.upper.bytesBelow(path === '/' ? '/' : `${normalizePath(path)}/`);
   }
 
   /** Calls back on every change, except in mounted trees. Returns an unsubscribe function. */

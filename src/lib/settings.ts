@@ -94,6 +94,12 @@ export function describeNotSimulated(
   }));
 }
 
+/** Returns those of the given settings that `describeNotSimulated` has a sentence for. */
+export const withoutSimulated = (
+  declaration: SettingsDeclaration,
+  given: readonly GivenSetting[],
+): GivenSetting[] => given.filter((one) => describeNotSimulated(declaration, [one]).length > 0);
+
 /** Returns the note for a setting that a program accepts, but does not simulate. */
 export const noEffectNote = (kind: SettingKind, setting: string, program: string): string =>
   `Kubarium does not simulate the ${kind} ${setting} of ${program}. It has no effect here.`;
@@ -122,15 +128,38 @@ export function listConfigFields(
   return Object.entries(config).flatMap(([key, value]): ConfigField[] => {
     const path = parent + key;
     if (value === null || value === undefined) return [];
-    const isSection =
-      hasPathBelow(declaration.simulated, path) ||
-      (findSetting(declaration.simulated, path) === undefined &&
-        hasPathBelow(declaration.notSimulated(), path));
-    if (!isSection) return [{ path, value, type: settingType(declaration, path) }];
+    const { isSection, type } = lookUpPath(declaration, path);
+    if (!isSection) return [{ path, value, type }];
     return isObject(value)
       ? listConfigFields(declaration, value, `${path}.`)
       : [{ path, value, type: 'map' }];
   });
+}
+
+interface DeclaredPath {
+  /** Whether the declaration has paths below it. */
+  readonly isSection: boolean;
+  readonly type: string | undefined;
+}
+
+/** A kubelet looks up the same paths for every Pod. */
+const knownPaths = new WeakMap<SettingsDeclaration, Map<string, DeclaredPath>>();
+const knownPathsMax = 1_000;
+
+function lookUpPath(declaration: SettingsDeclaration, path: string): DeclaredPath {
+  let paths = knownPaths.get(declaration);
+  if (paths === undefined || paths.size >= knownPathsMax)
+    knownPaths.set(declaration, (paths = new Map()));
+  let found = paths.get(path);
+  if (found === undefined) {
+    const isSection =
+      hasPathBelow(declaration.simulated, path) ||
+      (findSetting(declaration.simulated, path) === undefined &&
+        hasPathBelow(declaration.notSimulated(), path));
+    found = { isSection, type: isSection ? 'map' : settingType(declaration, path) };
+    paths.set(path, found);
+  }
+  return found;
 }
 
 const hasPathBelow = (list: string, path: string): boolean => list.includes(` ${path}.`);

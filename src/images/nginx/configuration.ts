@@ -4,7 +4,13 @@ import { settingType } from '../../lib/settings.ts';
 import { directiveTable } from './directives-data.ts';
 import { nginxVariables, variablesOfDirectives } from './settings.ts';
 import { sslKeyPairError } from './ssl-key-pair.ts';
-import { type Directive, absolutePath, readConfiguration, NginxConfigError } from './syntax.ts';
+import {
+  type Directive,
+  absolutePath,
+  cachedByDirectives,
+  readConfiguration,
+  NginxConfigError,
+} from './syntax.ts';
 import { parseListenAddress, validateConfiguration } from './validation.ts';
 import { parameterOf } from './values.ts';
 
@@ -77,8 +83,9 @@ export function loadNginxConfig(
   const main = readConfiguration(files, path);
   if (main instanceof NginxConfigError) return main;
   const problem =
-    validateConfiguration(main, directiveTable + moreDirectives) ??
-    (moreDirectives === '' ? unknownVariable(main) : undefined);
+    moreDirectives === ''
+      ? firstError(main)
+      : validateConfiguration(main, directiveTable + moreDirectives);
   if (problem !== undefined) return new NginxConfigError(problem);
   const http: ConfigScope = { directives: blocksOf(main, 'http')[0]?.block ?? [] };
   const listens = blocksOf(http.directives, 'server').flatMap(({ block = [] }) =>
@@ -91,6 +98,10 @@ export function loadNginxConfig(
   );
   return { main, http, ports: portsOf(listens), upstreams: new Map(upstreams) };
 }
+
+const firstError = cachedByDirectives(
+  (main) => validateConfiguration(main, directiveTable) ?? unknownVariable(main),
+);
 
 function unknownVariable(main: readonly Directive[]): string | undefined {
   const [name] =

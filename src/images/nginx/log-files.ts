@@ -4,7 +4,7 @@
  */
 import type { Process } from '../../host/index.ts';
 import { type NginxConfig, type ConfigScope, directiveArgs } from './configuration.ts';
-import type { Directive } from './syntax.ts';
+import { cachedByDirectives } from './syntax.ts';
 
 export const defaultAccessLog = '/var/log/nginx/access.log';
 const defaultErrorLog = '/var/log/nginx/error.log';
@@ -29,7 +29,8 @@ export const errorLogOf = ({ main }: Pick<NginxConfig, 'main'>, scope?: ConfigSc
   defaultErrorLog;
 
 /** Returns the paths of all logs that the directives name, at any depth. */
-export const logsIn = (directives: readonly Directive[]): readonly string[] =>
+export const logsIn = cachedByDirectives((directives): readonly string[] =>
   directives.flatMap(({ name, args: [path = ''], block = [] }) =>
     /^(access|error)_log$/.test(name) && !path.includes('$') ? [path] : logsIn(block),
-  );
+  ),
+);

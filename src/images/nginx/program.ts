@@ -9,6 +9,7 @@ import {
 } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { withoutSimulated } from '../../lib/settings.ts';
 import { slashTime } from '../log-times.ts';
 import { type NginxConfig, loadNginxConfig, directiveArgs } from './configuration.ts';
 import { entrypointLines } from './entry-point.ts';
@@ -21,7 +22,7 @@ import {
   variablesOfDirectives,
 } from './settings.ts';
 import { NginxListener } from './server.ts';
-import { NginxConfigError } from './syntax.ts';
+import { cachedByDirectives, NginxConfigError } from './syntax.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
 import { changeUser, logStartupError, makePaths, openLogs, writePid } from './start-up.ts';
 
@@ -90,9 +91,16 @@ function testConfiguration(
   return {};
 }
 
+/** Lists the directives and the variables that have no effect. */
+const ineffectiveSettings = cachedByDirectives((main) => ({
+  directives: withoutSimulated(nginxDirectives, settingsOfDirectives(main)),
+  variables: withoutSimulated(nginxVariables, variablesOfDirectives(main)),
+}));
+
 function reportConfiguration(process: Process, { main }: NginxConfig): void {
-  reportNotSimulated(process, nginxDirectives, settingsOfDirectives(main));
-  reportNotSimulated(process, nginxVariables, variablesOfDirectives(main));
+  const { directives, variables } = ineffectiveSettings(main);
+  reportNotSimulated(process, nginxDirectives, directives);
+  reportNotSimulated(process, nginxVariables, variables);
 }
 
 const signals: Readonly<Record<string, Signal>> = {

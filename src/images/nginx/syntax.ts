@@ -31,26 +31,75 @@ export const absolutePath = (path: string): string =>
 
 type ParseResult = readonly Directive[] | NginxConfigError;
 
-/** Caches files without `include` by path and text, because many containers have the same ones. */
-const cache = new Map<string, ParseResult>();
+/** A parsed file, with what each of its `include` directives expanded to. */
+interface ParsedFile {
+  readonly result: ParseResult;
+  readonly includes: readonly Include[];
+}
+
+type Include = readonly [name: string, location: string, result: ParseResult];
+
+/** Caches files by path and text, because many containers have the same ones. */
+const cache = new Map<string, ParsedFile>();
 const cacheMax = 200;
 
-/** Parses a file into directives, with includes expanded in place. */
+/**
+ * Parses a file into directives, with includes expanded in place. The same files mostly give the
+ * same array, which must not be changed.
+ */
 export function readConfiguration(files: Files, path: string, from = ''): ParseResult {
   const text = files.read(path);
   if (text === undefined) {
     return new NginxConfigError(`open() "${path}" failed (2: No such file or directory)${from}`);
   }
-  const read = (): ParseResult => new ConfigParser(files, path, tokensOf(text)).block(false);
-  if (text.includes('include')) return read();
   const key = `${path}\n${text}`;
-  const cached = cache.get(key) ?? read();
+  const cached = cache.get(key);
+  if (cached?.includes.every((include) => isUnchanged(files, include))) return cached.result;
+  const parser = new ConfigParser(files, path, tokensOf(text));
+  const result = parser.block(false);
   if (cache.size >= cacheMax) cache.clear();
-  cache.set(key, cached);
-  return cached;
+  cache.set(key, { result, includes: parser.includes });
+  return result;
+}
+
+function isUnchanged(files: Files, [name, location, before]: Include): boolean {
+  const now = readIncluded(files, name, location);
+  if (now instanceof NginxConfigError || before instanceof NginxConfigError) return false;
+  return now.length === before.length && now.every((directive, i) => directive === before[i]);
+}
+
+function readIncluded(files: Files, name: string, location: string): ParseResult {
+  const path = absolutePath(name);
+  const found: Directive[] = [];
+  for (const one of /[*?[]/.test(path) ? matchingFiles(files, path) : [path]) {
+    const directives = readConfiguration(files, one, location);
+    if (directives instanceof NginxConfigError) return directives;
+    found.push(...directives);
+  }
+  return found;
+}
+
+function matchingFiles(files: Files, path: string): readonly string[] {
+  const slash = path.lastIndexOf('/');
+  const folder = path.slice(0, slash);
+  const pattern = globPattern(path.slice(slash + 1));
+  const names = (files.list(folder) ?? []).filter((name) => pattern.test(name));
+  return names.map((name) => `${folder}/${name}`).filter((one) => files.stat(one)?.type === 'file');
+}
+
+/** Caches a pure function of directives by their array, which the containers of an image share. */
+export function cachedByDirectives<T>(
+  compute: (directives: readonly Directive[]) => T,
+): (directives: readonly Directive[]) => T {
+  const results = new WeakMap<readonly Directive[], T>();
+  return (directives) => {
+    if (!results.has(directives)) results.set(directives, compute(directives));
+    return results.get(directives) as T;
+  };
 }
 
 class ConfigParser {
+  readonly includes: Include[] = [];
   private readonly files: Files;
   private readonly path: string;
   private readonly tokens: readonly Token[];
@@ -97,25 +146,10 @@ class ConfigParser {
     }
   }
 
-  private include(name: string, location: string): readonly Directive[] | NginxConfigError {
-    const path = absolutePath(name);
-    const found: Directive[] = [];
-    for (const one of /[*?[]/.test(path) ? this.matching(path) : [path]) {
-      const directives = readConfiguration(this.files, one, location);
-      if (directives instanceof NginxConfigError) return directives;
-      found.push(...directives);
-    }
-    return found;
-  }
-
-  private matching(path: string): readonly string[] {
-    const slash = path.lastIndexOf('/');
-    const folder = path.slice(0, slash);
-    const pattern = globPattern(path.slice(slash + 1));
-    const names = (this.files.list(folder) ?? []).filter((name) => pattern.test(name));
-    return names
-      .map((name) => `${folder}/${name}`)
-      .filter((one) => this.files.stat(one)?.type === 'file');
+  private include(name: string, location: string): ParseResult {
+    const result = readIncluded(this.files, name, location);
+    this.includes.push([name, location, result]);
+    return result;
   }
 
   private take(): Token {

@@ -1,17 +1,18 @@
 /** Checks directives and their values, with nginx's messages: src/core/ngx_conf_file.c. */
 import { isIp, parseCidr } from '../../host/net/address.ts';
 import { type DirectiveSpec, isOpaqueBlock, parseDirectiveTable } from './directives-data.ts';
-import type { Directive } from './syntax.ts';
+import { cachedByDirectives, type Directive } from './syntax.ts';
 import { compilePattern, parameterOf, parseSize, parseTime } from './values.ts';
 
 /** Matches the directives of the modules that the image can load with `load_module`. */
 export const dynamicModuleDirective = /^(js_|geoip_|image_filter|xslt_|xml_entities|otel_)/;
 
 /** Returns all directives at any depth, except the rows of `map`, `types` and the like. */
-export const allDirectives = (directives: readonly Directive[]): Directive[] =>
+export const allDirectives = cachedByDirectives((directives): readonly Directive[] =>
   directives.flatMap((one) =>
     one.block === undefined || isOpaqueBlock(one.name) ? one : [one, ...allDirectives(one.block)],
-  );
+  ),
+);
 
 /** Returns the first error in a configuration, given the table of known directives. */
 export function validateConfiguration(
