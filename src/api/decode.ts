@@ -182,15 +182,24 @@ function fill(
   return copy ?? value;
 }
 
+/** Lists of more items than this, such as endpoints, are mostly written with one item changed. */
+const longList = 16;
+/** The frozen items of long lists that were read without a change or an error, with their schema. */
+const cleanItems = new WeakMap<object, Schema>();
+
 function readList(walk: Walk, schema: Schema, list: readonly Json[]): Json {
   const item = schema.item;
   if (item === undefined) return list;
   let copy: Json[] | undefined;
   for (let i = 0; i < list.length; i++) {
     const before = list[i] as Json;
+    const isCached = list.length > longList && isObject(before);
+    if (isCached && cleanItems.get(before) === item) continue;
     walk.path.push(i);
     const after = before === null ? (zeroOf(item) ?? null) : read(walk, item, before);
     walk.path.pop();
+    if (isCached && after === before && walk.fatal === undefined && Object.isFrozen(before))
+      cleanItems.set(before, item);
     if (after === before) continue;
     copy ??= [...list];
     copy[i] = after;

@@ -13,19 +13,26 @@ export const validateEndpoints = validateMetadata<Endpoints>(
   ({ subsets = [] }, previous) => {
     const errors: Errors = [];
     if (subsets === previous?.subsets) return errors;
+    // Unchanged addresses have already been validated.
+    const known = new Set(previous?.subsets?.flatMap(({ addresses = [] }) => addresses));
     for (const [index, subset] of subsets.entries())
-      checkSubset(errors, subset, at('subsets', index));
+      checkSubset(errors, subset, at('subsets', index), known);
     return errors;
   },
 );
 
-function checkSubset(errors: Errors, subset: EndpointSubset, path: string): void {
+function checkSubset(
+  errors: Errors,
+  subset: EndpointSubset,
+  path: string,
+  known: ReadonlySet<EndpointAddress>,
+): void {
   const { addresses = [], notReadyAddresses = [], ports = [] } = subset;
   if (addresses.length === 0 && notReadyAddresses.length === 0) {
     errors.push(required(path, 'must specify `addresses` or `notReadyAddresses`'));
   }
   for (const [index, address] of addresses.entries()) {
-    checkAddress(errors, address, at(child(path, 'addresses'), index));
+    if (!known.has(address)) checkAddress(errors, address, at(child(path, 'addresses'), index));
   }
   for (const [index, address] of notReadyAddresses.entries()) {
     checkAddress(errors, address, at(child(path, 'notReadyAddresses'), index));

@@ -17,7 +17,20 @@ export interface Lister<T extends ApiObject> {
   ownedBy(uid: string): readonly T[];
   /** Returns the objects with this value in an index (`onNode`, or one added with `addIndex`). */
   byIndex(index: string, value: string): readonly T[];
+  /** Returns the objects with these keys that exist, in the order of `list`. */
+  inOrder(keys: Iterable<string>): readonly T[];
+  /** Returns a function that reads the changes from now on. */
+  follow(): ChangeReader<T>;
 }
+
+/**
+ * Returns the old and new versions of the objects that changed since its last call. Returns
+ * undefined on the first call and after too many changes: then any object may have changed.
+ */
+export type ChangeReader<T> = () => readonly T[] | undefined;
+
+/** The number of changed versions that a store keeps for its readers, at least. */
+const changesKept = 1_024;
 
 type Index<T> = Map<string, Map<string, T>>;
 
@@ -27,6 +40,12 @@ export class Store<T extends ApiObject> implements Lister<T> {
   private readonly objects = new Map<string, T>();
   private readonly functions = new Map<string, IndexFunction<T>>();
   private readonly indexes = new Map<string, Index<T>>();
+  /** Numbers the keys in the order of `objects`. */
+  private readonly positions = new Map<string, number>();
+  private nextPosition = 0;
+  /** The latest changed versions. Undefined until there is a reader. */
+  private changes: T[] | undefined;
+  private droppedChanges = 0;
 
   constructor(indexes: Readonly<Record<string, IndexFunction<T>>> = standardIndexes) {
     for (const name in indexes) this.addIndex(name, indexes[name] as IndexFunction<T>);
@@ -61,6 +80,24 @@ export class Store<T extends ApiObject> implements Lister<T> {
     return found === undefined ? none : [...found.values()];
   }
 
+  inOrder(keys: Iterable<string>): readonly T[] {
+    const { objects, positions } = this;
+    return [...keys]
+      .filter((key) => objects.has(key))
+      .sort((a, b) => (positions.get(a) as number) - (positions.get(b) as number))
+      .map((key) => objects.get(key) as T);
+  }
+
+  follow(): ChangeReader<T> {
+    const changes = (this.changes ??= []);
+    let seen = -1;
+    return () => {
+      const start = seen - this.droppedChanges;
+      seen = this.droppedChanges + changes.length;
+      return start < 0 ? undefined : changes.slice(start);
+    };
+  }
+
   /** Adds an index over the current and future objects. */
   addIndex(name: string, valuesOf: IndexFunction<T>): void {
     if (this.functions.has(name)) return;
@@ -75,6 +112,9 @@ export class Store<T extends ApiObject> implements Lister<T> {
     const key = keyOf(object);
     const old = this.objects.get(key);
     this.objects.set(key, object);
+    if (old === undefined) this.positions.set(key, this.nextPosition++);
+    else this.logChange(old);
+    this.logChange(object);
     for (const [name, index] of this.indexes) {
       const valuesOf = this.functions.get(name) as IndexFunction<T>;
       const after = valuesOf(object);
@@ -93,11 +133,19 @@ export class Store<T extends ApiObject> implements Lister<T> {
     const old = this.objects.get(key);
     if (old === undefined) return undefined;
     this.objects.delete(key);
+    this.positions.delete(key);
+    this.logChange(old);
     for (const [name, index] of this.indexes) {
       const valuesOf = this.functions.get(name) as IndexFunction<T>;
       for (const value of valuesOf(old)) removeFromIndex(index, value, key);
     }
     return old;
+  }
+
+  private logChange(object: T): void {
+    if (this.changes?.push(object) !== 2 * changesKept) return;
+    this.changes.splice(0, changesKept);
+    this.droppedChanges += changesKept;
   }
 }
 

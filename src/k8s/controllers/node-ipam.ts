@@ -28,14 +28,15 @@ export const nodeIpamController: MakeController = ({
     workers: 1,
     // One key for all nodes, so that two can never get the same range.
     watches: { Node: () => ['nodes'] },
+    indexes: { Node: { podCIDR: ({ spec }) => (spec.podCIDR ? [] : ['missing']) } },
     reconcile: (view) => allocate(view, ranges),
   });
 };
 
 function allocate(view: ReconcileView, ranges: CidrSet): ReconcileResult {
-  const nodes = view.of('Node').list();
-  const without = nodes.filter(({ spec }) => !spec.podCIDR);
+  const without = view.of('Node').byIndex('podCIDR', 'missing');
   if (without.length === 0) return nothingToDo;
+  const nodes = view.of('Node').list();
   // A range that was just assigned may not be in the cache yet.
   const used = new Set(
     nodes.flatMap(({ metadata, spec }) => spec.podCIDR ?? ranges.givenTo(metadata.uid) ?? []),

@@ -8,10 +8,18 @@ import { parseTime } from '../../kernel/calendar.ts';
 
 const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
+/** A Pod and what it is compared by, computed once for a whole sort. */
 interface Ranked {
   readonly pod: Pod;
+  readonly isScheduled: boolean;
+  readonly phase: number;
+  readonly isReady: boolean;
+  readonly cost: number;
   /** The number of related Pods on the same node. Pods on crowded nodes are deleted first. */
   readonly rank: number;
+  readonly readySince: number;
+  readonly restarts: number;
+  readonly createdAt: number;
 }
 
 /**
@@ -29,29 +37,32 @@ export function rankForDeletion(
     onNode.set(node, (onNode.get(node) ?? 0) + 1);
   }
   return pods
-    .map((pod): Ranked => ({ pod, rank: onNode.get(pod.spec.nodeName ?? '') ?? 0 }))
+    .map((pod): Ranked => ({
+      pod,
+      isScheduled: !!pod.spec.nodeName,
+      phase: phaseOf(pod),
+      isReady: isPodReady(pod),
+      cost: deletionCost(pod),
+      rank: onNode.get(pod.spec.nodeName ?? '') ?? 0,
+      readySince: timeOf(podCondition(pod, 'Ready')?.lastTransitionTime),
+      restarts: restarts(pod),
+      createdAt: timeOf(pod.metadata.creationTimestamp),
+    }))
     .sort((a, b) => compare(a, b, nowMs))
     .map(({ pod }) => pod);
 }
 
 /** Returns a negative number if `a` is deleted first. */
 function compare(a: Ranked, b: Ranked, nowMs: number): number {
-  const [p, q] = [a.pod, b.pod];
   return (
-    Number(!!p.spec.nodeName) - Number(!!q.spec.nodeName) ||
-    phaseOf(p) - phaseOf(q) ||
-    Number(isPodReady(p)) - Number(isPodReady(q)) ||
-    deletionCost(p) - deletionCost(q) ||
+    Number(a.isScheduled) - Number(b.isScheduled) ||
+    a.phase - b.phase ||
+    Number(a.isReady) - Number(b.isReady) ||
+    a.cost - b.cost ||
     b.rank - a.rank ||
-    compareReadySince(p, q, nowMs) ||
-    restarts(q) - restarts(p) ||
-    compareAges(
-      timeOf(p.metadata.creationTimestamp),
-      timeOf(q.metadata.creationTimestamp),
-      p,
-      q,
-      nowMs,
-    )
+    (a.isReady ? compareAges(a.readySince, b.readySince, a.pod, b.pod, nowMs) : 0) ||
+    b.restarts - a.restarts ||
+    compareAges(a.createdAt, b.createdAt, a.pod, b.pod, nowMs)
   );
 }
 
@@ -65,12 +76,6 @@ const restarts = ({ status }: Pod): number =>
   Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 
 const timeOf = (text: string | undefined): number => parseTime(text ?? '') ?? 0;
-
-function compareReadySince(p: Pod, q: Pod, nowMs: number): number {
-  if (!isPodReady(p) || !isPodReady(q)) return 0;
-  const since = (pod: Pod) => timeOf(podCondition(pod, 'Ready')?.lastTransitionTime);
-  return compareAges(since(p), since(q), p, q, nowMs);
-}
 
 /**
  * Younger Pods are deleted first. Ages that are equal on a logarithmic scale are decided by UID, so

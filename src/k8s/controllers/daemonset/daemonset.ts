@@ -25,10 +25,13 @@ import { daemonPod, nodeShouldRunDaemonPod, targetNode } from './daemon-pod.ts';
 import { delayFailedPod } from './failed-pods.ts';
 import { claimRevisions } from '../history.ts';
 import { hashLabel, constructHistory } from './history.ts';
+import { Trackers } from '../trackers.ts';
+import { daemonNodeIndex, NodeTracker, type OpenNodes } from './node-tracker.ts';
 import { rollingDeletes } from './rolling.ts';
 
 const burstReplicas = 250;
 const ofDaemonSet = enqueueOwner('DaemonSet');
+const trackers = new Trackers<NodeTracker>();
 
 export const daemonSetController = defineController({
   name: 'daemonset-controller',
@@ -40,7 +43,10 @@ export const daemonSetController = defineController({
     Node: (_, view) => view.of('DaemonSet').list().map(keyOf),
     ControllerRevision: ofDaemonSet,
   },
-  indexes: { Pod: { orphans: orphanIndex }, ControllerRevision: { orphans: orphanIndex } },
+  indexes: {
+    Pod: { orphans: orphanIndex, daemonNode: daemonNodeIndex },
+    ControllerRevision: { orphans: orphanIndex },
+  },
   reconcile,
 });
 
@@ -51,24 +57,18 @@ const setsFor = (view: ReconcileView, pod: Pod): readonly string[] => {
 
 function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const set = view.get('DaemonSet', key);
-  if (set === undefined) return nothingToDo;
-  const candidates = [
-    ...view.of('Pod').ownedBy(set.metadata.uid),
-    ...view.of('Pod').byIndex('orphans', set.metadata.namespace ?? ''),
-  ];
-  const { owned, writes } = claimObjects(
-    set,
-    'Pod',
-    candidates,
-    selectorMatches(set.spec.selector),
-  );
-  if (isTerminating(set)) return { writes };
-  const nodes = view.of('Node').list();
+  if (set === undefined) {
+    trackers.forget(view, key);
+    return nothingToDo;
+  }
+  if (isTerminating(set)) return nothingToDo;
   const past = claimRevisions(view, set, set.spec.selector);
   const { hash, writes: revisions } = constructHistory(set, past.owned);
-  const plan = manage(view, set, owned, hash);
-  const rolled = rollingDeletes({ set, hash, nodes, byNode: plan.byNode, nowMs: view.nowMs });
-  const status = calculateStatus(set, nodes, plan, hash, view.nowMs);
+  const open = openNodes(view, set, hash);
+  const { owned, writes } = claimObjects(set, 'Pod', open.pods, selectorMatches(set.spec.selector));
+  const plan = manage(view, set, open.nodes, owned, hash);
+  const rolled = rollingDeletes({ ...open, set, hash, byNode: plan.byNode, nowMs: view.nowMs });
+  const status = calculateStatus(set, open, plan, hash, view.nowMs);
   const wait = (set.spec.minReadySeconds ?? 0) * 1000;
   const isWaiting = wait > 0 && status.numberReady !== status.numberAvailable;
   const requeueAfterMs = Math.min(plan.retryMs, isWaiting ? wait : Infinity);
@@ -80,6 +80,18 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   };
 }
 
+/** Returns the nodes and Pods to look at: all of them if there is an orphan to adopt. */
+function openNodes(view: ReconcileView, set: DaemonSet, hash: string): OpenNodes {
+  const matches = selectorMatches(set.spec.selector);
+  const orphans = view.of('Pod').byIndex('orphans', set.metadata.namespace ?? '');
+  if (orphans.some(({ metadata }) => matches(metadata.labels))) {
+    const pods = [...view.ownedBy(set, 'Pod'), ...orphans];
+    return { nodes: view.of('Node').list(), pods, settled: 0 };
+  }
+  const basis = [set.metadata.uid, set.spec, hash];
+  return trackers.of(view, keyOf(set), basis, () => new NodeTracker(view, set, hash)).update();
+}
+
 interface NodePlan {
   readonly writes: readonly ApiWrite[];
   readonly events: readonly ObjectEvent[];
@@ -89,8 +101,13 @@ interface NodePlan {
   readonly retryMs: number;
 }
 
-function manage(view: ReconcileView, set: DaemonSet, pods: readonly Pod[], hash: string): NodePlan {
-  const nodes = view.of('Node').list();
+function manage(
+  view: ReconcileView,
+  set: DaemonSet,
+  nodes: readonly Node[],
+  pods: readonly Pod[],
+  hash: string,
+): NodePlan {
   let retryMs = Infinity;
   const byNode = new Map<string, Pod[]>();
   for (const pod of pods) {
@@ -174,12 +191,13 @@ function surplus(pods: readonly Pod[]): { readonly pod: Pod; readonly isFailed: 
 
 function calculateStatus(
   set: DaemonSet,
-  nodes: readonly Node[],
+  { nodes, settled }: OpenNodes,
   { byNode }: NodePlan,
   hash: string,
   nowMs: number,
 ): DaemonSetStatus {
-  let [desired, current, misscheduled, ready, updated, available] = [0, 0, 0, 0, 0, 0];
+  let [desired, current, ready, updated, available] = [settled, settled, settled, settled, settled];
+  let misscheduled = 0;
   for (const node of nodes) {
     const pods = (byNode.get(node.metadata.name) ?? []).toSorted((a, b) =>
       a.metadata.creationTimestamp < b.metadata.creationTimestamp ? -1 : 1,

@@ -18,6 +18,8 @@ export interface RollingUpdateInputs {
   readonly set: DaemonSet;
   readonly hash: string;
   readonly nodes: readonly Node[];
+  /** The number of further nodes, whose Pods are available and up to date. */
+  readonly settled: number;
   readonly byNode: ReadonlyMap<string, readonly Pod[]>;
   readonly nowMs: number;
 }
@@ -27,6 +29,7 @@ export function rollingDeletes({
   set,
   hash,
   nodes,
+  settled,
   byNode,
   nowMs,
 }: RollingUpdateInputs): ApiWrite[] {
@@ -35,7 +38,7 @@ export function rollingDeletes({
   const limit = set.spec.updateStrategy?.rollingUpdate?.maxUnavailable;
   const maxUnavailable = Math.max(
     1,
-    resolveIntOrPercent(limit ?? 1, eligibleNodes.length, Math.ceil),
+    resolveIntOrPercent(limit ?? 1, eligibleNodes.length + settled, Math.ceil),
   );
   const unavailablePods: Pod[] = [];
   const candidates: Pod[] = [];

@@ -42,28 +42,26 @@ export function servicesFor(pod: Pod, view: ReconcileView): readonly string[] {
 export const hasSelector = (selector: Readonly<Record<string, string>> | undefined): boolean =>
   selector !== undefined && Object.keys(selector).length > 0;
 
-/** Returns the unfinished Pods that match the selector and have an IP address. */
-export function backendsOf(service: Service, view: ReconcileView): readonly ServiceBackend[] {
-  const matches = mapMatches(service.spec.selector);
-  const publishAll = service.spec.publishNotReadyAddresses ?? false;
-  const members: ServiceBackend[] = [];
-  for (const pod of view.of('Pod').inNamespace(service.metadata.namespace ?? '')) {
-    const ip = pod.status?.podIP;
-    if (!ip || isPodFinished(pod) || !matches(pod.metadata.labels)) continue;
-    const isTerminating = pod.metadata.deletionTimestamp !== undefined;
-    const isServing = isPodReady(pod);
-    members.push({
-      pod,
-      ip,
-      ports: portsOf(service, pod),
-      isReady: publishAll || (isServing && !isTerminating),
-      isServing,
-      isTerminating,
-      hostname: pod.spec.subdomain === service.metadata.name ? pod.spec.hostname : undefined,
-    });
-  }
-  return members;
+/** Returns a Pod as a backend if it is unfinished, matches the selector and has an IP address. */
+export function backendOf(service: Service, pod: Pod): ServiceBackend | undefined {
+  const ip = pod.status?.podIP;
+  if (!ip || isPodFinished(pod) || !selects(service, pod)) return undefined;
+  const isTerminating = pod.metadata.deletionTimestamp !== undefined;
+  const isServing = isPodReady(pod);
+  return {
+    pod,
+    ip,
+    ports: portsOf(service, pod),
+    isReady: (service.spec.publishNotReadyAddresses ?? false) || (isServing && !isTerminating),
+    isServing,
+    isTerminating,
+    hostname: pod.spec.subdomain === service.metadata.name ? pod.spec.hostname : undefined,
+  };
 }
+
+export const selects = (service: Service, { metadata }: Pod): boolean =>
+  metadata.namespace === service.metadata.namespace &&
+  mapMatches(service.spec.selector)(metadata.labels);
 
 function portsOf({ spec }: Service, pod: Pod): readonly ResolvedPort[] {
   const ports: ResolvedPort[] = [];

@@ -18,14 +18,11 @@ import {
 } from '../../client/index.ts';
 import type { Reason } from '../../client/reason.ts';
 import { controllerReference } from '../owner.ts';
-import {
-  hasSelector,
-  type ServiceBackend,
-  backendsOf,
-  type ResolvedPort,
-  servicesFor,
-} from './backends.ts';
+import { Trackers } from '../trackers.ts';
+import { hasSelector, type ServiceBackend, type ResolvedPort, servicesFor } from './backends.ts';
+import { SliceTracker } from './slice-tracker.ts';
 
+const trackers = new Trackers<SliceTracker>();
 const endpointsMax = 100;
 const nameLabel = 'kubernetes.io/service-name';
 const managedByLabel = 'endpointslice.kubernetes.io/managed-by';
@@ -54,6 +51,7 @@ export const endpointSliceController = defineController({
 
 function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const service = view.get('Service', key);
+  if (service === undefined) trackers.forget(view, key);
   // The garbage collector deletes the slices of a deleted Service.
   if (service === undefined || service.metadata.deletionTimestamp !== undefined) return nothingToDo;
   if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName')
@@ -62,14 +60,17 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     .of('EndpointSlice')
     .byIndex('service', key)
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-  const wanted = byPorts(backendsOf(service, view), view);
-  const plan: SlicePlan = { updates: [], contents: [], spare: [] };
+  const tracker = trackers.of(view, key, [service], () => new SliceTracker(view, service));
+  tracker.update(slices);
+  const wanted = openEndpoints(tracker, view);
+  const plan: SlicePlan = { updates: [], contents: [], spare: [], unchanged: [] };
   const matched = new Set<EndpointSlice>();
   for (const { ports, endpoints } of wanted.values()) {
     const own = slices.filter((slice) => isDeepEqual(slice.ports ?? [], ports));
     for (const slice of own) matched.add(slice);
-    reconcileByPortMapping(service, own, { ports, endpoints }, plan);
+    reconcileByPortMapping(service, own, { ports, endpoints }, tracker.settled, plan);
   }
+  if (wanted.size === 1) for (const slice of plan.unchanged) tracker.settle(slice);
   plan.spare.push(...slices.filter((slice) => !matched.has(slice)));
   if (wanted.size === 0) {
     // Keep one empty slice as a placeholder.
@@ -91,6 +92,8 @@ interface SlicePlan {
   readonly contents: SliceContent[];
   /** Slices to reuse or delete. */
   readonly spare: EndpointSlice[];
+  /** Slices that were compared with their Pods, and need no update. */
+  readonly unchanged: EndpointSlice[];
 }
 
 const isPlaceholder = (slice: EndpointSlice | undefined, service: Service): boolean =>
@@ -117,6 +120,19 @@ function toWrites(service: Service, { updates, contents, spare }: SlicePlan): Ap
 interface PortGroup {
   readonly ports: readonly ResolvedPort[];
   readonly endpoints: Map<string, Endpoint>;
+}
+
+/** Returns the endpoints that are not in a settled slice, by their ports. */
+function openEndpoints(tracker: SliceTracker, view: ReconcileView): Map<string, PortGroup> {
+  const groups = byPorts(tracker.openBackends(), view);
+  const [settled] = tracker.settled;
+  if (settled === undefined) return groups;
+  const ports = (settled.ports ?? []) as readonly ResolvedPort[];
+  if (groups.size === 0) return groups.set('', { ports, endpoints: new Map() });
+  if ([...groups.values()].every((group) => isDeepEqual(group.ports, ports))) return groups;
+  // With several sets of ports, the order of the writes depends on all Pods.
+  tracker.reopenAll();
+  return byPorts(tracker.openBackends(), view);
 }
 
 /** Groups the Pods by their ports. Pods with the same ports share slices. */
@@ -154,31 +170,40 @@ function reconcileByPortMapping(
   service: Service,
   slices: readonly EndpointSlice[],
   { ports, endpoints: wanted }: PortGroup,
+  settled: ReadonlySet<EndpointSlice>,
   plan: SlicePlan,
 ): void {
   const missing = new Map(wanted);
-  const kept = slices.map((slice) => {
-    const endpoints: Endpoint[] = [];
-    for (const { targetRef } of slice.endpoints ?? []) {
-      const uid = targetRef?.uid ?? '';
-      const endpoint = missing.get(uid);
-      if (endpoint === undefined) continue;
-      missing.delete(uid);
-      endpoints.push(endpoint);
-    }
-    return { slice, endpoints };
-  });
+  const kept = slices.map((slice) => ({
+    slice,
+    endpoints: settled.has(slice) ? slice.endpoints : takeListed(slice, missing),
+  }));
   const rest = [...missing.values()];
-  for (const { endpoints } of kept.toSorted((a, b) => b.endpoints.length - a.endpoints.length)) {
-    endpoints.push(...rest.splice(0, endpointsMax - endpoints.length));
+  for (const entry of kept.toSorted((a, b) => b.endpoints.length - a.endpoints.length)) {
+    const added = rest.splice(0, endpointsMax - entry.endpoints.length);
+    if (added.length > 0) entry.endpoints = entry.endpoints.concat(added);
   }
   for (const { slice, endpoints } of kept) {
+    if (endpoints === slice.endpoints) continue;
     if (endpoints.length === 0) plan.spare.push(slice);
-    else if (!isSame(service, slice, endpoints)) {
-      plan.updates.push(update(service, slice, { ports, endpoints }));
-    }
+    else if (isSame(service, slice, endpoints)) plan.unchanged.push(slice);
+    else plan.updates.push(update(service, slice, { ports, endpoints }));
   }
   while (rest.length > 0) plan.contents.push({ ports, endpoints: rest.splice(0, endpointsMax) });
+}
+
+/** Takes the endpoints whose Pods a slice lists out of `missing`, and returns them. */
+function takeListed(slice: EndpointSlice, missing: Map<string, Endpoint>): readonly Endpoint[] {
+  const endpoints: Endpoint[] = [];
+  for (const listed of slice.endpoints ?? []) {
+    const uid = listed.targetRef?.uid ?? '';
+    const endpoint = missing.get(uid);
+    if (endpoint === undefined) continue;
+    missing.delete(uid);
+    // The API server does not check an endpoint again that is the stored object itself.
+    endpoints.push(isDeepEqual(listed, endpoint) ? listed : endpoint);
+  }
+  return endpoints;
 }
 
 const isSame = (service: Service, slice: EndpointSlice, endpoints: readonly Endpoint[]): boolean =>

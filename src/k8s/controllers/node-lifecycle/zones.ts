@@ -29,7 +29,9 @@ export class ZoneEvictionLimiter {
     const members = new Map<string, Node[]>();
     for (const node of nodes) {
       const zone = zoneOf(node);
-      members.set(zone, [...(members.get(zone) ?? []), node]);
+      const known = members.get(zone);
+      if (known === undefined) members.set(zone, [node]);
+      else known.push(node);
     }
     this.states = new Map(
       [...members].map(([zone, all]) => [zone, { state: stateOf(all), size: all.length }]),

@@ -35,8 +35,13 @@ import { withCondition, withoutCondition } from '../condition.ts';
 import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
 import { rankForDeletion } from '../pod-ranking.ts';
+import { Trackers } from '../trackers.ts';
+import { type OpenPods, ReplicaTracker } from './replica-tracker.ts';
 
 const burstReplicas = 500;
+/** A smaller set is cheaper to count than to track, since a tracker reads the changes of all Pods. */
+const minTrackedReplicas = 100;
+const trackers = new Trackers<ReplicaTracker>();
 
 /** The two kinds that this file serves. */
 type SetKind = 'ReplicaSet' | 'ReplicationController';
@@ -85,28 +90,51 @@ function setsFor(view: ReconcileView, kind: SetKind, pod: Pod): readonly string[
 
 function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileResult {
   const set = view.get(kind, key) as PodSet | undefined;
+  const replicas = set?.spec.replicas ?? 1;
+  if (replicas < minTrackedReplicas) trackers.forget(view, key);
   if (set === undefined) return nothingToDo;
-  const pods = view.of('Pod');
-  const candidates = [
-    ...pods.ownedBy(set.metadata.uid),
-    ...pods.byIndex('orphans', set.metadata.namespace ?? ''),
-  ].filter(isPodActive);
-  const { owned, writes } = claimObjects(set, 'Pod', candidates, matcherOf(kind, set));
-  const replicas = set.spec.replicas ?? 1;
-  const missing = replicas - owned.length;
+  const matches = matcherOf(kind, set);
+  const orphans = view.of('Pod').byIndex('orphans', set.metadata.namespace ?? '');
+  const claim = (pods: readonly Pod[]) =>
+    claimObjects(set, 'Pod', [...pods, ...orphans].filter(isPodActive), matches);
+  const { pods, settled } =
+    replicas < minTrackedReplicas
+      ? { pods: view.ownedBy(set, 'Pod'), settled: 0 }
+      : openPods(view, set, matches);
+  const { owned, writes } = claim(pods);
+  const missing = replicas - owned.length - settled;
   const changes =
     isTerminating(set) || missing === 0
       ? []
       : missing > 0
         ? createPods(set, Math.min(missing, burstReplicas))
-        : deletePods(view, set, owned, Math.min(-missing, burstReplicas));
-  const status = calculateStatus(set, owned, view.nowMs);
+        : deletePods(
+            view,
+            set,
+            claim(view.ownedBy(set, 'Pod')).owned,
+            Math.min(-missing, burstReplicas),
+          );
+  const status = calculateStatus(set, owned, settled, view.nowMs);
   const wait = untilAvailable(set, owned, status, view.nowMs);
   return {
     writes: [...writes, ...changes],
     finish: (failure) => updateStatus(kind, set, status, missing, failure, view.nowMs),
     ...(wait === undefined ? {} : { requeueAfterMs: wait }),
   };
+}
+
+function openPods(view: ReconcileView, set: PodSet, matches: LabelPredicate): OpenPods {
+  const { selector, template, minReadySeconds = 0 } = (set as ReplicaSet).spec;
+  const labels = template?.metadata?.labels;
+  const isFullyLabeled = mapMatches(labels);
+  const isSettled = (pod: Pod) =>
+    matches(pod.metadata.labels) &&
+    isFullyLabeled(pod.metadata.labels) &&
+    isPodAvailable(pod, minReadySeconds, view.nowMs);
+  const basis = [set.metadata.uid, JSON.stringify([selector, labels, minReadySeconds])];
+  return trackers
+    .of(view, keyOf(set), basis, () => new ReplicaTracker(view, set, isSettled))
+    .update();
 }
 
 function createPods(set: PodSet, count: number): ApiWrite[] {
@@ -144,9 +172,14 @@ function relatedPods(view: ReconcileView, set: PodSet): readonly Pod[] {
   return sets.flatMap((each) => view.of('Pod').ownedBy(each.metadata.uid)).filter(isPodActive);
 }
 
-function calculateStatus(set: PodSet, pods: readonly Pod[], nowMs: number): ReplicaSetStatus {
+function calculateStatus(
+  set: PodSet,
+  pods: readonly Pod[],
+  settled: number,
+  nowMs: number,
+): ReplicaSetStatus {
   const template = Object.entries(set.spec.template?.metadata?.labels ?? {});
-  let [fullyLabeled, ready, available] = [0, 0, 0];
+  let [fullyLabeled, ready, available] = [settled, settled, settled];
   for (const pod of pods) {
     const { labels } = pod.metadata;
     if (template.every(([name, value]) => labels?.[name] === value)) fullyLabeled += 1;
@@ -155,7 +188,7 @@ function calculateStatus(set: PodSet, pods: readonly Pod[], nowMs: number): Repl
     if (isPodAvailable(pod, set.spec.minReadySeconds ?? 0, nowMs)) available += 1;
   }
   return {
-    replicas: pods.length,
+    replicas: pods.length + settled,
     fullyLabeledReplicas: fullyLabeled,
     readyReplicas: ready,
     availableReplicas: available,
