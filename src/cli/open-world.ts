@@ -56,7 +56,7 @@ export interface OpenWorldOptions {
 
 /** Returns a world that has run until the time at which its page would open. */
 export function openWorld(opening: OpenWorldOptions): World {
-  const world = new World({ ...opening, descriptions });
+  const world = new World({ ...opening, descriptions, logsTransitions: false });
   world.runUntil(opening.definition.openAt);
   return world;
 }

@@ -16,11 +16,12 @@ export class Actor<M extends AnyStateMachine> {
   readonly subject: string;
   private readonly chartWord: number;
   private readonly subjectWord: number;
-  private readonly log: ChartLog;
+  private readonly log: ChartLog | undefined;
   private readonly live: ChartState<ContextFrom<M>>;
   private readonly site: Site;
   private readonly address: number;
-  private readonly timers = new Map<string, TimerHandle>();
+  /** The active timers. They are so few that a list is faster than a map. */
+  private readonly timers: [id: string, timer: TimerHandle][] = [];
   private readonly port: ChartPort<EmittedFrom<M>>;
   private effects: EmittedFrom<M>[] = [];
   private readonly perform: (effect: EmittedFrom<M>) => void;
@@ -40,12 +41,12 @@ export class Actor<M extends AnyStateMachine> {
     this.subjectWord = wordOf(subject);
     this.perform = perform;
     this.address = site.register(this);
-    this.log = new ChartLog(site, chart, subject, this.timers);
+    if (site.logsTransitions) this.log = new ChartLog(site, chart, subject, this.timers);
     this.port = {
-      arm: (id, ms, event) => this.timers.set(id, site.after(ms, this.address, event)),
+      arm: (id, ms, event) => this.timers.push([id, site.after(ms, this.address, event)]),
       disarm: (id) => this.disarm(id),
       effect: (effect) => this.effects.push(effect),
-      moved: (from, to, event, index) => this.log.record(from, to, event, index),
+      moved: (from, to, event, index) => this.log?.record(from, to, event, index),
     };
     this.live = chart.start(input, this.port);
     this.traceState();
@@ -71,23 +72,22 @@ export class Actor<M extends AnyStateMachine> {
 
   /** Called by the kernel when one of this actor's timers fires. */
   receive(event: ChartEvent): void {
-    this.timers.delete(event.type);
+    this.disarm(event.type);
     this.step(event);
   }
 
   /** Cancels all timers and leaves the chart in its current state. */
   stop(): void {
-    for (const ticket of this.timers.values()) this.site.cancel(ticket);
-    this.timers.clear();
+    for (const [, ticket] of this.timers.splice(0)) this.site.cancel(ticket);
     this.site.unregister(this.address);
-    this.log.finish();
+    this.log?.finish();
   }
 
   /**
    * The due time of each active timer, by transition id. Used by the cluster view and in messages.
    */
   get due(): ReadonlyMap<string, number> {
-    return new Map([...this.timers].map(([id, ticket]) => [id, ticket.at]));
+    return new Map(this.timers.map(([id, ticket]) => [id, ticket.at]));
   }
 
   private step(event: EventFromLogic<M> | ChartEvent): boolean {
@@ -99,10 +99,12 @@ export class Actor<M extends AnyStateMachine> {
   }
 
   private disarm(id: string): void {
-    const ticket = this.timers.get(id);
-    if (ticket === undefined) return;
-    this.site.cancel(ticket);
-    this.timers.delete(id);
+    const { timers } = this;
+    const index = timers.findIndex((timer) => timer[0] === id);
+    if (index < 0) return;
+    this.site.cancel((timers[index] as [string, TimerHandle])[1]);
+    if (index === timers.length - 1) timers.pop();
+    else timers.splice(index, 1);
   }
 
   private traceState(): void {

@@ -177,6 +177,7 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
 
   moved(from: string, to: string, { type, detail = '' }: ChartEvent, index: number): void {
     const { group, key, instance, isKept, transitions } = this;
+    if (!group.site.logsTransitions) return;
     const { chart, subject } = group.options;
     const transition: ChartTransition = {
       type: 'transition',

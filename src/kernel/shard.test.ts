@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EventQueue } from './queue.ts';
+import { EventQueue, type ScheduledEvent, cancelled } from './queue.ts';
 import {
   SeededRandom,
   Shard,
@@ -95,6 +95,25 @@ describe('EventQueue', () => {
     const taken = items.map(() => queue.pop()?.event);
     const sorted = items.toSorted((a, b) => a.at - b.at || a.origin - b.origin || a.seq - b.seq);
     expect(taken).toEqual(sorted.map(({ event }) => event));
+  });
+
+  it('keeps the order while events are added, cancelled and taken', () => {
+    const random = new SeededRandom(1, 'queue');
+    const queue = new EventQueue();
+    let pending: ScheduledEvent[] = [];
+    let now = 0;
+    for (let seq = 0; seq < 3_000; seq++) {
+      const at = now + random.below(random.pick([1, 10, 1_000]));
+      const item = { at, origin: 0, seq, site: 0, to: 1, event: seq };
+      queue.push(item);
+      pending.push(item);
+      if (random.below(3) === 0) random.pick(pending).to = cancelled;
+      pending = pending.filter(({ to }) => to !== cancelled).toSorted((a, b) => a.at - b.at);
+      expect(queue.nextAt).toBe(pending[0]?.at ?? Infinity);
+      if (random.below(3) === 0) continue;
+      now = pending[0]?.at ?? now;
+      expect(queue.pop()).toBe(pending.shift());
+    }
   });
 });
 

@@ -31,6 +31,8 @@ export class Shard {
   now: Ms = 0;
   /** The number of events processed so far. */
   steps = 0;
+  /** Whether statecharts keep and report their transitions. The history does not depend on it. */
+  logsTransitions = true;
   readonly plan: ShardPlan;
   readonly sites = new Map<number, Site>();
   readonly queue = new EventQueue();

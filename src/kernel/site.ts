@@ -46,6 +46,10 @@ export class Site {
     return this.shard.now;
   }
 
+  get logsTransitions(): boolean {
+    return this.shard.logsTransitions;
+  }
+
   /** Records random values that users may read and type again: names, addresses, ports. */
   get choices(): Choices {
     return this.shard.choices;

@@ -42,6 +42,7 @@ export class Player {
       definition,
       seed,
       epoch,
+      logsTransitions: false,
       sink: (entry) => {
         const { type, terminal, text } = entry.record as unknown as Record<string, string>;
         if (terminal !== undefined) {

@@ -13,7 +13,7 @@ export function replay(
   const definition = worldByName(session.world);
   if (definition === undefined) return undefined;
   const { seed, epoch, inputs, book } = session;
-  const world = new World({ definition, seed, epoch, book, ...options });
+  const world = new World({ definition, seed, epoch, book, logsTransitions: false, ...options });
   for (const timed of inputs) if (timed.at <= until) world.enter(timed);
   world.runUntil(until);
   return world;

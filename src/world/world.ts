@@ -34,6 +34,8 @@ export interface WorldOptions {
    * Returns the field descriptions for `kubectl explain`. They must be loaded before the first use.
    */
   readonly descriptions?: () => Descriptions | undefined;
+  /** If false, statecharts keep and report no transitions, which only the page shows. */
+  readonly logsTransitions?: boolean;
   /** The random choices to replay, from the release that started this history. */
   readonly book?: RecordedChoices | undefined;
 }
@@ -69,6 +71,7 @@ export class World {
       this.sink(entry);
       if (this.watched !== undefined) this.watchers[entry.site]?.handleEntry(entry);
     });
+    this.shard.logsTransitions = options.logsTransitions ?? true;
     this.machines = assemble(definition, this.shard, {
       answer: answer ?? (() => undefined),
       descriptions: descriptions ?? (() => undefined),

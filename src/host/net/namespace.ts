@@ -231,7 +231,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   /** Called by a socket or connection when it closes, to remove it from its owner. */
   disown(owner: Process, socket: { close(): void }): void {
     this.owned.get(owner)?.delete(socket);
-    if (socket instanceof TcpConnection) {
+    if (socket instanceof TcpConnection && this.halfOpen.size > 0) {
       this.halfOpen.delete(`${socket.peerSite}:${socket.peer}`);
     }
   }

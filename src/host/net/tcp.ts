@@ -88,7 +88,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   private live!: ChartState<{ readonly book: TcpStatus; readonly tries: number }>;
   /** The chart's timer, if any. No state has more than one. */
   private readonly timers: [id: string, timer: TimerHandle][] = [];
-  private readonly log: ChartLog;
+  private readonly log: ChartLog | undefined;
   private effects: TcpEffect[] = [];
   private isPerforming = false;
   private waiting: SentSegment[] = [];
@@ -99,6 +99,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   private silentSince = 0;
   private lastReceivedAt: number;
   private readonly timeouts: typeof briefTimeouts;
+  private finishedAt: number | undefined;
   private deadline: TimerHandle | undefined;
 
   /** Called only by the network stack. */
@@ -119,6 +120,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     this.keepAlive = this.timeouts.keepAlive;
     this.lastReceivedAt = namespace.stack.site.now;
     const { stack } = namespace;
+    if (!stack.site.logsTransitions) return;
     const { local, remote } = ends;
     const subject = `tcp ${local.ip}:${local.port} ↔ ${remote.ip}:${remote.port}`;
     this.log = new ChartLog(stack.site, tcpChart, subject, this.timers);
@@ -142,7 +144,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
 
   /** Called by the chart only. */
   moved(from: string, to: string, event: ChartEvent, index: number): void {
-    this.log.record(from, to, event, index);
+    this.log?.record(from, to, event, index);
   }
 
   /** Starts the connection as the client. */
@@ -171,7 +173,8 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   }
 
   get isOpen(): boolean {
-    return this.live.value.startsWith('open');
+    const { value } = this.live;
+    return value === 'open.busy' || value === 'open.quiet';
   }
 
   get isAllAcked(): boolean {
@@ -252,7 +255,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   abort(): void {
     this.handler = undefined;
     this.cancelTimers();
-    this.log.finish();
+    this.log?.finish();
   }
 
   private established(packet: Segment): void {
@@ -366,10 +369,13 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   }
 
   private finish(): void {
+    const { now } = this.namespace.stack.site;
+    if (this.finishedAt === now) return;
+    this.finishedAt = now;
     this.cancelTimers();
     this.namespace.disown(this.owner, this);
     this.namespace.stack.removeConnection(this);
-    this.log.finish();
+    this.log?.finish();
   }
 
   private cancelTimers(): void {

@@ -51,10 +51,11 @@ export const requestCharts = (site: Site): RequestCharts =>
 export class ActiveRequest implements StreamPort {
   readonly context: RequestContext;
   readonly startedAt: number;
+  /** The number that the client gave it on its connection. */
+  readonly wireId: number;
   ended: (() => void) | undefined;
   received: ((channel: number, text: string, isEnd: boolean) => void) | undefined;
   private readonly server: Server;
-  private readonly wireId: number;
   private readonly connection: RequestConnection;
   private runner: CoroutineRunner | undefined;
   private address = 0;

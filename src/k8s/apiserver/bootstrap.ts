@@ -57,6 +57,10 @@ export class Bootstrap {
   isDone = false;
   private readonly server: Server;
   private readonly address: number;
+  private readonly fixedObjects: readonly JsonObject[];
+  private readonly flowObjects = flowObjects();
+  /** The resource of the latest object. Objects of one kind come in a row. */
+  private lastResource: Resource | undefined;
   private timer: TimerHandle;
   private runner: CoroutineRunner | undefined;
   private hasAggregatedApis = false;
@@ -65,6 +69,7 @@ export class Bootstrap {
 
   constructor(server: Server) {
     this.server = server;
+    this.fixedObjects = bootstrapObjects(server.options);
     this.address = server.site.register(this);
     this.timer = server.site.after(0, this.address, { type: 'begin' });
   }
@@ -114,12 +119,11 @@ export class Bootstrap {
   }
 
   private *run(): Coroutine {
-    const { options: flags } = this.server;
-    for (const object of bootstrapObjects(flags)) yield* this.ensure(object, false);
+    for (const object of this.fixedObjects) yield* this.ensure(object, false);
     for (const object of systemConfigMaps(this.server.process)) yield* this.ensure(object, false);
     yield* this.syncEndpoints();
     yield* this.markServiceCidrReady();
-    for (const object of flowObjects()) yield* this.ensure(object, false);
+    for (const object of this.flowObjects) yield* this.ensure(object, false);
     yield* this.syncFlowSchemaStatus();
     yield* this.syncApiServices();
     yield* this.syncAggregatedStatus();
@@ -309,9 +313,10 @@ export class Bootstrap {
   }
 
   private resourceOf({ kind, apiVersion }: JsonObject): Resource | undefined {
-    return this.server.registry.all.find(
-      (resource) => resource.apiVersion === apiVersion && resource.kind.kind === kind,
-    );
+    const isWanted = (resource: Resource | undefined) =>
+      resource?.apiVersion === apiVersion && resource?.kind.kind === kind;
+    if (!isWanted(this.lastResource)) this.lastResource = this.server.registry.all.find(isWanted);
+    return this.lastResource;
   }
 
   private contextFor(

@@ -100,7 +100,7 @@ export class FieldHistory {
 }
 
 /** Whether a write changes nothing but a Lease's renewTime. */
-function isRenewal(previous: ApiObject | undefined, next: ApiObject): boolean {
+export function isRenewal(previous: ApiObject | undefined, next: ApiObject): boolean {
   if (previous?.metadata !== next.metadata || next.apiVersion !== 'coordination.k8s.io/v1')
     return false;
   const { spec: before = {} } = previous as { spec?: JsonObject };

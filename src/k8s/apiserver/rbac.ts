@@ -17,11 +17,20 @@ export function isAllowedByRbac(
   attempted: AccessAttributes,
 ): boolean {
   const granted = grantedTo(registry, user, attempted.namespace);
-  if (granted.last !== undefined && isAllowedByRule(granted.last, attempted)) return true;
-  const rule = granted.rules.find((each) => isAllowedByRule(each, attempted));
-  granted.last = rule ?? granted.last;
-  return rule !== undefined;
+  if (granted.last !== undefined && isSameAction(granted.last, attempted)) return true;
+  if (!granted.rules.some((rule) => isAllowedByRule(rule, attempted))) return false;
+  granted.last = attempted;
+  return true;
 }
+
+/** Whether two actions in one namespace are the same to every rule. */
+const isSameAction = (a: AccessAttributes, b: AccessAttributes): boolean =>
+  a.name === b.name &&
+  a.verb === b.verb &&
+  a.resource === b.resource &&
+  a.subresource === b.subresource &&
+  a.group === b.group &&
+  a.path === b.path;
 
 /** Returns upstream's text that names the binding that allows the action, if any does. */
 export function reasonOfRbac(
@@ -56,8 +65,8 @@ export function reasonOfRbac(
 /** A user's rules in one namespace. */
 interface GrantedRules {
   readonly rules: readonly PolicyRule[];
-  /** The rule that allowed the latest request, and probably allows the next. */
-  last: PolicyRule | undefined;
+  /** The latest action that they allowed. A leader repeats the same one every two seconds. */
+  last: AccessAttributes | undefined;
 }
 
 /** Cached rules by user and namespace. They are valid until a role or binding changes. */

@@ -152,7 +152,7 @@ export function* readRange(
 ): Coroutine<RangeResult & { readonly revision: number }> {
   const { answer, revision } = yield* callEtcd({ type: 'range', query });
   if (answer.type !== 'range') throw new StatusError(internalError('not a range'));
-  return { ...answer.result, revision };
+  return { revision, ...answer.result };
 }
 
 export function* transact(txn: Txn): Coroutine<TxnResult> {

@@ -293,7 +293,6 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
   private readonly server: ApiServer;
   private readonly connection: Connection;
   private readonly open = new Map<number, ActiveRequest>();
-  private readonly ids = new Map<ActiveRequest, number>();
   /** The certificate is checked only once, so an open connection outlives its expiry. */
   private isHandshakeDone = false;
 
@@ -318,10 +317,7 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
       }
       this.isHandshakeDone = true;
       const active = this.server.startRequest(message, this);
-      if (active.isLive) {
-        this.open.set(message.id, active);
-        this.ids.set(active, message.id);
-      }
+      if (active.isLive) this.open.set(message.id, active);
     } else if (message.type === 'cancel') this.open.get(message.id)?.cancel();
     else {
       this.open.get(message.id)?.received?.(message.channel, message.text, message.isEnd ?? false);
@@ -337,9 +333,7 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
   }
 
   done(active: ActiveRequest): void {
-    const id = this.ids.get(active);
-    this.ids.delete(active);
-    if (id !== undefined) this.open.delete(id);
+    this.open.delete(active.wireId);
     this.server.forget(active);
   }
 }

@@ -31,12 +31,12 @@ function decodeFile({ process }: Server, path: string | undefined): DecodedFile 
   const { text } = entry;
   let known = decoded.get(process);
   if (known === undefined) decoded.set(process, (known = new Map()));
-  if (!known.has(text))
-    known.set(text, {
-      certificate: decodeCertificate(text),
-      authorities: verifyOptionsFor(text, ''),
-    });
-  return known.get(text);
+  let file = known.get(text);
+  if (file === undefined) {
+    file = { certificate: decodeCertificate(text), authorities: verifyOptionsFor(text, '') };
+    known.set(text, file);
+  }
+  return file;
 }
 
 /** Returns the TLS failure for a client that does not trust this server, if any. */
@@ -49,6 +49,9 @@ export function failedHandshake(
   return body === undefined ? undefined : { status: 0, reason: 'tls', body };
 }
 
+/** The CAs against which each client certificate was last verified. A changed file gives new ones. */
+const signers = new WeakMap<Certificate, VerifyOptions>();
+
 /** Returns an error message if a client's certificate is invalid. */
 export function clientCertificateProblem(
   server: Server,
@@ -57,7 +60,12 @@ export function clientCertificateProblem(
   const trust =
     (certificate.issuerKey ?? certificate.issuer) &&
     decodeFile(server, server.options.clientCaFile)?.authorities;
-  return (trust && signerProblem(certificate, trust)) || expiryProblem(certificate, server.site);
+  if (trust && signers.get(certificate) !== trust) {
+    const problem = signerProblem(certificate, trust);
+    if (problem !== undefined) return problem;
+    signers.set(certificate, trust);
+  }
+  return expiryProblem(certificate, server.site);
 }
 
 /** Returns an error if the key for connections to kubelets does not belong to its certificate. */

@@ -87,6 +87,44 @@ export interface HttpResult {
  */
 const detail = 'brief';
 
+/** A GET request, ready to be sent. */
+interface PreparedGet {
+  readonly host: string;
+  readonly port: number;
+  readonly purpose: string;
+  readonly url: string;
+  readonly note: string;
+  readonly payload: unknown;
+}
+
+/** The latest request for each action, which a probe sends again unchanged. */
+const preparedGets = new WeakMap<HTTPGetAction, PreparedGet>();
+
+function prepareGet(
+  action: HTTPGetAction,
+  host: string,
+  port: number,
+  purpose: string,
+): PreparedGet {
+  const known = preparedGets.get(action);
+  if (known?.host === host && known.port === port && known.purpose === purpose) return known;
+  const { path = '/', httpHeaders = [], scheme = 'HTTP' } = action;
+  const at = path.startsWith('/') ? path : `/${path}`;
+  const url = `${scheme.toLowerCase()}://${host}:${port}${at}`;
+  const headers: Record<string, string> = {
+    host: `${host}:${port}`,
+    'user-agent': `kube-${purpose}/1.33`,
+    accept: '*/*',
+    connection: 'close',
+  };
+  for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
+  const request = httpRequest('GET', at, headers);
+  const payload = scheme === 'HTTPS' ? overTls(request) : request;
+  const prepared = { host, port, purpose, url, note: `GET ${at}`, payload };
+  preparedGets.set(action, prepared);
+  return prepared;
+}
+
 /** Sends one GET request on a new connection. */
 export function* httpGet(
   kubelet: NodeContext,
@@ -96,23 +134,13 @@ export function* httpGet(
   timeoutMs: number,
   purpose: string,
 ): Coroutine<HttpResult> {
-  const { path = '/', httpHeaders = [], scheme = 'HTTP' } = action;
-  const at = path.startsWith('/') ? path : `/${path}`;
-  const url = `${scheme.toLowerCase()}://${host}:${port}${at}`;
+  const { url, note, payload: request } = prepareGet(action, host, port, purpose);
   const failed = (error: string): HttpResult => ({
     status: 0,
     body: '',
     error: `Get "${url}": ${error}`,
   });
-  const headers: Record<string, string> = {
-    host: `${host}:${port}`,
-    'user-agent': `kube-${purpose}/1.33`,
-    accept: '*/*',
-    connection: 'close',
-  };
-  for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
-  const request = httpRequest('GET', at, headers);
-  const isSecure = scheme === 'HTTPS';
+  const isSecure = action.scheme === 'HTTPS';
   const ip = yield* lookUpHost(kubelet, host, timeoutMs);
   if (typeof ip !== 'string') return failed(ip.error);
   return yield* waitFor<HttpResult>((done) => {
@@ -131,7 +159,7 @@ export function* httpGet(
       kubelet.process,
       { ip, port },
       {
-        opened: (open) => open.send(isSecure ? overTls(request) : request, `GET ${at}`),
+        opened: (open) => open.send(request, note),
         received: (payload, open) => {
           const response = isHttpResponse(payload) ? payload : fromTls(payload);
           if (response === undefined) return;

@@ -4,6 +4,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { checkEscalation } from '../escalation.ts';
 import type { ServerOptions } from '../options.ts';
 import type { AdmissionCall } from '../request-report.ts';
+import type { Resource } from '../resource.ts';
 import { alwaysPullImages } from './always-pull-images.ts';
 import {
   certificateApproval,
@@ -81,10 +82,29 @@ export function chainOf(options: ServerOptions): readonly AdmissionPlugin[] {
   return chain;
 }
 
+const candidates = new WeakMap<Resource, Map<string, readonly AdmissionPlugin[]>>();
+
+/** Returns the enabled plugins that handle a request, and the dynamic ones, which may. */
+function candidatesFor(attributes: AdmissionAttributes): readonly AdmissionPlugin[] {
+  const { context, resource, operation, subresource = '' } = attributes;
+  const inPath = context.route.subresource;
+  const key = subresource + inPath === '' ? operation : `${operation}/${subresource}/${inPath}`;
+  let known = candidates.get(resource);
+  if (known === undefined) candidates.set(resource, (known = new Map()));
+  let chain = known.get(key);
+  if (chain === undefined) {
+    chain = chainOf(context.server.options).filter(
+      (one) => one.isDynamic ?? one.handles(attributes),
+    );
+    known.set(key, chain);
+  }
+  return chain;
+}
+
 /** Runs the mutating phase, in which each plugin may change or reject the object. */
 export function* runAdmission(attributes: AdmissionAttributes): Coroutine<ApiObject> {
   let object = attributes.object as ApiObject;
-  for (const plugin of chainOf(attributes.context.server.options)) {
+  for (const plugin of candidatesFor(attributes)) {
     if (plugin.admit === undefined || !plugin.handles(attributes)) continue;
     const call: AdmissionCall = { name: plugin.name, before: object };
     attributes.context.progress?.admission.push(call);
@@ -97,7 +117,7 @@ export function* runAdmission(attributes: AdmissionAttributes): Coroutine<ApiObj
 export function* runValidation(attributes: AdmissionAttributes): Coroutine {
   // The escalation check is not a plugin, so it cannot be disabled.
   if (attributes.resource.kind.group === 'rbac.authorization.k8s.io') checkEscalation(attributes);
-  for (const plugin of chainOf(attributes.context.server.options)) {
+  for (const plugin of candidatesFor(attributes)) {
     if (plugin.validate === undefined || !plugin.handles(attributes)) continue;
     const call: AdmissionCall = { name: plugin.name };
     attributes.context.progress?.admission.push(call);

@@ -21,11 +21,13 @@ const restricted = 'node-restriction.kubernetes.io';
 export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
   isOffByDefault: true,
+  isDynamic: true,
   handles: ({ context }) => context.user.name.startsWith('system:node:'),
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *admit(attributes, object) {
     const node = nodeOf(attributes.context.user);
-    if (node !== undefined) restrict({ ...attributes, object }, node);
+    if (node !== undefined)
+      restrict(object === attributes.object ? attributes : { ...attributes, object }, node);
     return object;
   },
   // Deletions and evictions are only validated, never mutated.

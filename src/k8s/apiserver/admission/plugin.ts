@@ -27,7 +27,12 @@ export interface AdmissionPlugin {
   readonly name: string;
   /** Whether the plugin runs only if `--enable-admission-plugins` names it. */
   readonly isOffByDefault?: boolean;
-  /** Whether the plugin applies to a request, judging by its kind and operation. */
+  /** Whether `handles` also depends on the user or on the cluster's objects. */
+  readonly isDynamic?: boolean;
+  /**
+   * Whether the plugin applies to a request, judging by its kind, operation and subresource. The
+   * answer is remembered unless `isDynamic` is set.
+   */
   readonly handles: (attributes: AdmissionAttributes) => boolean;
   /** The mutating phase. Returns the object, possibly changed. */
   readonly admit?: (attributes: AdmissionAttributes, object: ApiObject) => Coroutine<ApiObject>;

@@ -37,6 +37,7 @@ const exempt = new Set(
 
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
+  isDynamic: true,
   handles: ({ context, resource }) => {
     const { registry } = context.server;
     const bindings = registry.named(

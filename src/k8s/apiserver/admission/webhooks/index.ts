@@ -26,6 +26,7 @@ const validating = `validatingwebhookconfigurations.${group}`;
 
 export const mutatingWebhooks: AdmissionPlugin = {
   name: 'MutatingAdmissionWebhook',
+  isDynamic: true,
   handles: (attributes) => hasWebhooks(attributes, mutating),
   *admit(attributes, object) {
     yield* callAll(attributes, mutating, object);
@@ -41,6 +42,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
 
 export const validatingWebhooks: AdmissionPlugin = {
   name: 'ValidatingAdmissionWebhook',
+  isDynamic: true,
   handles: (attributes) => hasWebhooks(attributes, validating),
   *validate(attributes) {
     const object = attributes.object ?? existing(attributes);
