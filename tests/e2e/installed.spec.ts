@@ -83,15 +83,16 @@ for (const [name, source] of [
   test(`the command runs in another project when installed from ${name}`, async ({ page }) => {
     const cwd = createProject();
     npm(cwd, ['install', source()]);
-    const kubarium = (...args: readonly string[]): string =>
-      npm(cwd, ['exec', '--', 'kubarium', ...args]);
     writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
-    expect(kubarium('run', 'script.sh', '--save', 'saved.json')).toContain('node/worker-2\n');
-    expect(kubarium('replay', 'saved.json')).toMatch(/\n[0-9a-f]{16}\n$/);
+    const run = ['exec', '--', 'kubarium', 'run', 'script.sh', '--save', 'saved.json'];
+    expect(npm(cwd, run)).toContain('node/worker-2\n');
+
+    // From here on, run it directly: npm is slow to start, and would not forward a signal.
+    const program = join(cwd, 'node_modules/.bin/kubarium');
+    const replayed = execFileSync(program, ['replay', 'saved.json'], { cwd, encoding: 'utf8' });
+    expect(replayed).toMatch(/\n[0-9a-f]{16}\n$/);
 
     const args = ['serve', '--http', '--port', '0', '--api-port', '0'];
-    // Run it directly, because npx would not forward the signal.
-    const program = join(cwd, 'node_modules/.bin/kubarium');
     const serving = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       let printed = '';

@@ -7,8 +7,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { bootScriptWorld } from '../../src/cli/commands/run.ts';
 import { cachedSnapshot } from '../../src/cli/snapshot/cache.ts';
+import { defaultEpoch } from '../../src/world/definition.ts';
+import { World, type WorldDefinition, defaultWorld, worldByName } from '../../src/world/index.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const bin = path.join(root, 'bin/kubarium.js');
@@ -94,7 +95,7 @@ test(
 
 const script = [
   'kubectl create deployment web --image=nginx:1.16.1 --replicas=2',
-  'sleep 60',
+  'kubectl rollout status deployment/web > /dev/null',
   'kubectl get deploy web --no-headers | cut -c1-10',
   'kubectl get deploy nope',
   // Field descriptions are loaded separately, and worker threads must get them too.
@@ -155,7 +156,9 @@ describe('run', { timeout: 180_000 }, () => {
     const snapshot = cachedSnapshot(path.join(root, 'dist-node/snapshot-entry.cjs')) ?? '';
     vi.unstubAllEnvs();
     const hash = execFileSync(process.execPath, ['--snapshot-blob', snapshot, bin]).toString();
-    const { world } = bootScriptWorld({ positional: [], rest: [], flags: {}, values: {} });
+    const definition = worldByName(defaultWorld) as WorldDefinition;
+    const world = new World({ definition, seed: 1, epoch: defaultEpoch });
+    world.runUntil(definition.openAt);
     expect(hash).toBe(`${world.hash}\n`);
   });
 
@@ -231,7 +234,7 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
     const blocker = createServer().listen(0, '127.0.0.1');
     await new Promise((resolve) => blocker.once('listening', resolve));
     const { port } = blocker.address() as AddressInfo;
-    const { code, stderr } = await kubarium(['serve', '--api-port', String(port)]);
+    const { code, stderr } = await kubarium(['serve', '--rig', '--api-port', String(port)]);
     blocker.close();
     expect(code).toBe(1);
     expect(stderr).toContain(`cannot listen on port ${port}: address already in use`);
