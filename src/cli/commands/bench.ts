@@ -64,7 +64,14 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
       baseline === undefined ? [] : await measureReopening(baseline, { minutes, reloads }),
       '<= 0.5',
     ),
-  crowd: () => measureManyPodsStarting('dist'),
+  crowd: async (_, { baseline, runs }) =>
+    withBaselineRows(
+      await measureManyPodsStarting('dist', ['nodes-20', 'fleet-100'], runs),
+      // The baseline may have no hollow nodes.
+      baseline === undefined
+        ? []
+        : await measureManyPodsStarting(`${baseline}/dist`, ['nodes-20'], runs),
+    ),
   'slow laptop': () => measureSlowLaptop('dist'),
 };
 
@@ -98,7 +105,7 @@ export async function run(args: ParsedArguments): Promise<number> {
 }
 
 const columns = (name: string, value: string, unit: string, aim: string, bare: string): string =>
-  `${name.padEnd(56)}${value.padStart(12)} ${unit.padEnd(12)}${aim.padEnd(10)}${bare.padStart(14)}`;
+  `${name.padEnd(60)}${value.padStart(12)} ${unit.padEnd(12)}${aim.padEnd(10)}${bare.padStart(14)}`;
 
 const heading = columns('', 'median', '', 'target', 'baseline steps');
 
