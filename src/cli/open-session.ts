@@ -1,15 +1,19 @@
 /** Opens a saved session for `replay` and `serve`, and reports how it differs in this release. */
 import { describeDifference, englishDifferences } from '../lib/session-difference.ts';
 import type { SessionFile } from '../session/session-file.ts';
-import { restoreSession } from '../worker/sessions/migrate-session.ts';
-import { descriptions } from './descriptions.ts';
-import { announceLongReplay, readSessionFile } from './open-world.ts';
+import {
+  type MigratedSession,
+  type OpenEngine,
+  type SynchronousEngine,
+  restoreSession,
+} from '../worker/sessions/migrate-session.ts';
 
-export async function openSession(file: string): Promise<SessionFile> {
-  const saved = await readSessionFile(file);
-  announceLongReplay(file, saved);
-  const { session, differences } = restoreSession(saved, descriptions);
-  if (differences.length === 0) return session;
+export function openSession<Engine extends SynchronousEngine>(
+  saved: SessionFile,
+  open: OpenEngine<Engine>,
+): MigratedSession<Engine> {
+  const { differences, ...migrated } = restoreSession(saved, open);
+  if (differences.length === 0) return migrated;
   // The sentences quote the file, which may contain a terminal's control characters.
   const lines = differences.map((one) =>
     describeDifference(one, englishDifferences).replaceAll(/\p{Cc}/gu, ' '),
@@ -19,5 +23,5 @@ export async function openSession(file: string): Promise<SessionFile> {
       '\n  ',
     ),
   );
-  return session;
+  return migrated;
 }

@@ -10,6 +10,8 @@ export type RecordedChoices = Readonly<Record<string, string>>;
 export class Choices {
   /** All choices made so far, in order. */
   readonly made = new Map<string, string>();
+  /** Whether a program has called `isRecorded`, so that any book may change the history. */
+  wasBookQueried = false;
   private readonly recorded: RecordedChoices;
   private readonly counts = new Map<string, number>();
   /** Indexes of released choices, by purpose. The next choices reuse them. */
@@ -36,6 +38,7 @@ export class Choices {
 
   /** Whether the session that is being replayed made a choice for this purpose. */
   isRecorded(what: string): boolean {
+    this.wasBookQueried = true;
     return Object.hasOwn(this.recorded, `${what} 1`);
   }
 

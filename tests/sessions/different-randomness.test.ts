@@ -5,9 +5,8 @@
  */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../src/kernel/index.ts';
-import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
 import { outcomeOf } from '../../tools/sessions/outcome.ts';
-import { comparable, readRecorded } from './recorded.ts';
+import { comparable, migrated, readRecorded } from './recorded.ts';
 
 beforeAll(() => {
   const { next } = SeededRandom.prototype;
@@ -23,7 +22,7 @@ const names = ['addresses', 'editor', 'machines', 'served'];
 describe('with different random numbers', () => {
   test.each(names)('the migrated session %s has its recorded outcome', (name) => {
     const { session, outcome } = readRecorded('37c7164', name);
-    const now = outcomeOf(migrateSession(session));
+    const now = outcomeOf(migrated(session));
     expect(comparable(now, session)).toEqual(comparable(outcome, session));
   });
 });

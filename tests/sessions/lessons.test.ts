@@ -6,16 +6,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { descriptions } from '../../src/cli/descriptions.ts';
 import { verifySolvedSteps } from '../../src/cli/lesson-results/verify.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
-import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
-import { mergeEntries } from '../../src/session/timeline-entry.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
-import { worldByName } from '../../src/world/index.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 
 const folder = join(import.meta.dirname, 'cd656bc');
@@ -23,28 +19,13 @@ const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file),
 const lessonOf = (session: SessionFile): Lesson =>
   loadLesson('lessons', session.lesson?.id ?? '').lesson;
 
-/**
- * Returns the steps that one replay solves. `verifySolvedSteps` plays twice, to migrate the session
- * first.
- */
-function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly string[] {
-  const { seed, epoch, until } = session;
-  const definition = worldByName(session.world)!;
-  const inputs = mergeEntries(session.inputs, session.lesson?.moves);
-  const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson });
-  engine.advance(until, unlimited);
-  return solvedStepsOf(engine.lesson!.view);
-}
-
 describe('a lesson that was finished with cd656bc still has all its steps solved', () => {
   test.each(readdirSync(join(folder, 'finished')))('%s', (file) => {
     const session = read<ResultFile>(join('finished', file));
     const lesson = lessonOf(session);
     expect(lesson.world).toMatchObject({ name: session.world, seed: session.seed });
-    const lost = (reached: readonly string[]): readonly string[] =>
-      session.result.reached.filter((step) => !reached.includes(step));
-    if (lost(reachedWithoutMigration(session, lesson)).length === 0) return;
-    expect(lost(verifySolvedSteps(session, lesson))).toEqual([]);
+    const reached = verifySolvedSteps(session, lesson);
+    expect(session.result.reached.filter((step) => !reached.includes(step))).toEqual([]);
   });
 });
 

@@ -1,11 +1,13 @@
 /** Reads recorded sessions and their expected outcomes. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import {
   isSessionProblem,
   parseSession,
   type SessionFile,
 } from '../../src/session/session-file.ts';
+import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
 import { type SessionOutcome, readState } from '../../tools/sessions/outcome.ts';
 
 /** The release folders. */
@@ -32,6 +34,9 @@ export function readRecorded(release: string, name: string): RecordedSession {
   const commands = read('commands.txt').trimEnd().split('\n');
   return { session, outcome: { commands, ...readState(read('state.txt')) } };
 }
+
+export const migrated = (session: SessionFile): SessionFile =>
+  migrateSession(session, (history) => new HeadlessEngine(history)).session;
 
 /** Removes the details of an outcome that may differ between releases. */
 export function comparable(

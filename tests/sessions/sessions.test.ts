@@ -6,9 +6,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
 import { outcomeOf } from '../../tools/sessions/outcome.ts';
-import { comparable, readRecorded, releases, sessionsOf } from './recorded.ts';
+import { comparable, migrated, readRecorded, releases, sessionsOf } from './recorded.ts';
 
 describe.each(releases)('sessions of %s', (release) => {
   test.each(sessionsOf(release))(
@@ -20,7 +19,7 @@ describe.each(releases)('sessions of %s', (release) => {
       // A replay that draws other random values than the recorded release did needs the migration.
       const opened = isDeepStrictEqual(now, before)
         ? now
-        : comparable(outcomeOf(migrateSession(session)), session);
+        : comparable(outcomeOf(migrated(session)), session);
       expect(opened).toEqual(before);
     },
   );

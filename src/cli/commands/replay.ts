@@ -4,11 +4,12 @@
  */
 import { runScriptToEnd } from '../run-to-end.ts';
 import { sizeProblem } from '../../session/session-limits.ts';
-import { timeResolution, type TraceSink } from '../../kernel/index.ts';
-import { playParallel } from '../../worker/shards/play-parallel.ts';
+import { type Ms, timeResolution } from '../../kernel/index.ts';
+import { hashesInParallel, playParallel } from '../../worker/shards/play-parallel.ts';
 import { openSession } from '../open-session.ts';
-import { type World, worldByName } from '../../world/index.ts';
-import { replay as replaySession } from '../../session/replay.ts';
+import { announceLongReplay, readSessionFile } from '../open-world.ts';
+import { worldByName } from '../../world/index.ts';
+import { HeadlessEngine, type HeadlessOptions } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mainTerminal } from '../../world/inputs/input-handler.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
@@ -21,12 +22,12 @@ export async function run(args: ParsedArguments): Promise<number> {
   const [file, ...more] = args.positional;
   if (file === undefined || more.length > 0)
     throw new UsageError(`usage: kubarium ${usages.replay.usage}`);
-  const session = await openSession(file);
-  const until = numberFlag(args, 'until', session.until);
-  const tooLong = sizeProblem({ ...session, until });
+  const saved = await readSessionFile(file);
+  const wanted = numberFlag(args, 'until', saved.until);
+  const tooLong = sizeProblem({ ...saved, until: wanted });
   if (tooLong !== undefined) throw new UsageError(`--until is too large: ${tooLong.detail}`);
   const workers = numberFlag(args, 'workers', 0);
-  const machines = worldByName(session.world)?.machines.length ?? 0;
+  const machines = worldByName(saved.world)?.machines.length ?? 0;
   if (!Number.isInteger(workers) || workers > machines) {
     throw new UsageError(
       `--workers must be a whole number up to ${machines}, the number of machines`,
@@ -34,59 +35,104 @@ export async function run(args: ParsedArguments): Promise<number> {
   }
   const command = textFlag(args, 'then');
   const isConsoleShown = args.flags['console'] === true;
-  if (command !== undefined || isConsoleShown) {
-    if (workers > 0) throw new UsageError('--workers cannot be used with --console or --then');
-    return replayAndInspect(session, until, { command, isConsoleShown });
+  const isInspected = command !== undefined || isConsoleShown;
+  if (isInspected && workers > 0)
+    throw new UsageError('--workers cannot be used with --console or --then');
+  announceLongReplay(file, saved);
+  const unchanged = workers > 0 ? await hashIfUnchanged(saved, wanted, workers) : undefined;
+  if (unchanged !== undefined) return printHash(saved, wanted, unchanged);
+
+  const { session, engine } = openSession(saved, (history) => new Replay(history, wanted));
+  // A session with restored objects ends later.
+  const until = numberFlag(args, 'until', session.until);
+  if (workers > 0)
+    return printHash(session, until, await playParallel(session, until, workers, startThread));
+  const { hash, text } = engine.resultAt(until);
+  if (!isInspected) return printHash(session, until, hash);
+  if (isConsoleShown) process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
+  return command === undefined ? 0 : runAfter(session, until, engine, command);
+}
+
+interface ReplayResult {
+  readonly hash: string;
+  /** The console's text. */
+  readonly text: string;
+}
+
+/** An engine that notes its result at one time, because a migration may play further. */
+class Replay extends HeadlessEngine {
+  private readonly printed: string[];
+  private readonly notedAt: Ms;
+  private noted: ReplayResult | undefined;
+
+  constructor(history: HeadlessOptions, notedAt: Ms) {
+    const printed: string[] = [];
+    super({
+      ...history,
+      descriptions,
+      sink: ({ record }) => {
+        if (record.type === 'terminal' && record['terminal'] === mainTerminal)
+          printed.push(record['text'] as string);
+      },
+    });
+    this.printed = printed;
+    this.notedAt = notedAt;
   }
-  const hash =
-    workers === 0
-      ? inline(session, until)
-      : await playParallel(session, until, workers, startThread);
-  const seconds = (until / 1000).toFixed(1);
-  console.log(
-    `${session.world}, seed ${session.seed}: ${session.inputs.length} inputs, ${seconds} s`,
-  );
+
+  override advance(until: Ms): true {
+    if (until >= this.notedAt) this.noted ??= this.playTo(this.notedAt);
+    return super.advance(until);
+  }
+
+  /** @param until the noted time, or one that has not passed. */
+  resultAt(until: Ms): ReplayResult {
+    return (until === this.notedAt ? this.noted : undefined) ?? this.playTo(until);
+  }
+
+  private playTo(until: Ms): ReplayResult {
+    super.advance(until);
+    return { hash: this.world.hash, text: this.printed.join('') };
+  }
+}
+
+/** Replays in several threads. Returns the hash at `until`, if the session needs no migration. */
+async function hashIfUnchanged(session: SessionFile, until: Ms, workers: number) {
+  const mark = session.record?.mark;
+  if (mark === undefined) return undefined;
+  const hashes = await hashesInParallel(session, [until, mark.at], workers, startThread);
+  return hashes.get(mark.at) === mark.hash ? hashes.get(until) : undefined;
+}
+
+function printHash({ world, seed, inputs }: SessionFile, until: Ms, hash: string): number {
+  console.log(`${world}, seed ${seed}: ${inputs.length} inputs, ${(until / 1000).toFixed(1)} s`);
   console.log(hash);
   return 0;
 }
 
-function inline(session: SessionFile, until: number): string {
-  return replayed(session, until).hash;
-}
-
-function replayed(session: SessionFile, until: number, sink?: TraceSink): World {
-  const world = replaySession(session, until, {
-    descriptions,
-    ...(sink === undefined ? {} : { sink }),
-  });
-  if (world === undefined) throw new UsageError(`unknown world "${session.world}"`, 1);
-  return world;
-}
-
-interface InspectOptions {
-  readonly command: string | undefined;
-  readonly isConsoleShown: boolean;
-}
-
-/**
- * Replays a session, prints the console and runs a command if asked to, and returns the exit code.
- */
-function replayAndInspect(session: SessionFile, until: number, options: InspectOptions): number {
-  const runs = session.inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
+/** Runs a command in the world as it is at `until`, and returns the exit code. */
+function runAfter(
+  session: SessionFile,
+  until: Ms,
+  played: HeadlessEngine,
+  command: string,
+): number {
+  const { seed, epoch, inputs, book } = session;
+  const { definition } = played;
+  // A world cannot go back, so a time before the migration's end needs another one.
+  const engine =
+    played.now === until
+      ? played
+      : new HeadlessEngine({ definition, seed, epoch, inputs, book, descriptions });
+  engine.advance(until);
+  const { world } = engine;
+  const runs = inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
   const scripts = new ScriptRunner(
     (input) => world.enter({ at: world.now + timeResolution, input }),
     runs.reduce((highest, run) => Math.max(highest, run), 0),
   );
-  let text = '';
-  const world = replayed(session, until, (entry) => {
-    const { record } = entry;
-    if (record.type === 'terminal' && record['terminal'] === mainTerminal) text += record['text'];
-    scripts.handleEntry(entry);
-  });
-  if (options.isConsoleShown) process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
-  if (options.command === undefined) return 0;
+  engine.onEntry = (entry) => scripts.handleEntry(entry);
   let code: number | undefined;
-  scripts.start(options.command, undefined, {
+  scripts.start(command, undefined, {
     printed: (stream, output) => void process[stream].write(output),
     ended: (result) => {
       code = result;

@@ -13,32 +13,36 @@ import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { LivePlayback } from '../live/live-playback.ts';
 import { SharedWorld } from '../live/shared-world.ts';
-import { saveSession, sessionOf, worldOf } from '../open-world.ts';
+import {
+  announceLongReplay,
+  readSessionFile,
+  saveSession,
+  sessionOf,
+  worldOf,
+} from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, ScriptRunner } from '../script-runner.ts';
-import { type WorldDefinition, worldByName } from '../../world/index.ts';
+import { InlineEngine } from '../../worker/engine.ts';
+import type { ApiResponder } from '../../world/index.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const [saved, ...more] = args.positional;
   if (more.length > 0) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
   const options = apiOptions(args);
   validateApiOptions(options);
-  const past = saved === undefined ? undefined : await readPast(saved, args);
+  // The world and the pacer need each other. Responses to clients of a saved session are dropped.
+  let listening: PacedWorld | undefined;
+  const answer: ApiResponder = (client, message) => listening?.answer(client, message);
+  const past = saved === undefined ? undefined : await playPast(saved, args, answer);
   const { definition, seed } = past ?? worldOf(args);
   const epoch = past?.epoch ?? Math.floor(Date.now() - definition.openAt);
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { definition, seed, epoch, sink, book: past?.book };
-  // The world and the pacer need each other. Responses to clients of a saved session are dropped.
-  let listening: PacedWorld | undefined;
   const scripts: ScriptRunner = new ScriptRunner(
     (input) => paced.enter(input),
     lastRunIn(past?.inputs),
   );
-  const world = new SharedWorld(
-    { ...opening, answer: (client, message) => listening?.answer(client, message) },
-    descriptions,
-    past?.inputs,
-  );
+  const world = new SharedWorld({ ...opening, answer }, descriptions, past);
   // Catch up with the real clock after booting. A saved session continues from its own end.
   world.runUntil(past?.until ?? roundTime(Date.now() - epoch));
   const file = textFlag(args, 'save');
@@ -82,16 +86,20 @@ export async function run(args: ParsedArguments): Promise<number> {
   return 0;
 }
 
-/** Reads the saved session that the served world continues. */
-async function readPast(file: string, args: ParsedArguments) {
+/** Plays the saved session that the served world continues. */
+async function playPast(file: string, args: ParsedArguments, answer: ApiResponder) {
   const other = ['world', 'rig', 'seed'].find((flag) => args.flags[flag] !== undefined);
   if (other !== undefined)
     throw new UsageError(`--${other} cannot be used with a session file (${file})`);
-  const session = await openSession(file);
-  const { world, seed, epoch, inputs, until, book } = session;
-  const definition = worldByName(world) as WorldDefinition;
+  const saved = await readSessionFile(file);
+  announceLongReplay(file, saved);
+  const { session, engine } = openSession(
+    saved,
+    (history) => new InlineEngine({ ...history, descriptions, answer }),
+  );
+  const { seed, epoch, inputs, until, book } = session;
   const end = Math.max(until, inputs.at(-1)?.at ?? 0);
-  return { definition, seed, epoch, inputs, until: end, book };
+  return { engine, definition: engine.definition, seed, epoch, inputs, until: end, book };
 }
 
 function apiOptions(args: ParsedArguments): ApiOptions {

@@ -29,13 +29,13 @@ export function withinTimeLimit<Result>(file: string, verify: () => Result): Res
 
 /** Returns the ids of the solved steps; none if the session is from another world. */
 export function verifySolvedSteps(session: SessionFile, lesson: Lesson): readonly string[] {
-  const definition = worldByName(lesson.world.name);
   const isOfLesson = session.world === lesson.world.name && session.seed === lesson.world.seed;
-  if (definition === undefined || !isOfLesson) return [];
-  const migrated = migrateSession(session, descriptions);
-  const { seed, epoch, until, book } = migrated;
-  const inputs = mergeEntries(migrated.inputs, migrated.lesson?.moves);
-  const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson, book });
-  engine.advance(Math.max(until, inputs.at(-1)?.at ?? 0), unlimited);
+  if (worldByName(session.world) === undefined || !isOfLesson) return [];
+  const { engine } = migrateSession(
+    session,
+    (history) => new InlineEngine({ ...history, descriptions, lesson }),
+  );
+  const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
+  engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
   return engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
 }

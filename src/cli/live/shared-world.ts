@@ -26,33 +26,36 @@ const unlimited = { stopsAtInterest: false, isOver: () => false };
 export class SharedWorld implements Simulation {
   readonly engine: InlineEngine;
   private readonly opening: OpenWorldOptions;
-  private inputs: TimedInput[] = [];
+  private inputs: TimedInput[];
   private hasWholeHistory = true;
   /** The subscribers, and whether each needs a full update. */
   private readonly subscribers = new Map<Subscriber, 'whole' | 'changes'>();
   private lastSentAt = -1;
 
-  /** @param past the inputs of the saved session that it continues. */
+  /** @param past the saved session that it continues, with the engine that has played it. */
   constructor(
     opening: OpenWorldOptions & {
       readonly sink: (entry: TraceEntry) => void;
       readonly answer: ApiResponder;
     },
     descriptions: EngineOptions['descriptions'],
-    past: readonly TimedInput[] = [],
+    past?: { readonly inputs: readonly TimedInput[]; readonly engine: InlineEngine },
   ) {
-    this.inputs.push(...past);
+    this.inputs = [...(past?.inputs ?? [])];
     const { definition, seed, epoch, answer, sink, book } = opening;
     this.opening = opening;
-    this.engine = new InlineEngine({
-      definition,
-      seed,
-      epoch,
-      answer,
-      book,
-      inputs: this.inputs,
-      ...(descriptions === undefined ? {} : { descriptions }),
-    });
+    this.engine =
+      past?.engine ??
+      new InlineEngine({
+        definition,
+        seed,
+        epoch,
+        answer,
+        book,
+        inputs: this.inputs,
+        ...(descriptions === undefined ? {} : { descriptions }),
+      });
+    this.engine.setInputs(this.inputs);
     this.engine.onEntry = (entry) => {
       sink(entry);
       for (const subscriber of this.subscribers.keys()) subscriber.onEntry?.(entry);

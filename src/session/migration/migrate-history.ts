@@ -1,25 +1,25 @@
 /** Opens a history that another release saved: replays it, restores what is missing, and compares. */
 import type { Pod } from '../../api/types.gen.ts';
-import { type Ms, type RecordedChoices, minute } from '../../kernel/index.ts';
+import { type Ms, minute } from '../../kernel/index.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
 import type { SessionRecord } from '../session-file.ts';
 import { inputsOf, nextInputTime, type TimelineEntry } from '../timeline-entry.ts';
 import { correctedDifferences, correctionsFor } from './corrections.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
-import type { ReplayDriver, ReplayEngine } from './replay-engine.ts';
-import { goTo, replayHistory } from './replay-history.ts';
+import {
+  type ReplayDriver,
+  type ReplayedHistory,
+  type ReplayEngine,
+  goTo,
+} from './replay-engine.ts';
+import { replayHistory } from './replay-history.ts';
 import { restoreInputs } from './restore-inputs.ts';
 import { differencesFrom, usersManifests } from './session-record.ts';
 
 /** The simulated time that restored objects get to appear. */
 const restoreTimeoutMs: Ms = 2 * minute;
 
-export interface MigratedHistory<Engine> {
-  /** An engine that has run to the last input. */
-  readonly engine: Engine;
-  readonly inputs: readonly TimelineEntry[];
-  /** The other release's choices; undefined if this release makes the same ones. */
-  readonly book: RecordedChoices | undefined;
+export interface MigratedHistory<Engine> extends ReplayedHistory<Engine> {
   readonly differences: readonly SessionDifference[];
   /** Whether inputs were added at the end, to restore objects or files. */
   readonly isRestored: boolean;
@@ -41,9 +41,9 @@ export function* migrateHistory<Engine extends ReplayEngine>(
   record: SessionRecord | undefined,
 ): Generator<Ms, MigratedHistory<Engine>> {
   const until = endOfHistory(driver.inputs, record);
-  const { engine, inputs, book, unassigned } = yield* replayHistory(driver, until, record?.mark);
-  const replayed = { engine, inputs, book, isRestored: false };
-  if (record !== undefined && book === undefined) return { ...replayed, differences: [] };
+  const replayed = { ...(yield* replayHistory(driver, until, record)), isRestored: false };
+  const { engine, inputs, unassigned } = replayed;
+  if (replayed.isUnchanged) return { ...replayed, differences: [] };
   const pods = [...engine.observer.cluster.of<Pod>('Pod').values()];
   const corrected = correctedDifferences(correctionsFor(inputs, record?.revision), pods);
   if (record === undefined) {
@@ -64,7 +64,7 @@ export function* migrateHistory<Engine extends ReplayEngine>(
     .filter((object) => !stillMissing.has(object))
     .map((object) => ({ what: 'restored', object }) as const);
   const all = [...left, ...corrected, ...restored];
-  return { engine, inputs: extended, book, differences: all, isRestored: true };
+  return { ...replayed, inputs: extended, differences: all, isRestored: true };
 }
 
 const missingIn = (differences: readonly SessionDifference[]): string[] =>

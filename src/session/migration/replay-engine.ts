@@ -26,10 +26,35 @@ export interface ReplayEngine extends ObservedWorld {
 /** Creates and advances the engines of one history. */
 export interface ReplayDriver<Engine extends ReplayEngine> {
   readonly inputs: readonly TimelineEntry[];
-  /** The random choices of the first run, if they were recorded. */
+  /** The choices that the history was saved with, if it had been migrated before. */
   readonly book: RecordedChoices | undefined;
   /** Returns a new engine at time 0 that makes the given random choices. */
   open(book: RecordedChoices | undefined): Engine;
   /** Advances by one slice. Returns true once `until` is reached. */
   advance(engine: Engine, until: Ms): boolean;
+}
+
+export interface ReplayedHistory<Engine> {
+  /** An engine that has run to the end. */
+  readonly engine: Engine;
+  /** The inputs, adapted to the uids and versions of this replay. */
+  readonly inputs: readonly TimelineEntry[];
+  /** The other release's choices; undefined if this release makes the same ones. */
+  readonly book: RecordedChoices | undefined;
+  /** Whether the replay reached the recorded hash. */
+  readonly isUnchanged: boolean;
+  /** Typed names that could not be assigned to any object. */
+  readonly unassigned: readonly string[];
+}
+
+/** Advances an engine to `until`, and yields the time reached after each slice. */
+export function* goTo<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  engine: Engine,
+  until: Ms,
+): Generator<Ms, void> {
+  // The last slice yields too. Otherwise many short advances would block the thread together.
+  for (let hasArrived = false; !hasArrived; yield engine.now) {
+    hasArrived = driver.advance(engine, Math.max(until, engine.now));
+  }
 }

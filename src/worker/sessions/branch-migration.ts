@@ -6,7 +6,7 @@ import type { DirectorEnvironment } from '../director-environment.ts';
 import type { SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
 import type { Timeline } from '../playback/timeline.ts';
-import { mayDiffer } from '../../session/migration/migrate-history.ts';
+import { endOfHistory, mayDiffer } from '../../session/migration/migrate-history.ts';
 import { migrateBranch } from './migrate-branch.ts';
 
 /** The parts of a director that a migration needs. */
@@ -42,8 +42,9 @@ export class BranchMigration {
       return until;
     }
     const past = timeline.engineOptions(current.inputs, environment.descriptions);
-    const migrated = await migrateBranch(current, past, options, (progress) =>
-      seeking.reportProgress(progress),
+    const end = Math.max(until, endOfHistory(inputs, record));
+    const migrated = await migrateBranch(current, past, options, (now) =>
+      seeking.reportProgress({ now: Math.min(now, end), until: end }),
     );
     if (migrated === undefined) return undefined;
     this.differences = migrated.differences;

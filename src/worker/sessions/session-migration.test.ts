@@ -1,6 +1,7 @@
 import '../install-kubectl.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../kernel/index.ts';
+import { HeadlessEngine } from '../../session/headless-engine.ts';
 import type { SessionFile, SessionRecord } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
 import { migrateSession } from './migrate-session.ts';
@@ -78,6 +79,9 @@ describe('a session saved by the page', () => {
     expect(await bench.director.differences()).toEqual([
       { what: 'fails', command: 'kubectl get nothing' },
     ]);
+    // The session is saved with a record of this release.
+    const { record } = await bench.director.export(true);
+    expect(record).toMatchObject({ mark: session.record?.mark, failed: session.record?.failed });
     // The next session starts without differences.
     const { record: _, ...plain } = session;
     await bench.director.open({ session: { ...plain, inputs: [] } });
@@ -125,14 +129,16 @@ describe('a session of the first release, which has no record', () => {
     until: 140_000,
   };
 
+  const migrated = () => migrateSession(session, (history) => new HeadlessEngine(history)).session;
+
   test('assigns a typed name to an existing Pod', () => {
     const book = { 'name Pod default/web-796cf5c97c- 1': typed };
-    expect(migrateSession(session)).toEqual({ ...session, book });
+    expect(migrated()).toEqual({ ...session, book });
   });
 
   test('assigns the typed name in a release with other random values too', () => {
     drawOneMore();
-    expect(migrateSession(session).book).toEqual({ 'name Pod default/web-796cf5c97c- 1': typed });
+    expect(migrated().book).toEqual({ 'name Pod default/web-796cf5c97c- 1': typed });
   });
 });
 

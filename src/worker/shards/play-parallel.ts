@@ -1,5 +1,4 @@
 /** Plays a session with its shards in several workers. */
-import type { TraceSink } from '../../kernel/index.ts';
 import { worldByName } from '../../world/without-kubectl.ts';
 import { LockstepCoordinator, RemoteShardRunner, assignShards } from './lockstep-coordinator.ts';
 import type { SessionFile } from '../protocol.ts';
@@ -11,27 +10,41 @@ export async function playParallel(
   until: number,
   shards: number,
   start: StartShard,
-  sink: TraceSink = () => undefined,
 ): Promise<string> {
+  return (await hashesInParallel(session, [until], shards, start)).get(until) as string;
+}
+
+/** Runs a session once with one worker per shard. Returns the history's hash at each of the times. */
+export async function hashesInParallel(
+  session: SessionFile,
+  times: readonly number[],
+  shards: number,
+  start: StartShard,
+): Promise<ReadonlyMap<number, string>> {
   const definition = worldByName(session.world);
   if (definition === undefined) throw new Error(`unknown world ${session.world}`);
   const { machines, latencyMs } = definition;
   const shardOfSite = assignShards(machines, shards);
   const handles = await Promise.all(Array.from({ length: shards }, () => start()));
-  const play = async (): Promise<string> => {
+  const play = async () => {
     const members = await Promise.all(
       handles.map(async (handle, shard) => {
         // Each shard starts with the whole world at time 0 and keeps only its own machines.
         await handle.replay({ ...session, inputs: [] }, 0);
         const mine = machines.filter((_, site) => shardOfSite[site] === shard);
         const { port, nextAt } = await handle.narrow(mine.map(({ name }) => name));
-        return new RemoteShardRunner(port, nextAt, sink);
+        return new RemoteShardRunner(port, nextAt, () => undefined);
       }),
     );
     const coordinator = new LockstepCoordinator(members, shardOfSite, latencyMs);
+    const until = Math.max(...times);
     for (const input of session.inputs) if (input.at <= until) await coordinator.enter(input);
-    await coordinator.runUntil(until);
-    return coordinator.hash();
+    const hashes = new Map<number, string>();
+    for (const at of times.toSorted((a, b) => a - b)) {
+      await coordinator.runUntil(at);
+      hashes.set(at, await coordinator.hash());
+    }
+    return hashes;
   };
   // The run fails if any worker fails.
   const broken = handles.map(({ failed }) => failed.then((problem) => Promise.reject(problem)));

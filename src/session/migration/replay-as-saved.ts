@@ -1,0 +1,96 @@
+/**
+ * Replays a history exactly as it was saved, to compare it with its record. This one replay is enough
+ * if it reaches the recorded hash, and also if another release saved it but a migration would change
+ * nothing. Otherwise it stops as soon as it is certain to miss the hash.
+ */
+import { type Choices, type Ms, type RecordedChoices, timeResolution } from '../../kernel/index.ts';
+import type { TimedInput } from '../../world/inputs/input.ts';
+import type { SessionRecord } from '../session-file.ts';
+import { inputsOf } from '../timeline-entry.ts';
+import { dependsOnHistory } from './depends-on-history.ts';
+import { InputChecks } from './input-checks.ts';
+import {
+  type ReplayDriver,
+  type ReplayedHistory,
+  type ReplayEngine,
+  goTo,
+} from './replay-engine.ts';
+
+/** A failing request releases its choices. After this time, it has ended. */
+const longestRequestMs: Ms = 65_000;
+/** A record that was made in several threads may number the choices of workers differently. */
+const workersChoice = /^(?:id|address Pod) /;
+
+/** Returns undefined if the history needs a migration. Yields the time reached after each slice. */
+export function* replayAsSaved<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  until: Ms,
+  { mark, book: recorded }: Pick<SessionRecord, 'mark' | 'book'>,
+): Generator<Ms, ReplayedHistory<Engine> | undefined> {
+  const { inputs, book } = driver;
+  const engine = driver.open(book);
+  const comparison = new ChoiceComparison(engine.world.shard.choices, book, recorded);
+  const checks = new InputChecks(engine, inputs, { ...book, ...recorded });
+  const unchecked = inputsOf(inputs).filter(dependsOnHistory).toReversed();
+  let doInputsFit = true;
+  let isBeforeMark = true;
+  let isUnchanged = false;
+  const needsMigration = () => !doInputsFit || comparison.wouldBookMatter;
+  do {
+    const next: TimedInput | undefined = doInputsFit ? unchecked.at(-1) : undefined;
+    const checkAt = (next?.at ?? Infinity) - timeResolution;
+    const markAt: Ms = isBeforeMark ? mark.at : Infinity;
+    yield* goTo(driver, engine, Math.min(until, markAt, checkAt, comparison.nextAt));
+    if (engine.now >= markAt) {
+      isBeforeMark = false;
+      isUnchanged = engine.world.hash === mark.hash;
+    }
+    if (next !== undefined && engine.now >= checkAt) {
+      unchecked.pop();
+      doInputsFit = checks.check(next) === next.input && checks.more === undefined;
+    }
+    if (engine.now >= comparison.nextAt) comparison.update(engine.now);
+    const isChanged = !isUnchanged && (!isBeforeMark || comparison.isContradicted);
+    if (isChanged && needsMigration()) return undefined;
+  } while (!isUnchanged && (isBeforeMark || engine.now < until));
+  engine.onEntry = undefined;
+  yield* goTo(driver, engine, until);
+  return { engine, inputs, book, isUnchanged, unassigned: [] };
+}
+
+/** Compares the choices of a replay with those in a record. */
+class ChoiceComparison {
+  /** When to compare again. */
+  nextAt: Ms = 0;
+  /** Whether the replay has kept a choice that the original history did not make. */
+  isContradicted = false;
+  private readonly choices: Choices;
+  /** The recorded choices that the replay was not given. */
+  private readonly recorded: readonly (readonly [key: string, value: string])[];
+  private suspected: ReadonlySet<string> = new Set();
+
+  constructor(choices: Choices, given: RecordedChoices | undefined, recorded: RecordedChoices) {
+    this.choices = choices;
+    this.recorded = Object.entries(recorded).filter(([key, value]) => given?.[key] !== value);
+  }
+
+  /** Whether the replay would have gone another way so far, if it had been given the record's book. */
+  get wouldBookMatter(): boolean {
+    return this.differing.length > 0 || (this.choices.wasBookQueried && this.recorded.length > 0);
+  }
+
+  update(now: Ms): void {
+    const suspected = this.differing.filter((choice) => !workersChoice.test(choice));
+    this.isContradicted ||= suspected.some((choice) => this.suspected.has(choice));
+    this.suspected = new Set(suspected);
+    this.nextAt = Math.ceil(now + Math.max(longestRequestMs, now / 10));
+  }
+
+  /** The choices that were made with another value than the recorded one, as `key value`. */
+  private get differing(): string[] {
+    return this.recorded.flatMap(([key, value]) => {
+      const made = this.choices.made.get(key) ?? value;
+      return made === value ? [] : `${key} ${made}`;
+    });
+  }
+}
