@@ -7,7 +7,6 @@ import {
   type ApiResponder,
   defaultWorld,
   type TimedInput,
-  World,
   type WorldDefinition,
   suggestWorldNames,
   worldByName,
@@ -19,7 +18,6 @@ import {
   type SessionFile,
   unknownWorld,
 } from '../session/session-file.ts';
-import { descriptions } from './descriptions.ts';
 import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 
@@ -52,13 +50,6 @@ export interface OpenWorldOptions {
   readonly answer?: ApiResponder;
   /** The random choices recorded by the release that started this history. */
   readonly book?: RecordedChoices | undefined;
-}
-
-/** Returns a world that has run until the time at which its page would open. */
-export function openWorld(opening: OpenWorldOptions): World {
-  const world = new World({ ...opening, descriptions, logsTransitions: false });
-  world.runUntil(opening.definition.openAt);
-  return world;
 }
 
 /** Returns a history as a session file. */

@@ -2,21 +2,16 @@
 import { runScriptToEnd } from '../run-to-end.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
+import { HeadlessEngine } from '../../session/headless-engine.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import { homeFilesOf } from '../../worker/queries/console-queries.ts';
-import type { Input, TimedInput, World } from '../../world/index.ts';
+import type { Input, TimedInput } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
-import {
-  type OpenWorldOptions,
-  openWorld,
-  saveSession,
-  sessionOf,
-  worldOf,
-} from '../open-world.ts';
+import { type OpenWorldOptions, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { readFolder } from '../read-folder.ts';
 import { ScriptRunner } from '../script-runner.ts';
@@ -24,7 +19,7 @@ import { ScriptRunner } from '../script-runner.ts';
 /** A world that has booted, and is ready for a script. */
 export interface ScriptWorld {
   readonly opening: OpenWorldOptions;
-  readonly world: World;
+  readonly engine: HeadlessEngine;
   readonly scripts: ScriptRunner;
   /** The inputs so far. */
   readonly inputs: readonly TimedInput[];
@@ -42,15 +37,18 @@ export function bootScriptWorld(args: ParsedArguments): ScriptWorld {
     world.enter(timed);
   };
   const scripts = new ScriptRunner(enter);
-  const world = openWorld(opening);
-  return { opening, world, scripts, inputs, enter };
+  const engine = new HeadlessEngine({ ...opening, descriptions, inputs: [] });
+  const { world } = engine;
+  world.runUntil(opening.definition.openAt);
+  return { opening, engine, scripts, inputs, enter };
 }
 
 /** @param booted the world from the startup snapshot, if the process started from it. */
 export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<number> {
   if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
   const script = cleanPastedText(await readText(args.positional[0] ?? '-'));
-  const { opening, world, scripts, inputs, enter } = booted ?? bootScriptWorld(args);
+  const { opening, engine, scripts, inputs, enter } = booted ?? bootScriptWorld(args);
+  const { world } = engine;
   const folder = textFlag(args, 'files');
   if (folder !== undefined) {
     enter({ type: 'files', files: readFolder(folder, homeFilesOf(world)) });
@@ -74,7 +72,7 @@ export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<
   const file = textFlag(args, 'save');
   if (file !== undefined) {
     const played = sessionOf(opening, inputs, Math.max(endedAt, world.now));
-    await saveSession(file, await withRecord(played, descriptions));
+    await saveSession(file, withRecord(played, engine));
   }
   return code ?? 1;
 }

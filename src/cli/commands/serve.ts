@@ -81,7 +81,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   }
   if (file !== undefined) {
     const played = sessionOf(opening, paced.inputs, paced.now);
-    await saveSession(file, await withRecord(played, descriptions, world.engine));
+    await saveSession(file, withRecord(played, world.engine));
   }
   return 0;
 }

@@ -13,6 +13,6 @@ removeArrayPolyfills();
 
 startupSnapshot.setDeserializeMainFunction(() => {
   // Without arguments, the process only shows that the snapshot loads.
-  if (process.argv.length <= 2) console.log(booted.world.hash);
+  if (process.argv.length <= 2) console.log(booted.engine.world.hash);
   else void runAndExit(() => ({ run: (args) => run(args, booted) }));
 });
