@@ -2,22 +2,18 @@
  * Turns each packet in the trace into a flight: a message that the cluster view animates. The
  * client program of a control plane connection is learned from its first packet.
  */
-import type { TraceEntry } from '../../kernel/index.ts';
+import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import type { Flight, FlightEndpoint } from '../protocol.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 const text = (fields: Fields, name: string): string => String(fields[name] ?? '');
 
-/** Servers of the control plane, by port. */
-const servers: Readonly<Record<string, string>> = {
-  6443: 'kube-apiserver',
-  2379: 'etcd',
-  10250: 'kubelet',
-};
-
-/** Returns the server at an address. minikube's API server has a port of its own. */
-const serverAt = (end: string): string | undefined =>
-  end === '192.168.49.2:8443' ? 'kube-apiserver' : servers[portOf(end)];
+/** Returns the control plane's server at an address. minikube's API server has a port of its own. */
+function serverAt(end: string): string | undefined {
+  if (end.endsWith(':6443') || end === '192.168.49.2:8443') return 'kube-apiserver';
+  if (end.endsWith(':2379')) return 'etcd';
+  return end.endsWith(':10250') ? 'kubelet' : undefined;
+}
 
 /** The maximum number of client addresses to remember. */
 const maxClients = 10_000;
@@ -53,39 +49,28 @@ export class FlightReader {
 
   private raft(entry: TraceEntry, fields: Fields, what: string): Flight | undefined {
     if (/^Msg(HeartbeatResp|ReadIndex)/.test(what)) return undefined;
-    const to = text(fields, 'to');
-    const isHeartbeat = what === 'MsgHeartbeat';
-    if (isHeartbeat) {
-      if (entry.at - (this.heartbeats.get(to) ?? 0) < heartbeat.leastGapMs) return undefined;
-      this.heartbeats.set(to, entry.at);
-    }
-    return {
-      ...this.ends(entry, fields),
-      ...(isHeartbeat && { dueAt: entry.at + heartbeat.drawnMs }),
-      from: { machine: text(fields, 'from'), component: 'etcd' },
-      to: { machine: to, component: 'etcd' },
-      kind: isHeartbeat ? 'heartbeat' : what.includes('Vote') ? 'vote' : 'etcd',
-      what,
-    };
+    const machine = text(fields, 'to');
+    const from = { machine: text(fields, 'from'), component: 'etcd' };
+    const to = { machine, component: 'etcd' };
+    if (what !== 'MsgHeartbeat')
+      return flight(entry, from, to, what.includes('Vote') ? 'vote' : 'etcd', what);
+    if (entry.at - (this.heartbeats.get(machine) ?? 0) < heartbeat.leastGapMs) return undefined;
+    this.heartbeats.set(machine, entry.at);
+    return flight(entry, from, to, 'heartbeat', what, entry.at + heartbeat.drawnMs);
   }
 
   private call(entry: TraceEntry, fields: Fields, program: string, what: string): Flight {
     const src = text(fields, 'src');
     const dst = text(fields, 'dst');
+    const from = { machine: text(fields, 'from'), component: program };
+    const machine = text(fields, 'to');
     const server = serverAt(dst);
-    if (program === 'haproxy') this.balancers.add(text(fields, 'from'));
+    if (program === 'haproxy') this.balancers.add(from.machine);
     if (server !== undefined) this.rememberClient(src, program);
     const component =
-      (server && this.balancers.has(text(fields, 'to')) ? 'haproxy' : server) ??
-      this.clients.get(dst) ??
-      '';
-    return {
-      ...this.ends(entry, fields),
-      from: { machine: text(fields, 'from'), component: program },
-      to: { machine: text(fields, 'to'), ...(component === '' ? {} : { component }) },
-      kind: kindOf(server, portOf(src), what),
-      what,
-    };
+      (server && this.balancers.has(machine) ? 'haproxy' : server) ?? this.clients.get(dst) ?? '';
+    const to = component === '' ? { machine } : { machine, component };
+    return flight(entry, from, to, kindOf(server, src, what), what);
   }
 
   /** Remembers a client and evicts the oldest one, whose connection is long closed. */
@@ -105,26 +90,33 @@ export class FlightReader {
     const dst = text(fields, 'dst');
     const from = text(fields, 'from');
     const to = text(fields, 'to');
-    return {
-      ...this.ends(entry, fields),
-      from: this.placeOf(hostOf(src)) ?? { machine: from },
-      to: this.placeOf(hostOf(dst)) ?? { machine: to },
-      kind: 'packet',
-      what: what || text(fields, 'protocol'),
-      ...(fields['encapsulated'] === true
-        ? { inner: `${src} → ${dst}`, outer: `${from} → ${to} UDP 8472` }
-        : {}),
-    };
-  }
-
-  private ends(entry: TraceEntry, fields: Fields) {
-    const id = `${text(fields, 'from')}/${text(fields, 'id')}/${entry.at}`;
-    return { id, sentAt: entry.at, dueAt: Number(fields['dueAt']) };
+    const packet = flight(
+      entry,
+      this.placeOf(hostOf(src)) ?? { machine: from },
+      this.placeOf(hostOf(dst)) ?? { machine: to },
+      'packet',
+      what || text(fields, 'protocol'),
+    );
+    if (fields['encapsulated'] !== true) return packet;
+    return { ...packet, inner: `${src} → ${dst}`, outer: `${from} → ${to} UDP 8472` };
   }
 }
 
-function kindOf(server: string | undefined, sourcePort: string, what: string): Flight['kind'] {
-  if (server === 'etcd' || sourcePort === '2379') return 'etcd';
+/** Creates a flight. A replay makes one for every packet, so it has no spread and formats no fraction. */
+function flight(
+  { at, record }: TraceEntry,
+  from: FlightEndpoint,
+  to: FlightEndpoint,
+  kind: Flight['kind'],
+  what: string,
+  dueAt = Number(record['dueAt']),
+): Flight {
+  const id = `${text(record, 'from')}/${text(record, 'id')}/${at / timeResolution}`;
+  return { id, sentAt: at, dueAt, from, to, kind, what };
+}
+
+function kindOf(server: string | undefined, src: string, what: string): Flight['kind'] {
+  if (server === 'etcd' || src.endsWith(':2379')) return 'etcd';
   if (server !== undefined) return isWrite(what) ? 'write' : 'read';
   return /^(ADDED|MODIFIED|DELETED|BOOKMARK)/.test(what) ? 'watch' : 'answer';
 }
@@ -134,5 +126,4 @@ const isProbe = (fields: Fields): boolean =>
   serverAt(text(fields, 'dst')) === undefined && serverAt(text(fields, 'src')) === undefined;
 
 const isWrite = (what: string): boolean => /^(POST|PUT|PATCH|DELETE) /.test(what);
-const portOf = (end: string): string => end.slice(end.lastIndexOf(':') + 1);
 const hostOf = (end: string): string => end.slice(0, end.lastIndexOf(':'));
