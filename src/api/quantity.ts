@@ -40,6 +40,8 @@ export function parseQuantity(text: string): Quantity {
 
 /** Returns the parse error message, or undefined if the text is a valid quantity. */
 export function quantityProblem(text: string): string | undefined {
+  // `--sort-by` asks about every timestamp in each comparison, and an exception is slow.
+  if (!shape.test(text)) return quantityFormatMessage;
   try {
     parseQuantity(text);
     return undefined;

@@ -1,4 +1,5 @@
 /** The context of a kubectl command: its process, flags, server connection and output. */
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
@@ -55,6 +56,10 @@ interface CreateTarget {
 
 /** Discovery results are cached for six hours, as in client-go. */
 const cacheMs = 6 * 3_600_000;
+
+const parseDiscoveryCache = memoizeLast(
+  (text) => JSON.parse(text) as { readonly at: number; readonly resources: readonly Resource[] },
+);
 
 export class Context {
   readonly process: Process;
@@ -264,7 +269,7 @@ export class Context {
   private cached(): readonly Resource[] | undefined {
     const text = this.process.files.read(this.cachePath);
     if (text === undefined) return undefined;
-    const { at, resources } = JSON.parse(text) as { at: number; resources: readonly Resource[] };
+    const { at, resources } = parseDiscoveryCache(text);
     return this.nowMs - at < cacheMs && this.nowMs >= at ? resources : undefined;
   }
 

@@ -2,6 +2,7 @@
  * Loads kubeconfig files: their search path, merging, flag overrides, and the in-cluster fallback.
  * Follows client-go tools/clientcmd.
  */
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import { type Json, type JsonObject, isList, isObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
 import { type Credential, type VerifyOptions } from '../../k8s/client/index.ts';
@@ -64,7 +65,12 @@ export function configPaths(process: Process, flag: string): readonly string[] {
  * Loads the merged kubeconfig. A missing file counts as empty, unless the flag names it.
  * @param isLenient the flag's file may be missing too (`kubectl config` creates it).
  */
-export function loadConfig(process: Process, flag: string, isLenient = false): Kubeconfig {
+export function loadConfig(
+  process: Process,
+  flag: string,
+  isLenient = false,
+  decode?: DecodeText,
+): Kubeconfig {
   let config = emptyConfig;
   for (const path of configPaths(process, flag)) {
     const text = process.files.read(path);
@@ -76,7 +82,7 @@ export function loadConfig(process: Process, flag: string, isLenient = false): K
     if (process.files.isUnreadable(path)) {
       throw cmdError(`error loading config file "${path}": open ${path}: permission denied`);
     }
-    config = merge(config, readConfig(text, path, shownPath(process, flag, path)));
+    config = merge(config, readConfig(text, path, shownPath(process, flag, path), decode));
   }
   return config;
 }
@@ -88,9 +94,19 @@ export function shownPath(process: Process, flag: string, path: string): string 
   return listed.find((one) => one !== '' && normalizePath(one, process.cwd) === path) ?? path;
 }
 
+type DecodeText = (text: string) => ReturnType<typeof decodeYaml>;
+
+/** For callers that only read: nearly every command has the same kubeconfig as the one before. */
+const decodeShared = memoizeLast((text) => decodeYaml(text));
+
 /** Parses one kubeconfig file. `shown` is its name in error messages. */
-export function readConfig(text: string, path: string, shown = path): Kubeconfig {
-  const { value: data, problem } = decodeYaml(text);
+export function readConfig(
+  text: string,
+  path: string,
+  shown = path,
+  decode: DecodeText = decodeYaml,
+): Kubeconfig {
+  const { value: data, problem } = decode(text);
   const why = problem ?? shapeProblem(data);
   if (why !== undefined)
     throw cmdError(`error loading config file ${JSON.stringify(shown)}: ${why}`);
@@ -155,7 +171,7 @@ const textOf = (value: Json | undefined): string => (typeof value === 'string' ?
 
 /** Resolves the client settings from the kubeconfig and the flags. */
 export function clientSettings(process: Process, flags: GlobalFlags): ClientSettings {
-  const config = loadConfig(process, flags.kubeconfig);
+  const config = loadConfig(process, flags.kubeconfig, false, decodeShared);
   const contextName = flags.context === '' ? config.currentContext : flags.context;
   const context = find(config.contexts, contextName);
   if (context === undefined && contextName !== '') {
