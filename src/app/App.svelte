@@ -437,6 +437,12 @@
     .page:not([data-tab='stage']) .sea {
       visibility: hidden;
     }
+    /* A typed command waits for the replay, so its progress shows above every tab. */
+    .page:not([data-tab='stage']) :global(.reopening) {
+      position: fixed;
+      top: 30%;
+      visibility: visible;
+    }
     .side {
       grid-area: side;
       align-self: stretch;

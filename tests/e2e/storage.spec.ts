@@ -155,7 +155,7 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   });
   await page.reload();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
-  await expect(page.getByText('Replaying…')).toBeVisible();
+  await expect(page.getByText('Replaying…', { exact: true })).toBeVisible();
   await expect(page.locator('div.sea')).toHaveClass(/waiting/);
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/mine created');
   await startCommand(page, 'echo typed meanwhile');
@@ -169,7 +169,7 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.reload();
   await waitForPrompt(page);
-  await expect(page.getByText('Replaying…')).toBeHidden();
+  await expect(page.getByText('Replaying…', { exact: true })).toBeHidden();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
 });

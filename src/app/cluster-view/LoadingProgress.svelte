@@ -48,11 +48,13 @@
       {i18n.current.starting}
       <p>{i18n.current.startingType}</p>
     </div>
+  {:else if isLong && isLoading}
+    <span class="unseen">{i18n.current.seeking} {i18n.current.startingType}</span>
   {/if}
 </div>
 {#if progress && !isStarting}
-  {@const text = i18n.current.replayed(formatClock(progress.now, 1), formatClock(progress.until))}
-  <div class="way number">
+  {@const text = i18n.current.replayed(formatClock(progress.now), formatClock(progress.until))}
+  <div class="way number" class:reopening={isLoading}>
     <div
       role="progressbar"
       aria-label={i18n.current.seeking}
@@ -64,6 +66,7 @@
       {text}
       <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
     </div>
+    {#if isLoading}<p aria-hidden="true">{i18n.current.startingType}</p>{/if}
     {#if world.stall.canCancel && progress}
       <button class="button" onclick={world.stall.cancelOpening}>{i18n.current.cancel}</button>
     {/if}
@@ -91,7 +94,9 @@
     position: absolute;
     left: 50%;
     top: 50%;
+    width: max-content;
     min-width: 280px;
+    max-width: calc(100% - 24px);
     padding: 10px 16px 12px;
     transform: translate(-50%, -50%);
     border: 1px solid var(--hairline);
@@ -99,12 +104,11 @@
     background: var(--raised);
     box-shadow: 0 8px 28px var(--shade);
     text-align: center;
-    white-space: nowrap;
     animation: come 300ms var(--ease);
     z-index: 10;
   }
   p {
-    margin: 2px 0 0;
+    margin: 4px 0 0;
     color: var(--quiet);
     font-size: var(--type-small);
   }
@@ -112,7 +116,7 @@
     margin-top: 8px;
   }
   .rail {
-    height: 3px;
+    height: 4px;
     margin-top: 8px;
     border-radius: 2px;
     background: var(--hairline);

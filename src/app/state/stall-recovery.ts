@@ -42,7 +42,10 @@ export class StallRecovery {
     return this.#watchdog?.canCancel === true;
   }
 
-  cancelOpening = (): void => this.#watchdog?.cancelOpening();
+  cancelOpening = (): void => {
+    this.onRestart();
+    this.#watchdog?.cancelOpening();
+  };
 
   /** Handles Ctrl-C: calls `send`, and restarts the worker if it turns out not to answer. */
   async interrupt(send: () => Promise<void>): Promise<void> {

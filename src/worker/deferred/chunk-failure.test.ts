@@ -87,3 +87,16 @@ describe('after a chunk failed to load', () => {
     expect(await answer).toContain('nginx-deployment.yaml');
   });
 });
+
+it('a line typed while the chunks of a session are fetched runs in that session', async () => {
+  const { director } = new DirectorHarness();
+  await director.open({ world: 'bare-ha' });
+  const session = await director.export();
+  let arrive = (): void => undefined;
+  const chunks = new Promise<void>((resolve) => (arrive = resolve));
+  const loading = withChunkLoading(director, () => chunks);
+  const calls = [loading.open({ session }), loading.act(line('echo hello'))];
+  arrive();
+  await Promise.all(calls);
+  expect((await director.export()).inputs).toMatchObject([{ input: line('echo hello') }]);
+});

@@ -23,10 +23,16 @@ export function withChunkLoading(
   director: SessionDirector,
   prefetch: (text: string) => Promise<void>,
 ): Director {
+  let beforeOpening: Promise<void> | undefined;
   const calls = remoteDirector(async (call, args) => {
     const run = (): Promise<unknown> => Reflect.apply(director[call], director, args);
-    if (call === 'open') await prefetch(commandsIn(args[0] as OpenRequest));
+    if (call === 'open') {
+      await (beforeOpening = prefetch(commandsIn(args[0] as OpenRequest)));
+      beforeOpening = undefined;
+    }
     if (call === 'act') void prefetch(commandIn(args[0] as Input));
+    // What is typed or saved while a session opens belongs to that session, not to the one before.
+    if (beforeOpening && (call === 'act' || call === 'export')) await beforeOpening;
     if (!repeatable.includes(call)) return run();
     try {
       const result = await run();
