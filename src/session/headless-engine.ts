@@ -29,6 +29,7 @@ export class HeadlessEngine implements ReplayEngine {
     this.inputs = inputs;
     this.world = new World({
       ...options,
+      logsTransitions: false,
       sink: (entry) => {
         this.observer.cluster.apply(entry);
         this.outcomes.handleEntry(entry);
