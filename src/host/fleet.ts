@@ -16,6 +16,8 @@ export interface Fleet {
   /** The number of hollow nodes. */
   readonly hollowNodes: number;
   readonly zones: readonly [string, ...string[]];
+  /** The address of the machine `hollowHost`, which every hollow node reports as its own. */
+  readonly hostIp: string;
 }
 
 export interface HollowNodeDescription {
@@ -39,9 +41,9 @@ export const fleetPodSubnet = '10.224.0.0/11';
 
 /** Returns the name of the hollow node whose Pod range has this address. */
 export function hollowNodeAt(fleet: Fleet, ip: string): string | undefined {
-  const [first, second = 0, third = 0] = ip.split('.').map(Number);
-  const name = `hollow-${(second - 225) * 256 + third + 1}`;
-  return first === 10 && isHollowNode(fleet, name) ? name : undefined;
+  const [, second, third] = /^10\.(\d+)\.(\d+)\.\d+$/.exec(ip) ?? [];
+  const name = `hollow-${(Number(second) - 225) * 256 + Number(third) + 1}`;
+  return isHollowNode(fleet, name) ? name : undefined;
 }
 
 export const isHollowNode = ({ hollowNodes }: Fleet, name: string): boolean =>
@@ -54,6 +56,11 @@ export const isHollowTarget = (fleet: Fleet, name: string): boolean =>
 /** Returns the real workers in a zone. */
 export const realWorkersIn = ({ realWorkers, zones }: Fleet, zone: string): readonly string[] =>
   zone === zones[0] ? realWorkers : [];
+
+/** Explains why a fault other than a power fault is not possible on a hollow node or a zone. */
+export const explainRefusedFault = (fleet: Fleet, fault: string, target: string): string =>
+  `${fault} is not possible: ${target} is ${fleet.zones.includes(target) ? 'a zone' : 'a hollow node'}, ` +
+  `which can only be powered off and on. The real workers are ${fleet.realWorkers.join(' and ')}.`;
 
 /** Explains why something is not possible on a hollow node, and names the real workers. */
 export const explainHollowNode = ({ realWorkers }: Fleet, node: string, why: string): string =>

@@ -5,9 +5,16 @@
 import { type Fleet, hollowNodesOf } from './fleet.ts';
 import type { Site } from '../kernel/index.ts';
 
+/** A fault that needs a machine or a process, with its target. */
+export type OtherFault = { readonly do: string } & (
+  { readonly machine: string } | { readonly namespace: string; readonly pod: string }
+);
+
 export class HollowPower {
   /** Called when a node has been switched. The program of the hollow nodes sets this. */
   onChange: ((node: string, isOn: boolean) => void) | undefined;
+  /** Called for any other fault of a hollow node, a zone or a Pod. The program sets this too. */
+  onOtherFault: ((fault: OtherFault) => void) | undefined;
   private readonly site: Site;
   private readonly fleet: Fleet;
   private readonly off = new Set<string>();
@@ -46,6 +53,17 @@ export class HollowPower {
       }
       this.onChange?.(node, isOn);
     }
+  }
+
+  /** Performs an IPMI command. A hollow node has nothing to shut down, so `soft` is `off`. */
+  command(target: string, verb: string): { isDone: boolean; isOn: boolean } {
+    const isDone = verb === 'status' || verb === 'on' || verb === 'off' || this.isOn(target);
+    if (isDone && verb !== 'status') {
+      this.site.trace({ type: 'fault', what: `power ${verb === 'soft' ? 'off' : verb} ${target}` });
+      if (verb !== 'on') this.set(target, false);
+      if (verb !== 'off' && verb !== 'soft') this.set(target, true);
+    }
+    return { isDone, isOn: this.isOn(target) };
   }
 
   private nodesOf(target: string): string[] {

@@ -8,7 +8,12 @@ import { isObject } from '../lib/json.ts';
 import { shiftToCurrentOpening } from './session-clock.ts';
 import { recordProblem } from './record-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
-import { versionedWorldNames, isWorldTooLarge, maxWorkers } from '../world/definition.ts';
+import {
+  versionedWorldNames,
+  isWorldTooLarge,
+  maxFleetWorkers,
+  maxWorkers,
+} from '../world/definition.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
@@ -209,7 +214,9 @@ function inputsProblem(inputs: unknown): string | undefined {
 /** Returns the refusal for a name that `worldByName` does not know. */
 export const unknownWorld = (name: string): SessionProblem =>
   isWorldTooLarge(name)
-    ? exceededLimit(maxWorkers, 'workers')
+    ? name.startsWith('fleet-')
+      ? exceededLimit(maxFleetWorkers, 'fleet')
+      : exceededLimit(maxWorkers, 'workers')
     : {
         error: 'unknown-world',
         detail: `unknown world ${name}`,

@@ -16,7 +16,8 @@ it.each([
   ['years', { lesson: { id: 'a', moves: [{ ...late, move: { do: 'show' } }] } }],
   ['years', { record: { mark: { ...late, hash: '' }, book: {}, failed: [] } }],
   ['branches', { branches: Array.from({ length: 10_001 }, () => branch) }],
-  ['workers', { world: 'nodes-301' }],
+  ['workers', { world: 'nodes-501' }],
+  ['fleet', { world: 'fleet-5001' }],
   ['workers', { world: 'nodes-100000@1.33.0' }],
 ])('refuses too many %s (case %#)', (unit, fields) =>
   expect(parseSession(textOf(fields))).toMatchObject({ error: 'too-large', limit: { unit } }),
@@ -29,6 +30,6 @@ it('refuses deep nesting before it looks at any field', () => {
 });
 
 it('accepts three days at the highest speed in the largest world', () => {
-  const fields = { until: 3 * 86_400_000 * 1000, world: 'nodes-300' };
+  const fields = { until: 3 * 86_400_000 * 1000, world: 'nodes-500' };
   expect(parseSession(textOf(fields))).toMatchObject(fields);
 });

@@ -19,7 +19,8 @@ const units = {
   inputs: 'inputs',
   branches: 'branches',
   levels: 'levels of nesting',
-  workers: 'workers in nodes-N',
+  workers: 'workers in nodes-N; for a larger cluster, use fleet-N',
+  fleet: 'workers in fleet-N',
 };
 
 export interface SessionLimit {

@@ -25,6 +25,8 @@ export class ClusterState {
   readonly objects = new Map<string, ApiObject>();
   /** The hardware of each machine that has appeared in the trace, by name. */
   readonly hardware = new Map<string, MachineState>();
+  /** The names of the hollow nodes that are powered off. */
+  readonly hollowNodesOff = new Set<string>();
   /** The facts of each machine, by name. A change replaces the object. */
   readonly facts = new Map<string, MachineFacts>();
   private readonly kinds = new Map<string, Map<string, ApiObject>>();
@@ -77,6 +79,9 @@ export class ClusterState {
       case 'power':
         this.change(record.machine, { isOn: record.isOn });
         if (record.isErased) for (const each of this.objects.values()) this.write(each, true);
+        return undefined;
+      case 'hollow-power':
+        for (const node of record.nodes) this.hollowNodesOff[record.isOn ? 'delete' : 'add'](node);
         return undefined;
       case 'cable':
         this.change(record.machine, { isCableCut: record.isCut });

@@ -46,6 +46,8 @@ export type ActivityType =
   // The learner's actions
   | 'powered-off'
   | 'powered-on'
+  | 'zone-powered-off'
+  | 'zone-powered-on'
   | 'shut-down'
   | 'erased'
   | 'booted'

@@ -72,6 +72,7 @@ const cluster = (name: string, workers: number): WorldDefinition => ({
   latencyMs: 0.25,
   openAt: 120_000,
   setup: 'kubeadm',
+  // The usual /16 has 256 node ranges, one of them for the control plane.
   ...(workers > 255 && { podSubnet: '10.244.0.0/14' }),
 });
 
@@ -79,12 +80,14 @@ const cluster = (name: string, workers: number): WorldDefinition => ({
 function fleet(name: string, workers: number): WorldDefinition {
   const real = cluster(name, Math.min(workers, 2));
   const realWorkers = real.machines.filter(({ role }) => role === 'worker').map((one) => one.name);
+  const host = machine(hollowHost, 'hollow-host', 100);
   return {
     ...real,
-    machines: [...real.machines, machine(hollowHost, 'hollow-host', 100)],
+    machines: [...real.machines, host],
     podSubnet: fleetPodSubnet,
     fleet: {
       realWorkers,
+      hostIp: host.ip,
       hollowNodes: workers - realWorkers.length,
       zones: workers > 600 ? ['zone-a', 'zone-b', 'zone-c'] : ['zone-a', 'zone-b'],
     },
@@ -161,10 +164,10 @@ function define(name: string): WorldDefinition | undefined {
 /**
  * The largest N of `nodes-N`.
  *
- * Simplified (Nodes): `nodes-N` has at most 300 workers. Its Pod network is a /16 with 256 subnets, so
- * workers after the 255th get none, as in a real cluster.
+ * Simplified (Nodes): `nodes-N` has at most 500 workers, because each is a whole simulated machine.
+ * `fleet-N` has up to 5,000.
  */
-export const maxWorkers = 300;
+export const maxWorkers = 500;
 
 /** The largest N of `fleet-N`: the number of nodes that Kubernetes supports. */
 export const maxFleetWorkers = 5_000;
@@ -180,8 +183,8 @@ const worldNames = [
   'three-nodes',
   'one-node',
   'minikube',
-  'nodes-N',
-  'fleet-N',
+  `nodes-N (N from 1 to ${maxWorkers})`,
+  `fleet-N (N from 1 to ${maxFleetWorkers})`,
   'ha',
   'prepared',
   'bare',

@@ -15,6 +15,7 @@
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
     ['minikube', 'worldMinikube', 'worldMinikubeFor'],
     ['ha', 'worldHa', 'worldHaFor'],
+    ['fleet-1000', 'worldFleet', 'worldFleetFor'],
     ['prepared', 'worldPrepared', 'worldPreparedFor'],
     ['bare', 'worldBare', 'worldBareFor'],
     ['bare-rocky', 'worldBareRocky', 'worldBareRockyFor'],

@@ -32,6 +32,15 @@ const isNear = (one: number, other: number): boolean => Math.abs(one - other) <=
 
 const faults: ReadonlySet<string> = new Set([
   ...['shut-down', 'erased'],
-  ...['powered-off', 'powered-on', 'cable-cut', 'cable-mended', 'unit-stopped', 'unit-started'],
+  ...[
+    'powered-off',
+    'powered-on',
+    'zone-powered-off',
+    'zone-powered-on',
+    'cable-cut',
+    'cable-mended',
+    'unit-stopped',
+    'unit-started',
+  ],
   ...['process-killed', 'pause-killed', 'container-killed'],
 ]);

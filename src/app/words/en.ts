@@ -37,6 +37,8 @@ export const en = {
   worldBareFor: 'Install containerd and Kubernetes yourself',
   worldBareRocky: 'Rocky Linux only',
   worldBareRockyFor: 'Install with dnf, SELinux and a firewall',
+  worldFleet: '1,000 nodes',
+  worldFleetFor: 'Three zones; all workers but two are hollow',
   newWorld: 'Start a new session with',
   sessionBegun: 'New session started. The previous one is in the Session menu.',
   session: 'Session',
@@ -237,7 +239,9 @@ export const en = {
   tooManyLevels: (most: string) =>
     `This session is nested too deeply. The limit is ${most} levels.`,
   tooManyWorkers: (most: string) =>
-    `This cluster is too large. The limit is ${most} workers: nodes-${most}.`,
+    `This cluster is too large. The limit is ${most} workers: nodes-${most}. For a larger cluster, use fleet-N.`,
+  tooLargeFleet: (most: string) => `This cluster is too large. The limit is ${most} workers.`,
+  fleetNames: ' Write fleet-N, with N from 1 to 5000.',
   cancelled: 'You cancelled the replay. The session is unchanged.',
   stalled:
     'The simulation is not responding. Wait, or press Ctrl-C to stop it and undo the last action.',

@@ -394,6 +394,14 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
       what: say`${who(activity)} powered on ${what(activity)}`,
       why: ['it is booting'],
     }),
+    'zone-powered-off': (activity) => ({
+      what: say`${who(activity)} powered off the zone ${String(activity.facts['zone'])}`,
+      why: say`its ${Number(activity.facts['nodes'])} hollow nodes had ${Number(activity.facts['pods'])} of your Pods. The control plane has not noticed yet`,
+    }),
+    'zone-powered-on': (activity) => ({
+      what: say`${who(activity)} powered on the zone ${String(activity.facts['zone'])}`,
+      why: say`its ${Number(activity.facts['nodes'])} hollow nodes are starting`,
+    }),
     booted: (activity) => ({
       what: say`${what(activity)} has booted${activity.facts['isBare'] ? '' : ' and is starting its kubelet'}`,
     }),

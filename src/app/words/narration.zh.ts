@@ -354,6 +354,16 @@ export const createSentences = (reason: ReasonTranslator): NarrationSentences =>
       what: say`${who(activity)}打开了 ${what(activity)} 的电源`,
       why: ['它正在开机'],
     }),
+    'zone-powered-off': (activity) => ({
+      what: say`${who(activity)}切断了可用区 ${String(activity.facts['zone'])} 的电源`,
+      why: [
+        `其中 ${activity.facts['nodes']} 个空心节点上有你的 ${activity.facts['pods']} 个 Pod。控制平面还没有发现`,
+      ],
+    }),
+    'zone-powered-on': (activity) => ({
+      what: say`${who(activity)}打开了可用区 ${String(activity.facts['zone'])} 的电源`,
+      why: [`其中 ${activity.facts['nodes']} 个空心节点正在启动`],
+    }),
     booted: (activity) => ({
       what: say`${what(activity)} 开机完毕${activity.facts['isBare'] ? '' : '，正在启动 kubelet'}`,
     }),

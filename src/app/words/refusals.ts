@@ -9,6 +9,7 @@ const LIMIT_MESSAGES = {
   branches: 'tooManyBranches',
   levels: 'tooManyLevels',
   workers: 'tooManyWorkers',
+  fleet: 'tooLargeFleet',
 } as const;
 
 export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
@@ -17,7 +18,8 @@ export function refusalText(refusal: SessionProblem, from: 'link' | 'file', worl
     const { available = [] } = refusal;
     return (
       messages.unknownWorld(world) +
-      (available.length > 0 ? messages.availableWorlds(available) : '')
+      (available.length > 0 ? messages.availableWorlds(available) : '') +
+      (/^fleet/i.test(world) ? messages.fleetNames : '')
     );
   }
   const { limit } = refusal;

@@ -14,6 +14,8 @@ export interface BmcHost extends LinkLayer {
   readonly machine: Machine;
 }
 
+type PowerCommand = NetEvent & { readonly type: 'power' };
+
 /** IPMI's UDP port. */
 const port = 623;
 
@@ -31,7 +33,7 @@ export class Bmc {
     to: FabricMachine,
     verb: PowerVerb,
     onResponse: (answer: PowerResponse) => void,
-    isRoutine = false,
+    options: Pick<PowerCommand, 'isRoutine' | 'target'> = {},
   ): void {
     this.lastRequestId += 1;
     this.pending.set(this.lastRequestId, onResponse);
@@ -41,17 +43,23 @@ export class Bmc {
       from: site.index,
       id: this.lastRequestId,
       verb,
-      ...(isRoutine && { isRoutine }),
+      ...options,
     });
   }
 
   /** Called by the network stack for an incoming command. */
-  receive({ from, id, verb, isRoutine }: NetEvent & { readonly type: 'power' }): void {
+  receive({ from, id, verb, isRoutine, target }: PowerCommand): void {
     const sender = this.station.machineOf(from);
     if (sender === undefined || !this.station.nic.accepts(sender, 0, this.isUnplugged)) return;
-    const isDone = verb === 'erase' ? this.erase() : this.act(verb, isRoutine);
-    const { hasPower } = this.station.machine;
-    this.send(sender, 'power', { type: 'power-answer', id, answer: { isDone, isOn: hasPower } });
+    const { machine } = this.station;
+    const answer =
+      target !== undefined && machine.hollowPower !== undefined
+        ? machine.hollowPower.command(target, verb)
+        : {
+            isDone: verb === 'erase' ? this.erase() : this.act(verb, isRoutine),
+            isOn: machine.hasPower,
+          };
+    this.send(sender, 'power', { type: 'power-answer', id, answer });
   }
 
   /** Called by the network stack for the response to one of this machine's commands. */

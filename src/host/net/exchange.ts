@@ -3,6 +3,7 @@ import { Inbox } from '../inbox.ts';
 import { select } from '../program.ts';
 import type { Process } from '../process.ts';
 import type { CloseReason, Endpoint } from '../socket.ts';
+import { hollowBackendNote } from './hollow-notes.ts';
 
 /** The result of one request and response over a new connection. */
 export type ExchangeResult =
@@ -23,10 +24,36 @@ export interface ExchangeOptions {
   readonly opened?: (local: Endpoint) => void;
 }
 
-type ConnectionEvent =
+export type ConnectionEvent =
   | { readonly type: 'opened' }
   | { readonly type: 'received'; readonly payload: unknown }
   | { readonly type: 'closed'; readonly reason: CloseReason };
+
+/** A note for the user, which is printed if a connection is still not open after a while. */
+export interface ConnectHint {
+  readonly text: string;
+  readonly afterMs: number;
+}
+
+/** Returns the hint for a Service in a world with hollow nodes. */
+export function hollowHint({ machine }: Process, remote: Endpoint): ConnectHint | undefined {
+  const text = machine.fleet && hollowBackendNote(machine.fleet, remote);
+  return text === undefined ? undefined : { text, afterMs: 500 };
+}
+
+/** Waits up to `limit` for the next event. Prints the hint if nothing happens for a while. */
+export function* nextEvent(
+  process: Process,
+  inbox: Inbox<ConnectionEvent>,
+  limit: number | undefined,
+  hint?: ConnectHint,
+): Coroutine<ConnectionEvent | undefined> {
+  const hints = hint !== undefined && (limit ?? Infinity) > hint.afterMs;
+  const found = yield* select([inbox], hints ? hint.afterMs : limit);
+  if (found !== undefined || !hints) return found?.value as ConnectionEvent | undefined;
+  process.printError(hint.text);
+  return yield* nextEvent(process, inbox, limit && limit - hint.afterMs);
+}
 
 /** Connects, sends a payload, and waits for the first message in response. */
 export function* exchange(
@@ -50,7 +77,9 @@ export function* exchange(
         .filter((ms) => ms !== undefined)
         .map((ms) => startedAt + ms - site.now);
       const limit = limits.length > 0 ? Math.max(0, Math.min(...limits)) : undefined;
-      const event = (yield* select([inbox], limit))?.value as ConnectionEvent | undefined;
+      const hint: ConnectHint | undefined =
+        phase === 'connect' ? hollowHint(process, remote) : undefined;
+      const event: ConnectionEvent | undefined = yield* nextEvent(process, inbox, limit, hint);
       const ms = site.now - startedAt;
       if (event === undefined) return { type: 'failure', phase, reason: 'late', ms };
       if (event.type === 'closed') return { type: 'failure', phase, reason: event.reason, ms };

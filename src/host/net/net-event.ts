@@ -49,5 +49,7 @@ export type NetEvent =
       readonly verb: PowerVerb;
       /** Whether it is a step of a program such as minikube, and so not a fault. */
       readonly isRoutine?: true;
+      /** The hollow node or the zone to switch instead of the machine that hosts it. */
+      readonly target?: string;
     }
   | { readonly type: 'power-answer'; readonly id: number; readonly answer: PowerResponse };

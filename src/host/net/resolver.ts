@@ -10,6 +10,7 @@ import { select } from '../program.ts';
 import type { Process } from '../process.ts';
 import { isIp } from './address.ts';
 import { type DnsAnswer, isDnsAnswer, type RecordType } from './dns.ts';
+import { noteHollowHost } from './hollow-notes.ts';
 import { readHosts } from './hosts-file.ts';
 
 export interface ResolverConfig {
@@ -52,6 +53,8 @@ export function* resolve(
   name: string,
   deadline = Infinity,
 ): Coroutine<string | undefined> {
+  const { fleet } = process.machine;
+  if (fleet !== undefined) noteHollowHost(process, fleet, name);
   if (isIp(name)) return name;
   const known = addressInHosts(process, name);
   if (known !== undefined) return known;

@@ -18,6 +18,7 @@ import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../scop
 import { suggestWorldNames, worldByName } from '../../world/index.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
 import { FieldChecker } from './fields.ts';
+import { checkHollowFaults } from './hollow-faults.ts';
 import { partProblem } from './partial-objects.ts';
 
 /** Variables that are available only in some contexts, with the reason. */
@@ -35,6 +36,7 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
   const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
   const names = Object.keys(lesson.names);
   const machines = machinesOf(source, problems);
+  checkHollowFaults(source, problems);
   const scope = new ExpressionChecker(lesson, machines, problems);
   const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {

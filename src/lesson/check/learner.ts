@@ -27,7 +27,14 @@ const watchesMs = 60_000;
 const pageLoadMs = 1_000;
 
 /** The records besides writes that count as a change in the cluster. */
-const changes: ReadonlySet<string> = new Set(['power', 'cable', 'daemon', 'container', 'sandbox']);
+const changes: ReadonlySet<string> = new Set([
+  'power',
+  'hollow-power',
+  'cable',
+  'daemon',
+  'container',
+  'sandbox',
+]);
 /** Matches the system files that lessons change, and that a snapshot does not restore. */
 const systemPath = /^\/(etc\/(?!cni\b|resolv\.conf)|usr\/|root\/[^.]|var\/lib\/kubelet\/[^/]+$)/;
 

@@ -105,7 +105,8 @@ const probedMs = ({ startupProbe, readinessProbe, livenessProbe }: Container): M
     }),
   );
 
-function isReachable(machine: string, { hardware }: ClusterState): boolean {
+function isReachable(machine: string, { hardware, hollowNodesOff }: ClusterState): boolean {
+  if (hollowNodesOff.has(machine)) return false;
   const state = hardware.get(machine);
   return state === undefined || (state.isOn && !state.isCableCut);
 }

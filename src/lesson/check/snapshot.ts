@@ -21,6 +21,7 @@ export interface WorldSnapshot {
   readonly files: ReadonlyMap<string, string>;
   readonly processes: number;
   readonly hardware: ReadonlyMap<string, MachineState>;
+  readonly hollowNodesOff: string;
   readonly daemons: ReadonlySet<string>;
 }
 
@@ -39,13 +40,14 @@ export function takeSnapshot(learner: Learner): WorldSnapshot {
     files: filesOf(laptop.files),
     processes: processesOf(laptop),
     hardware: new Map(learner.state.hardware),
+    hollowNodesOff: hollowNodesOffIn(learner),
     daemons: daemonsOf(learner),
   };
 }
 
 /** Restores a snapshot. Returns false if that failed, and a new world is needed. */
 export function restoreSnapshot(learner: Learner, before: WorldSnapshot): boolean {
-  if (learner.isSystemTouched) return false;
+  if (learner.isSystemTouched || hollowNodesOffIn(learner) !== before.hollowNodesOff) return false;
   const laptop = laptopOf(learner.world);
   if (processesOf(laptop) !== before.processes) return false;
   restoreFiles(laptop.files, before.files);
@@ -55,6 +57,8 @@ export function restoreSnapshot(learner: Learner, before: WorldSnapshot): boolea
   learner.openNewTerminal();
   return true;
 }
+
+const hollowNodesOffIn = ({ state }: Learner): string => [...state.hollowNodesOff].join();
 
 /** Restores power and cables. Returns whether the same daemons are running again. */
 function restoreMachines(learner: Learner, { hardware, daemons }: WorldSnapshot): boolean {

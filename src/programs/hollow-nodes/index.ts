@@ -8,8 +8,13 @@
  */
 import { keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
-import { type Fleet, hollowNodesOf } from '../../host/fleet.ts';
-import type { HollowPower } from '../../host/hollow-power.ts';
+import {
+  explainRefusedFault,
+  type Fleet,
+  hollowNodesOf,
+  isHollowTarget,
+} from '../../host/fleet.ts';
+import type { HollowPower, OtherFault } from '../../host/hollow-power.ts';
 import type { Daemon, Process } from '../../host/index.ts';
 import type { Unit } from '../../host/systemd.ts';
 import {
@@ -19,10 +24,10 @@ import {
   EventRecorder,
   InformerFactory,
   isOk,
-  klog,
   parseFlags,
 } from '../../k8s/client/index.ts';
 import { type DaemonTimerEvent, DaemonTimers } from '../../k8s/kubelet/daemon-timers.ts';
+import { events } from '../../k8s/kubelet/events.ts';
 import type { HollowContext } from './context.ts';
 import { HollowNode } from './hollow-node.ts';
 import { HollowPod } from './hollow-pod.ts';
@@ -68,6 +73,7 @@ class HollowNodes implements Daemon {
     this.context = context;
     for (const description of hollowNodesOf(context.fleet))
       this.nodes.set(description.name, new HollowNode(context, description));
+    context.power.onOtherFault = (fault) => this.refuse(fault);
     serveKubeletPort(context);
     this.waitForApi();
   }
@@ -78,6 +84,19 @@ class HollowNodes implements Daemon {
 
   ended(): void {
     this.context.power.onChange = undefined;
+    this.context.power.onOtherFault = undefined;
+  }
+
+  /** Records a Warning about a fault that is aimed at a hollow node, its Pod or a zone. */
+  private refuse(fault: OtherFault): void {
+    const { fleet, pods, nodes, recorder } = this.context;
+    const pod = 'pod' in fault ? pods.store.get(`${fault.namespace}/${fault.pod}`) : undefined;
+    const target = 'machine' in fault ? fault.machine : (pod?.spec.nodeName ?? '');
+    if (!isHollowTarget(fleet, target)) return;
+    const draft = events.warning('FaultRefused', explainRefusedFault(fleet, fault.do, target));
+    const about = pod ?? nodes.store.get(target);
+    if (about === undefined) recorder.recordAbout({ kind: 'Node', name: target }, draft);
+    else recorder.record(about, draft);
   }
 
   /** Polls the API server, because an informer would back off for up to a minute. */
@@ -107,7 +126,7 @@ class HollowNodes implements Daemon {
 
   private startNodes(): void {
     const { process, power } = this.context;
-    klog(process, 'I', 'main.go:1', `"Starting hollow nodes" count=${this.nodes.size}`);
+    process.printError(`Starting ${this.nodes.size} hollow nodes\n`);
     let delayMs = 0;
     for (const [name, node] of this.nodes) {
       if (power.isOn(name)) node.start(delayMs);

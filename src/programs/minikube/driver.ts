@@ -23,7 +23,7 @@ export function* power(call: MinikubeCall, verb: PowerVerb): Coroutine<boolean> 
   const machine = stack.machineAt(nodeIp);
   const answers = new Inbox<PowerResponse>();
   if (machine !== undefined)
-    stack.bmc.request(machine, verb, (answer) => answers.push(answer), true);
+    stack.bmc.request(machine, verb, (answer) => answers.push(answer), { isRoutine: true });
   const found = yield* select([answers], 5_000);
   if (found !== undefined) return (found.value as PowerResponse).isOn;
   throw call.exit(

@@ -33,6 +33,7 @@ import {
   scriptSteps,
 } from './actions.ts';
 import { faultActions, repairSteps } from './faults.ts';
+import { hollowActions, hollowRepairSteps } from './hollow-nodes.ts';
 import { outageActions, cleanUpOutages } from './outages.ts';
 import { quorumFaults, quorumRepairSteps } from './quorum.ts';
 import { reachScript } from './reach.ts';
@@ -111,6 +112,8 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   let pending: TimedInput[] = [];
   const triesQuorum = controlPlanes(context).length > 1 && options.withFaults !== false;
   const choice = [...enabledActions(options, random), ...(triesQuorum ? quorumFaults : [])];
+  const { fleet } = definition;
+  if (fleet) choice.push(...hollowActions(fleet, options.withFaults !== false));
   world.runUntil(definition.openAt);
   const end = world.now + forMs;
   while (world.now < end) {
@@ -120,6 +123,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   }
   pending = [];
   enter([...repairSteps(context), ...(options.isSwarm === true ? cleanUpOutages(context) : [])]);
+  if (fleet) enter(hollowRepairSteps(fleet));
   if (triesQuorum) enter(quorumRepairSteps(context));
   const healedAt = world.now + healMs;
   for (let calm = 0; world.now < healedAt && calm < (options.calmMs ?? Infinity);) {

@@ -18,7 +18,8 @@ export const faultStep = (what: Fault, afterMs: Ms = 0): ChaosStep => ({
 });
 
 /** Returns a random duration: mostly short, sometimes long enough for the cluster to notice. */
-const randomDuration = (random: SeededRandom): Ms => random.pick([2_000, 15_000, 60_000, 400_000]);
+export const randomDuration = (random: SeededRandom): Ms =>
+  random.pick([2_000, 15_000, 60_000, 400_000]);
 
 /** Returns an action that breaks a random machine, and repairs it later. */
 const temporaryFault =

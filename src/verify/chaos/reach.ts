@@ -21,15 +21,16 @@ export function reachScript(view: InvariantView): string {
     .join('\n');
 }
 
-/** Whether a Service has a cluster IP and a ready Pod. */
+/** Whether a Service has a cluster IP and ready Pods, none of them on a hollow node. */
 function hasReadyPods(view: InvariantView, spec: Service['spec']): boolean {
   if (spec?.selector === undefined || spec.clusterIP === 'None') return false;
   const wanted = Object.entries(spec.selector);
-  return [...view.of<Pod>('Pod').values()].some(
+  const pods = [...view.of<Pod>('Pod').values()].filter(
     (pod) =>
       pod.metadata.namespace === 'default' &&
       isPodActive(pod) &&
       isPodReady(pod) &&
       wanted.every(([key, value]) => pod.metadata.labels?.[key] === value),
   );
+  return pods.length > 0 && pods.every((pod) => view.machines.has(pod.spec.nodeName ?? ''));
 }

@@ -2,9 +2,6 @@ import type { Lease, Node } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { LivenessInvariant } from './invariant.ts';
 
-/** Upstream's lease duration; a kubelet renews after a quarter of it. */
-const leaseMs = 40_000;
-
 /** A running kubelet that reaches the API server keeps its node's Lease fresh. */
 export const leasesFresh: LivenessInvariant = {
   holds: 'settles',
@@ -15,6 +12,8 @@ export const leasesFresh: LivenessInvariant = {
     for (const { metadata } of view.of<Node>('Node').values()) {
       const lease = view.find<Lease>('Lease', metadata.name, 'kube-node-lease');
       const renewed = parseTime(lease?.spec?.renewTime ?? '') ?? 0;
+      // A kubelet renews after a quarter of this time.
+      const leaseMs = (lease?.spec?.leaseDurationSeconds ?? 0) * 1000;
       if (view.clock - renewed > leaseMs) wrong.push(`the Lease of ${metadata.name} is stale`);
     }
     return wrong;

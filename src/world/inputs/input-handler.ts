@@ -210,9 +210,10 @@ export class InputHandler {
   }
 
   /** Applies a fault of a hollow node, or this machine's part of a fault of a zone. */
-  private fleetFault({ do: what, machine: target }: Fault & { machine: string }): void {
+  private fleetFault(fault: Fault & { machine: string }): void {
+    const { do: what, machine: target } = fault;
     const { hollowPower, name } = this.machine;
-    if (what !== 'power-off' && what !== 'power-on') return;
+    if (what !== 'power-off' && what !== 'power-on') return hollowPower?.onOtherFault?.(fault);
     if (hollowPower === undefined) return this.fault({ do: what, machine: name });
     this.traceFault(`${what.replace('-', ' ')} ${target}`);
     hollowPower.set(target, what === 'power-on');
@@ -227,7 +228,7 @@ export class InputHandler {
 
   private killInPod(fault: Fault & { do: 'kill-pause' | 'kill-container' }): void {
     const runtime = runtimeOf(this.machine);
-    if (runtime === undefined) return;
+    if (runtime === undefined) return this.machine.hollowPower?.onOtherFault?.(fault);
     const isOfPod = (config: { namespace: string; name: string }) =>
       config.namespace === fault.namespace && config.name === fault.pod;
     if (fault.do === 'kill-pause') {

@@ -6,6 +6,8 @@ import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { quantityMillis } from '../../../api/quantity.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
+import { hollowNodeKey } from '../../../host/fleet.ts';
+import type { Process } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -56,12 +58,22 @@ function check(args: readonly string[], flags: TopFlags, name: string, selectors
   }
 }
 
+function noteHollowNodes(process: Process): void {
+  const { hollowNodes = 0, realWorkers = [] } = process.machine.fleet ?? {};
+  if (hollowNodes === 0) return;
+  process.printError(
+    'kubarium: hollow nodes and their Pods have no metrics. metrics-server works only on the real ' +
+      `workers, ${realWorkers.join(' and ')}: give it the nodeSelector ${hollowNodeKey}: "false".\n`,
+  );
+}
+
 function* fetchMetrics(
   context: Context,
   path: string,
   name: string | undefined,
   selector: string,
 ): Coroutine<readonly Metrics[]> {
+  noteHollowNodes(context.process);
   const { groups = [] } = (yield* context.request({ path: '/apis' })) as unknown as {
     groups?: readonly { name: string }[];
   };

@@ -1,14 +1,17 @@
 /** A client's keep-alive connections, reused for later requests to the same server. */
-import { type Process, Inbox, select } from '../../../host/index.ts';
+import { type Process, Inbox } from '../../../host/index.ts';
+import { fleetPodSubnet } from '../../../host/fleet.ts';
 import { isInCidr } from '../../../host/net/address.ts';
-import type { ExchangeResult, ExchangeOptions } from '../../../host/net/exchange.ts';
-import type { CloseReason, Connection, Endpoint } from '../../../host/socket.ts';
+import {
+  type ConnectHint,
+  type ConnectionEvent,
+  type ExchangeResult,
+  type ExchangeOptions,
+  hollowHint,
+  nextEvent,
+} from '../../../host/net/exchange.ts';
+import type { Connection, Endpoint } from '../../../host/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-
-type ConnectionEvent =
-  | { readonly type: 'opened' }
-  | { readonly type: 'received'; readonly payload: unknown }
-  | { readonly type: 'closed'; readonly reason: CloseReason };
 
 /** An open connection, with the number that curl shows for it. */
 export interface PooledConnection {
@@ -18,21 +21,22 @@ export interface PooledConnection {
   readonly inbox: Inbox<ConnectionEvent>;
 }
 
-const hintAfterMs = 5_000;
-
 /**
  * Returns a hint for cluster addresses, which courses use on a node and the laptop cannot reach.
  */
-function hintFor({ machine }: Process, ip: string): string | undefined {
+function hintFor(process: Process, remote: Endpoint): ConnectHint | undefined {
+  const { description, fleet } = process.machine;
+  const { ip } = remote;
+  const podSubnet = fleet === undefined ? '10.244.0.0/16' : fleetPodSubnet;
   if (
-    machine.description.role !== 'workstation' ||
-    !(isInCidr(ip, '10.96.0.0/12') || isInCidr(ip, '10.244.0.0/16'))
+    description.role !== 'workstation' ||
+    !(isInCidr(ip, '10.96.0.0/12') || isInCidr(ip, podSubnet))
   )
-    return undefined;
-  return (
+    return hollowHint(process, remote);
+  const text =
     `kubarium: ${ip} is an address inside the cluster, which the laptop does not reach. ` +
-    'Ask from a node (ssh) or a Pod (kubectl exec), or use kubectl port-forward. Ctrl-C ends the wait.\n'
-  );
+    'Ask from a node (ssh) or a Pod (kubectl exec), or use kubectl port-forward. Ctrl-C ends the wait.\n';
+  return { text, afterMs: 5_000 };
 }
 
 export class ConnectionPool {
@@ -84,10 +88,11 @@ export class ConnectionPool {
         .filter((ms) => ms !== undefined)
         .map((ms) => startedAt + ms - site.now);
       const limit = limits.length > 0 ? Math.max(0, Math.min(...limits)) : undefined;
-      const event = yield* this.nextEvent(
+      const event = yield* nextEvent(
+        this.process,
         inbox,
         limit,
-        phase === 'connect' ? hintFor(this.process, connection.remote.ip) : undefined,
+        phase === 'connect' ? hintFor(this.process, connection.remote) : undefined,
       );
       const ms = site.now - startedAt;
       if (event?.type === 'received') return { type: 'answer', payload: event.payload, ms };
@@ -98,19 +103,6 @@ export class ConnectionPool {
       phase = 'answer';
       send();
     }
-  }
-
-  /** Waits up to `limit` for the next event. Prints the hint if nothing happens for a while. */
-  private *nextEvent(
-    inbox: Inbox<ConnectionEvent>,
-    limit: number | undefined,
-    hint: string | undefined,
-  ): Coroutine<ConnectionEvent | undefined> {
-    const hints = hint !== undefined && (limit ?? Infinity) > hintAfterMs;
-    const found = yield* select([inbox], hints ? hintAfterMs : limit);
-    if (found !== undefined || !hints) return found?.value as ConnectionEvent | undefined;
-    this.process.printError(hint);
-    return yield* this.nextEvent(inbox, limit && limit - hintAfterMs, undefined);
   }
 
   /** Closes all connections. */

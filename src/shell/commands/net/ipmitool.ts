@@ -2,11 +2,13 @@
  * `ipmitool -H MACHINE power on|off|cycle|reset|soft|status`: remote power control, with the
  * messages of ipmitool 1.8.
  *
- * Simplified (Network tools): `ipmitool` needs no password to power a machine on or off.
+ * Simplified (Network tools): `ipmitool` needs no password to power a machine on or off. In `fleet-N`,
+ * its host may also be a hollow node or a whole zone.
  */
+import { isHollowTarget, realWorkersIn } from '../../../host/fleet.ts';
 import { Inbox, type Process, select } from '../../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../../host/net/index.ts';
-import { resolve } from '../../../host/net/resolver.ts';
+import { addressInHosts, resolve } from '../../../host/net/resolver.ts';
 import { command, notSimulatedError } from '../../command.ts';
 
 /** The name that ipmitool prints for each completed action. */
@@ -43,13 +45,25 @@ export const ipmitool = command(
           'No such file or directory\n',
       );
     }
-    const ip = yield* resolve(process, host);
+    const { fleet } = process.machine;
+    const isHollow = fleet !== undefined && isHollowTarget(fleet, host);
+    const ip = isHollow ? fleet.hostIp : yield* resolve(process, host);
     if (ip === undefined) return fail(process, `Address lookup for ${host} failed\n`);
     const answers = new Inbox<PowerResponse>();
     const stack = stackOf(process);
     const machine = stack.machineAt(ip);
     if (machine !== undefined) {
-      stack.bmc.request(machine, verb as PowerVerb, (answer) => answers.push(answer));
+      stack.bmc.request(
+        machine,
+        verb as PowerVerb,
+        (answer) => answers.push(answer),
+        isHollow ? { target: host } : {},
+      );
+    }
+    // A zone's real workers have their own BMCs.
+    for (const worker of isHollow ? realWorkersIn(fleet, host) : []) {
+      const real = stack.machineAt(addressInHosts(process, worker) ?? '');
+      if (real !== undefined) stack.bmc.request(real, verb as PowerVerb, () => undefined);
     }
     const found = yield* select([answers], timeoutMs);
     if (found === undefined) {

@@ -8,7 +8,7 @@ import { isLearnerUser } from '../../../lib/learner-user.ts';
 import { type ActivityDraft, learner } from './draft.ts';
 import type { RequestHop } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';
-import { faultActivity, powerActivity } from './faults.ts';
+import { faultActivity, hollowPowerActivity, powerActivity } from './faults.ts';
 import { isReleaseSecret, releaseActivity } from './helm-releases.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
@@ -68,6 +68,8 @@ export class ActivityReader {
         return faultActivity(at, record, this.cluster, this.machines);
       case 'power':
         return powerActivity(at, record, this.machines.get(record.machine));
+      case 'hollow-power':
+        return hollowPowerActivity(at, record, this.cluster);
       case 'sandbox':
       case 'container':
       case 'pull':

@@ -1,7 +1,7 @@
 /** Narrates the faults that the learner injects, and machines powering on and off. */
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import type { FaultRecord, PowerRecord } from '../../../trace/records.ts';
+import type { FaultRecord, HollowPowerRecord, PowerRecord } from '../../../trace/records.ts';
 import type { ActivityType } from '../../protocol.ts';
 import { type ActivityDraft, draft, learner, narratedMachine, narratedObjectOf } from './draft.ts';
 import type { MachineFacts } from '../machine-view.ts';
@@ -37,7 +37,9 @@ export function faultActivity(
     }
     const options = { things: [narratedMachine(machine)], about: machine };
     if (did === 'powered-off') {
-      return draft(at, learner, did, { ...options, facts: { pods: podsOn(machine, cluster) } });
+      // A zone or a hollow node is narrated from its own record.
+      if (!machines.has(machine)) return undefined;
+      return draft(at, learner, did, { ...options, facts: { pods: podsOn([machine], cluster) } });
     }
     if (pid === undefined) return draft(at, learner, did, { ...options, facts });
     const components = [...(machines.get(machine)?.components.values() ?? [])];
@@ -65,11 +67,25 @@ export function powerActivity(
   return draft(at, learner, 'powered-on', { things, dueAt });
 }
 
-/** Counts the Pods on a machine, except those in kube-* namespaces. */
-function podsOn(machine: string, cluster: ClusterState): number {
+/** Narrates the power of a hollow node or of a zone. */
+export function hollowPowerActivity(
+  at: number,
+  { target, nodes, isOn }: HollowPowerRecord,
+  cluster: ClusterState,
+): ActivityDraft {
+  const pods = podsOn(nodes, cluster);
+  const did = isOn ? 'powered-on' : 'powered-off';
+  return target === nodes[0]
+    ? draft(at, learner, did, { things: [narratedMachine(target)], about: target, facts: { pods } })
+    : draft(at, learner, `zone-${did}`, { facts: { zone: target, nodes: nodes.length, pods } });
+}
+
+/** Counts the Pods on some nodes, except those in kube-* namespaces. */
+function podsOn(nodes: readonly string[], cluster: ClusterState): number {
+  const names = new Set(nodes);
   let count = 0;
   for (const { spec, metadata } of cluster.of<Pod>('Pod').values()) {
-    if (spec?.nodeName === machine && !/^kube-/.test(metadata.namespace ?? '')) count += 1;
+    if (names.has(spec?.nodeName ?? '') && !/^kube-/.test(metadata.namespace ?? '')) count += 1;
   }
   return count;
 }
