@@ -11,7 +11,10 @@ const timeout = 180_000;
 
 /** The test hook that src/app/main.ts exposes. */
 declare const kubarium: {
-  readonly world: { readonly model: { readonly owners: Map<string, { readonly ready: number }> } };
+  readonly world: {
+    readonly opened: Promise<void>;
+    readonly model: { readonly owners: Map<string, { readonly ready: number }> };
+  };
 };
 declare function requestAnimationFrame(callback: () => void): number;
 
@@ -73,6 +76,8 @@ async function measureRun(browser: Browser, url: string): Promise<PodStartFigure
   try {
     await page.goto(url);
     await page.locator('div.screen[data-ready=true]').waitFor({ timeout });
+    // The console takes input before the world has booted.
+    await page.evaluate(() => kubarium.world.opened);
     await page.waitForTimeout(settledMs);
     return await startPods(page);
   } finally {
@@ -84,7 +89,7 @@ async function measureRun(browser: Browser, url: string): Promise<PodStartFigure
 export async function startPods(page: Page): Promise<PodStartFigures> {
   await page.getByLabel('Speed').selectOption('10');
   await page.locator('#pane-console textarea').focus();
-  await page.keyboard.type(`kubectl create deployment web --image=nginx --replicas=${pods}`);
+  await page.keyboard.insertText(`kubectl create deployment web --image=nginx --replicas=${pods}`);
   // The director's worker starts first. Counting there adds no work to the main thread.
   const sent = await page.workers()[0]?.evaluateHandle(countBytes);
   const watched = await page.evaluateHandle(watchMainThread);
