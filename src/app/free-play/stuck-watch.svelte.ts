@@ -3,7 +3,7 @@ import type { StuckObject } from '../../worker/protocol.ts';
 import { drawLater } from '../cluster-view/render-loop.ts';
 import { world } from '../state/world.svelte.ts';
 
-/** Real ms between two polls. */
+/** Real ms between two polls. A poll visits every object, so each Pod adds a millisecond. */
 const POLL_MS = 600;
 
 /** Watches for a stuck object while the calling component is mounted. */
@@ -20,7 +20,7 @@ export function watchStuck(): { readonly current: StuckObject | undefined } {
   $effect(() => {
     void world.now;
     void world.version;
-    if (world.isOpen) timer ??= drawLater(POLL_MS, () => void poll());
+    if (world.isOpen) timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
   });
   $effect(() => () => clearTimeout(timer));
   return {

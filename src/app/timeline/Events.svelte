@@ -7,6 +7,7 @@
 
   const SHOWN_MAX = 300;
   let ticks = $state.raw<readonly Tick[]>([]);
+  let total = $state(0);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   $effect(() => {
@@ -14,6 +15,7 @@
     timer ??= setTimeout(() => {
       timer = undefined;
       ticks = world.model.ticks.slice(-SHOWN_MAX).toReversed();
+      total = world.model.ticks.length;
     }, 200);
   });
 </script>
@@ -21,7 +23,8 @@
 <div class="events">
   {#if ticks.length === 0}<p>{i18n.current.noEvents}</p>{/if}
   <ol>
-    {#each ticks as tick, index (`${tick.at}/${tick.kind}/${tick.what}/${index}`)}
+    <!-- Keys count from the oldest tick, so that a new one does not replace every row. -->
+    {#each ticks as tick, index (`${tick.at}/${total - index}`)}
       <li class:ahead={tick.at > world.now}>
         <button title={i18n.current.goThere} onclick={() => world.seek(tick.at)}>
           <time class="number">{formatClock(tick.at, 1)}</time>
