@@ -9,6 +9,9 @@ const MIN_WIDE = 600;
 /** The smallest box that shows a machine's name. */
 const SMALL = { width: 92, height: 46 };
 const MIN_HOST_HEIGHT = 170;
+/** In a lower area, the real machines have no room for details, so they give their width away. */
+const MIN_DETAILED_HEIGHT = 252;
+const NARROW_COLUMN = 104;
 
 export function placeFleetMachines(machines: readonly MachineView[], area: Box): MachineBox[] {
   const ofRole = (...roles: MachineView['role'][]) =>
@@ -23,9 +26,11 @@ export function placeFleetMachines(machines: readonly MachineView[], area: Box):
     ].map((each) => ({ ...each, riserX: area.x / 2 }));
   }
   const height = Math.max(MIN_HOST_HEIGHT + TRUNK, area.height);
-  const first = { ...area, height, width: Math.min(294, area.width * 0.21) };
+  const widthOf = (share: number): number =>
+    height < MIN_DETAILED_HEIGHT ? NARROW_COLUMN : Math.min(294, area.width * share);
+  const first = { ...area, height, width: widthOf(0.21) };
   const x = first.x + first.width + GAP;
-  const second = { ...first, x, width: Math.min(186, area.width * 0.155) };
+  const second = { ...first, x, width: widthOf(0.155) };
   const left = second.x + second.width + GAP;
   const laptopHeight = Math.min(104, height * 0.38);
   const upper = { ...first, height: height - laptopHeight };
@@ -54,7 +59,7 @@ function column(machines: readonly MachineView[], area: Box) {
 
 /** Places machines side by side. The first, which is the laptop, takes what the others leave. */
 function row(machines: readonly MachineView[], area: Box) {
-  const gap = 5;
+  const gap = 4;
   const step = Math.max(SMALL.width + gap, (area.width + gap) / machines.length);
   const first = Math.max(60, area.width - step * (machines.length - 1));
   return machines.map((each, index) => {

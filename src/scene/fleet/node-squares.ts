@@ -54,9 +54,9 @@ export function drawNodeSquares(
     const y = room.y + Math.floor(index / columns) * pitch;
     const box = { x, y, width: size, height: size };
     nodeTargets.push({ key: machineKey(node.view.name), box });
-    addSquare(paths, node, box);
     const isDetailed = !isZoomed || overlaps(box, widened(viewport.view));
     const isNamed = isDetailed && size * scale >= MIN_NAMED_NODE;
+    addSquare(paths, node, box, isNamed ? 5 / scale : size / 5);
     if (isNamed) names.push(nameShape(node.view.name, box, scale));
     const across = Math.ceil(Math.sqrt(Math.max(podsWhenFull, node.pods.length)));
     const podSize = (size * scale) / across;
@@ -91,10 +91,10 @@ function inside({ x, y, width }: Box, top: number): Box {
 }
 
 /** Adds a node's square, with a diagonal if it is NotReady and a lid if it is cordoned. */
-function addSquare(paths: Paths, node: HollowNode, box: Box): void {
+function addSquare(paths: Paths, node: HollowNode, box: Box, lidHeight: number): void {
   const { x, y, width: size } = box;
   paths[node.off ? 'off' : 'node'] += rectPath(box);
-  if (node.cordoned) paths.cordoned += rectPath({ ...box, height: size / 5 });
+  if (node.cordoned) paths.cordoned += rectPath({ ...box, height: lidHeight });
   if (node.notReady)
     paths['not-ready'] += `M${fixed(x)} ${fixed(y + size)}l${fixed(size)} ${-fixed(size)}`;
 }
@@ -141,6 +141,6 @@ function addPods(paths: Paths, node: HollowNode, room: Box, across: number): Tar
 const nameShape = (words: string, { x, y, width }: Box, scale: number): Shape => ({
   tag: 'text',
   class: 'node-name',
-  transform: `translate(${fixed(x + width / 2)},${fixed(y + 16 / scale)}) scale(${1 / scale})`,
+  transform: `translate(${fixed(x + width / 2)},${fixed(y + 18 / scale)}) scale(${1 / scale})`,
   words,
 });

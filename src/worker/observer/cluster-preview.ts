@@ -20,18 +20,21 @@ export function clusterPreviewOf(observer: Observer, at: number): ClusterPreview
     if (isKubeNamespace(object.metadata.namespace)) continue;
     if (object.kind === 'Pod' && (pods += 1) <= maxPods) {
       const { node = '', look } = observer.podViewOf(object as Pod);
-      looks.set(node, [...(looks.get(node) ?? []), look]);
+      const place = observer.hollow?.zoneOf(node) ?? node;
+      looks.set(place, [...(looks.get(place) ?? []), look]);
     } else if (isOwner(object) && owners.length < maxOwners) {
       const { owner, kind, name, ready, wanted } = ownerView(object);
       if (owner === undefined) owners.push({ kind, name, ready, wanted });
     }
   }
-  const cluster = [...observer.machines.values()].filter(({ description }) =>
-    isForCluster(description),
-  );
+  const machines = [...observer.machines.values()]
+    .filter(({ description }) => isForCluster(description))
+    .map(({ description: { name }, isOn }) => ({ name, isOn }));
+  // A zone of hollow nodes is shown like one machine.
+  const places = [...machines, ...(observer.hollow?.zones() ?? [])];
   return {
     at,
-    machines: cluster.map(({ description: { name }, isOn }) => ({
+    machines: places.map(({ name, isOn }) => ({
       name,
       isOn,
       pods: looks.get(name) ?? [],

@@ -29,6 +29,17 @@ export class HollowNodeObserver {
     return this.known.get(name)?.node;
   }
 
+  zoneOf(name: string): string | undefined {
+    return this.known.get(name)?.zone;
+  }
+
+  /** Returns the zones. One is on while any of its hollow nodes is. */
+  zones(): { name: string; isOn: boolean }[] {
+    const zones = new Map<string, boolean>();
+    for (const [name, { zone }] of this.known) zones.set(zone, zones.get(zone) || this.isOn(name));
+    return [...zones].map(([name, isOn]) => ({ name, isOn }));
+  }
+
   isOn(name: string): boolean {
     return !this.poweredOff.has(name);
   }
