@@ -130,7 +130,7 @@ export interface Kind<T extends ApiObject = ApiObject> {
   /** Warnings for the `Warning` header (deprecated fields and the like). */
   readonly warnings?: (next: T) => readonly string[];
   /** Field selectors other than metadata.name and metadata.namespace, as path → value. */
-  readonly selectableFields?: (object: T) => Readonly<Record<string, string>>;
+  readonly selectableFields?: (object: T) => Record<string, string>;
   /** For the scale subresource. */
   readonly scale?: {
     readonly replicas: (object: T) => number;

@@ -193,7 +193,7 @@ function prepareStatus(next: CustomObject, previous: CustomObject): CustomObject
 }
 
 function selector(fields: readonly { readonly jsonPath: string }[]) {
-  return (object: ApiObject): Readonly<Record<string, string>> =>
+  return (object: ApiObject): Record<string, string> =>
     Object.fromEntries(
       fields.map(({ jsonPath }) => {
         const value = findAll(jsonPath, object as unknown as Json)[0];

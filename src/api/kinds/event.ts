@@ -38,7 +38,7 @@ export const event = defineKind<Event>({
   subresources: [],
   schema: 'io.k8s.api.core.v1.Event',
   validate: validateEvent,
-  selectableFields: ({ involvedObject, ...event }) => ({
+  selectableFields: ({ involvedObject, reason, reportingComponent, source, type }) => ({
     'involvedObject.kind': involvedObject?.kind ?? '',
     'involvedObject.namespace': involvedObject?.namespace ?? '',
     'involvedObject.name': involvedObject?.name ?? '',
@@ -46,10 +46,10 @@ export const event = defineKind<Event>({
     'involvedObject.apiVersion': involvedObject?.apiVersion ?? '',
     'involvedObject.resourceVersion': involvedObject?.resourceVersion ?? '',
     'involvedObject.fieldPath': involvedObject?.fieldPath ?? '',
-    reason: event.reason ?? '',
-    reportingComponent: event.reportingComponent ?? '',
-    source: event.source?.component || (event.reportingComponent ?? ''),
-    type: event.type ?? '',
+    reason: reason ?? '',
+    reportingComponent: reportingComponent ?? '',
+    source: source?.component || (reportingComponent ?? ''),
+    type: type ?? '',
   }),
   columns: describeColumns<Event>('events', [
     text('Last Seen', lastSeen),

@@ -38,8 +38,11 @@ export function matchesFilter(kind: Kind, filter: WatchFilter, object: ApiObject
 
 function fieldsOf(kind: Kind, object: ApiObject): Readonly<Record<string, string>> {
   const { name, namespace = '' } = object.metadata;
-  const own = kind.selectableFields?.(object);
-  return { ...own, 'metadata.name': name, 'metadata.namespace': namespace };
+  // Each call of `selectableFields` returns a new object.
+  const fields = kind.selectableFields?.(object) ?? {};
+  fields['metadata.name'] = name;
+  fields['metadata.namespace'] = namespace;
+  return fields;
 }
 
 export class WatcherIndex {

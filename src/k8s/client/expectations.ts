@@ -54,6 +54,7 @@ export class Expectations {
 
   /** Called when the cache adds or updates an object. */
   observe(object: ApiObject): void {
+    if (this.open.size === 0) return;
     const { metadata } = object;
     const expected = this.byKind.get(object.kind)?.get(keyOf(object));
     if (expected === undefined) return;

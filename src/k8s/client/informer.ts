@@ -76,11 +76,11 @@ export class Informer<T extends ApiObject> implements ReflectorTarget {
   }
 
   private put(object: T): void {
-    const old = this.store.get(keyOf(object));
-    if (old !== undefined && old.metadata.uid !== object.metadata.uid)
-      this.remove(keyOf(object), old);
+    const key = keyOf(object);
+    const old = this.store.get(key);
+    if (old !== undefined && old.metadata.uid !== object.metadata.uid) this.remove(key, old);
     else if (old?.metadata.resourceVersion === object.metadata.resourceVersion) return;
-    const replaced = this.store.put(object);
+    const replaced = this.store.put(object, key);
     for (const handler of this.handlers) {
       if (replaced === undefined) handler.added?.(object);
       else handler.updated?.(object, replaced);

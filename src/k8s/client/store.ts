@@ -32,16 +32,23 @@ export type ChangeReader<T> = () => readonly T[] | undefined;
 /** The number of changed versions that a store keeps for its readers, at least. */
 const changesKept = 1_024;
 
-type Index<T> = Map<string, Map<string, T>>;
+/** The place of a key in the store. An update replaces its object, and leaves most indexes alone. */
+interface Slot<T> {
+  object: T;
+  /** Numbers the slots in the order of their creation. */
+  readonly position: number;
+}
+
+interface Index<T> {
+  readonly valuesOf: IndexFunction<T>;
+  readonly slots: Map<string, Set<Slot<T>>>;
+}
 
 const none: readonly never[] = [];
 
 export class Store<T extends ApiObject> implements Lister<T> {
-  private readonly objects = new Map<string, T>();
-  private readonly functions = new Map<string, IndexFunction<T>>();
+  private readonly slots = new Map<string, Slot<T>>();
   private readonly indexes = new Map<string, Index<T>>();
-  /** Numbers the keys in the order of `objects`. */
-  private readonly positions = new Map<string, number>();
   private nextPosition = 0;
   /** The latest changed versions. Undefined until there is a reader. */
   private changes: T[] | undefined;
@@ -52,19 +59,19 @@ export class Store<T extends ApiObject> implements Lister<T> {
   }
 
   get size(): number {
-    return this.objects.size;
+    return this.slots.size;
   }
 
   get(key: string): T | undefined {
-    return this.objects.get(key);
+    return this.slots.get(key)?.object;
   }
 
   list(): readonly T[] {
-    return [...this.objects.values()];
+    return objectsIn(this.slots.values());
   }
 
   keys(): readonly string[] {
-    return [...this.objects.keys()];
+    return [...this.slots.keys()];
   }
 
   inNamespace(namespace: string): readonly T[] {
@@ -76,16 +83,13 @@ export class Store<T extends ApiObject> implements Lister<T> {
   }
 
   byIndex(index: string, value: string): readonly T[] {
-    const found = this.indexes.get(index)?.get(value);
-    return found === undefined ? none : [...found.values()];
+    const found = this.indexes.get(index)?.slots.get(value);
+    return found === undefined ? none : objectsIn(found);
   }
 
   inOrder(keys: Iterable<string>): readonly T[] {
-    const { objects, positions } = this;
-    return [...keys]
-      .filter((key) => objects.has(key))
-      .sort((a, b) => (positions.get(a) as number) - (positions.get(b) as number))
-      .map((key) => objects.get(key) as T);
+    const slots = [...keys].map((key) => this.slots.get(key)).filter((slot) => slot !== undefined);
+    return objectsIn(slots.sort((a, b) => a.position - b.position));
   }
 
   follow(): ChangeReader<T> {
@@ -100,46 +104,34 @@ export class Store<T extends ApiObject> implements Lister<T> {
 
   /** Adds an index over the current and future objects. */
   addIndex(name: string, valuesOf: IndexFunction<T>): void {
-    if (this.functions.has(name)) return;
-    this.functions.set(name, valuesOf);
-    const index: Index<T> = new Map();
+    if (this.indexes.has(name)) return;
+    const index: Index<T> = { valuesOf, slots: new Map() };
     this.indexes.set(name, index);
-    for (const [key, object] of this.objects) addToIndex(index, valuesOf(object), key, object);
+    for (const slot of this.slots.values()) reindex(index, slot, none, valuesOf(slot.object));
   }
 
   /** Adds or replaces an object. Returns the replaced one. */
-  put(object: T): T | undefined {
-    const key = keyOf(object);
-    const old = this.objects.get(key);
-    this.objects.set(key, object);
-    if (old === undefined) this.positions.set(key, this.nextPosition++);
-    else this.logChange(old);
+  put(object: T, key = keyOf(object)): T | undefined {
+    let slot = this.slots.get(key);
+    const old = slot?.object;
+    if (slot === undefined) this.slots.set(key, (slot = { object, position: this.nextPosition++ }));
+    else this.logChange(slot.object);
+    slot.object = object;
     this.logChange(object);
-    for (const [name, index] of this.indexes) {
-      const valuesOf = this.functions.get(name) as IndexFunction<T>;
-      const after = valuesOf(object);
-      if (old !== undefined) {
-        for (const value of valuesOf(old)) {
-          if (!after.includes(value)) removeFromIndex(index, value, key);
-        }
-      }
-      addToIndex(index, after, key, object);
-    }
+    for (const index of this.indexes.values())
+      reindex(index, slot, old === undefined ? none : index.valuesOf(old), index.valuesOf(object));
     return old;
   }
 
   /** Removes an object and returns it. */
   remove(key: string): T | undefined {
-    const old = this.objects.get(key);
-    if (old === undefined) return undefined;
-    this.objects.delete(key);
-    this.positions.delete(key);
-    this.logChange(old);
-    for (const [name, index] of this.indexes) {
-      const valuesOf = this.functions.get(name) as IndexFunction<T>;
-      for (const value of valuesOf(old)) removeFromIndex(index, value, key);
-    }
-    return old;
+    const slot = this.slots.get(key);
+    if (slot === undefined) return undefined;
+    this.slots.delete(key);
+    this.logChange(slot.object);
+    for (const index of this.indexes.values())
+      reindex(index, slot, index.valuesOf(slot.object), none);
+    return slot.object;
   }
 
   private logChange(object: T): void {
@@ -149,18 +141,25 @@ export class Store<T extends ApiObject> implements Lister<T> {
   }
 }
 
-function addToIndex<T>(index: Index<T>, values: readonly string[], key: string, object: T): void {
-  for (const value of values) {
-    const objects = index.get(value);
-    if (objects === undefined) index.set(value, new Map([[key, object]]));
-    else objects.set(key, object);
-  }
-}
+const objectsIn = <T>(slots: Iterable<Slot<T>>): T[] => [...slots].map(({ object }) => object);
 
-function removeFromIndex<T>(index: Index<T>, value: string, key: string): void {
-  const objects = index.get(value);
-  objects?.delete(key);
-  if (objects?.size === 0) index.delete(value);
+/** Moves a slot from the index values that its object had to those that it has now. */
+function reindex<T>(
+  { slots }: Index<T>,
+  slot: Slot<T>,
+  before: readonly string[],
+  after: readonly string[],
+): void {
+  if (before.length === after.length && after.length <= 1 && before[0] === after[0]) return;
+  for (const value of before) {
+    const others = after.includes(value) ? undefined : slots.get(value);
+    if (others?.delete(slot) && others.size === 0) slots.delete(value);
+  }
+  for (const value of after) {
+    const others = slots.get(value);
+    if (others === undefined) slots.set(value, new Set([slot]));
+    else others.add(slot);
+  }
 }
 
 /** By namespace, by the uid of each owner, and (Pods) by the node they are bound to. */

@@ -3,6 +3,7 @@
  * rules, and deletes stale UDP flows from conntrack. Upstream: pkg/proxy/iptables/proxier.go,
  * pkg/proxy/conntrack/cleanup.go.
  */
+import { isDeepEqual } from '../../api/equal.ts';
 import { isInCidr } from '../../host/net/address.ts';
 import type { NetStack } from '../../host/net/stack.ts';
 import type { IptablesRule, TableName } from '../../host/net/rule.ts';
@@ -121,7 +122,7 @@ export class Proxier {
     const { tables } = this.stack.filter;
     const key = `${table} ${name}`;
     const old = this.written.get(key);
-    if (old !== undefined && old === tables.chain(table, name)?.rules && same(old, rules)) return;
+    if (old === tables.chain(table, name)?.rules && isDeepEqual(old, rules)) return;
     tables.setChain(table, name, rules);
     this.written.set(key, rules);
   }
@@ -149,8 +150,4 @@ export class Proxier {
       );
     }
   }
-}
-
-function same(a: readonly IptablesRule[], b: readonly IptablesRule[]): boolean {
-  return a.length === b.length && JSON.stringify(a) === JSON.stringify(b);
 }

@@ -18,7 +18,7 @@ import { type ListMetadata, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import { parseFilter, versionsOf } from '../list-options.ts';
 import { checkReadable } from '../encryption.ts';
-import type { StoredEntry } from '../stored.ts';
+import type { StoredEntry, StoredValue } from '../stored.ts';
 import { type WatchFilter, matchesFilter } from '../watchers.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 
@@ -127,8 +127,10 @@ function* listPage(
     let taken = 0;
     for (const kv of found.kvs) {
       taken += 1;
-      const entry = (resource.reader ?? context.server.reader).read(kv);
-      if (matchesFilter(resource.store.kind, filter, entry.object)) entries.push(entry);
+      // Only a custom resource's reader changes fields that a selector can see.
+      const { object } = resource.reader?.read(kv) ?? (kv.value as StoredValue);
+      if (!matchesFilter(resource.store.kind, filter, object)) continue;
+      entries.push((resource.reader ?? context.server.reader).read(kv));
       if (page.limit > 0 && entries.length === page.limit) break;
     }
     const last = found.kvs[taken - 1]?.key;

@@ -19,8 +19,8 @@ import {
 import type { Reason } from '../../client/reason.ts';
 import { controllerReference } from '../owner.ts';
 import { Trackers } from '../trackers.ts';
-import { hasSelector, type ServiceBackend, type ResolvedPort, servicesFor } from './backends.ts';
-import { SliceTracker } from './slice-tracker.ts';
+import { hasSelector, type ResolvedPort, servicesFor } from './backends.ts';
+import { type PortGroup, SliceTracker } from './slice-tracker.ts';
 
 const trackers = new Trackers<SliceTracker>();
 const endpointsMax = 100;
@@ -61,18 +61,17 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     .byIndex('service', key)
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const tracker = trackers.of(view, key, [service], () => new SliceTracker(view, service));
-  tracker.update(slices);
-  const wanted = openEndpoints(tracker, view);
+  const wanted = tracker.update(slices);
   const plan: SlicePlan = { updates: [], contents: [], spare: [], unchanged: [] };
   const matched = new Set<EndpointSlice>();
-  for (const { ports, endpoints } of wanted.values()) {
+  for (const { ports, endpoints } of wanted) {
     const own = slices.filter((slice) => isDeepEqual(slice.ports ?? [], ports));
     for (const slice of own) matched.add(slice);
     reconcileByPortMapping(service, own, { ports, endpoints }, tracker.settled, plan);
   }
-  if (wanted.size === 1) for (const slice of plan.unchanged) tracker.settle(slice);
+  if (wanted.length === 1) for (const slice of plan.unchanged) tracker.settle(slice);
   plan.spare.push(...slices.filter((slice) => !matched.has(slice)));
-  if (wanted.size === 0) {
+  if (wanted.length === 0) {
     // Keep one empty slice as a placeholder.
     if (slices.length === 1 && isPlaceholder(slices[0], service)) return nothingToDo;
     plan.contents.push({ ports: [], endpoints: [] });
@@ -117,63 +116,14 @@ function toWrites(service: Service, { updates, contents, spare }: SlicePlan): Ap
   return [...created, ...updates, ...reused, ...rest.map((slice) => remove(service, slice))];
 }
 
-interface PortGroup {
-  readonly ports: readonly ResolvedPort[];
-  readonly endpoints: Map<string, Endpoint>;
-}
-
-/** Returns the endpoints that are not in a settled slice, by their ports. */
-function openEndpoints(tracker: SliceTracker, view: ReconcileView): Map<string, PortGroup> {
-  const groups = byPorts(tracker.openBackends(), view);
-  const [settled] = tracker.settled;
-  if (settled === undefined) return groups;
-  const ports = (settled.ports ?? []) as readonly ResolvedPort[];
-  if (groups.size === 0) return groups.set('', { ports, endpoints: new Map() });
-  if ([...groups.values()].every((group) => isDeepEqual(group.ports, ports))) return groups;
-  // With several sets of ports, the order of the writes depends on all Pods.
-  tracker.reopenAll();
-  return byPorts(tracker.openBackends(), view);
-}
-
-/** Groups the Pods by their ports. Pods with the same ports share slices. */
-function byPorts(members: readonly ServiceBackend[], view: ReconcileView): Map<string, PortGroup> {
-  const groups = new Map<string, PortGroup>();
-  for (const member of members) {
-    const id = JSON.stringify(member.ports);
-    let group = groups.get(id);
-    if (group === undefined)
-      groups.set(id, (group = { ports: member.ports, endpoints: new Map() }));
-    group.endpoints.set(member.pod.metadata.uid, endpointOf(member, view));
-  }
-  return groups;
-}
-
-function endpointOf(
-  { pod, ip, isReady, isServing, isTerminating, hostname }: ServiceBackend,
-  view: ReconcileView,
-): Endpoint {
-  const { name, namespace = '', uid } = pod.metadata;
-  const { nodeName } = pod.spec;
-  const zone = view.get('Node', nodeName ?? '')?.metadata.labels?.['topology.kubernetes.io/zone'];
-  return {
-    addresses: [ip],
-    conditions: { ready: isReady, serving: isServing, terminating: isTerminating },
-    ...(hostname ? { hostname } : {}),
-    ...(nodeName ? { nodeName } : {}),
-    targetRef: { kind: 'Pod', name, namespace, uid },
-    ...(zone === undefined ? {} : { zone }),
-  };
-}
-
 /** Updates the slices of one set of ports. New Pods go into slices that have room. */
 function reconcileByPortMapping(
   service: Service,
   slices: readonly EndpointSlice[],
-  { ports, endpoints: wanted }: PortGroup,
+  { ports, endpoints: missing }: PortGroup,
   settled: ReadonlySet<EndpointSlice>,
   plan: SlicePlan,
 ): void {
-  const missing = new Map(wanted);
   const kept = slices.map((slice) => ({
     slice,
     endpoints: settled.has(slice) ? slice.endpoints : takeListed(slice, missing),

@@ -1,16 +1,30 @@
 /**
- * Remembers which of a Service's EndpointSlices are up to date, so that a change of one Pod costs
- * one slice and not all of them.
+ * Keeps a Service's endpoints, and remembers which of its EndpointSlices are up to date. So a change
+ * of one Pod costs one slice and not all of them.
  */
+import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
-import type { EndpointSlice, Node, Pod, Service } from '../../../api/types.gen.ts';
+import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../../api/types.gen.ts';
 import type { ReconcileView } from '../../client/index.ts';
 import type { ChangeReader } from '../../client/store.ts';
-import { backendOf, selects, type ServiceBackend } from './backends.ts';
+import { backendOf, type ResolvedPort, selects, type ServiceBackend } from './backends.ts';
 
-/** Returns the keys of the Pods that a slice lists. */
-const podKeysOf = ({ endpoints }: EndpointSlice): readonly string[] =>
-  (endpoints ?? []).map(({ targetRef }) => `${targetRef?.namespace}/${targetRef?.name}`);
+/** Endpoints that have the same ports, by the UIDs of their Pods. They share slices. */
+export interface PortGroup {
+  readonly ports: readonly ResolvedPort[];
+  readonly endpoints: Map<string, Endpoint>;
+}
+
+/** A Pod behind the Service. */
+interface Member {
+  readonly key: string;
+  readonly endpoint: Endpoint;
+  readonly ports: readonly ResolvedPort[];
+  /** The ports as one string. */
+  readonly portsId: string;
+  /** The settled slice that lists it. */
+  slice: EndpointSlice | undefined;
+}
 
 /** Valid for one version of a Service. */
 export class SliceTracker {
@@ -20,10 +34,10 @@ export class SliceTracker {
   private readonly service: Service;
   private readonly podChanges: ChangeReader<Pod>;
   private readonly nodeChanges: ChangeReader<Node>;
-  /** The settled slice of a Pod, by the Pod's key. */
-  private readonly sliceOf = new Map<string, EndpointSlice>();
-  /** The keys of the other Pods that may be backends. */
-  private readonly open = new Set<string>();
+  /** By the Pod's UID. */
+  private readonly members = new Map<string, Member>();
+  /** The members that no settled slice lists. */
+  private readonly open = new Set<Member>();
 
   constructor(view: ReconcileView, service: Service) {
     this.view = view;
@@ -32,61 +46,118 @@ export class SliceTracker {
     this.nodeChanges = view.of('Node').follow();
   }
 
-  /** Reads the changes, given the Service's current slices. */
-  update(slices: readonly EndpointSlice[]): void {
-    const pods = this.view.of('Pod');
-    const [changed, nodes] = [this.podChanges(), this.nodeChanges()];
-    if (changed === undefined || nodes === undefined) {
-      this.reopenAll();
-      this.reopenPods(pods.inNamespace(this.service.metadata.namespace ?? ''));
-      return;
-    }
-    this.reopenPods(changed);
-    // An endpoint names the zone of its node.
-    for (const { metadata } of nodes) this.reopenPods(pods.byIndex('onNode', metadata.name));
+  /**
+   * Returns the endpoints that no settled slice lists, by their ports.
+   * @param slices the Service's current slices.
+   */
+  update(slices: readonly EndpointSlice[]): readonly PortGroup[] {
+    this.readChanges();
     const current = new Set(slices);
     for (const slice of this.settled) if (!current.has(slice)) this.reopen(slice);
     // A changed slice may list a Pod that a settled one lists too.
     for (const slice of slices.filter((one) => !this.settled.has(one))) {
-      for (const key of podKeysOf(slice)) this.reopen(this.sliceOf.get(key));
+      for (const member of this.membersOf(slice)) this.reopen(member.slice);
     }
-  }
-
-  /** Returns the backends that are not in a settled slice, in the order of the cache. */
-  openBackends(): readonly ServiceBackend[] {
-    const pods = this.view.of('Pod').inOrder(this.open);
-    const backends = pods.flatMap((pod) => backendOf(this.service, pod) ?? []);
-    this.open.clear();
-    for (const { pod } of backends) this.open.add(keyOf(pod));
-    return backends;
+    const groups = this.openGroups();
+    const [first] = this.settled;
+    if (first === undefined) return groups;
+    const ports = (first.ports ?? []) as readonly ResolvedPort[];
+    if (groups.length === 0) return [{ ports, endpoints: new Map() }];
+    if (groups.every((group) => isDeepEqual(group.ports, ports))) return groups;
+    // With several sets of ports, the order of the writes depends on all Pods.
+    for (const slice of this.settled) this.reopen(slice);
+    return this.openGroups();
   }
 
   /** Marks a slice as up to date. */
   settle(slice: EndpointSlice): void {
     this.settled.add(slice);
-    for (const key of podKeysOf(slice)) {
-      this.sliceOf.set(key, slice);
-      this.open.delete(key);
-    }
-  }
-
-  reopenAll(): void {
-    for (const slice of this.settled) this.reopen(slice);
-  }
-
-  private reopenPods(pods: readonly Pod[]): void {
-    for (const pod of pods) {
-      if (!pod.status?.podIP || !selects(this.service, pod)) continue;
-      this.open.add(keyOf(pod));
-      this.reopen(this.sliceOf.get(keyOf(pod)));
+    for (const member of this.membersOf(slice)) {
+      member.slice = slice;
+      this.open.delete(member);
     }
   }
 
   private reopen(slice: EndpointSlice | undefined): void {
     if (slice === undefined || !this.settled.delete(slice)) return;
-    for (const key of podKeysOf(slice)) {
-      this.sliceOf.delete(key);
-      this.open.add(key);
+    for (const member of this.membersOf(slice)) {
+      member.slice = undefined;
+      this.open.add(member);
     }
   }
+
+  private membersOf({ endpoints }: EndpointSlice): readonly Member[] {
+    return (endpoints ?? [])
+      .map(({ targetRef }) => this.members.get(targetRef?.uid ?? ''))
+      .filter((member) => member !== undefined);
+  }
+
+  private readChanges(): void {
+    const pods = this.view.of('Pod');
+    const [changed, nodes] = [this.podChanges(), this.nodeChanges()];
+    if (changed === undefined || nodes === undefined) {
+      for (const known of [this.settled, this.members, this.open]) known.clear();
+      for (const pod of pods.inNamespace(this.service.metadata.namespace ?? '')) this.refresh(pod);
+      return;
+    }
+    for (const pod of changed) this.refresh(pod);
+    // An endpoint names the zone of its node.
+    for (const { metadata } of nodes)
+      for (const pod of pods.byIndex('onNode', metadata.name)) this.refresh(pod);
+  }
+
+  /** Updates the member of a Pod, given any version of it. */
+  private refresh(version: Pod): void {
+    if (!version.status?.podIP || !selects(this.service, version)) return;
+    const { uid } = version.metadata;
+    const key = keyOf(version);
+    const pod = this.view.get('Pod', key);
+    const backend = pod?.metadata.uid === uid ? backendOf(this.service, pod) : undefined;
+    const member = backend && {
+      key,
+      endpoint: endpointOf(backend, this.view),
+      ports: backend.ports,
+      portsId: JSON.stringify(backend.ports),
+      slice: undefined,
+    };
+    const old = this.members.get(uid);
+    if (old?.portsId === member?.portsId && isDeepEqual(old?.endpoint, member?.endpoint)) return;
+    if (old !== undefined) {
+      this.reopen(old.slice);
+      this.open.delete(old);
+      this.members.delete(uid);
+    }
+    if (member === undefined) return;
+    this.members.set(uid, member);
+    this.open.add(member);
+  }
+
+  /** Groups the open members, in the order of the cache. */
+  private openGroups(): readonly PortGroup[] {
+    const groups = new Map<string, PortGroup>();
+    for (const { metadata } of this.view.of('Pod').inOrder([...this.open].map(({ key }) => key))) {
+      const { ports, portsId, endpoint } = this.members.get(metadata.uid) as Member;
+      let group = groups.get(portsId);
+      if (group === undefined) groups.set(portsId, (group = { ports, endpoints: new Map() }));
+      group.endpoints.set(metadata.uid, endpoint);
+    }
+    return [...groups.values()];
+  }
+}
+
+function endpointOf(
+  { pod, ip, isReady, isServing, isTerminating, hostname }: ServiceBackend,
+  view: ReconcileView,
+): Endpoint {
+  const { name, namespace = '', uid } = pod.metadata;
+  const { nodeName } = pod.spec;
+  const zone = view.get('Node', nodeName ?? '')?.metadata.labels?.['topology.kubernetes.io/zone'];
+  return {
+    addresses: [ip],
+    conditions: { ready: isReady, serving: isServing, terminating: isTerminating },
+    ...(hostname ? { hostname } : {}),
+    ...(nodeName ? { nodeName } : {}),
+    targetRef: { kind: 'Pod', name, namespace, uid },
+    ...(zone === undefined ? {} : { zone }),
+  };
 }
