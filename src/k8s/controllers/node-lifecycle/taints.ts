@@ -3,7 +3,7 @@
  * pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
 import { keyOf } from '../../../api/object.ts';
-import type { Node, Taint } from '../../../api/types.gen.ts';
+import type { Node, NodeCondition, Taint } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import {
   defineController,
@@ -32,8 +32,13 @@ const managed = new Set([
   ...Object.values(taintKeys).flatMap((byStatus) => Object.values(byStatus)),
 ]);
 
-export const readyCondition = ({ status }: Node) =>
-  status?.conditions?.find(({ type }) => type === 'Ready');
+export function readyCondition({ status }: Node): NodeCondition | undefined {
+  const conditions = status?.conditions ?? [];
+  // `find` is slow on frozen arrays, and every round asks this several times for each node.
+  for (let i = 0; i < conditions.length; i++)
+    if (conditions[i]?.type === 'Ready') return conditions[i];
+  return undefined;
+}
 
 /** Keeps a node's NoSchedule taints in sync with its conditions. */
 export const nodeTaintController = defineController({
