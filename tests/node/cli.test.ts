@@ -121,6 +121,13 @@ describe('run', { timeout: 180_000 }, () => {
     expect(await kubarium(['run', '-'], 'echo $((6 * 7))')).toMatchObject({ stdout: '42\n' });
   });
 
+  test('reads a script from an inherited file descriptor', () => {
+    writeFileSync(inFolder('hello.sh'), 'echo hello');
+    const words = ['-c', '"$@" 5< hello.sh', 'sh', process.execPath, bin, 'run', '/dev/fd/5'];
+    const env = { ...process.env, XDG_CACHE_HOME: cacheHome };
+    expect(execFileSync('sh', words, { cwd: folder, env, timeout: 170_000 }).toString()).toBe('hello\n');
+  });
+
   test('a saved session replays to the same hash with any number of threads', async () => {
     const hashes = [];
     for (const workers of [[], ['--workers', '1'], ['--workers', '3']]) {

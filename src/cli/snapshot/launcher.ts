@@ -20,6 +20,8 @@ export async function runFromSnapshot(built: string): Promise<void> {
   // Node's options, such as a profiler or a memory limit, are meant for the process that does the work.
   if (process.execArgv.length > 0 || process.env['NODE_OPTIONS']) return;
   if (process.env['KUBARIUM_NO_SNAPSHOT'] || !usesDefaultWorld(process.argv.slice(3))) return;
+  // A child gets only the three standard streams, and not a file such as that of `<(command)`.
+  if (process.argv.some((arg) => /\/(dev|proc\/self)\/fd\//.test(arg))) return;
   const snapshot = cachedSnapshot(path.join(built, 'snapshot-entry.cjs'));
   if (snapshot === undefined) return;
 
