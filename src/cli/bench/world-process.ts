@@ -24,7 +24,9 @@ function heapBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-const { world, startPods } = openWithDeployment(definitionOf(name), trackNodes);
+// As in `kubarium run`, no page shows the statecharts.
+const options = { sink: trackNodes, logsTransitions: false };
+const { world, startPods } = openWithDeployment(definitionOf(name), options);
 const heapAtBoot = heapBytes();
 const start = { cpu: cpuSeconds(), real: performance.now() };
 const readyPods = Number(pods) > 0 ? startPods(Number(pods)) : 0;

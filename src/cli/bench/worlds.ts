@@ -5,6 +5,7 @@ import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { deployment, deployments } from './manifests.ts';
+import type { WorldOptions } from '../../world/world.ts';
 import { type Measurement, median, medianMs, timed } from './measure.ts';
 import type { BenchOptions } from './options.ts';
 
@@ -14,11 +15,16 @@ export function definitionOf(name: string): WorldDefinition {
   return definition;
 }
 
-function open(
-  definition: WorldDefinition,
-  sink: (entry: TraceEntry) => void = () => undefined,
-): World {
-  const world = new World({ definition, seed: 1, epoch: defaultEpoch, sink });
+type TraceOptions = Pick<WorldOptions, 'sink' | 'logsTransitions'>;
+
+function open(definition: WorldDefinition, options: TraceOptions = {}): World {
+  const world = new World({
+    definition,
+    seed: 1,
+    epoch: defaultEpoch,
+    sink: () => undefined,
+    ...options,
+  });
   world.runUntil(definition.openAt);
   return world;
 }
@@ -73,15 +79,16 @@ export interface WorldWithDeployment {
 
 export function openWithDeployment(
   definition: WorldDefinition,
-  sink?: (entry: TraceEntry) => void,
+  options: TraceOptions = {},
 ): WorldWithDeployment {
   let ready = 0;
-  const world = open(definition, (entry) => {
-    sink?.(entry);
+  const sink = (entry: TraceEntry): void => {
+    options.sink?.(entry);
     const object = entry.record['object'] as Deployment | undefined;
     if (entry.record.type !== 'write' || object?.kind !== 'Deployment') return;
     if (object.metadata.name === 'web') ready = object.status?.readyReplicas ?? 0;
-  });
+  };
+  const world = open(definition, { ...options, sink });
   const startPods = (pods: number): number => {
     const start = world.now;
     world.enter(
