@@ -125,7 +125,9 @@ describe('run', { timeout: 180_000 }, () => {
     writeFileSync(inFolder('hello.sh'), 'echo hello');
     const words = ['-c', '"$@" 5< hello.sh', 'sh', process.execPath, bin, 'run', '/dev/fd/5'];
     const env = { ...process.env, XDG_CACHE_HOME: cacheHome };
-    expect(execFileSync('sh', words, { cwd: folder, env, timeout: 170_000 }).toString()).toBe('hello\n');
+    expect(execFileSync('sh', words, { cwd: folder, env, timeout: 170_000 }).toString()).toBe(
+      'hello\n',
+    );
   });
 
   test('a saved session replays to the same hash with any number of threads', async () => {
