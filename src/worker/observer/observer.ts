@@ -110,6 +110,8 @@ export class Observer {
   /** Processes one trace entry. */
   take(entry: TraceEntry): void {
     const fields: Fields = entry.record;
+    // More than half of all entries. Statechart diagrams ask the machines instead.
+    if (fields['type'] === 'transition' || fields['type'] === 'state') return;
     this.narrator.take(entry);
     this.history.take(entry, this.cluster);
     if (fields['type'] === 'hop' && entry.at >= this.definition.openAt)
