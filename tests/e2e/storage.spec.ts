@@ -173,3 +173,31 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
 });
+
+test('a long replay shows its progress, echoes what is typed, and can be cancelled', async ({
+  page,
+}) => {
+  await openPage(page);
+  const [epoch, year] = [Date.UTC(2026, 0, 5), 365 * 86_400_000];
+  const input = { type: 'line', terminal: 'console', text: 'curl 10.244.1.2' };
+  const session = { format: 'kubarium-session', version: 1, world: 'one-node', seed: 1 };
+  const text = JSON.stringify({ ...session, epoch, inputs: [{ at: year, input }], until: year });
+  await page.getByRole('button', { name: 'Session', exact: true }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Import a file' }).click();
+  const file = { name: 'year.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+  await (await chooser).setFiles(file);
+
+  const bar = page.getByRole('progressbar', { name: 'Replaying…' });
+  await expect(bar).toHaveAttribute('aria-valuetext', /^Replaying your session: .* of 8760:00:00$/);
+  const before = await bar.getAttribute('aria-valuenow');
+  await expect(bar).not.toHaveAttribute('aria-valuenow', before ?? '');
+  await expect(page.getByRole('status').filter({ hasText: 'You can start typing' })).toBeAttached();
+  await startCommand(page, 'echo typed meanwhile');
+  await expect.poll(() => consoleText(page)).toContain('$ echo typed meanwhile');
+
+  // The line was meant for the cancelled session, so it does not run in the earlier one.
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(bar).toHaveCount(0);
+  await expect.poll(() => consoleText(page)).not.toContain('typed meanwhile');
+});
