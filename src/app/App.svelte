@@ -440,7 +440,8 @@
     /* A typed command waits for the replay, so its progress shows above every tab. */
     .page:not([data-tab='stage']) :global(.reopening) {
       position: fixed;
-      top: 30%;
+      top: 6px;
+      transform: translateX(-50%);
       visibility: visible;
     }
     .side {
