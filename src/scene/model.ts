@@ -81,7 +81,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   model.flights = mergeFlights(model.flights, update);
   if (update.ticks.length > 0) model.ticks = mergeTicks(model.ticks, update.ticks);
   if (update.reset) model.story = [];
-  if (update.story !== undefined) model.story = mergeSentences(model.story, update.story);
+  if (update.story !== undefined) model.story = mergeSentences(model.story, update);
   model.notSimulated = update.notSimulated ?? (update.reset ? [] : model.notSimulated);
   if (touched) model.version += 1;
   return model;
@@ -117,9 +117,13 @@ function mergeFlights(flights: readonly Flight[], update: ViewUpdate): Flight[] 
 /** Merges sentences by id. An extended sentence keeps its position. */
 function mergeSentences(
   known: readonly Activity[],
-  fresh: readonly Activity[],
+  { story = [], storyChanges = [] }: ViewUpdate,
 ): readonly Activity[] {
-  const all = new Map([...known, ...fresh].map((activity) => [activity.id, activity]));
+  const all = new Map([...known, ...story].map((activity) => [activity.id, activity]));
+  for (const change of storyChanges) {
+    const activity = all.get(change.id);
+    if (activity !== undefined) all.set(change.id, { ...activity, ...change });
+  }
   return [...all.values()].slice(-MAX_SENTENCES);
 }
 

@@ -106,6 +106,7 @@ export interface PodView {
   readonly createdAt: number;
 }
 
+export type ActivityChange = Pick<Activity, 'id'> & Partial<Activity>;
 export type PodChange = Pick<PodView, 'uid'> & Partial<PodView>;
 
 /** An object that owns Pods, directly or indirectly. */
@@ -210,6 +211,8 @@ export interface ViewUpdate {
   readonly ticks: readonly Tick[];
   /** Narration sentences that are new or extended. Absent when there are none. */
   readonly story?: readonly Activity[];
+  /** The changed fields of sentences that the page already has. */
+  readonly storyChanges?: readonly ActivityChange[];
   /** New text on terminals; with `reset`, the whole of it. */
   readonly terminals: readonly TerminalText[];
   /** All files that are open in an editor; absent when that has not changed. */

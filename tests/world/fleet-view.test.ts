@@ -32,7 +32,7 @@ const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
 
 beforeAll(async () => {
   await director.open({ world: 'fleet-10' });
-  await director.setPace(100);
+  await director.setPace(10);
   await harness.pass(16);
   const text = 'kubectl create deployment web --image=nginx --replicas=30';
   await director.act({ type: 'line', terminal: 'console', text });
@@ -60,6 +60,7 @@ describe('a fleet on the page', () => {
   });
 
   it('shows a zone as powered off at once, and as NotReady later', async () => {
+    await director.setPace(100);
     await director.act({ type: 'fault', fault: { do: 'power-off', machine: 'zone-b' } });
     await harness.playTo(harness.now + 2_000);
     expect(summaries()[1]).toMatch(/5 powered off, \d+ Pods Ready$/);
@@ -74,10 +75,11 @@ describe('a fleet on the page', () => {
     await director.pause();
     await harness.pass(100);
     expect(harness.updates.some(({ podChanges }) => podChanges !== undefined)).toBe(true);
+    expect(harness.updates.some(({ storyChanges }) => storyChanges !== undefined)).toBe(true);
     const changed = currentModel();
     await harness.snapshot();
     const whole = currentModel();
-    for (const part of ['pods', 'machines', 'hollowNodes', 'owners', 'services'] as const)
+    for (const part of ['pods', 'machines', 'hollowNodes', 'owners', 'services', 'story'] as const)
       expect(changed[part]).toEqual(whole[part]);
   });
 
