@@ -13,4 +13,5 @@ lessons:
 demos:
   - storage-demo
   - scheduling-demo
+  - zone-failure-demo
 builtIn: true
