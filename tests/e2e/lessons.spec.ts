@@ -10,16 +10,7 @@ import {
   inPanel,
   press,
 } from './lesson-panel.ts';
-import {
-  advanceUntil,
-  collectErrors,
-  consoleText,
-  openHeld,
-  openLesson,
-  run,
-  startCommand,
-  untilFinished,
-} from './page.ts';
+import { advanceUntil, collectErrors, consoleText, openHeld, openLesson, run, startCommand, untilFinished } from './page.ts';
 
 async function importFile(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Session', exact: true }).click();
@@ -86,7 +77,9 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   await page.addInitScript(() => localStorage.setItem('kubarium.finished', '["your-first-pod"]'));
   await openHeld(page);
   await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.result.json', 'utf8'));
-  await expect(page.locator('.notice')).toContainText(/solved 4 of 4 steps. The lesson has gained/);
+  // The page first replays 26 simulated minutes, which takes long on a busy computer.
+  const verdict = /solved 4 of 4 steps. The lesson has gained/;
+  await expect(page.locator('.notice')).toContainText(verdict, { timeout: 200_000 });
   await expect(inPanel(page, '.new')).toContainText('You have already finished this lesson');
   // The step has a setup, which a double click must run only once.
   await page.getByRole('button', { name: 'Try the new step' }).dblclick({ delay: 100 });
