@@ -1,12 +1,18 @@
+import { fileURLToPath } from 'node:url';
 import { playwright } from '@vitest/browser-playwright';
+import { normalizePath } from 'vite';
 import { defineConfig, mergeConfig } from 'vitest/config';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
+import { prebundle } from './build/prebundle.ts';
 import page from './vite.config.ts';
+
+const simulation = fileURLToPath(new URL('tests/browser/simulation.ts', import.meta.url));
 
 /** Tests that need a real browser, on the modules of the page. */
 export default mergeConfig(
   page,
   defineConfig({
+    plugins: [prebundle(normalizePath(simulation))],
     test: {
       name: 'browser',
       include: ['tests/browser/**/*.test.ts'],

@@ -1,19 +1,15 @@
 /** A session has the same history hash in Chromium, inline and in Web Workers, as in Node. */
 import { transfer, wrap } from 'comlink';
 import { afterAll, describe, expect, it } from 'vitest';
-import { ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
-import { InlineEngine } from '../../src/worker/engine.ts';
 import type { Port, ShardApi, ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
-import { playParallel } from '../../src/worker/shards/play-parallel.ts';
-import { worldByName } from '../../src/world/index.ts';
-import { replay } from '../../src/session/replay.ts';
 import written from '../workers/session.hash?raw';
 import { session } from '../workers/session.ts';
+import { InlineEngine, playParallel, replay, ShardWorkers, worldByName } from './simulation.ts';
 
 const workers: Worker[] = [];
 afterAll(() => workers.forEach((worker) => worker.terminate()));
 
-/** Both tests share two workers, because an unbundled worker takes longer to load than to run. */
+/** Both tests share two workers, because a worker is slow until its code has been compiled. */
 let started = 0;
 function nextWorker(): Worker {
   started += 1;
