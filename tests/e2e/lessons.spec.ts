@@ -10,7 +10,16 @@ import {
   inPanel,
   press,
 } from './lesson-panel.ts';
-import { advanceUntil, collectErrors, consoleText, openHeld, openLesson, run, startCommand, untilFinished } from './page.ts';
+import {
+  advanceUntil,
+  collectErrors,
+  consoleText,
+  openHeld,
+  openLesson,
+  run,
+  startCommand,
+  untilFinished,
+} from './page.ts';
 
 async function importFile(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Session', exact: true }).click();
