@@ -92,6 +92,8 @@ export async function startPods(page: Page): Promise<PodStartFigures> {
   await page.keyboard.insertText(`kubectl create deployment web --image=nginx --replicas=${pods}`);
   // The director's worker starts first. Counting there adds no work to the main thread.
   const sent = await page.workers()[0]?.evaluateHandle(countBytes);
+  // Playwright injects a large script for its first wait, which would count as a long task.
+  await page.waitForFunction(() => true);
   const watched = await page.evaluateHandle(watchMainThread);
   await page.keyboard.press('Enter');
   await page.waitForFunction(
