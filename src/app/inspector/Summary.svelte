@@ -116,7 +116,8 @@
 </script>
 
 <dl>
-  {#each facts as [name, value, look] (name)}
+  <!-- Names can repeat for a moment, while the tables are still those of the previous subject. -->
+  {#each facts as [name, value, look], index (index)}
     <dt>{name}</dt>
     <dd data-look={look}>{value}</dd>
   {/each}
