@@ -1,5 +1,15 @@
 import { expect, test } from '@playwright/test';
-import { consoleField, consoleText, inClusterView, openHeld, reloadHeld, run, untilFinished, waitForServiceWorker, waitUntilStored } from './page.ts';
+import {
+  consoleField,
+  consoleText,
+  inClusterView,
+  openHeld,
+  reloadHeld,
+  run,
+  untilFinished,
+  waitForServiceWorker,
+  waitUntilStored,
+} from './page.ts';
 
 test('a shared link opens the same session in another browser', async ({ page, browser }) => {
   await openHeld(page);
