@@ -1,5 +1,5 @@
 /** Parses a bundle and resolves its variables. */
-import { isSeparableBlock } from './blocks.ts';
+import { isSeparableBlock, nestAfterExits } from './blocks.ts';
 import {
   assignedNames,
   boundNames,
@@ -78,6 +78,7 @@ const expressionTypes =
 
 export function parseBundle(code: string): Bundle {
   const statements = parseStatements(code);
+  for (const statement of statements) nestAfterExits(statement, code);
   const resolver = new Resolver(new Set(statements.flatMap(topLevelNames)));
   for (const statement of statements) resolver.visit(statement, statement);
   // The bundler writes a comment with the path before each module.

@@ -185,7 +185,7 @@ class ScriptWriter {
       const keyword = yields(node) ? 'function*' : usesThis(node) ? 'function' : '';
       const head = `${keyword}(${captured.join()})${keyword === '' ? '=>' : ''}`;
       const text = this.textOf(unit);
-      return head + (node.type === 'BlockStatement' ? text : `{return(${text})}`);
+      return head + (node.type === 'BlockStatement' ? `{${text}}` : `{return(${text})}`);
     }
     const own = (node['params'] as Node[]).map((parameter) => this.rewrite(parameter, unit));
     const parameters = `(${[...captured, ...own].join()})`;
