@@ -2,6 +2,7 @@
 import type { Environment } from '@marcbachmann/cel-js';
 import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import { toCel } from '../api/cel/index.ts';
+import { shortenImages } from './image-names.ts';
 import type { PermissionQuery } from './permissions.ts';
 import type { Json } from '../lib/json.ts';
 import { readYaml, YamlError } from '../lib/yaml/index.ts';
@@ -31,7 +32,7 @@ export function addLessonFunctions(environment: Environment, can: PermissionChec
       can({ subject, verb, resource, namespace, cluster }),
   );
   environment.registerFunction('fromYaml(string): list<dyn>', (text: string) =>
-    yamlDocuments(text).map((document) => toCel(undefined, document)),
+    yamlDocuments(text).map((document) => toCel(undefined, shortenImages(document))),
   );
   environment.registerFunction('toBase64(string): string', encodeBase64);
   environment.registerFunction(

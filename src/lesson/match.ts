@@ -1,5 +1,7 @@
 /** Matches objects against a partial object, and lists the differences. */
 import type { ApiObject } from '../api/object.ts';
+import { compareQuantities, parseQuantity, quantityProblem } from '../api/quantity.ts';
+import { normalizeReference } from '../host/runtime/reference.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import type { PartialObject } from './lesson.ts';
 import { namespace } from './resources.ts';
@@ -52,8 +54,16 @@ export function findClosest(
   return nearest;
 }
 
-/** Whether `found` contains `wanted`. Lists match in any order; `[]` matches only an empty list. */
-function contains(found: Json | undefined, wanted: Json | undefined): boolean {
+/**
+ * Whether `found` contains `wanted`. Lists match in any order; `[]` matches only an empty list.
+ * @param key the name of the field that has these values, and `parent` that of the field around it.
+ */
+function contains(
+  found: Json | undefined,
+  wanted: Json | undefined,
+  key = '',
+  parent = '',
+): boolean {
   if (Array.isArray(wanted)) {
     const items = (Array.isArray(found) ? found : []) as readonly Json[];
     if (wanted.length === 0) return items.length === 0;
@@ -64,28 +74,40 @@ function contains(found: Json | undefined, wanted: Json | undefined): boolean {
     const object = (found ?? {}) as JsonObject;
     return (
       typeof object === 'object' &&
-      Object.keys(fields).every((key) => contains(object[key], fields[key]))
+      Object.keys(fields).every((inner) => contains(object[inner], fields[inner], inner, key))
     );
   }
   // Zero values are omitted from objects.
-  return (found ?? null) === wanted || (found === undefined && isZero(wanted));
+  if ((found ?? null) === wanted || (found === undefined && isZero(wanted))) return true;
+  if (typeof found !== 'string' || typeof wanted !== 'string') return false;
+  if (key === 'image') return (normalizeReference(found) ?? found) === normalizeReference(wanted);
+  return resourceLists.test(parent) && isSameQuantity(found, wanted);
 }
+
+/** The fields that map resource names to quantities. */
+const resourceLists = /^(?:requests|limits|capacity|hard|min|max|default|defaultRequest)$/;
+
+const isSameQuantity = (a: string, b: string): boolean =>
+  (quantityProblem(a) ?? quantityProblem(b)) === undefined &&
+  compareQuantities(parseQuantity(a), parseQuantity(b)) === 0;
 
 function compare(
   found: Json | undefined,
   wanted: Json | undefined,
   field: string,
   differences: Difference[],
+  key = '',
+  parent = '',
 ): void {
-  if (wanted === undefined || contains(found, wanted)) return;
+  if (wanted === undefined || contains(found, wanted, key, parent)) return;
   if (Array.isArray(wanted) && Array.isArray(found) && wanted.length > 0) {
     for (const one of wanted as readonly Json[]) {
       compareItem(found as readonly Json[], one, field, differences);
     }
   } else if (isObject(wanted) && (found === undefined || isObject(found))) {
-    for (const key of Object.keys(wanted)) {
-      const inside = field === '' ? key : `${field}.${key}`;
-      compare(found?.[key], wanted[key], inside, differences);
+    for (const inner of Object.keys(wanted)) {
+      const inside = field === '' ? inner : `${field}.${inner}`;
+      compare(found?.[inner], wanted[inner], inside, differences, inner, key);
     }
   } else differences.push({ field, actual: found, want: wanted });
 }

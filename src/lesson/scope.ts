@@ -2,6 +2,7 @@
 import { CelScope } from '../api/cel/index.ts';
 import { rbacKinds } from './permissions.ts';
 import { addLessonFunctions, type PermissionCheck } from './functions.ts';
+import { shortenComparedImages } from './image-names.ts';
 import type { Expression } from './lesson.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
 
@@ -116,7 +117,7 @@ export class LessonScope {
   }
 
   compile(expression: Expression): CompiledExpression {
-    const { program, problem } = this.cel.compile(expression);
+    const { program, problem } = this.cel.compile(shortenComparedImages(expression));
     if (program === undefined) throw new Error(problem);
     const variables = this.known.filter((name) => program.uses(name));
     const kinds = new Set(variables.flatMap((name) => this.kindsOf(name)));

@@ -7,6 +7,7 @@ import { kindByGvk } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/object.ts';
 import type { Json, JsonObject } from '../lib/json.ts';
 import { type Schema, fieldsOf, schemaOf } from '../api/schema.ts';
+import { shortenImage, shortenImages } from './image-names.ts';
 
 type Value = unknown;
 
@@ -37,7 +38,7 @@ function read(schema: Schema | undefined, value: Json): Value {
     case 'number':
       return value;
     default:
-      return toCel(undefined, value);
+      return toCel(undefined, shortenImages(value));
   }
 }
 
@@ -51,7 +52,8 @@ function readObject(schema: Schema, object: JsonObject): Value {
   const found: Record<string, Value> = {};
   for (const [key, field] of fieldsOf(schema)) {
     const value = object[key];
-    const shown = value === undefined || value === null ? zeroOf(field) : read(field, value);
+    const shown =
+      value === undefined || value === null ? zeroOf(field) : read(field, shortenImage(key, value));
     if (shown !== undefined) found[key] = shown;
   }
   return found;
