@@ -100,6 +100,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     const own = part.fields(['run', 'points']);
     return attempt(key, own.run, own.points.count());
   });
+  checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
     ...{ id: name.id, lessonId, host, points, goals },
     bullets: readSyllabus(fields.bullets ? { bullets: fields.bullets } : {}, places).bullets ?? [],
@@ -108,6 +109,16 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     solutions: solutions.map(({ actions }) => ({ [taskStep]: actions })),
   };
   return { task, solutions, wrong, undo: attempt('undo', fields.undo, 0), places };
+}
+
+/** `lesson play` selects an attempt by its name, and has two names of its own. */
+function checkAttemptNames(attempts: readonly TaskAttempt[], problems: Problems): void {
+  for (const [i, { name, place }] of attempts.entries()) {
+    if (name === 'undo' || name === 'nothing')
+      problems.add(place, `the name "${name}" is reserved for lesson play: choose another`);
+    else if (attempts.findIndex((other) => other.name === name) < i)
+      problems.add(place, `"${name}" is also the name of a solution`);
+  }
 }
 
 /** Parses Markdown without buttons. */
