@@ -61,7 +61,7 @@ export function* completionCandidates(
   const before = words.slice(0, -1);
   let found: ReturnType<typeof findCommand>;
   try {
-    found = findCommand(before);
+    found = findCommand(before, { checksRootFlags: false });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return noCandidates;

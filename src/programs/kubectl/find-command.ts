@@ -15,8 +15,14 @@ interface FoundCommand {
   readonly rest: readonly string[];
 }
 
-/** Finds the subcommand. Flags may come before and between its names. */
-export function findCommand(words: readonly string[]): FoundCommand {
+/**
+ * Finds the subcommand. Flags may come before and between its names. Completion turns off
+ * `checksRootFlags`, because the last flag may still lack its value.
+ */
+export function findCommand(
+  words: readonly string[],
+  { checksRootFlags = true } = {},
+): FoundCommand {
   let command: Command | undefined;
   let path = 'kubectl';
   let rest = words;
@@ -28,7 +34,8 @@ export function findCommand(words: readonly string[]): FoundCommand {
       ({ help }) => help.name === word || help.aliases?.includes(word ?? ''),
     );
     if (next === undefined) {
-      if (command === undefined) checkRootArgs(rest, word);
+      if (command === undefined && word !== undefined) throw unknownCommand(word);
+      if (command === undefined && checksRootFlags) parseFlags(rest, globalFlags, 'kubectl');
       return { command, path, rest };
     }
     command = next;
@@ -36,12 +43,6 @@ export function findCommand(words: readonly string[]): FoundCommand {
     rest = rest.toSpliced(at, 1);
     candidates = next.children ?? [];
   }
-}
-
-/** For `kubectl` without a subcommand, throws if there is an unknown word or flag. */
-function checkRootArgs(words: readonly string[], word: string | undefined): void {
-  if (word !== undefined) throw unknownCommand(word);
-  parseFlags(words, globalFlags, 'kubectl');
 }
 
 /** Returns the index of the first argument that is neither a flag nor a flag's value. */

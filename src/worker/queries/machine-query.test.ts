@@ -117,6 +117,7 @@ describe('completing', () => {
     ['kubectl describe -n kube-system pod etcd', ['etcd-control-plane']],
     ['k apply -f prob', ['probes.yaml']],
     ['kubectl get pods -n kube-s', ['kube-system']],
+    ['kubectl -n kube-s', ['kube-system']],
     ['kubectl get pods --namespace=kube-s', ['--namespace=kube-system']],
     ['kubectl logs probes -c ', ['main']],
     ['kubectl rollout st', ['status']],
