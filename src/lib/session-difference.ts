@@ -12,7 +12,14 @@ export type CorrectedTopic =
   | 'kubelet'
   | 'node-access'
   | 'cpu'
-  | 'tail';
+  | 'tail'
+  | 'crictl'
+  | 'date'
+  | 'top'
+  | 'certificate-dates'
+  | 'modules'
+  | 'etcd-address'
+  | 'cookies';
 
 export type SessionDifference =
   /** A command that used to succeed and now fails. */
@@ -62,6 +69,13 @@ export const englishDifferences: DifferenceWords = {
     'node-access': 'A kubelet’s credentials can now read only its own Node and Pods.',
     cpu: 'A busy loop now uses CPU, and a process that was killed no longer does.',
     tail: 'tail -f /dev/null now keeps running; it used to fail.',
+    crictl: 'crictl logs now prints a container’s stderr to stderr. Add 2>&1 to save or filter it.',
+    date: 'date -d now reads dates that start with a month or a weekday, such as OpenSSL’s.',
+    top: 'kubectl top with --containers and --sort-by now keeps a Pod’s containers together.',
+    'certificate-dates': 'The dates of the cluster’s certificates no longer vary by a second.',
+    modules: 'The kernel modules in /etc/modules are now loaded at boot.',
+    'etcd-address': 'The API server can now reach etcd at localhost.',
+    cookies: 'The laptop’s browser now keeps cookies, and sends them back.',
   },
 };
 

@@ -45,9 +45,9 @@ goals:
     zh: API 服务器带有参数 `--__flag.right__=__flag.value__`
 explanation:
   en: |
-    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `crictl ps -a` and `crictl logs`, or read the files in `/var/log/pods`. On a real node, `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
+    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `crictl ps -a` and `crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
   zh: |
-    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `crictl ps -a` 和 `crictl logs`，或者直接读 `/var/log/pods` 下的文件。在真实节点上，`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
+    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `crictl ps -a` 和 `crictl logs`，或者直接读 `/var/log/pods` 下的文件。`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
 solutions:
   edit:
     - crictl ps -a --name kube-apiserver

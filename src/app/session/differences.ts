@@ -35,6 +35,13 @@ const zh: typeof en = {
     'node-access': 'kubelet 的凭据现在只能读取它自己的 Node 和 Pod。',
     cpu: '死循环现在会占用 CPU，已被终止的进程不再占用 CPU。',
     tail: 'tail -f /dev/null 现在会一直运行，以前它会失败。',
+    crictl: 'crictl logs 现在会把容器的标准错误输出到标准错误。要保存或过滤它，请加上 2>&1。',
+    date: 'date -d 现在能识别以月份或星期开头的日期，例如 OpenSSL 输出的日期。',
+    top: 'kubectl top 同时使用 --containers 和 --sort-by 时，现在会把同一个 Pod 的容器排在一起。',
+    'certificate-dates': '集群证书的日期不再出现一秒的偏差。',
+    modules: '/etc/modules 中的内核模块现在会在启动时加载。',
+    'etcd-address': 'API 服务器现在可以通过 localhost 连接 etcd。',
+    cookies: '笔记本电脑的浏览器现在会保存 Cookie，并在请求中发送。',
   },
 };
 

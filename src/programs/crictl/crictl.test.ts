@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { KubeletRig } from '../../k8s/kubelet/testing.ts';
 import { crictl } from './index.ts';
 
-function run(rig: KubeletRig, line: string, ms = 100) {
+function run(rig: KubeletRig, line: string, ms = 100, only?: 'stdout' | 'stderr') {
   let text = '';
   const sink = {
     write: (more: string) => {
@@ -11,8 +11,14 @@ function run(rig: KubeletRig, line: string, ms = 100) {
     },
     end: () => undefined,
   };
+  const discard = { write: () => true, end: () => undefined };
   const args = line.split(' ');
-  const process = rig.machine.spawn({ program: crictl, args, stdout: sink });
+  const process = rig.machine.spawn({
+    program: crictl,
+    args,
+    stdout: only === 'stderr' ? discard : sink,
+    stderr: only === 'stdout' ? discard : sink,
+  });
   rig.run(ms);
   return { text, code: process.exitCode };
 }
@@ -51,9 +57,10 @@ test('ps, pods and images list what the runtime has', () => {
 test('logs prints the log, and exec runs a command', () => {
   const rig = rigWithNginx();
   const [id = ''] = rig.runtime.containers.keys();
-  expect(run(rig, `crictl logs --tail 1 ${id.slice(0, 5)}`).text).toMatch(
-    /start worker process \d+\n$/,
+  expect(run(rig, `crictl logs --tail 1 ${id.slice(0, 5)}`, 100, 'stderr').text).toMatch(
+    /^.*start worker process \d+\n$/,
   );
+  expect(run(rig, `crictl logs ${id}`, 100, 'stdout').text).toMatch(/ready for start up\n$/);
   expect(run(rig, `crictl exec ${id} cat /etc/hostname`)).toEqual({ text: 'web\n', code: 0 });
   expect(run(rig, 'crictl logs fff').code).toBe(1);
 });

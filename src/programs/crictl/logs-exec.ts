@@ -41,7 +41,7 @@ function parseSince(text: string, now: number): number {
   return time;
 }
 
-/** `crictl logs ID`. */
+/** `crictl logs ID`. Unlike `kubectl logs`, it keeps the container's stdout and stderr apart. */
 export function* showLogs(
   process: Process,
   runtime: ContainerRuntime,
@@ -53,15 +53,26 @@ export function* showLogs(
   const since = words.has('since') ? parseSince(words.value('since') ?? '', process.site.clock) : 0;
   const format = ({ time, text }: LogLine): string =>
     time < since ? '' : `${words.has('timestamps') ? `${nanoTime(time)} ` : ''}${text}\n`;
-  const reader = new LogTail(container.log, tail < 0 ? undefined : tail, format);
-  process.print(reader.read());
+  const reader = new LogTail(container.log, tail < 0 ? undefined : tail);
+  const printNewLines = (): void => {
+    const lines = reader.read();
+    let text = '';
+    for (const [i, line] of lines.entries()) {
+      text += format(line);
+      if (lines[i + 1]?.stream === line.stream) continue;
+      if (line.stream === 'stderr') process.printError(text);
+      else process.print(text);
+      text = '';
+    }
+  };
+  printNewLines();
   if (!words.has('follow')) return 0;
   const updates = new Inbox<true>();
   const stop = container.log.follow(() => updates.push(true));
   try {
     while (!container.log.isEnded) {
       yield* select([updates]);
-      process.print(reader.read());
+      printNewLines();
     }
   } finally {
     stop();

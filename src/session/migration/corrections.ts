@@ -59,6 +59,32 @@ const corrections = (): readonly Correction[] => [
     signs: [/\bdo\s+(?::|true)[;\s]+done|\byes *>|kill[^\n]*stress/, /autoscal|\btop (?:po|no)/],
   },
   { topic: 'tail', since: 3, signs: [/\btail[\s"',-]+[fF][\s"',-]+\/dev\/null/] },
+  {
+    topic: 'crictl',
+    since: 4,
+    signs: [/\bcrictl\b[^\n;]* logs\b(?![^\n;]*(?:2>&1|&>|\|&))[^\n;]*[|>]/],
+  },
+  {
+    topic: 'date',
+    since: 4,
+    signs: [
+      /\bdate\b[^\n|;]* (?:-u?d|--date)/,
+      /-enddate|-startdate|-dates|GMT|\b[A-Z][a-z]{2} +\d/,
+    ],
+  },
+  { topic: 'top', since: 4, signs: [/\btop po(?=[^\n|;]*--containers)[^\n|;]*--sort-by/] },
+  {
+    topic: 'certificate-dates',
+    since: 4,
+    signs: [/\bx509\b[^\n|;]*-(?:enddate|startdate|dates|text)/, /\/etc\/kubernetes\/pki/],
+  },
+  { topic: 'modules', since: 4, signs: [/\/etc\/modules(?![\w.-])/] },
+  {
+    topic: 'etcd-address',
+    since: 4,
+    signs: [/etcd-servers|kube-apiserver\.yaml/, /localhost:2379/],
+  },
+  { topic: 'cookies', since: 4, signs: [/"type":"visit"/, /cookie/i] },
 ];
 
 /** Returns the corrections since `revision` whose signs are in a history's inputs. */

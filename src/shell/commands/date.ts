@@ -67,11 +67,27 @@ function refuseToSet(process: Process): number {
   );
 }
 
-/** Rewrites `19 apr 2012` as `2012-04-19`. */
-function toIsoDate(_: string, day: string, month: string, year: string): string {
+function toIsoDay(day: string, month: string, year: string): string {
   const number = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ').indexOf(month) + 1;
   return `${year}-${String(number).padStart(2, '0')}-${day.padStart(2, '0')}`;
 }
+
+/**
+ * Rewrites a date with a month's name, so that it starts with `2027-12-27`. It may be `27 dec 2027`,
+ * `dec 27, 2027`, or `dec 27 07:00:00 2027 gmt`, as OpenSSL prints it.
+ */
+const withIsoDay = (text: string): string =>
+  text
+    .replaceAll(/ +/g, ' ')
+    .replace(/^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? (?=[a-z]{3}|\d\d? [a-z]{3})/, '')
+    .replace(/^(\d\d?) ([a-z]{3})[a-z]* (\d{4})/, (_, day: string, month: string, year: string) =>
+      toIsoDay(day, month, year),
+    )
+    .replace(
+      /^([a-z]{3})[a-z]* (\d\d?),?( \d\d:[\d:]+(?: [a-z]+)?)? (\d{4})/,
+      (_, month: string, day: string, time: string | undefined, year: string) =>
+        toIsoDay(day, month, year) + (time ?? ''),
+    );
 
 const unitMs: Readonly<Record<string, number>> = {
   sec: 1_000,
@@ -91,7 +107,7 @@ const relatives: Readonly<Record<string, number>> = {
 
 /** Parses a date string as `date -d` does. Returns undefined if it is invalid. */
 export function parseDateString(text: string, now: number): number | undefined {
-  const word = text.trim().toLowerCase();
+  const word = withIsoDay(text.trim().toLowerCase());
   if (/^@-?\d+$/.test(word)) return Number(word.slice(1)) * 1000;
   if (relatives[word] !== undefined) return now + relatives[word];
   const [, base = '', count, unit = '', ago] =
@@ -102,8 +118,9 @@ export function parseDateString(text: string, now: number): number | undefined {
     return from + Number(count.replaceAll(' ', '')) * ms * (ago === undefined ? 1 : -1);
   }
   const [, day = formatTime(now).slice(0, 10), clock = '00:00', seconds = ':00', zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)?(?:[t ]?(\d\d:\d\d)(:\d\d(?:\.\d+)?)?)?(?: *(z|utc|[-+]\d\d:\d\d))?$/.exec(
-      word.replace(/^(\d\d?) ([a-z]{3})[a-z]* (\d{4})/, toIsoDate),
+    /^(\d{4}-\d\d-\d\d)?(?:[t ]?(\d\d:\d\d)(:\d\d(?:\.\d+)?)?)?(?: *(z|utc|gmt|[-+]\d\d:?\d\d))?$/.exec(
+      word,
     ) ?? [undefined, ''];
-  return parseTime(`${day}T${clock}${seconds}${zone === 'utc' ? 'Z' : zone.toUpperCase()}`);
+  const offset = /^[-+]/.test(zone) ? `${zone.slice(0, 3)}:${zone.slice(-2)}` : 'Z';
+  return parseTime(`${day}T${clock}${seconds}${offset}`);
 }
