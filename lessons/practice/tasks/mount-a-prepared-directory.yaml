@@ -31,19 +31,21 @@ goals:
   - id: volume
     points: 2
     cel: >-
-      pv["__name__-pv"].spec.hostPath.path in ["/srv/__name__", "/srv/__name__/"] && pv["__name__-pv"].spec.capacity["storage"] == "__size__Gi"
+      pv["__name__-pv"].spec.hostPath.path in ["/srv/__name__", "/srv/__name__/"] && quantity(pv["__name__-pv"].spec.capacity["storage"]) == quantity("__size__Gi")
       && pv["__name__-pv"].spec.accessModes == ["ReadWriteOnce"] && pv["__name__-pv"].spec.storageClassName == "manual"
       && pv["__name__-pv"].spec.persistentVolumeReclaimPolicy == "Retain"
     en: '`__name__-pv` offers `/srv/__name__` with `__size__Gi`, `ReadWriteOnce`, the class `manual` and the reclaim policy `Retain`'
     zh: '`__name__-pv` 提供 `/srv/__name__`，容量为 `__size__Gi`，访问模式为 `ReadWriteOnce`，存储类为 `manual`，回收策略为 `Retain`'
   - id: spare-is-kept
     points: 0
-    assert:
-      kind: PersistentVolume
-      metadata: { name: spare }
-      spec: { storageClassName: manual, accessModes: [ReadWriteOnce], capacity: { storage: 1Gi } }
-    en: The PersistentVolume `spare` still exists, with its class, access mode and size
-    zh: PersistentVolume `spare` 仍然存在，存储类、访问模式和容量均未改变
+    # The task's claim may be bound to it by mistake, which changes only its claimRef.
+    always: >-
+      [pv["spare"]].all(v, !has(v.metadata.deletionTimestamp)) && pv["spare"].metadata.uid == start.pv["spare"].metadata.uid
+      && [pv["spare"].spec].all(s, s.storageClassName == "manual" && s.accessModes == ["ReadWriteOnce"] && s.capacity["storage"] == "1Gi"
+      && s.hostPath.path == "/srv/spare" && s.persistentVolumeReclaimPolicy == "Retain" && !has(s.nodeAffinity)
+      && (!has(s.claimRef) || s.claimRef.uid != ""))
+    en: The PersistentVolume `spare` was never changed or deleted
+    zh: PersistentVolume `spare` 从未被修改或删除
   - id: claim
     points: 2
     needs: [spare-is-kept]
@@ -140,6 +142,20 @@ wrong:
   spare-deleted:
     points: 2
     run: [k delete pv spare, *volume, *claim]
+  spare-changed-for-a-while:
+    points: 2
+    run:
+      - k patch pv spare -p '{"spec":{"storageClassName":"other"}}'
+      - *volume
+      - *claim
+      - {wait: 5s}
+      - k patch pv spare -p '{"spec":{"storageClassName":"manual"}}'
+  spare-reserved:
+    points: 2
+    run:
+      - k patch pv spare -p '{"spec":{"claimRef":{"namespace":"default","name":"other"}}}'
+      - *volume
+      - *claim
 undo:
   - k -n __ns__ delete pod/reader pvc/__name__
   - k delete pv __name__-pv

@@ -1,0 +1,45 @@
+minutes: 1
+lesson: the-second-machine
+vary:
+  name: [join, add-node, new-worker]
+host: control-plane
+run:
+  - ssh control-plane kubeadm token delete abcdef
+title:
+  en: Create a join command
+  zh: 生成加入集群的命令
+text:
+  en: The cluster has no bootstrap token. Create one, and save the complete `kubeadm join` command for a new worker node in `/opt/answers/__name__.sh`.
+  zh: 集群中没有启动引导令牌。请创建一个，并把供新工作节点使用的完整 `kubeadm join` 命令保存到 `/opt/answers/__name__.sh`。
+wait: 6s
+goals:
+  - id: token
+    points: 1
+    cel: >-
+      allSecrets.exists(s, s.type == "bootstrap.kubernetes.io/token" &&
+      machines["control-plane"].files["/opt/answers/__name__.sh"].contains(fromBase64(s.data["token-id"]) + "." + fromBase64(s.data["token-secret"])))
+    en: '`/opt/answers/__name__.sh` has a token that exists in the cluster'
+    zh: '`/opt/answers/__name__.sh` 中的令牌存在于集群中'
+  - id: command
+    points: 1
+    needs: [token]
+    run: |
+      hash=$(ssh control-plane cat /etc/kubernetes/pki/ca.crt | openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)
+      ssh control-plane cat /opt/answers/__name__.sh | tr '\n' ' ' | grep 'kubeadm join.*:6443' | grep "discovery-token-ca-cert-hash[= ]*sha256:$hash"
+    en: The command has the API server's address, and the hash of the cluster's certificate authority
+    zh: 命令中有 API 服务器的地址和集群证书颁发机构的哈希值
+explanation:
+  en: '`kubeadm token create --print-join-command` creates a token and prints the whole command. The token is valid for 24 hours, unless you set `--ttl`.'
+  zh: '`kubeadm token create --print-join-command` 会创建令牌并输出完整的命令。令牌的有效期默认为 24 小时，可以用 `--ttl` 修改。'
+solutions:
+  print:
+    - kubeadm token create --print-join-command | tee /opt/answers/__name__.sh
+  own-token:
+    - kubeadm token create $(kubeadm token generate) --ttl=1h --print-join-command > /opt/answers/__name__.sh
+wrong:
+  only-the-token:
+    points: 1
+    run:
+      - kubeadm token create > /opt/answers/__name__.sh
+undo:
+  - rm /opt/answers/__name__.sh
