@@ -2,9 +2,9 @@
   /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
   import Icon from '../ui/Icon.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
   import { closeCatalogue, route } from '../lesson/route.svelte.ts';
   import { isEmbedded } from '../state/page-mode.ts';
-  import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import './catalogue.css';
@@ -37,7 +37,6 @@
     if (world.lessonId === undefined) return messages.current.backToCluster;
     return learner.open === undefined ? messages.current.backToTask : messages.current.backToLesson;
   });
-  const isDark = $derived(settings.theme === 'abyss');
 
   $effect(() => {
     if (route.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
@@ -88,21 +87,7 @@
         >{messages.current.docs}</a
       >
       <!-- The page around an embedded one chooses the language and the theme. -->
-      {#if !isEmbedded()}
-        <button
-          class="button"
-          lang={settings.language === 'en' ? 'zh' : 'en'}
-          aria-label={i18n.current.languageLabel}
-          onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-          >{i18n.current.language}</button
-        >
-        <button
-          class="button"
-          aria-label={isDark ? i18n.current.themeToChart : i18n.current.themeToAbyss}
-          onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
-          ><Icon name={isDark ? 'sun' : 'moon'} /></button
-        >
-      {/if}
+      {#if !isEmbedded()}<LookButtons />{/if}
     </div>
   </header>
   {#if page === 'cheat-sheet'}

@@ -4,7 +4,7 @@
   import { type BoardRow, type BoardState, classTimes } from '../../lib/classroom.ts';
   import { applySettings } from '../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
-  import LookButtons from './LookButtons.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
   import { messages } from './messages.ts';
   import Predictions from './Predictions.svelte';
   import type { RequestProblem } from './request.ts';

@@ -10,7 +10,7 @@
   import Timeline from '../timeline/Timeline.svelte';
   import Notice from '../ui/Notice.svelte';
   import { goalTextOf, stepNumberOf, titleOf } from './lesson-texts.svelte.ts';
-  import LookButtons from './LookButtons.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
   import { messages } from './messages.ts';
   import { openCopy, refuseChange, startReadOnly } from './open-copy.ts';
   import { askAsTeacher } from './teacher.ts';

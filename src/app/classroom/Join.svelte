@@ -4,7 +4,7 @@
   import { classLimits, readName } from '../../lib/classroom.ts';
   import { world } from '../state/world.svelte.ts';
   import { downloadAhead } from './download-ahead.ts';
-  import LookButtons from './LookButtons.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
   import { messages } from './messages.ts';
   import { reporter } from './reporter.svelte.ts';
   import type { RequestProblem } from './request.ts';

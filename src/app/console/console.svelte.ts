@@ -163,6 +163,8 @@ class Console {
   }
 
   #saveHistory(): void {
+    // An exam's task has a history of its own, which is part of its session.
+    if (world.onExamInput) return;
     try {
       localStorage.setItem(
         storageKey(HISTORY_KEY),

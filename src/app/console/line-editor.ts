@@ -22,8 +22,7 @@ export class LineEditor {
   #search: { query: string; from: number } | undefined;
 
   constructor(history: readonly string[] = []) {
-    this.#history = [...history];
-    this.#at = this.#history.length;
+    this.history = history;
   }
 
   get line(): Line {
@@ -32,6 +31,11 @@ export class LineEditor {
 
   get history(): readonly string[] {
     return this.#history;
+  }
+
+  set history(lines: readonly string[]) {
+    this.#history = [...lines];
+    this.#at = lines.length;
   }
 
   /** The prompt shown before the line during a history search. */

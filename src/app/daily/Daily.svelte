@@ -72,6 +72,7 @@
     </div>
   </div>
   <div class="columns sections">
+    {#if reviews.isUnsaved}<p class="warning" role="alert">{words.unsaved}</p>{/if}
     {#if next === undefined}
       <div class="empty">
         <h2>{hasLessons ? words.noDrills : words.noLessons}</h2>
@@ -129,6 +130,9 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 32px;
     padding-block: 32px 64px;
+  }
+  .warning {
+    color: var(--warning);
   }
   .card {
     --tint: var(--accent);

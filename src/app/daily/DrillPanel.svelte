@@ -11,12 +11,13 @@
   import Demonstration from '../lesson/Demonstration.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import NextButton from '../lesson/NextButton.svelte';
+  import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import type { Action } from '../state/actions.ts';
   import { courses } from '../state/lessons.ts';
   import { world } from '../state/world.svelte.ts';
-  import Icon from '../ui/Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { OpenDrill } from './drill.svelte.ts';
   import { openAttempts } from './drills.ts';
@@ -90,12 +91,11 @@
 </script>
 
 <header class="head">
-  <div class="place">
-    <a class="course" href="#review"><Icon name="left" /><span>{words.title}</span></a>
-    {#if attempt}
-      <span class="number">{words.drillOf(attempts.indexOf(attempt) + 1, attempts.length)}</span>
-    {/if}
-  </div>
+  <PanelPlace
+    back={words.title}
+    position={attempt && words.drillOf(attempts.indexOf(attempt) + 1, attempts.length)}
+    onback={() => showCatalogue('review')}
+  />
   <h2>{texts?.title ?? '…'}</h2>
 </header>
 
@@ -107,6 +107,7 @@
     {#if task?.host}<p>{words.host} <code>ssh {task.host}</code></p>{/if}
     <Blocks blocks={step?.task ?? []} {onact} />
     {#if task && !attempt}<p class="quiet">{words.notCounted}</p>{/if}
+    {#if reviews.isUnsaved}<p class="quiet warning" role="alert">{words.unsaved}</p>{/if}
     <div class="result" class:stale={isChecking} {@attach reveal}>
       <p class="status" class:right={isRight} class:verdict={status === words.notYet} role="status">
         {status}
@@ -150,47 +151,6 @@
 {/if}
 
 <style>
-  .place {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    color: var(--quiet);
-    font-size: var(--type);
-    white-space: nowrap;
-  }
-  .course {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    min-width: 24px;
-    min-height: 24px;
-    margin-left: -5px;
-    text-decoration: none;
-  }
-  .course:hover {
-    text-decoration: underline;
-  }
-  .course :global(svg) {
-    width: 16px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.6;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  :global(.page.tall) .number::before {
-    content: '·';
-    margin-right: 10px;
-  }
-  /* A one-line header needs the room for the title. */
-  :global(.page:not(.tall)) .number {
-    display: none;
-  }
-  /* Only the arrow is left; screen readers keep the word. */
-  :global(.page:not(.tall)) .course span {
-    position: absolute;
-    clip-path: inset(50%);
-  }
   .result {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -206,6 +166,9 @@
   .status {
     color: var(--quiet);
     font-size: 14px;
+  }
+  .warning {
+    color: var(--warning);
   }
   .right,
   .verdict {

@@ -39,6 +39,8 @@ const en = {
   nextLesson: (title: string) => `Open “${title}”`,
   drillOf: (number: number, count: number) => `Drill ${number} of ${count}`,
   notCounted: 'This drill is not part of your current review, so it does not change your schedule.',
+  unsaved:
+    'The browser cannot save your reviews. To keep them, export your progress in the catalogue before you close this tab.',
   loadFailed: 'This drill could not be loaded. Check your connection.',
   loadAgain: 'Try again',
   preparing: 'Preparing the cluster…',
@@ -93,6 +95,7 @@ const zh: typeof en = {
   nextLesson: (title) => `打开“${title}”`,
   drillOf: (number, count) => `第 ${number} 道，共 ${count} 道`,
   notCounted: '这道练习不属于当前这轮复习，不会影响复习计划。',
+  unsaved: '浏览器无法保存复习记录。如需保留，请在关闭此标签页前到课程目录中导出进度。',
   loadFailed: '无法加载这道练习，请检查网络连接。',
   loadAgain: '重试',
   preparing: '正在准备集群……',

@@ -21,6 +21,7 @@ function read(): Reviews {
 }
 
 let current = $state.raw(read());
+let isUnsaved = $state(false);
 
 // A tab may stay open for days. It must not overwrite what other tabs have stored since.
 addEventListener('storage', ({ key }) => {
@@ -34,13 +35,18 @@ export const reviews = {
   get round(): Round | undefined {
     return current.round;
   },
+  /** Whether the browser refused to store the last change, which then lasts as long as the page. */
+  get isUnsaved(): boolean {
+    return isUnsaved;
+  },
 
   update(change: Partial<Reviews>): void {
     current = { ...current, ...change };
     try {
       localStorage.setItem(storageKey(KEY), formatReviews(current));
+      isUnsaved = false;
     } catch {
-      // Without storage, reviews are remembered only while the page is open.
+      isUnsaved = true;
     }
   },
 

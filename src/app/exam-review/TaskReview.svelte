@@ -14,6 +14,7 @@
   import Command from '../lesson/Command.svelte';
   import { demonstration } from '../lesson/demonstration.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
+  import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
   import { messages } from '../lesson/words/index.ts';
   import { judgeTask } from '../practice/judge.ts';
@@ -21,7 +22,6 @@
   import type { Action } from '../state/actions.ts';
   import { world } from '../state/world.svelte.ts';
   import { formatClock } from '../ui/format-time.ts';
-  import Icon from '../ui/Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import GoalList from './GoalList.svelte';
   import LessonLink from './LessonLink.svelte';
@@ -113,14 +113,11 @@
 {/snippet}
 
 <header class="head">
-  <div class="place">
-    <button class="course" onclick={() => visit.leave(name, result)}
-      ><Icon name="left" /><span>{result ? words.review : words.exam}</span></button
-    >
-    {#if exam && task}
-      <span class="number">{words.taskOf(exam.tasks.indexOf(task) + 1, exam.tasks.length)}</span>
-    {/if}
-  </div>
+  <PanelPlace
+    back={result ? words.review : words.exam}
+    position={exam && task && words.taskOf(exam.tasks.indexOf(task) + 1, exam.tasks.length)}
+    onback={() => visit.leave(name, result)}
+  />
   <h2>{texts?.title ?? '…'}</h2>
 </header>
 
@@ -194,40 +191,6 @@
 </div>
 
 <style>
-  .place {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    color: var(--quiet);
-    font-size: var(--type);
-    white-space: nowrap;
-  }
-  .course {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    min-height: 24px;
-    margin-left: -5px;
-  }
-  .course:hover {
-    color: var(--ink);
-    text-decoration: underline;
-  }
-  .course :global(svg) {
-    width: 16px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.6;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  .number::before {
-    content: '·';
-    margin-right: 10px;
-  }
-  :global(.page:not(.tall)) .number {
-    display: none;
-  }
   .body {
     font-size: 14px;
   }

@@ -3,9 +3,9 @@
   import { onMount } from 'svelte';
   import { progress } from '../progress/progress.svelte.ts';
   import { isEmbedded } from '../state/page-mode.ts';
-  import { settings } from '../state/settings.svelte.ts';
   import { formatClock } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { warningMinutes } from './clock.ts';
   import HandIn from './HandIn.svelte';
@@ -24,7 +24,6 @@
   const isWorking = $derived(sitting.phase === 'working');
   const isPaused = $derived(sitting.attempt.clock.isPaused);
   const warning = $derived(isWorking ? warningMinutes(sitting.leftMs) : undefined);
-  const isDark = $derived(settings.theme === 'abyss');
 
   onMount(() => {
     // A prop can no longer be read once its block has been replaced.
@@ -62,21 +61,7 @@
     >
   {/if}
   <span class="space"></span>
-  {#if !isEmbedded()}
-    <button
-      class="button"
-      lang={settings.language === 'en' ? 'zh' : 'en'}
-      aria-label={i18n.current.languageLabel}
-      onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-      >{i18n.current.language}</button
-    >
-    <button
-      class="button"
-      aria-label={isDark ? i18n.current.themeToChart : i18n.current.themeToAbyss}
-      onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
-      ><Icon name={isDark ? 'sun' : 'moon'} /></button
-    >
-  {/if}
+  {#if !isEmbedded()}<LookButtons />{/if}
   <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}
     >{words.handIn}</button
   >
@@ -136,7 +121,7 @@
   .space {
     flex: 1;
   }
-  header .button {
+  header :global(.button) {
     flex: none;
   }
   header .strong {

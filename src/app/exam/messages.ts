@@ -26,7 +26,7 @@ const en = {
   taskRules: [
     'Solve the tasks in any order. Flag a task to come back to it.',
     'Each task has its own cluster and console. A cluster runs only while its task is open.',
-    'Run the task’s ssh command first. The host has kubectl, its alias k, yq, vim and nano.',
+    'Run the task’s ssh command first. Every host has yq, vim and nano. kubectl and its alias k work on the laptop and on control plane nodes, but not on workers.',
     'Only the state that you hand in counts. A partial solution can earn some of the points.',
     'There are no hints and no undo. You may read the Kubernetes documentation.',
   ],
@@ -136,7 +136,7 @@ const zh: typeof en = {
   taskRules: [
     '答题顺序不限。可以标记题目，稍后再做。',
     '每道题都有独立的集群和控制台。集群只在该题打开时运行。',
-    '先运行题目给出的 ssh 命令。主机上有 kubectl（别名 k）、yq、vim 和 nano。',
+    '先运行题目给出的 ssh 命令。每台主机上都有 yq、vim 和 nano。kubectl（别名 k）可以在笔记本电脑和控制平面节点上使用，在工作节点上不能使用。',
     '只按交卷时的状态评分。完成一部分也可能得到部分分数。',
     '没有提示，也不能撤销。可以查阅 Kubernetes 文档。',
   ],

@@ -10,6 +10,7 @@ import { loadDrafts, saveDraft } from '../session/store.ts';
 import { world } from '../state/world.svelte.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
+import { typedLines } from './task-history.ts';
 
 /** An input is stored at once. The simulated time and the session's record are stored this often. */
 const SAVE_EVERY_MS = 5_000;
@@ -24,6 +25,8 @@ export class TaskRunner {
   /** The task whose session the world has. */
   #open: Task | undefined;
   #requests = 0;
+  /** The console's history outside the exam, while a task's own replaces it. */
+  #outerHistory: readonly string[] | undefined;
   #before: { readonly pace: Pace; readonly breakpoints: readonly Breakpoint[] } | undefined;
 
   constructor(sitting: Sitting) {
@@ -57,9 +60,12 @@ export class TaskRunner {
     void inTurn(async () => {
       if (request !== this.#requests) return;
       await this.#close();
-      const isOpen = await this.#load(task, isReset).catch(() => false);
+      const inputs = await this.#load(task, isReset).catch(() => undefined);
+      const isOpen = inputs !== undefined;
       if (isOpen) {
         this.#open = task;
+        this.#outerHistory = shell.editor.history;
+        shell.editor.history = typedLines(inputs);
         world.onExamInput = () => void this.#save(true);
         await this.#save();
       }
@@ -76,10 +82,12 @@ export class TaskRunner {
     await this.#save();
     this.#open = undefined;
     world.onExamInput = undefined;
+    if (this.#outerHistory) shell.editor.history = this.#outerHistory;
+    this.#outerHistory = undefined;
   }
 
-  /** Returns false if the task, or the work that was done in it, cannot be opened. */
-  async #load(task: Task, isReset: boolean): Promise<boolean> {
+  /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
+  async #load(task: Task, isReset: boolean): Promise<SessionFile['inputs'] | undefined> {
     const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
     await world.opened;
@@ -90,16 +98,17 @@ export class TaskRunner {
     world.setBreakpoints([]);
     const saved = isReset ? undefined : await loadTaskSession(attempt, task.id);
     if (saved === undefined) {
-      if (!isReset && attempt.opened.includes(task.id)) return false;
+      if (!isReset && attempt.opened.includes(task.id)) return undefined;
       await deleteDrafts(id);
       await world.openLesson(id, true);
     } else {
-      if (world.lessonId === id && isSameWork(await exportSession(true), saved)) return true;
+      if (world.lessonId === id && isSameWork(await exportSession(true), saved))
+        return saved.inputs;
       await world.openLesson(id, false, saved);
       // A new cluster in its place must not overwrite the saved one.
-      if (world.isNew) return false;
+      if (world.isNew) return undefined;
     }
-    return world.lessonId === id;
+    return world.lessonId === id ? (saved?.inputs ?? []) : undefined;
   }
 
   async #save(isQuick = false): Promise<void> {

@@ -3,7 +3,6 @@
   import './lesson.css';
   import { untrack } from 'svelte';
   import type { Action } from '../state/actions.ts';
-  import Icon from '../ui/Icon.svelte';
   import { isNarrow } from '../layout/breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -13,6 +12,7 @@
   import HandInButton from '../progress/HandInButton.svelte';
   import { isReview } from '../state/page-mode.ts';
   import { lesson } from './lesson.svelte.ts';
+  import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
   import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
@@ -57,20 +57,13 @@
 </script>
 
 <header class="head">
-  <div class="place">
-    <button
-      class="course"
-      onclick={() => showCatalogue(lesson.isChallenge ? 'challenges' : 'lessons')}
-      ><Icon name="left" /><span
-        >{lesson.isChallenge ? challengeMessages.current.broken : messages.current.lessons}</span
-      ></button
-    >
-    {#if isLoaded && lesson.course}
-      <span class="number"
-        >{messages.current.lessonOf(lesson.number, lesson.course.lessons.length)}</span
-      >
-    {/if}
-  </div>
+  <PanelPlace
+    back={lesson.isChallenge ? challengeMessages.current.broken : messages.current.lessons}
+    position={isLoaded && lesson.course
+      ? messages.current.lessonOf(lesson.number, lesson.course.lessons.length)
+      : undefined}
+    onback={() => showCatalogue(lesson.isChallenge ? 'challenges' : 'lessons')}
+  />
   <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
   {#if !lesson.isSandbox && !lesson.isChallenge}<StepProgress />{/if}
   {#if isLoaded && !lesson.isSandbox && !isReview()}<HandInButton />{/if}
@@ -96,49 +89,6 @@
 {/if}
 
 <style>
-  .place {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    color: var(--quiet);
-    font-size: var(--type);
-    white-space: nowrap;
-  }
-  .course {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    min-width: 24px;
-    min-height: 24px;
-    margin-left: -5px;
-  }
-  .course:hover {
-    color: var(--ink);
-    text-decoration: underline;
-  }
-  .course :global(svg) {
-    width: 16px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.6;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  .number::before {
-    content: '·';
-    margin-right: 10px;
-  }
-  :global(.page:not(.tall)) .number {
-    display: none;
-  }
-  /* Only the arrow is left; screen readers keep the word. */
-  :global(.page:not(.tall)) .course span {
-    position: absolute;
-    clip-path: inset(50%);
-  }
-  :global(.page:not(.tall)) .place {
-    margin-right: -10px;
-  }
   .quiet {
     color: var(--quiet);
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The buttons for the language and the theme, where the top bar is out of reach. */
   import { settings } from '../state/settings.svelte.ts';
-  import Icon from '../ui/Icon.svelte';
+  import Icon from './Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
 
   const isDark = $derived(settings.theme === 'abyss');
