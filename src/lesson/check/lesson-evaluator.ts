@@ -35,7 +35,7 @@ export class LessonEvaluator {
   private readonly lesson: Lesson;
   private progress: Progress;
   /** Evaluates predictions with their options reversed, to detect when two are true. */
-  private mirror: Progress;
+  private mirror: Progress | undefined;
   private readonly advised = new Set<string>();
   private readonly cued = new Set<string>();
   private readonly drawn = new Set<string>();
@@ -45,7 +45,7 @@ export class LessonEvaluator {
     this.lesson = lesson;
     this.cluster = cluster;
     this.progress = new Progress(lesson, cluster);
-    this.mirror = new Progress(mirrored(lesson), cluster);
+    this.mirror = mirrorOf(lesson, cluster);
   }
 
   get isReady(): boolean {
@@ -77,7 +77,7 @@ export class LessonEvaluator {
 
   snapshot(at: Ms): StepSnapshot {
     const { view } = this;
-    const predictions = [view, this.mirror.view].map(({ prediction }) => prediction);
+    const predictions = [view.prediction, this.mirror?.view.prediction];
     return {
       at,
       isSolved: this.isSolved,
@@ -94,10 +94,10 @@ export class LessonEvaluator {
 
   handleEntry(entry: TraceEntry): void {
     this.progress.advanceTo(entry.at);
-    this.mirror.advanceTo(entry.at);
+    this.mirror?.advanceTo(entry.at);
     this.cluster.apply(entry);
     this.progress.handleEntry(entry);
-    this.mirror.handleEntry(entry);
+    this.mirror?.handleEntry(entry);
     if (entry.record.type === 'write') this.collectDiagram();
     this.collectHints();
   }
@@ -105,20 +105,20 @@ export class LessonEvaluator {
   /** Advances time without a trace entry. */
   advanceTo(now: Ms): void {
     this.progress.advanceTo(now);
-    this.mirror.advanceTo(now);
+    this.mirror?.advanceTo(now);
     this.collectHints();
   }
 
   move(at: Ms, move: LessonMove): void {
     if (move.do === 'begin') this.advised.clear();
-    for (const progress of [this.progress, this.mirror]) progress.move(at, move);
+    for (const progress of [this.progress, this.mirror]) progress?.move(at, move);
     this.collectHints();
   }
 
   /** Restarts the lesson on the cluster as it is now. */
   restart(): void {
     this.progress = new Progress(this.lesson, this.cluster);
-    this.mirror = new Progress(mirrored(this.lesson), this.cluster);
+    this.mirror = mirrorOf(this.lesson, this.cluster);
   }
 
   private collectHints(): void {
@@ -139,6 +139,12 @@ export class LessonEvaluator {
       this.drawn.add(step);
   }
 }
+
+/** Returns undefined for a lesson without predictions. */
+const mirrorOf = (lesson: Lesson, cluster: ClusterState): Progress | undefined =>
+  lesson.steps.some(({ predict }) => predict !== undefined)
+    ? new Progress(mirrored(lesson), cluster)
+    : undefined;
 
 const mirrors = new WeakMap<Lesson, Lesson>();
 

@@ -14,7 +14,7 @@ import {
   playSolution,
 } from './play-solution.ts';
 import { playAttempts } from './play-attempts.ts';
-import { restoreSnapshot, takeSnapshot } from './snapshot.ts';
+import { restoreSnapshot, takeSnapshot, type WorldSnapshot } from './snapshot.ts';
 import { type StepResult, replayRecording } from './recording.ts';
 import { firstSolution, attemptKey, formatAction, type Attempt } from './attempts.ts';
 
@@ -60,8 +60,8 @@ class LessonRun {
   private readonly source: LessonSource;
   private readonly cache: PlayCache;
   private readonly lessonHash: string;
-  /** The learner who played the first solution, restored for reuse. */
-  private learner: Learner | undefined;
+  /** The learner who played the first solution, and the world's state before that. */
+  private first: { readonly learner: Learner; readonly before: WorldSnapshot } | undefined;
 
   constructor(source: LessonSource, cache: PlayCache) {
     const rejects = Object.values(source.proofs.rejects);
@@ -114,19 +114,22 @@ class LessonRun {
     }
     const learner = new Learner(lesson, number);
     if (learner.setUp()) {
-      const before = takeSnapshot(learner);
+      if (number === 0) this.first = { learner, before: takeSnapshot(learner) };
       playSolution(source, name, learner, pace);
       const hashes = isTwice ? ([learner.world.hash, this.hashOf(name, pace)] as const) : undefined;
       cache.store(key, [{ lessonHash, recording: learner.recording, ...(hashes && { hashes }) }]);
-      const results = replayRecording(learner.recording, lesson);
-      if (number === 0 && restoreSnapshot(learner, before)) {
-        this.learner = learner;
-        learner.restart();
-      }
-      return { results, hashes };
+      return { results: replayRecording(learner.recording, lesson), hashes };
     }
     learner.checkpoint(setupCheckpoint);
     return { results: replayRecording(learner.recording, lesson), hashes: undefined };
+  }
+
+  /** Returns the learner of the first solution, if its world can be restored for the attempts. */
+  private restoredLearner(): Learner | undefined {
+    const { first } = this;
+    if (first === undefined || !restoreSnapshot(first.learner, first.before)) return undefined;
+    first.learner.restart();
+    return first.learner;
   }
 
   private attempts(attempts: readonly Attempt[]): StepResults {
@@ -152,7 +155,7 @@ class LessonRun {
       }
     }
     if (open.size === 0) return new Map([...known, ...final]);
-    const recordings = playAttempts(source, [...open.values()], this.learner);
+    const recordings = playAttempts(source, [...open.values()], this.restoredLearner());
     const played = recordings.map((recording) => ({ lessonHash, recording }));
     cache.store(key, [...cached, ...played]);
     const result = merged(recordings.map((recording) => replayRecording(recording, source.lesson)));

@@ -53,6 +53,8 @@ class AttemptPlayer {
   /** The number of steps that the learner has completed. */
   private passed = 0;
   private snapshot: WorldSnapshot | undefined;
+  /** Whether the last attempt has yet to be undone. The next one may not need this world. */
+  private needsRestore = false;
 
   constructor(source: LessonSource, learner: Learner | undefined) {
     this.source = source;
@@ -60,9 +62,10 @@ class AttemptPlayer {
     if (learner !== undefined) this.recordings.push(learner.recording);
   }
 
-  /** Plays an attempt, then restores the world. Returns false if the step could not be reached. */
+  /** Plays an attempt. Returns false if the step could not be reached. */
   try(step: Step, attempt: Attempt): boolean {
     if (dependsOnHistory.test(attemptKey(attempt))) this.learner = undefined;
+    this.restore();
     let learner = this.goToStep(step);
     if (learner === undefined) return false;
     const isFresh = learner.isFresh;
@@ -77,10 +80,18 @@ class AttemptPlayer {
       // A machine cannot be restored, but a new world would only be brought to this same state.
       learner.isFresh = false;
       this.finishStep(learner, step);
-    } else if (this.snapshot === undefined || !restoreSnapshot(learner, this.snapshot)) {
-      this.learner = undefined;
+    } else {
+      this.needsRestore = true;
     }
     return true;
+  }
+
+  /** Undoes the last attempt, or drops the world if that fails. */
+  private restore(): void {
+    const { learner, snapshot, needsRestore } = this;
+    this.needsRestore = false;
+    if (!needsRestore || learner === undefined) return;
+    if (snapshot === undefined || !restoreSnapshot(learner, snapshot)) this.learner = undefined;
   }
 
   /** Returns a learner who is about to start the step, or undefined if the setup fails. */
