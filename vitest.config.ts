@@ -6,7 +6,10 @@ import { testV8Options } from './build/test-v8-options.ts';
 
 /** Whole clusters that live for minutes. Vitest remembers what takes long, but not on a fresh clone. */
 const long =
-  /tests\/(lessons\/(lessons|gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
+  /tests\/(lessons\/(gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
+
+/** The check of all lessons keeps one worker busy for most of the run. */
+const longest = /tests\/lessons\/lessons\.test/;
 
 /**
  * Modules that Node loads itself, because the simulation runs faster that way than in Vitest's module
@@ -20,8 +23,9 @@ const nativeModules = process.argv.includes('run')
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const isLong = ({ moduleId }: TestSpecification): boolean => long.test(moduleId);
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+    const rankOf = ({ moduleId }: TestSpecification): number =>
+      longest.test(moduleId) ? 0 : long.test(moduleId) ? 1 : 2;
+    return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }
 

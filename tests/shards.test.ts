@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { shardOf } from './shards.ts';
 
 it.each([
-  ['lessons', 'lessons'],
   ['parity', 'parity'],
   ['transcripts', 'transcripts'],
 ])('the shards in tests/%s take each item once', (folder, name) => {

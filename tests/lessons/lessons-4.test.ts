@@ -1,3 +1,0 @@
-import { testLessons } from './lesson-tests.ts';
-
-testLessons(import.meta.filename);
