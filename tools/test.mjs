@@ -15,6 +15,8 @@ const cpuBefore = cpuSeconds();
 
 installPackages();
 process.env.CHROMIUM = installBrowser();
+// For this advice, Vite parses the 500 files that a configuration imports again, at each start.
+process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING ??= 'true';
 
 const patterns = process.argv.slice(2);
 const isAll = patterns.length === 0;
