@@ -13,8 +13,27 @@ const wanted = [
   '--no-flush-bytecode',
 ];
 
-/** Returns V8's options for Vitest's workers, without those that this version of Node would refuse. */
-export function testV8Options(): string[] {
+/**
+ * A command that boots one world ends before most of its optimized code is used. Optimizing less and
+ * collecting less garbage save about a third of its CPU time.
+ */
+const wantedForCommands = [
+  '--interrupt-budget=1000000',
+  '--min-semi-space-size=64',
+  '--single-threaded-gc',
+];
+
+/** Returns the options that this version of Node does not refuse. */
+function supported(options: readonly string[]): string[] {
   const help = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' });
-  return wanted.filter((option) => help.includes(`  ${option.replace(/no-|=.*/g, '')} (`));
+  return options.filter((option) => help.includes(`  ${option.replace(/no-|=.*/g, '')} (`));
 }
+
+/** Returns V8's options for Vitest's workers. */
+export const testV8Options = (): string[] => supported(wanted);
+
+/**
+ * Returns V8's options for a `kubarium` process of a test. With any option, `kubarium run` does not
+ * use its startup snapshot.
+ */
+export const commandV8Options = (): string[] => supported(wantedForCommands);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
+import { commandV8Options } from '../../build/test-v8-options.ts';
 import { consoleText } from './page.ts';
 
 const root = process.cwd();
@@ -88,12 +89,13 @@ for (const [name, source] of [
     expect(npm(cwd, run)).toContain('node/worker-2\n');
 
     // From here on, run it directly: npm is slow to start, and would not forward a signal.
-    const program = join(cwd, 'node_modules/.bin/kubarium');
-    const replayed = execFileSync(program, ['replay', 'saved.json'], { cwd, encoding: 'utf8' });
+    const program = [...commandV8Options(), join(cwd, 'node_modules/.bin/kubarium')];
+    const replay = [...program, 'replay', 'saved.json'];
+    const replayed = execFileSync(process.execPath, replay, { cwd, encoding: 'utf8' });
     expect(replayed).toMatch(/\n[0-9a-f]{16}\n$/);
 
-    const args = ['serve', '--http', '--port', '0', '--api-port', '0'];
-    const serving = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
+    const args = [...program, 'serve', '--http', '--port', '0', '--api-port', '0'];
+    const serving = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       let printed = '';
       serving.stdout.on('data', (data: Buffer) => (printed += data.toString()));

@@ -44,10 +44,16 @@ const host = (): Server =>
 
 let server: Server;
 test.beforeAll(async () => {
+  // Playwright would record each of the service worker's thousands of requests. No test reads them.
+  process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
   server = host();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
 });
-test.afterAll(() => server.close());
+test.afterAll(() => {
+  // In other tests, `setOffline` must reach the service worker.
+  delete process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'];
+  server.close();
+});
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { commandV8Options } from '../../build/test-v8-options.ts';
 import { cachedSnapshot } from '../../src/cli/snapshot/cache.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
 import { World, type WorldDefinition, defaultWorld, worldByName } from '../../src/world/index.ts';
@@ -24,8 +25,11 @@ interface ProcessResult {
   readonly stderr: string;
 }
 
+const v8Options = commandV8Options();
+
+// Options would keep `run` from deciding whether to use the startup snapshot.
 const start = (args: readonly string[]) =>
-  spawn(process.execPath, [bin, ...args], {
+  spawn(process.execPath, [...(args[0] === 'run' ? [] : v8Options), bin, ...args], {
     cwd: folder,
     env: { ...process.env, TMPDIR: folder, XDG_CACHE_HOME: cacheHome, NODE_OPTIONS: '' },
     stdio: ['pipe', 'pipe', 'pipe'],

@@ -1,10 +1,9 @@
 /** A session has the same history hash inline and in worker threads. */
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { execFile } from 'node:child_process';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { type StartShard, ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { build } from 'vite';
 import { InlineEngine } from '../../src/worker/engine.ts';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
@@ -14,7 +13,7 @@ import { replay } from '../../src/session/replay.ts';
 import { session } from './session.ts';
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };
-let script = '';
+const script = resolve('dist-node/shard-thread.js');
 
 /** The tests share their threads, because a thread is slow until its code has been compiled. */
 const threads: Promise<ShardHandle>[] = [];
@@ -28,22 +27,10 @@ const startShard: StartShard = async () => {
   return { ...thread, stop: () => undefined };
 };
 
+// This rebuilds dist-node if it is out of date.
 beforeAll(async () => {
-  const outDir = mkdtempSync(join(tmpdir(), 'kubarium-shard-'));
-  await build({
-    configFile: false,
-    logLevel: 'error',
-    publicDir: false,
-    ssr: { noExternal: true },
-    build: {
-      ssr: 'src/cli/shard-thread.ts',
-      outDir,
-      target: 'node20',
-      rolldownOptions: { output: { entryFileNames: 'shard.mjs' } },
-    },
-  });
-  script = join(outDir, 'shard.mjs');
-}, 60_000);
+  await promisify(execFile)(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
+});
 
 /** Runs inline up to a time, then moves the nodes to worker threads. Returns the final hash. */
 async function handedOver(at: number, shards: number): Promise<string> {
