@@ -122,11 +122,11 @@
     background: var(--hairline);
     overflow: hidden;
   }
+  /* No transition: drawing it would take CPU time from the replay. */
   .rail div {
     height: 100%;
     border-radius: 2px;
     background: var(--accent);
-    transition: width 240ms linear;
   }
   @keyframes come {
     from {
