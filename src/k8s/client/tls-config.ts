@@ -2,6 +2,7 @@
  * Loads the CA, the client certificate and its key that a kubeconfig names, with client-go's errors.
  * Upstream: tools/clientcmd/validation.go, transport/transport.go.
  */
+import { memoize } from '../../lib/memoize.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import { readPemBlocks } from '../../lib/x509/pem.ts';
@@ -19,10 +20,13 @@ export type ReadFile = (path: string) => string | undefined;
 const textAt = ({ fields }: KubeconfigEntry, name: string): string =>
   typeof fields[name] === 'string' ? fields[name] : '';
 
+/** Every kubectl command decodes the same few fields. */
+const decodeData = memoize(decodeBase64, 32);
+
 /** Returns the text that `NAME-data` embeds or that the file `NAME` holds; '' if neither is set. */
 export function loadPem(entry: KubeconfigEntry, name: string, read: ReadFile): string {
   const path = textAt(entry, name);
-  return (path === '' ? decodeBase64(textAt(entry, `${name}-data`)) : read(path)) ?? '';
+  return (path === '' ? decodeData(textAt(entry, `${name}-data`)) : read(path)) ?? '';
 }
 
 const isSet = (entry: KubeconfigEntry, name: string): boolean =>

@@ -2,6 +2,7 @@
  * Simulated certificates. They look like PEM, but hold plain text fields where real ones have DER
  * and a signature. See keys.ts for their key pairs.
  */
+import { memoize } from '../memoize.ts';
 import { decodeBase64 } from '../base64.ts';
 import { decodeRealCertificate } from './der.ts';
 import { encodePem, readPemBlocks } from './pem.ts';
@@ -55,10 +56,13 @@ export function encodeFields(certificate: Certificate): string {
 }
 
 /** Parses all certificates in a file, such as a bundle of CAs. */
-export const decodeCertificates = (text: string): Certificate[] =>
-  readPemBlocks(text).flatMap(({ type, body }) =>
-    type === 'CERTIFICATE' ? (decodeFields(body) ?? decodeRealCertificate(body) ?? []) : [],
-  );
+export const decodeCertificates = memoize(
+  (text): readonly Certificate[] =>
+    readPemBlocks(text).flatMap(({ type, body }) =>
+      type === 'CERTIFICATE' ? (decodeFields(body) ?? decodeRealCertificate(body) ?? []) : [],
+    ),
+  32,
+);
 
 /** Parses the first certificate in a file. Returns undefined if there is none. */
 export const decodeCertificate = (text: string): Certificate | undefined =>

@@ -1,5 +1,5 @@
 /** The context of a kubectl command: its process, flags, server connection and output. */
-import { memoizeLast } from '../../lib/memoize-last.ts';
+import { memoize } from '../../lib/memoize.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
@@ -57,7 +57,7 @@ interface CreateTarget {
 /** Discovery results are cached for six hours, as in client-go. */
 const cacheMs = 6 * 3_600_000;
 
-const parseDiscoveryCache = memoizeLast(
+const parseDiscoveryCache = memoize(
   (text) => JSON.parse(text) as { readonly at: number; readonly resources: readonly Resource[] },
 );
 

@@ -2,7 +2,7 @@
  * Loads kubeconfig files: their search path, merging, flag overrides, and the in-cluster fallback.
  * Follows client-go tools/clientcmd.
  */
-import { memoizeLast } from '../../lib/memoize-last.ts';
+import { memoize } from '../../lib/memoize.ts';
 import { type Json, type JsonObject, isList, isObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
 import { type Credential, type VerifyOptions } from '../../k8s/client/index.ts';
@@ -97,7 +97,7 @@ export function shownPath(process: Process, flag: string, path: string): string 
 type DecodeText = (text: string) => ReturnType<typeof decodeYaml>;
 
 /** For callers that only read: nearly every command has the same kubeconfig as the one before. */
-const decodeShared = memoizeLast((text) => decodeYaml(text));
+const decodeShared = memoize((text) => decodeYaml(text));
 
 /** Parses one kubeconfig file. `shown` is its name in error messages. */
 export function readConfig(

@@ -364,6 +364,7 @@ export const withMetadata = (object: JsonObject, change: JsonObject): JsonObject
 
 export interface ListOptions {
   readonly accept?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly limit?: number;
   readonly extra?: Readonly<Record<string, string>>;
 }
@@ -375,12 +376,13 @@ export function* listPages(
   options: ListOptions = {},
 ): Coroutine<readonly JsonObject[]> {
   const pages: JsonObject[] = [];
-  const { limit = 500, accept, extra } = options;
+  const { limit = 500, accept, headers = {}, extra } = options;
   let token: string | undefined;
   do {
     const page: JsonObject = yield* listPage(context, source, {
       path: resourcePath(source.resource, source.namespace),
       ...(accept === undefined ? {} : { accept }),
+      headers,
       query: {
         ...(limit === 0 ? {} : { limit: String(limit) }),
         labelSelector: source.labelSelector || undefined,

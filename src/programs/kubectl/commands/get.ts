@@ -178,7 +178,10 @@ function* tablesOf(
   const isSorted = flags['sort-by'] !== '';
   const extra = isSorted ? { includeObject: 'Object' } : undefined;
   const accept = flags['server-print'] ? tableAccept : undefined;
+  // managedFields are costly to compute. A table's reader sees them only in a verbose log or a sort.
+  const showsManagers = context.flags.v > 6 || /managedFields|\.\.|\*/.test(flags['sort-by']);
   const options = {
+    headers: showsManagers ? {} : { 'managed-fields': 'omit' },
     limit: isSorted ? 0 : flags['chunk-size'],
     ...(accept === undefined ? {} : { accept }),
     ...(extra === undefined ? {} : { extra }),
