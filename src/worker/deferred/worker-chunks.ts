@@ -25,11 +25,12 @@ export function loadChunksWhenCached(): void {
   if (typeof caches === 'undefined') return;
   const check = async (): Promise<void> => {
     const [url] = chunks.missing;
-    if (url === undefined) return;
-    setTimeout(poll, cachePollMs);
     // The service worker caches all files of a release at once.
-    if (await caches.match(url, { ignoreVary: true })) await chunks.loadAll();
+    if (url && (await caches.match(url, { ignoreVary: true }))) await chunks.loadAll();
   };
-  const poll = (): void => void check().catch(() => undefined);
-  setTimeout(poll, cachePollMs);
+  // A poll waits for the last one, or it would request the chunks that are still loading again.
+  const poll = (): void => {
+    if (chunks.missing.length > 0) setTimeout(() => void check().then(poll, poll), cachePollMs);
+  };
+  poll();
 }
