@@ -6,8 +6,11 @@ import type { StartShard } from './shards/shard-workers.ts';
 export interface DirectorEnvironment {
   /** Real ms, for pacing only. */
   now(): number;
-  /** Calls `callback` about every `ms`, until the returned function is called. */
-  every(ms: number, callback: () => void): () => void;
+  /**
+   * Calls `callback` about every `ms`, until the returned function is called. While `callback`
+   * returns true, it has little to do, and the host may call it less often.
+   */
+  every(ms: number, callback: () => unknown): () => void;
   /** Yields to the event loop, so that pending messages are handled. */
   yieldToEvents(): Promise<void>;
   /** The computer's number of CPU cores. */

@@ -94,13 +94,10 @@ export class SessionDirector extends Queries implements Director {
     this.releaseEngine();
     this.shardWorkers.terminate();
     this.shardWorkers = shardWorkersFor(environment);
+    const most = checkpointsFor(definition.machines);
     if (this.timeline.hasSameWorld(before) && !this.isCrashed)
       this.checkpoints.resetForSession(lesson);
-    else
-      this.checkpoints = new ReplayCheckpoints(
-        checkpointsFor(definition.machines),
-        this.engineOptions,
-      );
+    else this.checkpoints = new ReplayCheckpoints(most, this.engineOptions);
     this.engine = undefined;
     this.lastGood = 0;
     const { current } = this.timeline;
@@ -383,9 +380,10 @@ export class SessionDirector extends Queries implements Director {
     return this.engine;
   }
 
-  private tick(): void {
+  /** Plays and publishes one frame. Returns true if the next one can wait. */
+  private tick(): boolean {
     const real = this.environment.now();
-    const passed = Math.min(100, real - this.lastReal);
+    const passed = Math.min(150, real - this.lastReal);
     this.lastReal = real;
     if (chunkLoad.hasFailed && this.engine && !this.seeking.isRunning) void this.recover();
     if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
@@ -397,6 +395,7 @@ export class SessionDirector extends Queries implements Director {
       if (this.engine === undefined || chunkLoad.hasFailed) return;
       this.publisher.publish(this.engine, () => this.playback, real);
     });
+    return this.publisher.isQuiet(real) && !this.checkpoints.isBusy && !this.seeking.isRunning;
   }
 
   private start(task: Promise<void>): void {

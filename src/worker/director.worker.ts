@@ -13,6 +13,7 @@ import { inputMonitor } from './engine.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import { retryWithBackoff } from './deferred/retry.ts';
 import { withChunkLoading } from './deferred/with-chunk-loading.ts';
+import { restMs } from './playback/time-budgets.ts';
 import type { Director } from './protocol.ts';
 import { tasks } from './tasks.ts';
 import { createMarker } from './sessions/marker.ts';
@@ -63,16 +64,34 @@ async function startShard(): Promise<ShardHandle> {
   };
 }
 
+/** Calls `callback` every `ms`, or every `restMs` while it returns true and the page only polls. */
+function every(ms: number, callback: () => unknown): () => void {
+  let timer: ReturnType<typeof setInterval> | undefined;
+  let interval = 0;
+  const useInterval = (wanted: number): void => {
+    if (wanted === interval) return;
+    clearInterval(timer);
+    timer = setInterval(tick, (interval = wanted));
+  };
+  // The world waits for a prefetch. Otherwise it would request the same chunks again.
+  const tick = (): void => useInterval(!chunks.isPrefetching && callback() ? restMs : ms);
+  const wake = ({ data }: MessageEvent): void => {
+    if (!/^(stats|stuck)$/.test(data.path)) useInterval(ms);
+  };
+  addEventListener('message', wake);
+  useInterval(ms);
+  return () => {
+    removeEventListener('message', wake);
+    clearInterval(timer);
+  };
+}
+
 function startDirector(): Director {
   // If this worker stops answering, the page knows how far it came. Comlink ignores a number.
   inputMonitor.beforeInput = (at) => postMessage(at);
   const director = new SessionDirector({
     now: () => performance.now(),
-    every(ms, callback) {
-      // The world waits for a prefetch. Otherwise it would request the same chunks again.
-      const timer = setInterval(() => chunks.isPrefetching || callback(), ms);
-      return () => clearInterval(timer);
-    },
+    every,
     yieldToEvents,
     cores: navigator.hardwareConcurrency,
     startShard,

@@ -213,6 +213,11 @@ export class Observer {
     return this.changedObjects.size > 0;
   }
 
+  /** Whether there are too many Pods for anyone to follow single changes. */
+  get isCrowded(): boolean {
+    return this.cluster.of('Pod').size > 200;
+  }
+
   /** Whether the page shows fast movement that follows the clock: a message, or an image pull. */
   get isAnimated(): boolean {
     return !this.inFlight.isEmpty || this.pulls.size > 0;

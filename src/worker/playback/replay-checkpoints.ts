@@ -34,6 +34,8 @@ export class ReplayCheckpoints {
   private readonly engineOptions: (inputs: readonly TimelineEntry[]) => EngineOptions;
   private readonly most: number;
   private engines: InlineEngine[] = [];
+  /** Whether the last call of `workOn` left work undone. */
+  isBusy = false;
   /** The checkpoint that is being built, by replaying from boot. */
   private building: { readonly engine: InlineEngine; readonly to: Ms } | undefined;
 
@@ -90,9 +92,11 @@ export class ReplayCheckpoints {
    * Works until `isOver`. A simulation error only clears the checkpoints; normal play reports it.
    */
   workOn(branch: CheckpointBranch, real: number, isOver: () => boolean): void {
+    this.isBusy = false;
     if (real <= checkpointDelayMs && branch.until - branch.openAt <= shortHistory) return;
     try {
-      while (!isOver() && this.work(branch, isOver));
+      do this.isBusy = this.work(branch, isOver);
+      while (this.isBusy && !isOver());
     } catch {
       this.clear();
     }

@@ -3,6 +3,8 @@
 /** Real ms between two updates, and how much of it the simulation may use. */
 export const frameMs = 16;
 export const budgetMs = 11;
+/** Real ms between two updates while nothing but the clock changes. */
+export const restMs = 96;
 /**
  * Real ms of checkpoint work per frame, done only if the rest of the frame took under `quietMs`.
  */

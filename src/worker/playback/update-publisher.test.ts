@@ -38,3 +38,35 @@ it('sends the next update only after the page has processed the last', async () 
   publisher.publish(engine, () => ({}) as Playback);
   expect(received.map(({ reset }) => reset)).toEqual([true, false]);
 });
+
+/** Publishes every 16 ms for a second, and returns the publisher and the number of updates. */
+async function playSecond(factor: number, isCrowded: boolean, removed: string[]) {
+  const update = (now: number, reset: boolean) => ({ ...empty, removed, now, reset });
+  const playing = { now: 5, observer: { ...engine.observer, isCrowded, update } };
+  const publisher = new UpdatePublisher();
+  let updates = 0;
+  publisher.setListener(() => void (updates += 1));
+  for (let real = 0; real < 1_000; real += 16) {
+    publisher.markDirty(false);
+    publisher.publish(playing as unknown as Engine, () => ({ factor }) as Playback, real);
+    await Promise.resolve().then(() => undefined);
+  }
+  return { publisher, updates };
+}
+
+it.each([
+  [10, true, 7],
+  [0.1, true, 63],
+  [10, false, 63],
+])('at %d×, crowded %s, sends changes %d times a second', async (factor, isCrowded, expected) => {
+  expect((await playSecond(factor, isCrowded, ['uid'])).updates).toBe(expected);
+});
+
+it('is quiet only at real speed, without changes, and until something is urgent', async () => {
+  expect((await playSecond(1, false, ['uid'])).publisher.isQuiet(1_000)).toBe(false);
+  expect((await playSecond(10, false, [])).publisher.isQuiet(1_000)).toBe(false);
+  const { publisher } = await playSecond(1, false, []);
+  expect(publisher.isQuiet(1_000)).toBe(true);
+  publisher.markDirty();
+  expect(publisher.isQuiet(1_000)).toBe(false);
+});

@@ -10,6 +10,14 @@ import { SentViews } from './sent-views.ts';
  */
 const clockInterval = { realMs: 90, simulatedMs: 500 };
 
+/**
+ * Real ms between two updates while the objects of a crowded cluster change at real speed or faster.
+ * At such a speed no message is in flight for two frames, so there is no movement to show.
+ */
+const crowdIntervalMs = 150;
+/** Real ms without a change after which playback counts as quiet. */
+const quietAfterMs = 500;
+
 export class UpdatePublisher {
   private listener: UpdateListener | undefined;
   private isDirty = true;
@@ -20,6 +28,11 @@ export class UpdatePublisher {
   private readonly sentViews = new SentViews();
   /** The real and simulated time of the last update, and whether it showed something moving. */
   private last = { real: 0, now: 0, isAnimated: false };
+  /** The real time of the last update that had more than the clock, and the last speed. */
+  private changedAt = 0;
+  private factor = 0;
+  /** The real time before which only an urgent update is sent. */
+  private heldUntil = 0;
 
   /** Sets the listener. Its first update contains the whole state. */
   setListener(listener: UpdateListener): void {
@@ -42,10 +55,17 @@ export class UpdatePublisher {
     this.markDirty();
   }
 
+  /** Whether playback is stopped or at real speed, and only the clock has changed for a while. */
+  isQuiet(real: number): boolean {
+    const isSteady = this.factor === 0 || this.factor === 1;
+    return isSteady && !this.isUrgent && real - this.changedAt > quietAfterMs;
+  }
+
   /** Sends the changes, unless the page is still processing the last update. */
   publish(engine: Engine, playbackNow: () => Playback, real = 0): void {
     const { listener } = this;
     if (listener === undefined || !this.isDirty || this.isSending) return;
+    if (!this.isUrgent && real < this.heldUntil) return;
     const { observer, now, lesson } = engine;
     followContext(engine);
     // Both calls may throw, so `isSending` is set only after them.
@@ -59,7 +79,12 @@ export class UpdatePublisher {
       this.last.isAnimated ||
       real - this.last.real >= clockInterval.realMs ||
       now - this.last.now >= clockInterval.simulatedMs;
-    if (!isDue && isClockOnly(update)) return;
+    const hasChanges = !isClockOnly(update);
+    if (!isDue && !hasChanges) return;
+    if (hasChanges || this.isUrgent) this.changedAt = real;
+    this.factor = playback.factor;
+    const isCrowd = hasChanges && this.factor >= 1 && observer.isCrowded && !observer.hasMore;
+    this.heldUntil = isCrowd ? real + crowdIntervalMs : 0;
     this.last = { real, now, isAnimated: observer.isAnimated };
     this.isUrgent = false;
     this.sentLesson = view;
