@@ -45,6 +45,13 @@ const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker :
 const canLoadFonts = worker?.controller ? Promise.resolve() : world.connected;
 void canLoadFonts.then(() => import('./ui/fonts.css'));
 
-/** Real ms after opening until the service worker starts caching everything for offline use. */
-const cacheDelayMs = 3_000;
-void world.opened.then(() => setTimeout(() => void worker?.register('./sw.js'), cacheDelayMs));
+/**
+ * Starts the service worker, which caches everything for offline use. That takes much CPU time, so
+ * it waits until the cluster has not changed for three seconds, but at most for a minute.
+ */
+function cacheWhenQuiet(checks = 20, seen = -1): void {
+  const { version } = world;
+  if (version === seen || checks === 0) void worker?.register('./sw.js');
+  else setTimeout(cacheWhenQuiet, 3_000, checks - 1, version);
+}
+void world.opened.then(() => setTimeout(cacheWhenQuiet, 3_000));
