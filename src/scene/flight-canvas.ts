@@ -60,11 +60,11 @@ function canvasBounds(
   motion: FlightDrawOptions,
 ): Box {
   const { camera } = view;
-  // Labels and highlighted routes may be anywhere in the view.
-  if (motion.isStill || motion.isReduced) {
-    return { x: 0, y: 0, width: view.width, height: view.height };
-  }
-  const spots = glyphs.map((glyph) => flightPosition(glyph, motion.now));
+  // Labels may be anywhere in the view.
+  if (motion.isStill) return { x: 0, y: 0, width: view.width, height: view.height };
+  const spots = glyphs.flatMap((glyph) =>
+    motion.isReduced ? glyph.route.points : flightPosition(glyph, motion.now),
+  );
   const reach = REACH * motion.size * camera.k;
   const span = (axis: 'x' | 'y', most: number): [number, number] => {
     const all = spots.map((spot) => spot[axis] * camera.k + camera[axis]);

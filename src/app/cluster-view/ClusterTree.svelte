@@ -7,8 +7,8 @@
   import { clustersView } from './lazy-clusters.svelte.ts';
   import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
-  import type { OutlineNode } from './outline.ts';
-  import { flatten, outline } from './outline.ts';
+  import type { OutlineNode, OutlineRow } from './outline.ts';
+  import { approachRows, flatten, outline } from './outline.ts';
 
   let {
     onmenu,
@@ -20,7 +20,8 @@
 
   let list: HTMLElement;
   let at = $state(0);
-  let shown = $state.raw<readonly OutlineNode[]>([]);
+  let rows = $state.raw<readonly OutlineRow[]>([]);
+  let nextStep: ReturnType<typeof setTimeout> | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   // Update the text at most a few times a second, however fast the simulation runs.
@@ -28,7 +29,7 @@
     void world.version;
     void i18n.language;
     void [setupOverlay.module, fleetView.module, clustersView.module];
-    timer ??= drawLater(world.model.pods.size > 60 ? 700 : 250, () => {
+    timer ??= drawLater(world.model.pods.size > 60 ? 1_000 : 250, () => {
       timer = undefined;
       refresh();
     });
@@ -40,17 +41,31 @@
       outline(model, i18n.current, (machine) =>
         machine.role === 'hollow-host' ? zones : (setupOverlay.module?.branches(machine) ?? []),
       );
-    shown =
+    const shown =
       clustersView.moduleFor(world.model)?.outline(world.model, outlineOf) ??
       outlineOf(world.model);
+    approach(flatten(shown));
   }
+
+  /** Shows rows. Hundreds of new ones would block the page, so they take several frames. */
+  function approach(wanted: readonly OutlineRow[]): void {
+    latest = wanted;
+    const isFocused = list?.matches(':focus-within');
+    const step = approachRows(rows, wanted, isFocused ? Infinity : MANY_ROWS);
+    rows = step.rows;
+    if (step.isDone) return;
+    nextStep ??= drawLater(0, () => {
+      nextStep = undefined;
+      approach(latest);
+    });
+  }
+  let latest: readonly OutlineRow[] = [];
 
   function toggle(id: string): void {
     world.toggleExpanded(id);
     refresh();
   }
 
-  const rows = $derived(flatten(shown));
   /** The number of rows above which the tree counts as large. */
   const MANY_ROWS = 80;
 

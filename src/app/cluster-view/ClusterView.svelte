@@ -56,7 +56,7 @@
 
   const MANY_PODS = 60;
   /** The real ms between two frames with many Pods. It grows with their number. */
-  const CROWD_MS = { least: 40, most: 160 };
+  const CROWD_MS = { least: 40, most: 130 };
   let cardArea: CardArea | undefined;
   let composedAt = 0;
   /** The real ms per frame that drawing may take, not counting style, layout and paint. */

@@ -169,3 +169,29 @@ export function flatten(nodes: readonly OutlineNode[], depth = 0): OutlineRow[] 
     ...flatten(children, depth + 1),
   ]);
 }
+
+/**
+ * Returns rows that are closer to the wanted ones, with at most `most` new rows. Old rows stay until
+ * their replacements are there. An unchanged row stays the same object, so it is not rendered again.
+ */
+export function approachRows(
+  shown: readonly OutlineRow[],
+  wanted: readonly OutlineRow[],
+  most: number,
+): { rows: OutlineRow[]; isDone: boolean } {
+  const old = new Map(shown.map((row) => [row.id, row]));
+  const rows: OutlineRow[] = [];
+  let added = 0;
+  for (const row of wanted) {
+    const known = old.get(row.id);
+    if (known === undefined && (added += 1) > most) {
+      const last = shown.findLastIndex(({ id }) => !old.has(id));
+      return { rows: [...rows, ...shown.slice(last + 1)], isDone: false };
+    }
+    old.delete(row.id);
+    const isSame =
+      known?.text === row.text && known.depth === row.depth && known.isExpanded === row.isExpanded;
+    rows.push(isSame ? known : row);
+  }
+  return { rows, isDone: true };
+}

@@ -105,3 +105,28 @@ test('requests no frames while nothing changes', () => {
   expect([draws, frames.length]).toEqual([2, 0]);
   stop();
 });
+
+test('delayed work shares the frame of the next update', () => {
+  let draws = 0;
+  const stop = startRenderLoop(() => (draws += 1));
+  browse(17, 1);
+  const work = vi.fn<() => void>();
+  drawLater(10, work);
+  browse(70, 1);
+  requestDraw();
+  browse(500, 1);
+  expect([draws, work.mock.calls.length]).toEqual([2, 1]);
+  stop();
+});
+
+test('after a heavy draw, each delayed job gets a frame of its own', () => {
+  const seen: string[] = [];
+  const stop = startRenderLoop(() => {
+    if (seen.push('draw') === 1) vi.advanceTimersByTime(20);
+    return true;
+  });
+  for (const job of ['one', 'two']) drawLater(0, () => seen.push(job));
+  browse(500, 1);
+  expect(seen).toEqual(['draw', 'draw', 'one', 'draw', 'two']);
+  stop();
+});

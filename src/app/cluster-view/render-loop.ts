@@ -13,8 +13,16 @@ const AHEAD_MS = 12;
 const INTERVAL_FACTOR = 1.4;
 /** The longest time for which typing may delay a draw, in real ms. */
 const MAX_TYPING_DELAY_MS = 90;
+/** Delayed work waits for the next update until this long after the last draw, in real ms. */
+const SHARE_MS = 115;
+/** After a draw whose script took longer than this, delayed work gets frames of its own. */
+const HEAVY_MS = 6;
 
 let waiting: (() => void)[] = [];
+/** The delayed work that is due. */
+const delayed: (() => void)[] = [];
+/** When the last draw started. */
+let began = 0;
 let cost = 0;
 let isBusy = false;
 /** Requests a frame from the loop. Undefined while no loop runs. */
@@ -48,7 +56,20 @@ export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promi
  * times a second, which would otherwise cost extra frames.
  */
 export const drawLater = (ms: number, work: () => void): ReturnType<typeof setTimeout> =>
-  setTimeout(() => void beforeNextDraw(false, work), ms);
+  setTimeout(() => {
+    if (document.hidden || wake === undefined) return work();
+    delayed.push(work);
+    setTimeout(() => delayed.includes(work) && requestDraw(), began + SHARE_MS - performance.now());
+  }, ms);
+
+function runDelayed(count = Infinity): void {
+  for (const work of delayed.splice(0, count)) work();
+}
+
+function runAll(): void {
+  runWaiting();
+  runDelayed();
+}
 
 function runWaiting(): void {
   const works = waiting;
@@ -61,7 +82,8 @@ function runWaiting(): void {
  * @param draw returns whether anything changed. It calls `requestDraw` if it has more to draw.
  */
 export function startRenderLoop(draw: () => boolean): () => void {
-  let began = performance.now();
+  /** Whether delayed work is left over from a heavy frame. It then runs one job per frame. */
+  let isSpreading = false;
   let frame = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const painted = new MessageChannel();
@@ -83,7 +105,10 @@ export function startRenderLoop(draw: () => boolean): () => void {
     try {
       runWaiting();
       hasChanged = draw();
+      runDelayed(isSpreading ? 1 : performance.now() - now > HEAVY_MS ? 0 : Infinity);
     } finally {
+      isSpreading = delayed.length > 0;
+      isWanted ||= isSpreading;
       // A frame without changes is not measured.
       if (hasChanged) painted.port2.postMessage(undefined);
       else ask();
@@ -104,7 +129,7 @@ export function startRenderLoop(draw: () => boolean): () => void {
     isKeyPending = true;
   };
   addEventListener('keydown', type, true);
-  document.addEventListener('visibilitychange', runWaiting);
+  document.addEventListener('visibilitychange', runAll);
   wake = () => {
     isWanted = true;
     if (isAsleep) ask();
@@ -113,10 +138,10 @@ export function startRenderLoop(draw: () => boolean): () => void {
   return () => {
     wake = undefined;
     removeEventListener('keydown', type, true);
-    document.removeEventListener('visibilitychange', runWaiting);
+    document.removeEventListener('visibilitychange', runAll);
     cancelAnimationFrame(frame);
     clearTimeout(timer);
     painted.port1.close();
-    runWaiting();
+    runAll();
   };
 }

@@ -90,6 +90,10 @@
   .screen :global(.xterm) {
     height: 100%;
   }
+  /* The hidden field's own caret would cost two frames a second. */
+  .screen :global(textarea) {
+    caret-animation: manual;
+  }
   /* Text that an input method is composing. */
   .screen :global(.composition-view) {
     padding-bottom: 1px;

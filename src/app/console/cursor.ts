@@ -1,6 +1,6 @@
 /** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
-import { beforeNextDraw } from '../cluster-view/render-loop.ts';
+import { drawLater } from '../cluster-view/render-loop.ts';
 
 /** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;
@@ -15,16 +15,15 @@ export function blinkCursor(host: HTMLElement, terminal: Terminal): () => void {
   let timer: ReturnType<typeof setInterval> | undefined;
   const show = (): void => {
     clearInterval(timer);
+    timer = undefined;
     host.removeAttribute('data-unseen-cursor');
   };
   /** Restarts with a full visible phase, so that the cursor stays visible while it moves. */
   const restart = (): void => {
     show();
     if (reducedMotion.matches) return;
-    timer = setInterval(
-      () => void beforeNextDraw(false, () => host.toggleAttribute('data-unseen-cursor')),
-      BLINK_MS,
-    );
+    const blink = (): unknown => own === timer && host.toggleAttribute('data-unseen-cursor');
+    const own = (timer = setInterval(() => drawLater(0, blink), BLINK_MS));
   };
   field?.addEventListener('focus', restart);
   field?.addEventListener('blur', show);

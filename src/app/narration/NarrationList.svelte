@@ -16,6 +16,8 @@
 
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
   const REFRESH_MS = 80;
+  /** With many Pods the counts change all the time, so each Pod adds to it, up to this much. */
+  const CROWD_MS = 400;
   /**
    * Scrolls again after this many real ms, in case other scrolling interrupted the first attempt.
    */
@@ -26,7 +28,7 @@
   $effect(() => {
     void world.version;
     void world.lesson;
-    timer ??= drawLater(REFRESH_MS, () => {
+    timer ??= drawLater(REFRESH_MS + Math.min(CROWD_MS, world.model.pods.size), () => {
       timer = undefined;
       activities = visibleNarration();
     });
@@ -133,6 +135,7 @@
     min-height: 0;
     overflow: auto;
     overscroll-behavior: contain;
+    contain: strict;
     margin: 0;
     padding: 6px 0 0 6px;
     list-style: none;

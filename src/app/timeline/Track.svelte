@@ -31,6 +31,7 @@
   const PAD = 8;
   const RAIL = 24;
   const HEIGHT = 44;
+  /** Real ms between two redraws. Many ticks take longer to draw, and add to it. */
   const REFRESH_MS = 160;
   /** How long the pointer must rest before a preview is requested. */
   const REST_MS = 60;
@@ -39,7 +40,7 @@
 
   $effect(() => {
     void world.now;
-    timer ??= drawLater(REFRESH_MS, () => {
+    timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
       timer = undefined;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
