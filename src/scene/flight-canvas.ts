@@ -2,16 +2,16 @@
  * The canvas for messages in flight. Without a GPU each of its pixels is copied twice per frame, so
  * it covers only the area around the markers and moves with them.
  */
+import type { Flight } from '../worker/protocol.ts';
+import { applyCamera, type Camera, clearCanvas, type Palette } from './canvas.ts';
 import {
-  applyCamera,
-  type Camera,
-  clearCanvas,
   drawFlights,
   type FlightDrawOptions,
-  type Palette,
   flightPosition,
-} from './canvas.ts';
-import type { FlightGlyph } from './frame.ts';
+  isFlightVisible,
+} from './flight-drawing.ts';
+import { flightPlanner } from './flights.ts';
+import type { FlightGlyph, Frame } from './frame.ts';
 import type { Box } from './geometry.ts';
 
 /** The view's size in CSS pixels, its device pixel ratio, camera and colours. */
@@ -28,8 +28,26 @@ const STEP = 64;
 /** The extent of a marker's tail or of a dropped message's cross, in marker radii. */
 const REACH = 13;
 
+export type FlightPainter = (
+  frame: Frame,
+  view: CanvasView,
+  state: Pick<FlightDrawOptions, 'now' | 'isStill' | 'isReduced'> & {
+    readonly flights: readonly Flight[];
+  },
+) => void;
+
+/** Returns a function that routes the visible flights and draws them on this canvas. */
+export function flightPainter(canvas: HTMLCanvasElement): FlightPainter {
+  const planFlights = flightPlanner();
+  return (frame, view, state) => {
+    const flights = state.flights.filter((flight) => isFlightVisible(flight, state.now));
+    const obstacles = state.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
+    showFlights(canvas, planFlights(flights, frame), view, { ...state, obstacles });
+  };
+}
+
 /** Draws the flights at one time. Hides the canvas if there are none. */
-export function showFlights(
+function showFlights(
   canvas: HTMLCanvasElement,
   glyphs: readonly FlightGlyph[],
   view: CanvasView,

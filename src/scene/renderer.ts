@@ -2,9 +2,8 @@
 import { select } from 'd3-selection';
 import type { Flight } from '../worker/protocol.ts';
 import type { Camera, Palette } from './canvas.ts';
-import { applyCamera, clearCanvas, drawDots, isFlightVisible, readPalette } from './canvas.ts';
-import { showFlights } from './flight-canvas.ts';
-import { flightPlanner } from './flights.ts';
+import { applyCamera, clearCanvas, drawDots, readPalette } from './canvas.ts';
+import type { FlightPainter } from './flight-canvas.ts';
 import type { Frame } from './frame.ts';
 import type { Box, Point } from './geometry.ts';
 import { layers } from './layers/index.ts';
@@ -43,6 +42,8 @@ export interface SceneRenderer {
   restyle(): void;
   /** Adds a layer on top of the others. */
   add(layer: Layer): void;
+  /** Draws flights from now on. The first picture has none, so their code loads later. */
+  addFlights(painter: FlightPainter): void;
   /** Returns the key of the Pod dot or hollow node at a point, in pixels from the view's corner. */
   hit(at: Point): string | undefined;
 }
@@ -55,7 +56,7 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
   });
   const planes = layers.map(planeOf);
   const dotsContext = surfaces.dots.getContext('2d') as CanvasRenderingContext2D;
-  const planFlights = flightPlanner();
+  let paintFlights: FlightPainter | undefined;
   let frame: Frame | undefined;
   let camera: Camera = { x: 0, y: 0, k: 1 };
   let palette: Palette = {};
@@ -97,13 +98,7 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       const actors = actorsIn(frame, state.isActing);
       if (actors.length > 0 || hadActors) highlight(surfaces.svg, actors);
       hadActors = actors.length > 0;
-      const flights = state.flights.filter((flight) => isFlightVisible(flight, state.now));
-      const obstacles = state.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
-      const view = { ...size, ratio, camera, palette };
-      showFlights(surfaces.flights, planFlights(flights, frame), view, {
-        ...state,
-        obstacles,
-      });
+      paintFlights?.(frame, { ...size, ratio, camera, palette }, state);
       return true;
     },
     setCamera(next) {
@@ -125,6 +120,10 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       redrawDots();
     },
     add: (layer) => void planes.push(planeOf(layer)),
+    addFlights(painter) {
+      paintFlights = painter;
+      shown = undefined;
+    },
     hit(at) {
       const x = (at.x - camera.x) / camera.k;
       const y = (at.y - camera.y) / camera.k;

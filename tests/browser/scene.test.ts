@@ -4,6 +4,7 @@ import '../../src/scene/scene.css';
 import { compose } from '../../src/scene/compose.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import { manyPods, sampleStates } from '../../src/scene/fixtures/sample-states.ts';
+import { flightPainter } from '../../src/scene/flight-canvas.ts';
 import type { ViewState, Frame, Viewport } from '../../src/scene/frame.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import type { SceneRenderer } from '../../src/scene/renderer.ts';
@@ -33,6 +34,7 @@ function createTestScene(): TestScene {
   const flights = document.createElement('canvas');
   document.body.replaceChildren(svg, dots, flights);
   const picture = createRenderer({ svg, dots, flights });
+  picture.addFlights(flightPainter(flights));
   picture.resize(1440, 520, 1);
   picture.restyle();
   return { svg, picture };

@@ -6,8 +6,7 @@
   import { compose } from '../../scene/compose.ts';
   import { boundingBox, type Box } from '../../scene/geometry.ts';
   import { OPEN_SCALE } from '../../scene/pack.ts';
-  import type { SceneRenderer } from '../../scene/renderer.ts';
-  import { createRenderer } from '../../scene/renderer.ts';
+  import { createRenderer, type SceneRenderer } from '../../scene/renderer.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';
@@ -111,8 +110,7 @@
     isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
     const fit = fitScale();
     camera?.limit({ ...frame.bounds, width: frame.bounds.width + covered / fit }, fit);
-    const shown = camera?.transform;
-    const isOff = !isPlaced || Math.abs((shown?.k ?? fit) - fit) > 0.001;
+    const isOff = !isPlaced || Math.abs((camera?.transform.k ?? fit) - fit) > 0.001;
     if (!isZoomed && isOff) showAll(true);
     else if (!isPlaced && looked) lookAt(...looked);
     isPlaced = true;
@@ -163,6 +161,10 @@
 
   onMount(() => {
     renderer = createRenderer({ svg, dots, flights });
+    void import('../../scene/flight-canvas.ts').then(({ flightPainter }) => {
+      renderer?.addFlights(flightPainter(flights));
+      requestDraw();
+    });
     camera = new Camera(svg, (shot, isByHand) => {
       if (isByHand) {
         isZoomed = true;

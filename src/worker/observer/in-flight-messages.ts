@@ -4,7 +4,7 @@ import type { Flight } from '../protocol.ts';
 
 /** The maximum number of messages in one update. The newest are kept. */
 const maxFlights = 400;
-/** The page draws a message for at least this long (`progressOf` in scene/canvas.ts). */
+/** The page draws a message for at least this long (`progressOf` in scene/flight-drawing.ts). */
 const minDrawnMs = 1;
 
 export class InFlightMessages {

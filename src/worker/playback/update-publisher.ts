@@ -83,7 +83,9 @@ export class UpdatePublisher {
     if (!isDue && !hasChanges) return;
     if (hasChanges || this.isUrgent) this.changedAt = real;
     this.factor = playback.factor;
-    const isCrowd = hasChanges && this.factor >= 1 && observer.isCrowded && !observer.hasMore;
+    // The factor of a computer that cannot keep up is lower than the chosen speed.
+    const speed = typeof playback.pace === 'number' ? playback.pace : playback.factor;
+    const isCrowd = hasChanges && speed >= 1 && observer.isCrowded && !observer.hasMore;
     this.heldUntil = isCrowd ? real + crowdIntervalMs : 0;
     this.last = { real, now, isAnimated: observer.isAnimated };
     this.isUrgent = false;
