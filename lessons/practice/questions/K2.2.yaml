@@ -216,7 +216,7 @@
   explanation:
     en: "`runAsNonRoot` is a check, and does not choose a user. The API server does not inspect images, so it accepts the Pod, but the kubelet finds that the user would be root and reports `CreateContainerConfigError`. Set `runAsUser`, or a numeric non-root user in the image."
     zh: "`runAsNonRoot` 只做检查，不会选择用户。API 服务器不检查镜像内容，所以会接受这个 Pod；kubelet 发现用户将是 root，于是报告 `CreateContainerConfigError`。应设置 `runAsUser`，或在镜像中用数字指定非 root 用户。"
-  link: https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#security-context
+  link: https://kubernetes.io/docs/reference/kubernetes-api/core/pod-v1/#PodSecurityContext
 
 - id: read-only-root-filesystem
   lesson: security-contexts

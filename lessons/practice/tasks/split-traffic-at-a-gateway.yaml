@@ -79,9 +79,9 @@ explanation:
     Weights are compared within one rule, so both Services belong in the same `backendRefs`; with two rules, the first gets all requests.
     A backend's `port` is the port of its Service, and the two Services here have different ports.
     The conditions in `kubectl describe httproute` show whether the route was accepted.
-    See [HTTP traffic splitting](https://gateway-api.sigs.k8s.io/guides/traffic-splitting/).
+    See [HTTP traffic splitting](https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/).
   zh: |
-    `kubectl get gatewayclass` 会显示 Gateway 应当引用的类。权重只在同一条规则内比较，所以两个 Service 要写在同一个 `backendRefs` 中；写成两条规则时，所有请求都会交给第一条。后端的 `port` 是 Service 的端口，而这里两个 Service 的端口不同。`kubectl describe httproute` 中的状况会说明路由是否被接受。参见 [HTTP traffic splitting](https://gateway-api.sigs.k8s.io/guides/traffic-splitting/)。
+    `kubectl get gatewayclass` 会显示 Gateway 应当引用的类。权重只在同一条规则内比较，所以两个 Service 要写在同一个 `backendRefs` 中；写成两条规则时，所有请求都会交给第一条。后端的 `port` 是 Service 的端口，而这里两个 Service 的端口不同。`kubectl describe httproute` 中的状况会说明路由是否被接受。参见 [HTTP traffic splitting](https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/)。
 solutions:
   manifest:
     - k -n __ns__ get gatewayclasses,services
