@@ -1,5 +1,6 @@
 /** Handles an address that names a lesson which this release does not have. */
 import { library } from '../packs/library.svelte.ts';
+import { hasTask } from '../practice/library.ts';
 import { lessonInAddress } from '../session/address.ts';
 import { hasLesson } from '../state/lessons.ts';
 import type { Notice } from '../ui/notice.ts';
@@ -8,13 +9,13 @@ import { downloadNewerRelease } from './newer-release.ts';
 
 /**
  * Reloads the page if a newer release has been published, and otherwise returns the notice to show.
- * Returns undefined if the lesson exists.
+ * Returns undefined if the lesson exists, or may exist in files that cannot be downloaded.
  */
 export async function handleUnknownLesson(
   id: string,
   notify: (notice: Notice) => void,
 ): Promise<Notice | undefined> {
-  if (hasLesson(id)) return undefined;
+  if (hasLesson(id) || (await hasTask(id).catch(() => true))) return undefined;
   if ((await downloadNewerRelease(notify)) && lessonInAddress() === id) {
     location.reload();
     // Going on would replace the lesson in the address before the page is unloaded.

@@ -54,6 +54,17 @@ export async function loadDrills(names: readonly TaskName[]): Promise<readonly T
   return names.map((name) => drills.get(keyOf(name)) as Task);
 }
 
+/** Whether a task or a drill has this lesson id. Rejects if the files cannot be downloaded. */
+export async function hasTask(lessonId: string): Promise<boolean> {
+  const name = parseTaskName(lessonId);
+  if (name === undefined) return false;
+  const files =
+    name.set === drillSet
+      ? (await import('./drill-files.ts')).drillFiles
+      : await sources[`../../../lessons/practice/exams/${name.set}.yaml`]?.();
+  return Object.keys(files ?? {}).some((path) => path.endsWith(`s/${name.id}.yaml`));
+}
+
 /** Loads the task that runs as the lesson with this id. Rejects if there is none. */
 export async function loadTask(lessonId: string): Promise<Task> {
   const name = parseTaskName(lessonId);
