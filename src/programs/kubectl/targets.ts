@@ -6,11 +6,12 @@ import type { ObjectMeta } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { RequestOptions, Context } from './context.ts';
-import { type Resource, resourcePath, resourceOfKind } from './discovery.ts';
+import type { Context } from './context.ts';
+import { type Resource, resourceOfKind } from './discovery.ts';
 import { ConnectionError, ServerError, cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { buildKustomization } from './commands/kustomize.ts';
+import { listPages } from './list-pages.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
 
 /** The arguments and flags that select a command's objects. */
@@ -361,70 +362,6 @@ export const withMetadata = (object: JsonObject, change: JsonObject): JsonObject
   ...object,
   metadata: { ...(object['metadata'] as JsonObject | undefined), ...change },
 });
-
-export interface ListOptions {
-  readonly accept?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly limit?: number;
-  readonly extra?: Readonly<Record<string, string>>;
-}
-
-/** Fetches all pages of a list. */
-export function* listPages(
-  context: Context,
-  source: Source & { type: 'list' },
-  options: ListOptions = {},
-): Coroutine<readonly JsonObject[]> {
-  const pages: JsonObject[] = [];
-  const { limit = 500, accept, headers = {}, extra } = options;
-  let token: string | undefined;
-  do {
-    const page: JsonObject = yield* listPage(context, source, {
-      path: resourcePath(source.resource, source.namespace),
-      ...(accept === undefined ? {} : { accept }),
-      headers,
-      query: {
-        ...(limit === 0 ? {} : { limit: String(limit) }),
-        labelSelector: source.labelSelector || undefined,
-        fieldSelector: source.fieldSelector || undefined,
-        continue: token,
-        ...extra,
-      },
-    });
-    pages.push(page);
-    token = (page['metadata'] as { continue?: string } | undefined)?.continue || undefined;
-  } while (token !== undefined);
-  return pages;
-}
-
-/**
- * Fetches a page, adding the query to errors (cli-runtime pkg/resource/helper.go EnhanceListError).
- */
-function* listPage(
-  context: Context,
-  source: Source & { type: 'list' },
-  call: RequestOptions,
-): Coroutine<JsonObject> {
-  try {
-    return yield* context.request(call);
-  } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
-    const { reason, message = '' } = error.status;
-    if (reason !== 'BadRequest' && reason !== 'NotFound') throw error;
-    const {
-      resource: { group, version, plural },
-      labelSelector,
-      fieldSelector,
-    } = source;
-    const subject = JSON.stringify(`${group}/${version}, Resource=${plural}`);
-    const what =
-      labelSelector === '' && fieldSelector === ''
-        ? `Unable to list ${subject}`
-        : `Unable to find ${subject} that match label selector ${JSON.stringify(labelSelector)}, ` +
-          `field selector ${JSON.stringify(fieldSelector)}`;
-    throw new ServerError({ ...error.status, message: `${what}: ${message}` });
-  }
-}
 
 export interface FetchOptions {
   /** Whether to fetch the server's version of objects from files. */

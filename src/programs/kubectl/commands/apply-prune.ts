@@ -11,7 +11,8 @@ import {
 import { deleteOptions } from '../delete-options.ts';
 import { cmdError } from '../errors.ts';
 import { dryRunStrategy } from '../printers/output.ts';
-import { type Info, listPages, itemsOf, metadataOf } from '../targets.ts';
+import { listPages } from '../list-pages.ts';
+import { type Info, itemsOf, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
 import type { ApplyFlags } from './apply.ts';
 
@@ -86,7 +87,6 @@ export function* visitPruned(
   for (const resource of prunable) {
     for (const namespace of resource.isNamespaced ? namespaces : ['']) {
       const pages = yield* listPages(context, {
-        type: 'list',
         resource,
         namespace,
         labelSelector: selector,

@@ -21,9 +21,9 @@ import {
   fetchInfos,
   findSources,
   itemsOf,
-  listPages,
   metadataOf,
 } from '../targets.ts';
+import { listPages } from '../list-pages.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 type GetFlags = FlagsOf<(typeof getHelp)['flags']>;
