@@ -5,17 +5,10 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './set-up.mjs';
-import { begin, step } from './step.mjs';
+import { step } from './step.mjs';
 
 // svelte-check would keep checking its cached output for files that have been deleted.
 rmSync(join(root, '.svelte-check'), { recursive: true, force: true });
-const waitForFormatCheck = begin('formatting', 'prettier/bin/prettier.cjs', [
-  '--check',
-  '--cache',
-  '--log-level',
-  'warn',
-  '.',
-]);
 const tsc = '@typescript/native/bin/tsc';
 // Each further checker would work out the shared types again.
 const checkOnly = ['--noEmit', '--checkers', '1'];
@@ -36,4 +29,4 @@ step('type check: page', 'svelte-check/bin/svelte-check', [
   'human',
 ]);
 step('lint', 'oxlint/bin/oxlint', ['--deny-warnings']);
-await waitForFormatCheck();
+step('formatting', 'oxfmt/bin/oxfmt', ['--check']);

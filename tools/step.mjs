@@ -9,14 +9,8 @@ export const failures = [];
 /** The steps keep all cores busy, so fewer garbage collections in one thread save CPU time. */
 const v8Options = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
 
-/** Prettier needs an eighth less CPU time if V8 optimizes less. Later versions of V8 lack this option. */
-const prettierOptions = process.versions.node.startsWith('20.')
-  ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=250']
-  : [];
-
 const nodeArguments = (command, args) => [
   ...v8Options,
-  ...(command.startsWith('prettier/') ? prettierOptions : []),
   join(root, 'node_modules', ...command.split('/')),
   ...args,
 ];

@@ -11,7 +11,7 @@ function secondsUsed(readings: number[][], isPractice: boolean, from = started):
   return readings.reduce(read, from).usedMs / 1000;
 }
 
-// prettier-ignore
+// oxfmt-ignore
 test.each([
   ['the exam is open', [[10, 10], [30, 20]], 30, 30],
   ['the tab is closed for a while', [[10, 10], [610, 0], [620, 10]], 620, 20],
