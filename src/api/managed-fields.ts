@@ -238,7 +238,8 @@ function finishApply(
 /** Returns the object's entries. If it has none, `before-first-apply` owns all its fields. */
 function entriesOf(live: JsonObject, write: ManagedWrite): readonly ManagedFieldsEntry[] {
   const entries = metadataOf(live)['managedFields'] as unknown as
-    readonly ManagedFieldsEntry[] | undefined;
+    | readonly ManagedFieldsEntry[]
+    | undefined;
   if (entries !== undefined && entries.length > 0) return entries;
   const first = { ...write, manager: 'before-first-apply', subresource: '', ignored: [] };
   const { set } = changes(first, emptyObject(write), withoutManaged(live));

@@ -8,7 +8,20 @@ import { ParseError } from '../lib/parse-error.ts';
 import type { Operator, Requirement } from './selectors.ts';
 
 type TokenType =
-  'end' | 'word' | 'error' | ',' | '(' | ')' | '!' | '=' | '==' | '!=' | '>' | '<' | 'in' | 'notin';
+  | 'end'
+  | 'word'
+  | 'error'
+  | ','
+  | '('
+  | ')'
+  | '!'
+  | '='
+  | '=='
+  | '!='
+  | '>'
+  | '<'
+  | 'in'
+  | 'notin';
 
 interface Token {
   readonly type: TokenType;

@@ -7,7 +7,8 @@ import { allocatedBytes } from './large-files.ts';
 
 /** The fields of an entry that the layer reads. */
 type LayerEntry =
-  'removed' | { readonly type: string; readonly text?: string; readonly isGenerated?: true };
+  | 'removed'
+  | { readonly type: string; readonly text?: string; readonly isGenerated?: true };
 
 /** Each total is updated on every write, so only a few are kept. */
 const totalsMax = 8;

@@ -7,7 +7,8 @@ import type { Site } from '../kernel/index.ts';
 
 /** A fault that needs a machine or a process, with its target. */
 export type OtherFault = { readonly do: string } & (
-  { readonly machine: string } | { readonly namespace: string; readonly pod: string }
+  | { readonly machine: string }
+  | { readonly namespace: string; readonly pod: string }
 );
 
 export class HollowPower {

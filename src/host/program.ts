@@ -4,7 +4,13 @@ import type { Process } from './process.ts';
 import type { OptionSpec } from '../lib/getopt.ts';
 
 export type Signal =
-  'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGQUIT' | 'SIGPIPE' | 'SIGUSR1';
+  | 'SIGTERM'
+  | 'SIGKILL'
+  | 'SIGINT'
+  | 'SIGHUP'
+  | 'SIGQUIT'
+  | 'SIGPIPE'
+  | 'SIGUSR1';
 
 /** The numbers that exit codes (128 + n) and `kill -n` use. */
 export const signalNumbers: Readonly<Record<Signal, number>> = {

@@ -16,7 +16,8 @@ const everything = setup({
   types: {
     context: {} as { count: number; log: readonly string[] },
     events: {} as
-      { type: 'go' | 'back' | 'reset' | 'poke' | 'deep' | 'end' } | { type: 'add'; by: number },
+      | { type: 'go' | 'back' | 'reset' | 'poke' | 'deep' | 'end' }
+      | { type: 'add'; by: number },
     emitted: {} as { type: 'said'; text: string },
     input: {} as { start: number },
   },

@@ -77,7 +77,9 @@ export interface Setup {
 
 /** A shell command, a fault in the syntax of `parseFault`, or a wait. */
 export type SetupAction =
-  { readonly command: string } | { readonly fault: string } | { readonly waitMs: number };
+  | { readonly command: string }
+  | { readonly fault: string }
+  | { readonly waitMs: number };
 
 export interface Step extends Permissions {
   readonly id: string;

@@ -28,7 +28,8 @@ export interface PackedLesson {
 }
 
 export type PackContents<Lesson> =
-  { readonly lessons: readonly Lesson[] } | { readonly problem: string };
+  | { readonly lessons: readonly Lesson[] }
+  | { readonly problem: string };
 
 const maxPackLength = 4 * 2 ** 20;
 const maxLessons = 200;

@@ -48,7 +48,8 @@ export interface CompiledExpression {
    * Returns the top-level operator and its operands; undefined for a call, a field or a literal.
    */
   readonly split: () =>
-    { readonly operator: string; readonly sides: readonly CompiledExpression[] } | undefined;
+    | { readonly operator: string; readonly sides: readonly CompiledExpression[] }
+    | undefined;
 }
 
 /** Pseudo-kinds for what changes outside the API: machines, typed lines, time and containers. */

@@ -76,7 +76,8 @@ export function builtinOptionError(name: string, args: readonly string[]): strin
 
 /** Returns the note for an option that is not simulated, but that the builtin runs without. */
 export function builtinOptionNote([name, first = '', second]: readonly string[]):
-  string | undefined {
+  | string
+  | undefined {
   if (name === 'set' && first === '-o' && second === 'vi')
     return noEffectNote('flag', '-o vi', name);
   if (name !== 'history' && name !== 'type') return undefined;

@@ -49,7 +49,12 @@ export interface UnitRecord {
 
 /** The things that kubeadm waits for. */
 export type KubeadmWaitTarget =
-  'images' | 'kubelet' | 'control-plane' | 'cluster-info' | 'certificate' | 'etcd';
+  | 'images'
+  | 'kubelet'
+  | 'control-plane'
+  | 'cluster-info'
+  | 'certificate'
+  | 'etcd';
 
 /** One step of a run of kubeadm. */
 export type KubeadmEvent =

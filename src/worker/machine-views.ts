@@ -89,7 +89,13 @@ export interface PackageView {
   readonly name: 'containerd' | 'kubelet' | 'kubeadm' | 'kubectl';
   /** `restarting`: it exits and systemd restarts it. `no-cri`: its CRI plugin is disabled. */
   readonly state:
-    'absent' | 'fetching' | 'installed' | 'running' | 'stopped' | 'restarting' | 'no-cri';
+    | 'absent'
+    | 'fetching'
+    | 'installed'
+    | 'running'
+    | 'stopped'
+    | 'restarting'
+    | 'no-cri';
   /** Empty until it is installed. */
   readonly version: string;
   readonly isHeld: boolean;

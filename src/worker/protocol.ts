@@ -12,6 +12,7 @@ import type { BrowserView } from './queries/browser-view.ts';
 import type { DiagramRequest, DiagramView, StateBreakpoint, StateHit } from './diagrams/types.ts';
 import type { Activity } from './activity.ts';
 import type { BindingTarget, InCluster, MemberState } from './cluster-views.ts';
+import type { Inspection, InspectorSubject } from './inspection.ts';
 import type { HollowNodeView, MachineView, Wait } from './machine-views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
 
@@ -33,6 +34,7 @@ export type * from './queries/browser-view.ts';
 export type * from './activity.ts';
 export type * from './cluster-views.ts';
 export type * from './diagrams/types.ts';
+export type * from './inspection.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export * from './machine-views.ts';
 export type * from '../lesson/lesson.ts';
@@ -191,7 +193,14 @@ export interface Flight {
 export interface Tick {
   readonly at: number;
   readonly kind:
-    'input' | 'fault' | 'created' | 'ready' | 'deleted' | 'warning' | 'failed' | 'node';
+    | 'input'
+    | 'fault'
+    | 'created'
+    | 'ready'
+    | 'deleted'
+    | 'warning'
+    | 'failed'
+    | 'node';
   /** Kubernetes' own terms, or the typed command. Never translated. */
   readonly what: string;
   readonly uid?: string;
@@ -308,7 +317,11 @@ export interface Playback {
 
 /** `pod-failed`: stop when a Pod fails or crashes; and so on. */
 export type Breakpoint =
-  'pod-failed' | 'pod-ready' | 'node-not-ready' | 'warning-event' | StateBreakpoint;
+  | 'pod-failed'
+  | 'pod-ready'
+  | 'node-not-ready'
+  | 'warning-event'
+  | StateBreakpoint;
 
 /**
  * A short summary of the cluster at some time of the shown branch, for a preview without seeking.
@@ -328,47 +341,6 @@ export interface ClusterPreview {
 }
 
 // ── Inspecting ────────────────────────────────────────────────────────────────────────────────
-
-/** The inspector's subject: an object by uid, a machine, or a machine's component. */
-export type InspectorSubject =
-  | { readonly type: 'object'; readonly uid: string }
-  | { readonly type: 'machine'; readonly name: string }
-  | { readonly type: 'component'; readonly machine: string; readonly name: string };
-
-export interface EventLine {
-  readonly type: string;
-  readonly reason: string;
-  readonly age: string;
-  readonly from: string;
-  readonly message: string;
-  readonly count: number;
-}
-
-/** One write in an object's chain of causes. Chains are ordered newest first. */
-export interface Cause {
-  readonly at: number;
-  /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
-  readonly by: string;
-  readonly what: string;
-  readonly because?: Reason | undefined;
-}
-
-export interface Inspection {
-  readonly subject: InspectorSubject;
-  readonly title: string;
-  readonly kind: string;
-  readonly yaml: string;
-  readonly events: readonly EventLine[];
-  /** Whether the statechart diagram has something to show for it. */
-  readonly hasCharts: boolean;
-  readonly why: readonly Cause[];
-  /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
-  readonly tables: readonly {
-    readonly title: string;
-    readonly columns: readonly string[];
-    readonly rows: readonly (readonly string[])[];
-  }[];
-}
 
 export type { Completion };
 

@@ -30,7 +30,8 @@ export interface ParityCase {
 
 /** A command line. `speed` and `mostMs` are for commands that wait. */
 export type CommandLine =
-  string | { readonly line: string; readonly speed: number; readonly mostMs?: number };
+  | string
+  | { readonly line: string; readonly speed: number; readonly mostMs?: number };
 
 const waits = (line: string): CommandLine => ({ line, speed: 20 });
 

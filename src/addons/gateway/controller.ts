@@ -83,7 +83,8 @@ function fail(process: Process, problem: string): Daemon {
 }
 
 function readFlags([, command = '', ...rest]: readonly string[]):
-  ReadonlyMap<string, string> | string {
+  | ReadonlyMap<string, string>
+  | string {
   if (command !== 'controller') return `Kubarium simulates only the command "gateway controller".`;
   const flags = parseCommandLine([command, ...rest], fabricFlags);
   if (typeof flags === 'string') return flags;

@@ -23,7 +23,8 @@ export function operationOf(node: ASTNode): CelOperation | undefined {
 
 /** Explains `pods.all(p, …)` with `pods.filter(p, !(…))`. */
 function quantified([operator, list, args]: [string, ASTNode, ASTNode[]]):
-  CelOperation | undefined {
+  | CelOperation
+  | undefined {
   const [each, condition] = args;
   if (each === undefined || condition === undefined || args.length !== 2) return undefined;
   const test = serialize(condition);

@@ -294,10 +294,7 @@ export function validateFieldManager(manager: string, path: string): readonly Fi
   return errors;
 }
 
-export const validateDryRun = (
-  values: readonly string[],
-  path = 'dryRun',
-): readonly FieldError[] =>
+export const validateDryRun = (values: readonly string[], path = 'dryRun'): readonly FieldError[] =>
   values.every((value) => value === 'All') ? none : [notSupported(path, values, ['All'])];
 
 export const validateFieldValidation = (

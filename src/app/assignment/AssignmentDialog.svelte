@@ -23,9 +23,9 @@
 <dialog class="assignment" bind:this={dialog} aria-labelledby="assignment-title" {onclose}>
   <header>
     <h2 id="assignment-title">{words.title}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}
-      ><Icon name="close" /></button
-    >
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
   </header>
   {#if !isReady}
     <p class="body" role="status">
@@ -67,9 +67,9 @@
 
       <h3>{words.textTitle}</h3>
       <div class="row">
-        <label
-          >{words.titleField}<input type="text" maxlength="200" bind:value={saved.title} /></label
-        >
+        <label>
+          {words.titleField}<input type="text" maxlength="200" bind:value={saved.title} />
+        </label>
         <label>
           {words.language}
           <select bind:value={saved.language}>
@@ -86,14 +86,16 @@
       <p id="assignment-format">{words.taskAbout}</p>
       {#each saved.hints.keys() as i (i)}
         <div class="row">
-          <label
-            >{words.hint(i + 1)}<textarea rows="2" bind:value={saved.hints[i]}></textarea></label
-          >
+          <label>
+            {words.hint(i + 1)}<textarea rows="2" bind:value={saved.hints[i]}></textarea>
+          </label>
           <button
             class="button"
             aria-label={words.removeHint(i + 1)}
-            onclick={() => saved.hints.splice(i, 1)}><Icon name="close" /></button
+            onclick={() => saved.hints.splice(i, 1)}
           >
+            <Icon name="close" />
+          </button>
         </div>
       {/each}
       {#if saved.hints.length < maxHints}

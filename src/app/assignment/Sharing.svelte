@@ -82,11 +82,13 @@
       class="button"
       class:strong={pack === ''}
       disabled={draft.missing !== undefined}
-      onclick={() => draft.isChecking || void draft.check()}>{words.check}</button
+      onclick={() => draft.isChecking || void draft.check()}
     >
-    <button class="button" class:strong={pack !== ''} disabled={pack === ''} onclick={tryIt}
-      >{words.tryIt}</button
-    >
+      {words.check}
+    </button>
+    <button class="button" class:strong={pack !== ''} disabled={pack === ''} onclick={tryIt}>
+      {words.tryIt}
+    </button>
     <button class="button" disabled={pack === ''} onclick={save}>{words.download}</button>
     <button class="button" disabled={pack === ''} onclick={copyLink}>{words.copyLink}</button>
   </div>

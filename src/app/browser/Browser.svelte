@@ -57,16 +57,20 @@
       aria-label={messages.current.back}
       title={messages.current.back}
       disabled={view?.back === undefined}
-      onclick={() => visit(view?.back ?? '', { way: 'back' })}><Icon name="left" /></button
+      onclick={() => visit(view?.back ?? '', { way: 'back' })}
     >
+      <Icon name="left" />
+    </button>
     <button
       class="button turned"
       type="button"
       aria-label={messages.current.forward}
       title={messages.current.forward}
       disabled={view?.forward === undefined}
-      onclick={() => visit(view?.forward ?? '', { way: 'forward' })}><Icon name="left" /></button
+      onclick={() => visit(view?.forward ?? '', { way: 'forward' })}
     >
+      <Icon name="left" />
+    </button>
     <button
       class="button"
       type="button"
@@ -74,10 +78,11 @@
       title={messages.current.reload}
       disabled={shown === ''}
       onclick={() => visit(shown)}
-      ><svg viewBox="0 0 16 16" aria-hidden="true"
-        ><path d="M13 8a5 5 0 1 1-1.500-3.600L13 6M13 2.800V6H9.800" /></svg
-      ></button
     >
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M13 8a5 5 0 1 1-1.500-3.600L13 6M13 2.800V6H9.800" />
+      </svg>
+    </button>
     <input
       bind:this={field}
       value={typed ?? shown}

@@ -11,14 +11,15 @@
 <div class="why">
   <h3>{messages.current.why}</h3>
   <p>
-    {#each pieces as piece, index (index)}{#if index % 2 === 1}<code>{piece}</code
-        >{:else}{piece}{/if}{/each}
+    {#each pieces as piece, index (index)}{#if index % 2 === 1}<code>
+          {piece}
+        </code>{:else}{piece}{/if}{/each}
   </p>
   {#if why.instead !== undefined}
     {@const { instead } = why}
-    <button class="button strong" onclick={() => onvisit(instead)}
-      >{messages.current.instead(instead)}</button
-    >
+    <button class="button strong" onclick={() => onvisit(instead)}>
+      {messages.current.instead(instead)}
+    </button>
   {/if}
 </div>
 

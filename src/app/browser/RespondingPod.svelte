@@ -45,11 +45,14 @@
       title={messages.current.answeredBy}
       onclick={() => (world.selected = last.uid)}
       onpointerenter={() => (world.hovered = last.uid)}
-      onpointerleave={() => (world.hovered = undefined)}>{stem}<b>{end}</b></button
+      onpointerleave={() => (world.hovered = undefined)}
     >
+      {stem}<b>{end}</b>
+    </button>
     <span class="where">{messages.current.on(last.machine)}</span>
-    {#if pods.length > 1}<span class="way">{messages.current.through(pods[0]?.name ?? '')}</span
-      >{/if}
+    {#if pods.length > 1}<span class="way">
+        {messages.current.through(pods[0]?.name ?? '')}
+      </span>{/if}
   </p>
 {/if}
 

@@ -36,9 +36,9 @@
     {onvisit}
   >
     {#if problem === 'ERR_CERT_AUTHORITY_INVALID'}
-      <button class="button proceed" onclick={() => ontrust(page.url)}
-        >{messages.current.proceed(host)}</button
-      >
+      <button class="button proceed" onclick={() => ontrust(page.url)}>
+        {messages.current.proceed(host)}
+      </button>
     {/if}
   </ErrorPage>
 {:else if content?.bytes === 0 && status >= 400}

@@ -16,9 +16,9 @@
         {#each lessons as { entry }, place (entry.id)}<Entry {entry} number={place + 1} />{/each}
       </ol>
       {#if file === undefined}
-        <button class="action" onclick={() => void library.remove(key)}
-          >{packMessages.current.remove(lessons.length)}</button
-        >
+        <button class="action" onclick={() => void library.remove(key)}>
+          {packMessages.current.remove(lessons.length)}
+        </button>
       {/if}
     {/each}
   </Section>

@@ -12,9 +12,9 @@
 
 {#if entry.topic}
   <span class="badge">
-    <CatalogueIcon name={entry.topic} /><span
-      ><Highlighted text={messages.current.topics[entry.topic]} {query} /></span
-    >
+    <CatalogueIcon name={entry.topic} /><span>
+      <Highlighted text={messages.current.topics[entry.topic]} {query} />
+    </span>
   </span>
 {/if}
 {#if entry.difficulty}
@@ -23,9 +23,9 @@
   </span>
 {/if}
 {#if entry.kind !== 'sandbox'}
-  <span class="badge number"
-    ><CatalogueIcon name="clock" />{messages.current.minutes(entry.minutes)}</span
-  >
+  <span class="badge number">
+    <CatalogueIcon name="clock" />{messages.current.minutes(entry.minutes)}
+  </span>
 {/if}
 
 <style>

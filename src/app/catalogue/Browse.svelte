@@ -54,9 +54,9 @@
   </Section>
 {/each}
 
-<Section id="exams" title={messages.current.exams} about={messages.current.examsAbout}
-  ><Exams /></Section
->
+<Section id="exams" title={messages.current.exams} about={messages.current.examsAbout}>
+  <Exams />
+</Section>
 
 <Section
   id="challenges"
@@ -65,9 +65,9 @@
 >
   {#snippet aside()}
     <span>{messages.current.solvedOf(solved, challenges.length)}</span>
-    <button class="action" onclick={playAny}
-      ><CatalogueIcon name="shuffle" />{messages.current.surprise}</button
-    >
+    <button class="action" onclick={playAny}>
+      <CatalogueIcon name="shuffle" />{messages.current.surprise}
+    </button>
   {/snippet}
   {#if today}
     {@const isSolved = learner.isFinished(today.id)}
@@ -114,10 +114,10 @@
       <li>
         <button class="own" onclick={() => goToLesson(undefined)}>
           <span class="mark"><Icon name="play" /></span>
-          <span
-            ><b>{messages.current.ownCluster}</b>
-            <small>{messages.current.ownClusterAbout}</small></span
-          >
+          <span>
+            <b>{messages.current.ownCluster}</b>
+            <small>{messages.current.ownClusterAbout}</small>
+          </span>
         </button>
       </li>
     {/if}

@@ -78,14 +78,15 @@
           href="#{each}"
           aria-current={each === page ? 'page' : undefined}
           {@attach (link) => void (each === page && link.scrollIntoView({ block: 'nearest' }))}
-          >{messages.current[PAGES[each]]}</a
         >
+          {messages.current[PAGES[each]]}
+        </a>
       {/each}
     </nav>
     <div class="settings">
-      <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener"
-        >{messages.current.docs}</a
-      >
+      <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
+        {messages.current.docs}
+      </a>
       <!-- The page around an embedded one chooses the language and the theme. -->
       {#if !isEmbedded()}<LookButtons />{/if}
     </div>

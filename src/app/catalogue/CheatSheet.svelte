@@ -65,9 +65,9 @@
         {:else}
           <h2>{messages.current.noResults}</h2>
           <p>{messages.current.sheetNoResults}</p>
-          <button class="action" onclick={() => void searchCatalogue()}
-            >{messages.current.searchCatalogue}</button
-          >
+          <button class="action" onclick={() => void searchCatalogue()}>
+            {messages.current.searchCatalogue}
+          </button>
         {/if}
       </div>
     {/each}

@@ -60,8 +60,9 @@
         <span class="status done">
           {entry.kind === 'challenge' ? messages.current.solved : messages.current.finished}
         </span>
-        {#if newSteps > 0}<span class="status pill">{messages.current.newSteps(newSteps)}</span
-          >{/if}
+        {#if newSteps > 0}<span class="status pill">
+            {messages.current.newSteps(newSteps)}
+          </span>{/if}
       {:else if status.is === 'started'}
         <span class="status">
           {status.stepsDone > 0

@@ -23,8 +23,9 @@
         <button
           aria-pressed={filters.topic === topic}
           onclick={() => (filters.topic = filters.topic === topic ? undefined : topic)}
-          ><CatalogueIcon name={topic} />{messages.current.topics[topic]}</button
         >
+          <CatalogueIcon name={topic} />{messages.current.topics[topic]}
+        </button>
       {/each}
     </div>
   </div>
@@ -37,8 +38,9 @@
         <button
           aria-pressed={filters.difficulty === level}
           onclick={() => (filters.difficulty = filters.difficulty === level ? undefined : level)}
-          ><Level difficulty={level} />{messages.current.difficulties[level]}</button
         >
+          <Level difficulty={level} />{messages.current.difficulties[level]}
+        </button>
       {/each}
     </div>
   </div>

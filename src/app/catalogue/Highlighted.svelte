@@ -11,9 +11,9 @@
   let { text, query, isCommand = false }: Props = $props();
 </script>
 
-{#each highlight(text, query, isCommand) as piece, at (at)}{#if piece.isMatch}<mark
-      >{piece.text}</mark
-    >{:else}{piece.text}{/if}{/each}
+{#each highlight(text, query, isCommand) as piece, at (at)}{#if piece.isMatch}<mark>
+      {piece.text}
+    </mark>{:else}{piece.text}{/if}{/each}
 
 <style>
   mark {

@@ -45,9 +45,9 @@
   <div>
     <p>{messages.current.resetAbout}</p>
     {#if learner.open !== undefined}
-      <button class="action" onclick={() => void resetLesson()}
-        >{messages.current.resetLesson}</button
-      >
+      <button class="action" onclick={() => void resetLesson()}>
+        {messages.current.resetLesson}
+      </button>
     {/if}
     <button class="action" onclick={() => void resetAll()}>{messages.current.resetAll}</button>
   </div>

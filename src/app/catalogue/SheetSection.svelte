@@ -39,9 +39,9 @@
 
 <article>
   <h2>
-    <a href={addressOfLesson(section.id)} target={linkTarget()}
-      >{contents.byId.get(section.id)?.title[i18n.language]}</a
-    >
+    <a href={addressOfLesson(section.id)} target={linkTarget()}>
+      {contents.byId.get(section.id)?.title[i18n.language]}
+    </a>
   </h2>
   <div class="parts">
     {#if section.terms.length + section.facts.length > 0}
@@ -53,10 +53,11 @@
               <li>
                 {#each spans as span, index (index)}
                   {@const has = (key: string) => typeof span === 'object' && key in span}
-                  {#if has('code') || has('label')}<code
-                      ><Highlighted text={textOfSpan(span)} {query} /></code
-                    >{:else if has('strong')}<b><Highlighted text={textOfSpan(span)} {query} /></b
-                    >{:else}<Highlighted text={textOfSpan(span)} {query} />{/if}
+                  {#if has('code') || has('label')}<code>
+                      <Highlighted text={textOfSpan(span)} {query} />
+                    </code>{:else if has('strong')}<b>
+                      <Highlighted text={textOfSpan(span)} {query} />
+                    </b>{:else}<Highlighted text={textOfSpan(span)} {query} />{/if}
                 {/each}
               </li>
             {/each}

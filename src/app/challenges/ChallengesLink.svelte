@@ -3,9 +3,9 @@
   import { challengeMessages } from './messages.ts';
 </script>
 
-<a href="#challenges"
-  ><b>{challengeMessages.current.broken}</b><span>{challengeMessages.current.about}</span></a
->
+<a href="#challenges">
+  <b>{challengeMessages.current.broken}</b><span>{challengeMessages.current.about}</span>
+</a>
 
 <style>
   a {

@@ -91,13 +91,13 @@
       </p>
     {/if}
     <footer>
-      <button type="button" class="button" disabled={isJoining} onclick={leave}
-        >{isMember ? words.leave : words.decline}</button
-      >
+      <button type="button" class="button" disabled={isJoining} onclick={leave}>
+        {isMember ? words.leave : words.decline}
+      </button>
       {#if isMember}
-        <button type="button" class="button strong" onclick={() => dialog.close()}
-          >{words.close}</button
-        >
+        <button type="button" class="button strong" onclick={() => dialog.close()}>
+          {words.close}
+        </button>
       {:else}<button class="button strong" disabled={isJoining}>{words.join}</button>{/if}
     </footer>
   </form>

@@ -41,8 +41,9 @@
       {:else}{words.noLesson}{/if}
     </span>
     <span class="status number">
-      {#if isOffline}<span class="silent">{words.offline(words.duration(learner.silentMs))}</span
-        >{/if}
+      {#if isOffline}<span class="silent">
+          {words.offline(words.duration(learner.silentMs))}
+        </span>{/if}
       <span>{status}</span>
     </span>
     {#if position?.goal !== undefined}
@@ -53,8 +54,10 @@
     class="button danger"
     aria-label={words.remove(name)}
     title={words.remove(name)}
-    onclick={onremove}><Icon name="close" /></button
+    onclick={onremove}
   >
+    <Icon name="close" />
+  </button>
 </li>
 
 <style>

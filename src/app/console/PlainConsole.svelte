@@ -99,8 +99,10 @@
     {#each lines as line (line.id)}<div>
         {#each splitAtAddresses(line.text || '\u00a0') as text, index (index)}{#if index % 2 === 1}<button
               class="address"
-              onclick={() => onopen(text)}>{text}</button
-            >{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}{#await import('../browser/CopyToken.svelte') then { default: CopyToken }}<CopyToken
+              onclick={() => onopen(text)}
+            >
+              {text}
+            </button>{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}{#await import('../browser/CopyToken.svelte') then { default: CopyToken }}<CopyToken
               {token}
             />{/await}{/each}
       </div>{/each}

@@ -30,8 +30,9 @@
       {#each shell.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
     </ol>
   </div>
-  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker()}>{remedy}</button
-    >{/if}
+  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker()}>
+      {remedy}
+    </button>{/if}
   <button class="button" onclick={() => shell.cancelWaiting()}>{i18n.current.cancel}</button>
 </div>
 

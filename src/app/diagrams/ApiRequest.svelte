@@ -97,9 +97,9 @@
           <div class="small">
             <b>{plugin}</b>
             <span class="quiet">{words.changed}</span>
-            <span class="mono"
-              >{paths.slice(0, MAX_PATHS).join(', ')}{paths.length > MAX_PATHS ? ', …' : ''}</span
-            >
+            <span class="mono">
+              {paths.slice(0, MAX_PATHS).join(', ')}{paths.length > MAX_PATHS ? ', …' : ''}
+            </span>
           </div>
         {/each}
         {#if admission.passed > 0}<div class="quiet small">{words.passed(admission)}</div>{/if}

@@ -74,8 +74,10 @@
     <b
       class="count small number"
       style:left="{(x(from) + x(until)) / 2}%"
-      style:top="{yOfReplicas(value)}%">{value}</b
+      style:top="{yOfReplicas(value)}%"
     >
+      {value}
+    </b>
   {/each}
   {@render head(replicas.at(-1), yOfReplicas)}
 </div>

@@ -67,8 +67,9 @@
               class="button"
               aria-pressed={kind === view.kind}
               onclick={() => (choices.preferred = kind)}
-              >{diagrams[kind].messages.current.title}</button
             >
+              {diagrams[kind].messages.current.title}
+            </button>
           {/each}
         </div>
       {:else}<h2>{words.title}</h2>{/if}
@@ -78,15 +79,19 @@
           aria-pressed={isText}
           aria-label={messages.current.asText}
           title={messages.current.asText}
-          onclick={() => (choices.isText = !isText)}><Icon name="text" /></button
+          onclick={() => (choices.isText = !isText)}
         >
+          <Icon name="text" />
+        </button>
         <button
           class="button"
           aria-label={messages.current.close}
           title={messages.current.close}
           bind:this={closer}
-          onclick={onclose}><Icon name="close" /></button
+          onclick={onclose}
         >
+          <Icon name="close" />
+        </button>
       {/if}
     </header>
     <!-- It can scroll, so the keyboard must reach it. -->
@@ -130,8 +135,10 @@
           <button
             class="button"
             aria-pressed={key === chosen}
-            onclick={() => (choices.option = key === chosen ? undefined : key)}>{name}</button
+            onclick={() => (choices.option = key === chosen ? undefined : key)}
           >
+            {name}
+          </button>
         {/each}
       </footer>
     {/if}

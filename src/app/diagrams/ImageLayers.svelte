@@ -66,9 +66,9 @@
       <div class="row">
         {@render chip(index, true)}
         <span class="mono cut" title={layer.instruction}>{layer.instruction}</span>
-        <span class="end toned small"
-          >{layer.origin === 'base' ? layerNote(layer) : words.origins[layer.origin]}</span
-        >
+        <span class="end toned small">
+          {layer.origin === 'base' ? layerNote(layer) : words.origins[layer.origin]}
+        </span>
         <span class="size small">{formatLayerSize(layer.sizeBytes)}</span>
       </div>
       {#if layer.deleted}<div class="quiet small note">{layerNote(layer)}</div>{/if}

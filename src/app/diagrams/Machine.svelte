@@ -31,11 +31,11 @@
               {container.distribution.replace(/ GNU\/Linux| \(.*/g, '') || container.image}
             </span>
             <div class="process small number">
-              <span class="command mono cut"
-                >{container.command}{#if container.moreProcesses > 0}<span class="quiet"
-                    >&nbsp;+{container.moreProcesses}</span
-                  >{/if}</span
-              >
+              <span class="command mono cut">
+                {container.command}{#if container.moreProcesses > 0}<span class="quiet">
+                    &nbsp;+{container.moreProcesses}
+                  </span>{/if}
+              </span>
               <span class="pid">{words.inside} <b>{container.pidInside}</b></span>
               <span class="pid">{words.onHost} <b>{container.pidOnHost}</b></span>
             </div>
@@ -54,9 +54,9 @@
       </div>
     </div>
     <div class="inner kernel row" style:grid-row="3">
-      <b class="label">{words.kernel}</b><span class="cut right small"
-        >Linux {data.kernel.split('-')[0]}</span
-      >
+      <b class="label">{words.kernel}</b><span class="cut right small">
+        Linux {data.kernel.split('-')[0]}
+      </span>
     </div>
   {:else}<div class="inner top off quiet" style:grid-row="1 / 4">{words.off}</div>{/if}
   <div class="inner vm row" style:grid-row="4">

@@ -18,17 +18,18 @@
   {#if !isFirst}<div class="join"></div>{/if}
   {#if step.type === 'client' || step.type === 'server'}
     <div class="row host" class:pod={step.pod}>
-      {#if step.pod}<span class="quiet small">Pod</span><b class="mono cut"
-          >{step.pod.replace(/^(.{16}).{6,}(-.{5})$/, '$1…$2')}</b
-        >{/if}
+      {#if step.pod}<span class="quiet small">Pod</span><b class="mono cut">
+          {step.pod.replace(/^(.{16}).{6,}(-.{5})$/, '$1…$2')}
+        </b>{/if}
       {#if step.type === 'client' && !step.pod}<b class="mono">{step.program}</b>{/if}
       <span class="mono quiet" class:end={step.pod}>{step.address}</span>
     </div>
   {:else if step.type === 'dns'}
     <div class="box">
       <div class="row">
-        <span class="quiet small">{words.dns}</span><span class="end mono quiet">{step.server}</span
-        >
+        <span class="quiet small">{words.dns}</span><span class="end mono quiet">
+          {step.server}
+        </span>
       </div>
       {#each step.lookups as { name, answer, isFound } (name)}
         <div class="lookup mono" class:quiet={!isFound} class:good={isFound}>
@@ -43,9 +44,9 @@
         <span class="quiet small">Service</span><b class="mono cut">{step.name}</b>
         <span class="end quiet small">
           {#if step.by === 'endpoints'}{words.viaEndpoints}{:else}{step.by}
-            <span class="mono"
-              >{step.by === 'NodePort' ? step.address.split(':')[1] : step.address}</span
-            >
+            <span class="mono">
+              {step.by === 'NodePort' ? step.address.split(':')[1] : step.address}
+            </span>
           {/if}
         </span>
       </div>

@@ -101,8 +101,9 @@
 <div class="heading quiet small">{words.bars}</div>
 <div class="legend small">
   {#each Object.entries(words.legend) as [part, name] (part)}
-    {#if part !== 'used' || data.nodes[0]?.used}<span><i class="swatch {part}"></i>{name}</span
-      >{/if}
+    {#if part !== 'used' || data.nodes[0]?.used}<span>
+        <i class="swatch {part}"></i>{name}
+      </span>{/if}
   {/each}
 </div>
 

@@ -5,10 +5,10 @@
   import Icon from '../ui/Icon.svelte';
   import { messages } from '../lesson/words/index.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
+  import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { yamlFormatOf } from './format.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
@@ -237,12 +237,7 @@
     editor?.leaveComparison();
   }
 
-  function nameFile(event: KeyboardEvent & { currentTarget: HTMLInputElement }): void {
-    if (event.key === 'Escape') isNaming = false;
-    if (event.key !== 'Enter' || isInputMethodKey(event)) return;
-    // Enter confirms the name and must not insert a line into the file.
-    event.preventDefault();
-    const name = event.currentTarget.value.trim();
+  function nameFile(name: string): void {
     isNaming = false;
     // A file that exists is opened, not overwritten.
     if (name !== '') open(name, files.names.includes(name) ? undefined : '');
@@ -257,29 +252,17 @@
   {#if files.edited}
     <div class="row">
       <code class="path">{files.edited.path}</code>
-      <button class="button" onclick={() => void files.closeEdited(false)}
-        >{messages.current.closeUnsaved}</button
-      >
-      <button class="button strong" onclick={() => void files.closeEdited(true)}
-        >{messages.current.saveAndClose}</button
-      >
+      <button class="button" onclick={() => void files.closeEdited(false)}>
+        {messages.current.closeUnsaved}
+      </button>
+      <button class="button strong" onclick={() => void files.closeEdited(true)}>
+        {messages.current.saveAndClose}
+      </button>
     </div>
   {:else}
     <div class="row">
       {#if isNaming}
-        <input
-          value="my.yaml"
-          aria-label={messages.current.newFileName}
-          title={messages.current.newFileName}
-          spellcheck="false"
-          autocapitalize="off"
-          {@attach (field) => {
-            field.focus();
-            field.select();
-          }}
-          onkeydown={nameFile}
-          onblur={() => (isNaming = false)}
-        />
+        <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />
       {:else}
         <select
           aria-label={i18n.current.file}
@@ -287,17 +270,19 @@
           onchange={(event) => open(event.currentTarget.value)}
           onfocus={() => void files.list()}
         >
-          {#each new Set([...files.names, files.path]) as name (name)}<option value={name}
-              >{name}{files.hasDraft(name) ? ' •' : ''}</option
-            >{/each}
+          {#each new Set([...files.names, files.path]) as name (name)}<option value={name}>
+              {name}{files.hasDraft(name) ? ' •' : ''}
+            </option>{/each}
         </select>
         <button
           class="button"
           aria-label={messages.current.newFile}
           title={messages.current.newFile}
           disabled={files.isReadOnly}
-          onclick={() => (isNaming = true)}><Icon name="plus" /></button
+          onclick={() => (isNaming = true)}
         >
+          <Icon name="plus" />
+        </button>
       {/if}
       <span class="space"></span>
       {#if comparison}
@@ -307,33 +292,37 @@
             value={String(compared)}
             onchange={(event) => showComparison(Number(event.currentTarget.value))}
           >
-            {#each comparison as object, index (object.name)}<option value={String(index)}
-                >{object.name}</option
-              >{/each}
+            {#each comparison as object, index (object.name)}<option value={String(index)}>
+                {object.name}
+              </option>{/each}
           </select>
         {/if}
         <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
       {:else}
-        <button class="button" title={messages.current.diffHint} onclick={() => void compare()}
-          >{messages.current.diff}</button
-        >
-        <button class="button" disabled={files.isReadOnly} onclick={() => void save()}
-          >{messages.current.save}</button
-        >
+        <button class="button" title={messages.current.diffHint} onclick={() => void compare()}>
+          {messages.current.diff}
+        </button>
+        <button class="button" disabled={files.isReadOnly} onclick={() => void save()}>
+          {messages.current.save}
+        </button>
       {/if}
       {#if !isOtherText}<button
           class="button strong apply"
           title={messages.current.applyHint}
           disabled={files.isReadOnly || text === undefined}
           aria-busy={isApplying}
-          onclick={() => void apply()}><Icon name="play" />{i18n.current.apply}</button
-        >{/if}
+          onclick={() => void apply()}
+        >
+          <Icon name="play" />{i18n.current.apply}
+        </button>{/if}
       <button
         class="button resize"
         aria-label={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
         title={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
-        onclick={onresize}><Icon name={isLarge ? 'close' : 'fit'} /></button
+        onclick={onresize}
       >
+        <Icon name={isLarge ? 'close' : 'fit'} />
+      </button>
     </div>
   {/if}
   <div class="sheets">
@@ -383,8 +372,7 @@
     padding: 2px 10px 4px;
     background: var(--paper);
   }
-  select,
-  input {
+  select {
     height: 28px;
     max-width: 260px;
     border: 0;
@@ -392,17 +380,11 @@
     background: transparent;
     font-family: var(--mono);
     font-size: 12px;
-  }
-  input {
-    padding: 0 8px;
-    background: var(--screen);
+    min-width: 0;
+    text-overflow: ellipsis;
   }
   option {
     background: var(--raised);
-  }
-  select {
-    min-width: 0;
-    text-overflow: ellipsis;
   }
   .space {
     flex: 1;

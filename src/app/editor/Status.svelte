@@ -36,16 +36,17 @@
   </div>
   {#if slip && files.text?.trim()}
     {@const found = slip}
-    <button class="slip" title={found.message} onclick={() => ongo(found)}
-      ><b>{messages.current.line(found.line)}</b> {found.message}</button
-    >
+    <button class="slip" title={found.message} onclick={() => ongo(found)}>
+      <b>{messages.current.line(found.line)}</b>
+      {found.message}
+    </button>
   {/if}
   <div class="state" class:outdated={files.isOutdated}>
     <span role="status">{state}</span>
     {#if files.isUnsaved && files.onLaptop !== undefined}
-      <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}
-        >{files.isOutdated ? messages.current.loadFile : messages.current.revert}</button
-      >
+      <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}>
+        {files.isOutdated ? messages.current.loadFile : messages.current.revert}
+      </button>
     {/if}
   </div>
 </div>

@@ -140,9 +140,9 @@
 
 <!-- Another window would have neither this session nor a host that records the progress. -->
 {#if !isReview() && profile() === ''}
-  <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}
-    ><Icon name="fit" /><span class="unseen">{ownWindow}</span></a
-  >
+  <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}>
+    <Icon name="fit" /><span class="unseen">{ownWindow}</span>
+  </a>
 {/if}
 
 <style>

@@ -11,14 +11,14 @@
   const entry = $derived(courses.flatMap(({ lessons }) => lessons).find((each) => each.id === id));
 </script>
 
-<span
-  >{label}
+<span>
+  {label}
   <a href={addressOfLesson(id)} target={linkTarget()}>
     {#if entry}{entry.title[i18n.language]}
     {:else}{#await fetchLesson(id)}{id}{:then found}{found?.words[i18n.language].title ??
           id}{/await}{/if}
-  </a></span
->
+  </a>
+</span>
 
 <style>
   span {

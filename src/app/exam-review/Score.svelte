@@ -45,9 +45,9 @@
       {/if}
     </div>
     {#if isJudging}
-      <span class="bar"
-        ><i class="busy" style:width="{100 - (100 * pending.length) / started}%"></i></span
-      >
+      <span class="bar">
+        <i class="busy" style:width="{100 - (100 * pending.length) / started}%"></i>
+      </span>
       <p class="quiet">{words.judgingAbout}</p>
     {:else if unjudged.length > 0}
       <p class="warning" role="alert">{words.notJudged(unjudged.length)}</p>

@@ -80,16 +80,18 @@
     </span>
     {#if score}
       <b class="number" class:full={score.points === task.points} class:none={score.points === 0}>
-        <span aria-hidden="true"
-          >{goalMessages[i18n.language].points(score.points, task.points)}</span
-        >
-        <span class="unseen">{goalMessages[i18n.language].pointsOf(score.points, task.points)}</span
-        >
+        <span aria-hidden="true">
+          {goalMessages[i18n.language].points(score.points, task.points)}
+        </span>
+        <span class="unseen">
+          {goalMessages[i18n.language].pointsOf(score.points, task.points)}
+        </span>
       </b>
     {:else if failure !== undefined}<span class="warning">{words.notScored}</span>
     {:else}
-      <span class="quiet">{review.running.includes(task.id) ? words.replaying : words.waiting}</span
-      >
+      <span class="quiet">
+        {review.running.includes(task.id) ? words.replaying : words.waiting}
+      </span>
     {/if}
     <Icon name="down" />
   </summary>
@@ -112,16 +114,16 @@
           <p><button class="action" onclick={() => void review.start()}>{words.retry}</button></p>
         {:else}<p class="quiet">{words.replaying}</p>{/if}
         <div class="links last screen-only">
-          <button class="action" aria-disabled={isBlocked} onclick={() => open('solution')}
-            ><Icon name="play" />{words.playSolution}</button
-          >
-          <button class="action" aria-disabled={isBlocked} onclick={() => open('anew')}
-            >{words.practise}</button
-          >
+          <button class="action" aria-disabled={isBlocked} onclick={() => open('solution')}>
+            <Icon name="play" />{words.playSolution}
+          </button>
+          <button class="action" aria-disabled={isBlocked} onclick={() => open('anew')}>
+            {words.practise}
+          </button>
           {#if isStarted}
-            <button class="action" aria-disabled={isBlocked} onclick={() => open('attempt')}
-              >{words.openAttempt}</button
-            >
+            <button class="action" aria-disabled={isBlocked} onclick={() => open('attempt')}>
+              {words.openAttempt}
+            </button>
           {/if}
         </div>
         <p class="quiet" role="status">{visit.opening === task.id ? words.opening : ''}</p>

@@ -169,24 +169,26 @@
 <div class="foot">
   {#if isShown}
     {#if (task?.solutions.length ?? 0) > 1}
-      <button class="button" disabled={!isReady} onclick={showSolution}
-        >{messages.current.showAnother}</button
-      >
+      <button class="button" disabled={!isReady} onclick={showSolution}>
+        {messages.current.showAnother}
+      </button>
     {/if}
-    <button class="button strong" onclick={() => void demonstration.end()}
-      >{words.endSolution}</button
-    >
+    <button class="button strong" onclick={() => void demonstration.end()}>
+      {words.endSolution}
+    </button>
   {:else}
-    <button class="button" disabled={!isReady} onclick={() => void restart()}
-      >{words.restart}</button
-    >
+    <button class="button" disabled={!isReady} onclick={() => void restart()}>
+      {words.restart}
+    </button>
     <button class="button" disabled={!isReady} onclick={showSolution}>{words.solution}</button>
     <button
       class="button strong"
       disabled={!isReady}
       aria-busy={isChecking}
-      onclick={() => void check()}>{isChecking ? words.checking : words.check}</button
+      onclick={() => void check()}
     >
+      {isChecking ? words.checking : words.check}
+    </button>
   {/if}
 </div>
 

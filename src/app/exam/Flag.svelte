@@ -3,9 +3,9 @@
   let { isSet = true }: { isSet?: boolean } = $props();
 </script>
 
-<svg viewBox="0 0 16 16" aria-hidden="true" class:set={isSet}
-  ><path d="M3.5 14.500v-12h9l-2.200 3.250L12.500 9h-9" /></svg
->
+<svg viewBox="0 0 16 16" aria-hidden="true" class:set={isSet}>
+  <path d="M3.5 14.500v-12h9l-2.200 3.250L12.500 9h-9" />
+</svg>
 
 <style>
   svg {

@@ -44,8 +44,9 @@
       onclick={() => sitting.show(index)}
       onkeydown={moveFocus}
       {@attach (button) => void (index === current && button.scrollIntoView({ block: 'nearest' }))}
-      >{index + 1}{#if sitting.isFlagged(id)}<span><Flag /></span>{/if}</button
     >
+      {index + 1}{#if sitting.isFlagged(id)}<span><Flag /></span>{/if}
+    </button>
   {/each}
 </nav>
 

@@ -50,9 +50,9 @@
   {:catch}
     <main class="message">
       <h1>{messages.current.loadFailed}</h1>
-      <button class="button strong" onclick={() => location.reload()}
-        >{messages.current.retry}</button
-      >
+      <button class="button strong" onclick={() => location.reload()}>
+        {messages.current.retry}
+      </button>
       <a href="#exams">{messages.current.allExams}</a>
     </main>
   {/await}

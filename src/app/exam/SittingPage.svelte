@@ -45,26 +45,28 @@
 <svelte:window onpagehide={() => sitting.setOpen(false)} onpageshow={() => sitting.setOpen(true)} />
 
 <header>
-  <a class="button" href="#exam={sitting.exam.id}" aria-label={words.leave} title={words.leave}
-    ><Icon name="left" /></a
-  >
+  <a class="button" href="#exam={sitting.exam.id}" aria-label={words.leave} title={words.leave}>
+    <Icon name="left" />
+  </a>
   <h1>{title}</h1>
   <span
     class="clock number"
     class:late={warning !== undefined}
     role="timer"
-    aria-label={words.timeLeft}>{formatClock(sitting.leftMs + 999)}</span
+    aria-label={words.timeLeft}
   >
+    {formatClock(sitting.leftMs + 999)}
+  </span>
   {#if isWorking && sitting.attempt.isPractice && !isPaused}
-    <button class="button" onclick={() => sitting.setPaused(true)}
-      ><Icon name="pause" />{words.pause}</button
-    >
+    <button class="button" onclick={() => sitting.setPaused(true)}>
+      <Icon name="pause" />{words.pause}
+    </button>
   {/if}
   <span class="space"></span>
   {#if !isEmbedded()}<LookButtons />{/if}
-  <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}
-    >{words.handIn}</button
-  >
+  <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}>
+    {words.handIn}
+  </button>
 </header>
 <div role="alert">
   {#if warning !== undefined}<p class="warning">{words.warning(warning)}</p>{/if}
@@ -74,9 +76,9 @@
   <main class="message">
     <h2>{text}</h2>
     {#if action !== undefined}
-      <button class="button strong" onclick={run} {@attach (button) => button.focus()}
-        >{action}</button
-      >
+      <button class="button strong" onclick={run} {@attach (button) => button.focus()}>
+        {action}
+      </button>
     {/if}
   </main>
 {/snippet}

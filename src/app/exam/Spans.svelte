@@ -10,12 +10,13 @@
 {#each spans as span, index (index)}{@const text =
     textOfSpan(
       span,
-    )}{#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span || 'emphasis' in span}<strong
-      >{text}</strong
-    >{:else if 'link' in span}<a href={span.href} target="_blank" rel="noopener">{text}</a
-    >{:else if oncopy}<button title={messages.current.copy} onclick={() => oncopy(text)}
-      ><code>{text}</code></button
-    >{:else}<code>{text}</code>{/if}{/each}
+    )}{#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span || 'emphasis' in span}<strong>
+      {text}
+    </strong>{:else if 'link' in span}<a href={span.href} target="_blank" rel="noopener">
+      {text}
+    </a>{:else if oncopy}<button title={messages.current.copy} onclick={() => oncopy(text)}>
+      <code>{text}</code>
+    </button>{:else}<code>{text}</code>{/if}{/each}
 
 <style>
   strong {

@@ -100,13 +100,14 @@
         <p class="number">
           <b>{left > 0 ? words.running(formatClock(left)) : words.timeIsUp}</b>
           <small>{attempt.isPractice ? words.practiceModeAbout : words.examModeAbout}</small>
-          {#if askedSeed !== undefined && seed !== attempt.seed}<small>{words.otherSeed}</small
-            >{/if}
+          {#if askedSeed !== undefined && seed !== attempt.seed}<small>
+              {words.otherSeed}
+            </small>{/if}
         </p>
         <div class="row">
-          <a class="action primary" href={addressOfAttempt(entry.id)}
-            >{left > 0 ? words.resume : words.seeResult}</a
-          >
+          <a class="action primary" href={addressOfAttempt(entry.id)}>
+            {left > 0 ? words.resume : words.seeResult}
+          </a>
           <button class="action" onclick={() => (isDiscarding = true)}>{words.discard}</button>
         </div>
       {:else if isSeedValid}
@@ -115,9 +116,13 @@
           {@render mode(true, words.practiceMode, words.practiceModeAbout)}
         </div>
         <div class="row">
-          <button class="action primary" aria-busy={loading === 'busy'} onclick={() => void start()}
-            >{loading === 'busy' ? words.starting : words.start}</button
+          <button
+            class="action primary"
+            aria-busy={loading === 'busy'}
+            onclick={() => void start()}
           >
+            {loading === 'busy' ? words.starting : words.start}
+          </button>
           <small>
             {words.seedIs(seed)}
             <a href="#exam={entry.id}&seed={seed}">{words.seedLink}</a>{words.seedAbout}
@@ -139,8 +144,9 @@
             <ol>
               {#each tasks as { id, module, points } (id)}
                 <li>
-                  <a href={addressOfLesson(module.lesson.id)}>{module.words[i18n.language].title}</a
-                  >
+                  <a href={addressOfLesson(module.lesson.id)}>
+                    {module.words[i18n.language].title}
+                  </a>
                   · {words.points(points)}
                 </li>
               {/each}
@@ -157,8 +163,10 @@
     title={words.discard}
     action={words.discard}
     onconfirm={discard}
-    onclose={() => (isDiscarding = false)}><p>{words.discardAbout}</p></Confirm
+    onclose={() => (isDiscarding = false)}
   >
+    <p>{words.discardAbout}</p>
+  </Confirm>
 {/if}
 
 <style>

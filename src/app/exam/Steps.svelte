@@ -13,16 +13,24 @@
   <button
     class="button"
     disabled={sitting.index === 0}
-    onclick={() => sitting.show(sitting.index - 1)}>{messages.current.previous}</button
+    onclick={() => sitting.show(sitting.index - 1)}
   >
-  <button class="button" aria-pressed={sitting.isFlagged(id)} onclick={() => sitting.toggleFlag(id)}
-    ><Flag isSet={sitting.isFlagged(id)} />{messages.current.flag}</button
+    {messages.current.previous}
+  </button>
+  <button
+    class="button"
+    aria-pressed={sitting.isFlagged(id)}
+    onclick={() => sitting.toggleFlag(id)}
   >
+    <Flag isSet={sitting.isFlagged(id)} />{messages.current.flag}
+  </button>
   <button
     class="button"
     disabled={sitting.index === sitting.ids.length - 1}
-    onclick={() => sitting.show(sitting.index + 1)}>{messages.current.next}</button
+    onclick={() => sitting.show(sitting.index + 1)}
   >
+    {messages.current.next}
+  </button>
 </div>
 
 <style>

@@ -44,14 +44,14 @@
       <div class="body">
         <div>
           <div class="position number">
-            <span aria-live="polite"
-              >{words.position(words.task(sitting.index + 1), sitting.ids.length)} · {words.points(
+            <span aria-live="polite">
+              {words.position(words.task(sitting.index + 1), sitting.ids.length)} · {words.points(
                 task.points,
-              )}</span
-            >
-            <button class="button" aria-expanded={isListed} onclick={() => (isListed = !isListed)}
-              >{words.allTasks}</button
-            >
+              )}
+            </span>
+            <button class="button" aria-expanded={isListed} onclick={() => (isListed = !isListed)}>
+              {words.allTasks}
+            </button>
           </div>
           <h2 id="task-title" class:unseen={isListed}>{titleOf(task)}</h2>
         </div>
@@ -65,8 +65,9 @@
                 >
                   <small class="number">{index + 1}</small>
                   <span>{titleOf(each)}</span>
-                  {#if sitting.isFlagged(each.id)}<Flag /><span class="unseen">{words.flagged}</span
-                    >{/if}
+                  {#if sitting.isFlagged(each.id)}<Flag /><span class="unseen">
+                      {words.flagged}
+                    </span>{/if}
                   <small class="number">{words.points(each.points)}</small>
                 </button>
               </li>
@@ -75,11 +76,12 @@
         {:else}
           <TaskText {task} />
           <div class="tools">
-            <a href={words.documentationAddress} target="_blank" rel="noopener"
-              >{words.documentation}</a
-            >
-            <button class="button danger" onclick={() => (isResetting = true)}>{words.reset}</button
-            >
+            <a href={words.documentationAddress} target="_blank" rel="noopener">
+              {words.documentation}
+            </a>
+            <button class="button danger" onclick={() => (isResetting = true)}>
+              {words.reset}
+            </button>
           </div>
         {/if}
       </div>
@@ -103,8 +105,10 @@
     title={words.reset}
     action={words.reset}
     onconfirm={() => runner.show(task, true)}
-    onclose={() => (isResetting = false)}><p>{words.resetAbout}</p></Confirm
+    onclose={() => (isResetting = false)}
   >
+    <p>{words.resetAbout}</p>
+  </Confirm>
 {/if}
 
 <style>

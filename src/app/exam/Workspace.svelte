@@ -53,9 +53,9 @@
   <div class="head" class:editing={isEditing}>
     <span>{i18n.current.console}</span>
     {#if canShowView}
-      <button class="button" aria-pressed={hasView} onclick={() => (hasView = !hasView)}
-        >{messages.current.clusterView}</button
-      >
+      <button class="button" aria-pressed={hasView} onclick={() => (hasView = !hasView)}>
+        {messages.current.clusterView}
+      </button>
     {/if}
     <button
       class="button"
@@ -64,8 +64,9 @@
       aria-label={i18n.current.plainText}
       title={i18n.current.plainTextHint}
       onclick={() => (settings.isPlainConsole = !settings.isPlainConsole)}
-      ><Icon name="text" /></button
     >
+      <Icon name="text" />
+    </button>
   </div>
   <div class="pane" class:editing={isEditing}>
     {#if settings.isPlainConsole}

@@ -66,13 +66,13 @@
       <button class="big" onclick={() => world.replay(again)}>{messages.current.tryAgain}</button>
     {:else if shown.fault}
       {@const { fault, faultText = '' } = shown}
-      <button class="big" onclick={() => onact({ id: 'try', text: faultText, fault })}
-        >{faultText}</button
-      >
+      <button class="big" onclick={() => onact({ id: 'try', text: faultText, fault })}>
+        {faultText}
+      </button>
     {:else if isInPast}
-      <button class="big" onclick={() => world.replay(world.playback.until)}
-        >{messages.current.toNow}</button
-      >
+      <button class="big" onclick={() => world.replay(world.playback.until)}>
+        {messages.current.toNow}
+      </button>
     {/if}
     {#if second?.command}
       <p>{second.text}</p>

@@ -22,20 +22,20 @@
   {#if isServed()}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
     {#await firstLesson() then lesson}
-      <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener"
-        >{i18n.current.begin}</a
-      >
+      <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener">
+        {i18n.current.begin}
+      </a>
     {/await}
   {:else}
-    <button class="big" disabled={isBeginning} onclick={() => void start()}
-      >{isBeginning ? i18n.current.loading : i18n.current.begin}</button
-    >
+    <button class="big" disabled={isBeginning} onclick={() => void start()}>
+      {isBeginning ? i18n.current.loading : i18n.current.begin}
+    </button>
   {/if}
   <div class="others">
     <a class="around" href="#lessons">{i18n.current.browseLessons}</a>
-    <button class="around" onclick={() => (settings.hasLookedAround = true)}
-      >{i18n.current.lookAround}</button
-    >
+    <button class="around" onclick={() => (settings.hasLookedAround = true)}>
+      {i18n.current.lookAround}
+    </button>
   </div>
 </div>
 

@@ -49,8 +49,8 @@
 
 <div class="desk">
   <header>
-    <label
-      >{messages.current.lesson}
+    <label>
+      {messages.current.lesson}
       <select value={id} onchange={choose}>
         {#each courses as course (course.id)}
           <optgroup label={course.title[i18n.language]}>
@@ -59,21 +59,23 @@
             {/each}
           </optgroup>
         {/each}
-      </select></label
-    >
-    <label
-      ><input type="checkbox" bind:checked={hasSolution} /> {messages.current.withSolution}</label
-    >
+      </select>
+    </label>
+    <label>
+      <input type="checkbox" bind:checked={hasSolution} />
+      {messages.current.withSolution}
+    </label>
     <span></span>
     <button
       class="button"
       lang={settings.language === 'en' ? 'zh' : 'en'}
       onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-      >{i18n.current.language}</button
     >
-    <button class="print" disabled={picture === ''} onclick={() => print()}
-      >{messages.current.print}</button
-    >
+      {i18n.current.language}
+    </button>
+    <button class="print" disabled={picture === ''} onclick={() => print()}>
+      {messages.current.print}
+    </button>
   </header>
   {#if picture === '' && !hasFailed}<p class="too-early">{messages.current.tooEarly}</p>{/if}
   <main>

@@ -12,8 +12,8 @@
 
 {#each spans as span, index (index)}{@const text = filled(
     textOfSpan(span),
-  )}{#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong
-      >{text}</strong
-    >{:else if 'emphasis' in span}<em>{text}</em>{:else if 'link' in span}{text} ({span.href}){:else}<code
-      >{text}</code
-    >{/if}{/each}
+  )}{#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong>
+      {text}
+    </strong>{:else if 'emphasis' in span}<em>{text}</em>{:else if 'link' in span}{text} ({span.href}){:else}<code>
+      {text}
+    </code>{/if}{/each}

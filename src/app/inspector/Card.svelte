@@ -54,24 +54,22 @@
       {/each}
     </dl>
     {#if card.kind === 'Secret'}
-      <button class="button" onclick={() => (revealedUid = isHidden ? card.uid : '')}
-        >{isHidden
-          ? inspectorMessages.current.showValues
-          : inspectorMessages.current.hideValues}</button
-      >
+      <button class="button" onclick={() => (revealedUid = isHidden ? card.uid : '')}>
+        {isHidden ? inspectorMessages.current.showValues : inspectorMessages.current.hideValues}
+      </button>
     {/if}
   {:else}
     <table>
-      <thead
-        ><tr
-          >{#each columns as column (column)}<th>{column}</th>{/each}</tr
-        ></thead
-      >
+      <thead>
+        <tr>
+          {#each columns as column (column)}<th>{column}</th>{/each}
+        </tr>
+      </thead>
       <tbody>
         {#each rows as row, index (index)}
-          <tr
-            >{#each row as cell, at (at)}<td>{cell}</td>{/each}</tr
-          >
+          <tr>
+            {#each row as cell, at (at)}<td>{cell}</td>{/each}
+          </tr>
         {/each}
       </tbody>
     </table>
@@ -86,8 +84,10 @@
           class="user"
           onclick={() => (world.selected = uid)}
           onpointerenter={() => (world.hovered = uid)}
-          onpointerleave={() => (world.hovered = undefined)}>{name}</button
+          onpointerleave={() => (world.hovered = undefined)}
         >
+          {name}
+        </button>
       </li>
     {/each}
   </ul>

@@ -28,9 +28,9 @@
       <ol>
         {#each link.steps as step, at (at)}
           <li>
-            <button class="number" title={i18n.current.goThere} onclick={() => world.seek(step.at)}
-              >{formatClock(step.at, 2)}</button
-            >
+            <button class="number" title={i18n.current.goThere} onclick={() => world.seek(step.at)}>
+              {formatClock(step.at, 2)}
+            </button>
             <div>
               <b>{displayUser(step.by)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}

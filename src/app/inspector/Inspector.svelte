@@ -166,8 +166,10 @@
           class="act"
           class:breaking={action.isBreaking}
           title={action.command}
-          onclick={() => onact(action)}>{action.text}</button
+          onclick={() => onact(action)}
         >
+          {action.text}
+        </button>
       {/each}
     </div>
   {/if}
@@ -178,8 +180,10 @@
         id="inspect-{each}"
         aria-selected={shown === each}
         tabindex={shown === each ? 0 : -1}
-        onclick={() => (tab = each)}>{i18n.current[WORDS[each]]}</button
+        onclick={() => (tab = each)}
       >
+        {i18n.current[WORDS[each]]}
+      </button>
     {/each}
   </div>
   <div class="body" role="tabpanel" aria-labelledby="inspect-{shown}" tabindex="-1">

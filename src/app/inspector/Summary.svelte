@@ -129,8 +129,9 @@
 {/if}
 {#if flags.length > 0}
   <p class="flags">
-    {#each flags as flag (flag.text)}<span class="flag" data-hue={flag.hue}>{flag.text}</span
-      >{/each}
+    {#each flags as flag (flag.text)}<span class="flag" data-hue={flag.hue}>
+        {flag.text}
+      </span>{/each}
   </p>
 {/if}
 {#each containers as container (container.name)}
@@ -138,9 +139,9 @@
     <b>{container.name}</b> <code>{container.image}</code>
     {#if container.isStandIn}<span class="stand-in">{i18n.current.standIn}</span>{/if}
     <div class="state">
-      {container.status}{#if container.restarts > 0}<span class="number"
-          >&ensp;↻ {container.restarts}</span
-        >{/if}
+      {container.status}{#if container.restarts > 0}<span class="number">
+          &ensp;↻ {container.restarts}
+        </span>{/if}
     </div>
   </div>
 {/each}
@@ -149,16 +150,16 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" role="region" tabindex="0" aria-label={table.title}>
     <table>
-      <thead
-        ><tr
-          >{#each table.columns as column (column)}<th>{column}</th>{/each}</tr
-        ></thead
-      >
+      <thead>
+        <tr>
+          {#each table.columns as column (column)}<th>{column}</th>{/each}
+        </tr>
+      </thead>
       <tbody>
         {#each table.rows as row, index (index)}
-          <tr
-            >{#each row as cell, at (at)}<td class:long={cell.length > LONG}>{cell}</td>{/each}</tr
-          >
+          <tr>
+            {#each row as cell, at (at)}<td class:long={cell.length > LONG}>{cell}</td>{/each}
+          </tr>
         {/each}
       </tbody>
     </table>

@@ -33,9 +33,9 @@
 </script>
 
 <div class="row">
-  <button class="button" onclick={() => void copy()}
-    >{isCopied ? i18n.current.copied : i18n.current.copy}</button
-  >
+  <button class="button" onclick={() => void copy()}>
+    {isCopied ? i18n.current.copied : i18n.current.copy}
+  </button>
   <button class="button" onclick={onedit}>{inspectorMessages.current.openInEditor}</button>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -42,8 +42,10 @@
           download(
             'kubarium-crash.json',
             JSON.stringify({ ...crash.session, crash: crash.message }),
-          )}>{crashMessages.current.crashDownload}</button
+          )}
       >
+        {crashMessages.current.crashDownload}
+      </button>
       <button class="button strong" onclick={() => recover(option)}>
         {option.without === undefined
           ? crashMessages.current.crashGoOn

@@ -170,8 +170,10 @@
           aria-selected={pane === each}
           aria-controls="pane-{each}"
           tabindex={pane === each ? 0 : -1}
-          onclick={() => show(each)}>{i18n.current[each]}</button
+          onclick={() => show(each)}
         >
+          {i18n.current[each]}
+        </button>
       {/each}
     </div>
     {#if pane === 'console'}
@@ -181,8 +183,9 @@
         aria-label={i18n.current.plainText}
         title={i18n.current.plainTextHint}
         onclick={() => (settings.isPlainConsole = !settings.isPlainConsole)}
-        ><Icon name="text" /></button
       >
+        <Icon name="text" />
+      </button>
     {/if}
   </div>
   {#if shell.waiting.length > 0}

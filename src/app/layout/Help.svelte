@@ -113,9 +113,9 @@
 <dialog bind:this={dialog} aria-labelledby="help-title" onclose={() => (isOpen = false)}>
   <div class="head">
     <h2 id="help-title">{messages.helpTitle}</h2>
-    <button class="button" aria-label={messages.close} onclick={() => dialog.close()}
-      ><Icon name="close" /></button
-    >
+    <button class="button" aria-label={messages.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
   </div>
   <p>{messages.helpIntro}</p>
   <div class="columns">
@@ -138,18 +138,18 @@
       <h3>{messages.keysOnStage}</h3>
       {@render table(settings.hasSingleKeys ? IN_CLUSTER_VIEW : IN_CLUSTER_VIEW.slice(0, 3))}
       <h3>{messages.settings}</h3>
-      <label
-        ><input type="checkbox" bind:checked={settings.hasSingleKeys} />
-        {messages.singleKeys}</label
-      >
-      <label
-        ><input type="checkbox" bind:checked={settings.isMotionReduced} />
-        {messages.reduceMotion}</label
-      >
-      <label
-        ><input type="checkbox" bind:checked={settings.isPlainConsole} />
-        {messages.plainTextHint}</label
-      >
+      <label>
+        <input type="checkbox" bind:checked={settings.hasSingleKeys} />
+        {messages.singleKeys}
+      </label>
+      <label>
+        <input type="checkbox" bind:checked={settings.isMotionReduced} />
+        {messages.reduceMotion}
+      </label>
+      <label>
+        <input type="checkbox" bind:checked={settings.isPlainConsole} />
+        {messages.plainTextHint}
+      </label>
     </section>
   </div>
 </dialog>

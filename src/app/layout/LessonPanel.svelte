@@ -49,8 +49,10 @@
     class="button fold"
     aria-label={i18n.current.readerFold}
     title={i18n.current.readerFold}
-    onclick={() => (settings.isReaderFolded = true)}><Icon name="column" /></button
+    onclick={() => (settings.isReaderFolded = true)}
   >
+    <Icon name="column" />
+  </button>
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->
   {:else if isNew}<Welcome />

@@ -28,8 +28,10 @@
       class:news={tab !== each && (each === 'inspector' || (each === 'console' && hasOutput))}
       aria-pressed={tab === each}
       disabled={each === 'inspector' && world.selected === undefined}
-      onclick={() => (tab = each)}>{i18n.current[each]}</button
+      onclick={() => (tab = each)}
     >
+      {i18n.current[each]}
+    </button>
   {/each}
 </nav>
 

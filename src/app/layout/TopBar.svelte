@@ -55,8 +55,10 @@
       class="button"
       aria-label={i18n.current.readerShow}
       title={i18n.current.readerShow}
-      onclick={() => (settings.isReaderFolded = false)}><Icon name="column" /></button
+      onclick={() => (settings.isReaderFolded = false)}
     >
+      <Icon name="column" />
+    </button>
   {/if}
   <h1>
     <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -69,9 +71,9 @@
     </svg>
     {i18n.current.appName}
   </h1>
-  <a class="button" href="#lessons" title={i18n.current.catalogue}
-    ><Icon name="book" /><span class="word">{i18n.current.catalogue}</span></a
-  >
+  <a class="button" href="#lessons" title={i18n.current.catalogue}>
+    <Icon name="book" /><span class="word">{i18n.current.catalogue}</span>
+  </a>
   <Popover
     label={i18n.current.session}
     text={i18n.current.session}
@@ -81,9 +83,9 @@
     {#if world.playback.isServed}
       <p class="served">{i18n.current.servedAbout}</p>
       <hr />
-      <button class="item" onclick={() => void world.exportSession()}
-        >{i18n.current.exportFile}</button
-      >
+      <button class="item" onclick={() => void world.exportSession()}>
+        {i18n.current.exportFile}
+      </button>
     {:else}
       <h3>{i18n.current.newWorld}</h3>
       {#each WORLDS as [name, word, purpose] (name)}
@@ -92,27 +94,28 @@
         </button>
       {/each}
       <hr />
-      <button class="item" onclick={() => void world.exportSession()}
-        >{i18n.current.exportFile}</button
-      >
+      <button class="item" onclick={() => void world.exportSession()}>
+        {i18n.current.exportFile}
+      </button>
       <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
       <button
         class="item"
         onclick={async () => (await import('../assignment/open.ts')).openAssignment()}
-        >{i18n.current.makeAssignment}</button
       >
+        {i18n.current.makeAssignment}
+      </button>
     {/if}
     <hr />
     <h3>{i18n.current.homeFolder}</h3>
-    <button class="item" onclick={() => choose({ multiple: true }, addFiles)}
-      >{i18n.current.addFiles}</button
-    >
-    <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}
-      >{i18n.current.addFolder}</button
-    >
-    <button class="item" onclick={async () => (await transfer()).downloadHome()}
-      >{i18n.current.downloadHome}</button
-    >
+    <button class="item" onclick={() => choose({ multiple: true }, addFiles)}>
+      {i18n.current.addFiles}
+    </button>
+    <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
+      {i18n.current.addFolder}
+    </button>
+    <button class="item" onclick={async () => (await transfer()).downloadHome()}>
+      {i18n.current.downloadHome}
+    </button>
     {#if !world.playback.isServed && world.earlier.length > 0}
       <hr />
       <h3>{i18n.current.earlierSessions}</h3>
@@ -141,8 +144,9 @@
     aria-label={i18n.current.languageLabel}
     title={i18n.current.languageLabel}
     onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-    >{i18n.current.language}</button
   >
+    {i18n.current.language}
+  </button>
   <button
     class="button"
     aria-label={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}

@@ -14,14 +14,17 @@
   };
 </script>
 
-<code
-  >{#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
+<code>
+  {#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
       class:whole={isWhole(word)}
-      >{#each word as { text, hue }, index (index)}{#if hue === undefined}{text}{:else}<b
-            style:color="var(--hue-{hue})">{text}</b
-          >{/if}{/each}</span
-    >{/each}</code
->
+    >
+      {#each word as { text, hue }, index (index)}{#if hue === undefined}{text}{:else}<b
+            style:color="var(--hue-{hue})"
+          >
+            {text}
+          </b>{/if}{/each}
+    </span>{/each}
+</code>
 
 <style>
   code {

@@ -73,15 +73,15 @@
 <div class="foot">
   {#if isOver}
     {#if demonstration.hasAnother}
-      <button class="button" onclick={() => void demonstration.start(onact)}
-        >{messages.current.showAnother}</button
-      >
+      <button class="button" onclick={() => void demonstration.start(onact)}>
+        {messages.current.showAnother}
+      </button>
     {/if}
     <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
-    <button class="button enough" onclick={() => void demonstration.end()}
-      >{messages.current.showEnough}</button
-    >
+    <button class="button enough" onclick={() => void demonstration.end()}>
+      {messages.current.showEnough}
+    </button>
   {/if}
 </div>
 

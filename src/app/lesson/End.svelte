@@ -32,8 +32,9 @@
       <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
     <div class="ways">
-      <button class="button" onclick={showOwnCertificate}>{messages.current.viewCertificate}</button
-      >
+      <button class="button" onclick={showOwnCertificate}>
+        {messages.current.viewCertificate}
+      </button>
       <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>
     </div>
   </div>
@@ -54,11 +55,11 @@
 <div class="foot">
   {#if next}
     <button class="big next" onclick={() => goToLesson(next.id)}>
-      <small
-        >{lesson.isLast ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(
+      <small>
+        {lesson.isLast ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(
           next.minutes,
-        )}</small
-      >
+        )}
+      </small>
       <b>{next.title[i18n.language]}</b>
     </button>
   {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}

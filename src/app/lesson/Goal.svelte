@@ -47,9 +47,9 @@
         {messages.current.broken(formatClock(brokenAt))}
         {#if why}<RichText spans={why} />{/if}
         {#if !isThere && world.lesson?.isShown !== true}
-          <button class="there" onclick={() => world.seek(brokenAt)}
-            >{messages.current.goThere}</button
-          >
+          <button class="there" onclick={() => world.seek(brokenAt)}>
+            {messages.current.goThere}
+          </button>
         {/if}
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}

@@ -27,9 +27,9 @@
 <h3>
   {messages.current.goals}
   {#if lesson.goals.length > 1}
-    <span class="number" aria-hidden="true"
-      >{lesson.goals.filter(({ isMet }) => isMet).length}/{lesson.goals.length}</span
-    >
+    <span class="number" aria-hidden="true">
+      {lesson.goals.filter(({ isMet }) => isMet).length}/{lesson.goals.length}
+    </span>
   {/if}
 </h3>
 <ul class="goals" aria-live="polite" aria-relevant="text additions">

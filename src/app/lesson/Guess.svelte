@@ -21,16 +21,14 @@
     {#if hasQuestion}<p class="question"><RichText spans={words.question} /></p>{/if}
     {#if !isRight && (answer !== undefined || isOpen)}
       <p>
-        <span
-          >{answer === undefined ? messages.current.notGuessed : messages.current.youGuessed}</span
-        >
+        <span>
+          {answer === undefined ? messages.current.notGuessed : messages.current.youGuessed}
+        </span>
         {#if answer !== undefined}<RichText spans={words.options[answer] ?? [answer]} />{/if}
         {#if isOpen && !lesson.isInPast}
-          <button onclick={() => lesson.guessAgain()}
-            >{answer === undefined
-              ? messages.current.guessNow
-              : messages.current.changeGuess}</button
-          >
+          <button onclick={() => lesson.guessAgain()}>
+            {answer === undefined ? messages.current.guessNow : messages.current.changeGuess}
+          </button>
         {/if}
       </p>
     {/if}

@@ -35,13 +35,14 @@
       tabindex={isTable ? 0 : undefined}
     >
       {#each part as tokens, number (number)}
-        <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch"
-          >{#each tokens as token, index (index)}{gapBefore(token)}<span
+        <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch">
+          {#each tokens as token, index (index)}{gapBefore(token)}<span
               class={token.kind}
               style:color={token.hue === undefined ? undefined : `var(--hue-${token.hue})`}
-              >{textOf(token)}</span
-            >{/each}</code
-        >
+            >
+              {textOf(token)}
+            </span>{/each}
+        </code>
       {/each}
     </div>
   {/each}

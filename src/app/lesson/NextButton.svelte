@@ -17,9 +17,9 @@
 <!-- Captured before the terminal gets the key. -->
 <svelte:window onkeydowncapture={press} />
 
-<button class="big" aria-keyshortcuts="F9" aria-disabled={isWaiting || undefined} {onclick}
-  >{text} <kbd aria-hidden="true">F9</kbd></button
->
+<button class="big" aria-keyshortcuts="F9" aria-disabled={isWaiting || undefined} {onclick}>
+  {text} <kbd aria-hidden="true">F9</kbd>
+</button>
 
 <style>
   button.big[aria-disabled] {

@@ -13,7 +13,7 @@
   onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
 >
   <code>{path}</code>
-  <span class="do"
-    >{world.lesson?.isShown ? messages.current.visit : messages.current.editFile}</span
-  >
+  <span class="do">
+    {world.lesson?.isShown ? messages.current.visit : messages.current.editFile}
+  </span>
 </button>

@@ -17,9 +17,9 @@
 <div class="spread outcome" aria-live="polite">
   <div class="solved" data-section {@attach reveal}>
     <h3>
-      <svg viewBox="0 0 18 18" aria-hidden="true"
-        ><circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" /></svg
-      >{lesson.isChallenge
+      <svg viewBox="0 0 18 18" aria-hidden="true">
+        <circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" />
+      </svg>{lesson.isChallenge
         ? `${messages.current.fixed} · ${challengeMessages.current.cause}`
         : messages.current.stepDone}
     </h3>

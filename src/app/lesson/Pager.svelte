@@ -106,15 +106,15 @@
   {#if count > 1}
     <div class="pages" style:height="{BUTTONS}px">
       {#if page > 0}
-        <button class="button back" onclick={() => turn(page - 1)}
-          ><Icon name="left" />{messages.current.pageBack}</button
-        >
+        <button class="button back" onclick={() => turn(page - 1)}>
+          <Icon name="left" />{messages.current.pageBack}
+        </button>
       {/if}
       <span class="number" role="status">{messages.current.pageOf(page + 1, count)}</span>
       {#if page < count - 1}
-        <button class="button on" onclick={() => turn(page + 1)}
-          >{messages.current.pageOn}<Icon name="left" /></button
-        >
+        <button class="button on" onclick={() => turn(page + 1)}>
+          {messages.current.pageOn}<Icon name="left" />
+        </button>
       {/if}
     </div>
   {/if}

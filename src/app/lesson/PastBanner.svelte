@@ -31,8 +31,10 @@
   <button
     class="button"
     class:strong={cause === undefined}
-    onclick={() => world.replay(world.playback.until)}>{messages.current.toNow}</button
+    onclick={() => world.replay(world.playback.until)}
   >
+    {messages.current.toNow}
+  </button>
 </div>
 
 <style>

@@ -79,8 +79,9 @@
         aria-pressed={isChosen}
         disabled={isOver}
         onclick={() => choose(option)}
-        ><span><RichText spans={textOf(option)} isInControl /></span></button
       >
+        <span><RichText spans={textOf(option)} isInControl /></span>
+      </button>
     {/each}
   {:else if quiz.type === 'multi'}
     {#each quiz.options as option (option)}
@@ -103,14 +104,18 @@
             class="button"
             aria-label={messages.current.earlier(plain(option))}
             disabled={isOver || index === 0}
-            onclick={() => shift(index, -1)}>↑</button
+            onclick={() => shift(index, -1)}
           >
+            ↑
+          </button>
           <button
             class="button"
             aria-label={messages.current.later(plain(option))}
             disabled={isOver || index === draft.length - 1}
-            onclick={() => shift(index, 1)}>↓</button
+            onclick={() => shift(index, 1)}
           >
+            ↓
+          </button>
         </li>
       {/each}
     </ol>
@@ -128,9 +133,9 @@
     {/each}
   {/if}
   {#if quiz.type !== 'single' && !isOver}
-    <button class="button strong" disabled={!isWhole} onclick={() => answer(draft)}
-      >{messages.current.answer}</button
-    >
+    <button class="button strong" disabled={!isWhole} onclick={() => answer(draft)}>
+      {messages.current.answer}
+    </button>
   {/if}
   <div class="verdict" role="status">
     {#if quiz.answer !== undefined}

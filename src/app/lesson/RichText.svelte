@@ -30,18 +30,22 @@
 
 {#snippet piece(span: Span)}
   {@const text = lesson.fillNames(textOfSpan(span))}
-  {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong
-      >{text}</strong
-    >{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code
-      class:whole={text.length <= LONGEST_WHOLE}>{text}</code
-    >{:else if 'label' in span}<span class="label" style:--hue="var(--hue-{hue(text)})">{text}</span
-    >{:else if isInControl}{text}{:else}<a href={span.href} target="_blank" rel="noopener">{text}</a
-    >{/if}
+  {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong>
+      {text}
+    </strong>{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code
+      class:whole={text.length <= LONGEST_WHOLE}
+    >
+      {text}
+    </code>{:else if 'label' in span}<span class="label" style:--hue="var(--hue-{hue(text)})">
+      {text}
+    </span>{:else if isInControl}{text}{:else}<a href={span.href} target="_blank" rel="noopener">
+      {text}
+    </a>{/if}
 {/snippet}
 
-{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term {term}
-      >{@render piece(span)}</Term
-    >{:else}{@render piece(span)}{/if}{/each}
+{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term {term}>
+      {@render piece(span)}
+    </Term>{:else}{@render piece(span)}{/if}{/each}
 
 <style>
   strong {

@@ -123,33 +123,34 @@
   {#if lesson.isPreparing}
     <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
-    <button class="button" onclick={() => void resetLesson()}>{messages.current.sandboxAnew}</button
-    >
+    <button class="button" onclick={() => void resetLesson()}>
+      {messages.current.sandboxAnew}
+    </button>
   {:else if question?.isRight && !lesson.isInPast}
     {#key question.id}<NextButton text={messages.current.next} onclick={passQuestion} />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
     <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
     <span class="space"></span>
-    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}
-      >{messages.current.skip}</button
-    >
+    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}>
+      {messages.current.skip}
+    </button>
   {:else if hasOutcome && !lesson.isInPast}
     {#if isQuizNext}<NextButton text={messages.current.next} onclick={() => (wantsQuiz = true)} />
     {:else}<NextButton text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
     {#if lesson.hasMoreHints}
-      <button class="button help" onclick={() => lesson.askForHint()}
-        >{lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}</button
-      >
+      <button class="button help" onclick={() => lesson.askForHint()}>
+        {lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}
+      </button>
     {:else}
-      <button class="button help" onclick={() => void demonstration.start(onact)}
-        >{messages.current.showMe}</button
-      >
+      <button class="button help" onclick={() => void demonstration.start(onact)}>
+        {messages.current.showMe}
+      </button>
     {/if}
     <span class="space"></span>
-    <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}
-      >{messages.current.again}</button
-    >
+    <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}>
+      {messages.current.again}
+    </button>
   {:else if !lesson.isInPast}
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}

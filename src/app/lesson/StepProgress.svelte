@@ -10,11 +10,11 @@
     {@const isHere = index === lesson.stepIndex && !lesson.isAtEnd}
     {@const isSolved = solvedAt !== undefined && !(isHere && world.lesson?.isShown)}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
-      <span class="unseen"
-        >{messages.current.stepOf(index + 1, lesson.steps.length)}{isSolved
+      <span class="unseen">
+        {messages.current.stepOf(index + 1, lesson.steps.length)}{isSolved
           ? `, ${messages.current.solved}`
-          : ''}</span
-      >
+          : ''}
+      </span>
     </li>
   {/each}
 </ol>

@@ -62,12 +62,14 @@
   aria-describedby={isOpen ? uid : undefined}
   bind:this={anchor}
   onclick={() => (isOpen = !isOpen)}
-  onkeydown={press}>{@render children()}</span
->{#if isOpen}<span hidden
-    ><span class="definition" id={uid} role="tooltip" {@attach place}
-      ><b>{term.name}</b>{term.definition}</span
-    ></span
-  >{/if}
+  onkeydown={press}
+>
+  {@render children()}
+</span>{#if isOpen}<span hidden>
+    <span class="definition" id={uid} role="tooltip" {@attach place}>
+      <b>{term.name}</b>{term.definition}
+    </span>
+  </span>{/if}
 
 <style>
   .term {

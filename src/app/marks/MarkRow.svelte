@@ -41,12 +41,9 @@
       <small>{exam.percent}% · {exam.isPassed ? words.passed : words.notPassed}</small>
     {:else}<span class="quiet">{status}</span>{/if}
   </td>
-  <td class="labelled" data-label={words.questions}
-    >{#if mark?.questions?.answered}{words.count(
-        mark.questions.right,
-        mark.questions.answered,
-      )}{/if}</td
-  >
+  <td class="labelled" data-label={words.questions}>
+    {#if mark?.questions?.answered}{words.count(mark.questions.right, mark.questions.answered)}{/if}
+  </td>
   <td class="labelled" data-label={words.handedIn}>{minuteOf(row)}</td>
   <td class="notes">
     {#if entry.explain}<p class="warning">{entry.explain()}</p>{/if}

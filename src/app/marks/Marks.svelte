@@ -63,9 +63,9 @@
         </p>
         {@render choosers()}
         <button class="action" onclick={() => markBook.clear()}>{words.clear}</button>
-        <button class="action save" disabled={!isDone} onclick={downloadCsv}
-          >{words.download}</button
-        >
+        <button class="action save" disabled={!isDone} onclick={downloadCsv}>
+          {words.download}
+        </button>
       </div>
       <table>
         <thead>

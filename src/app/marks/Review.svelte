@@ -54,9 +54,9 @@
   onkeydown={(event) => event.stopPropagation()}
 >
   <header>
-    <button class="button strong" onclick={() => dialog.close()}
-      ><Icon name="left" />{words.back}</button
-    >
+    <button class="button strong" onclick={() => dialog.close()}>
+      <Icon name="left" />{words.back}
+    </button>
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>

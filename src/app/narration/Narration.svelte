@@ -37,8 +37,10 @@
         aria-expanded={isOpen}
         aria-label={label}
         title={label}
-        onclick={() => (isOpen = !isOpen)}><Icon name="down" /></button
+        onclick={() => (isOpen = !isOpen)}
       >
+        <Icon name="down" />
+      </button>
     </div>
   {/if}
 {/if}

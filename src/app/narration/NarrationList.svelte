@@ -100,8 +100,10 @@
             tabindex="-1"
             aria-label={i18n.current.goThere}
             title={i18n.current.goThere}
-            onclick={() => world.seek(activity.at)}><Icon name="undo" /></button
+            onclick={() => world.seek(activity.at)}
           >
+            <Icon name="undo" />
+          </button>
         {/if}
       </li>
     {:else}

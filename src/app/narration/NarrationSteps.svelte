@@ -17,12 +17,16 @@
   aria-label={i18n.current.sentenceBefore}
   title="{i18n.current.sentenceBefore} (Shift+F8)"
   aria-keyshortcuts="Shift+F8"
-  onclick={() => step(-1)}><Icon name="back" /></button
+  onclick={() => step(-1)}
 >
+  <Icon name="back" />
+</button>
 <button
   class="button"
   aria-label={i18n.current.sentenceNext}
   title="{i18n.current.sentenceNext} (F8)"
   aria-keyshortcuts="F8"
-  onclick={() => step(1)}><Icon name="forward" /></button
+  onclick={() => step(1)}
 >
+  <Icon name="forward" />
+</button>

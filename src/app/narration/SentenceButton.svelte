@@ -20,8 +20,10 @@
   {tabindex}
   onclick={(event) => (world.selected = keyAt(event) ?? world.selected)}
   onpointerover={(event) => (world.hovered = keyAt(event))}
-  onpointerleave={() => (world.hovered = undefined)}><SentenceText {activity} /></button
+  onpointerleave={() => (world.hovered = undefined)}
 >
+  <SentenceText {activity} />
+</button>
 
 <style>
   .sentence {

@@ -12,19 +12,21 @@
 
 {#snippet phrase(pieces: Phrase)}
   {#each pieces as piece}
-    {#if typeof piece !== 'object'}{piece}{:else if piece.tone === 'who'}<b>{piece.text}</b
-      >{:else if piece.tone === 'label'}<mark style:--hue="var(--hue-{piece.hue})"
-        >{piece.text}</mark
-      >{:else if piece.tone === 'thing'}<span data-thing={piece.key}>{piece.text}</span>{:else}<code
-        >{piece.text}</code
-      >{/if}
+    {#if typeof piece !== 'object'}{piece}{:else if piece.tone === 'who'}<b>
+        {piece.text}
+      </b>{:else if piece.tone === 'label'}<mark style:--hue="var(--hue-{piece.hue})">
+        {piece.text}
+      </mark>{:else if piece.tone === 'thing'}<span data-thing={piece.key}>
+        {piece.text}
+      </span>{:else}<code>{piece.text}</code>{/if}
   {/each}
 {/snippet}
 
 {#if activity.cluster}<span class="cluster">{activity.cluster}</span>{' '}{/if}{@render phrase(
   sentence.what,
-)}{#if sentence.why}{i18n.current.colon}<span class="why">{@render phrase(sentence.why)}</span
-  >{/if}{i18n.current.fullStop}
+)}{#if sentence.why}{i18n.current.colon}<span class="why">
+    {@render phrase(sentence.why)}
+  </span>{/if}{i18n.current.fullStop}
 
 <style>
   b {

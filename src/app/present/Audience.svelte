@@ -99,9 +99,9 @@
 </div>
 {#if !world.isOpen}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
-  <button class="button full" onclick={toggleFullScreen}
-    >{messages.current.fullScreen} <kbd>F</kbd></button
-  >
+  <button class="button full" onclick={toggleFullScreen}>
+    {messages.current.fullScreen} <kbd>F</kbd>
+  </button>
 {/if}
 {#if presenter?.isBlack}<div class="black"></div>{/if}
 

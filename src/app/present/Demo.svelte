@@ -66,9 +66,9 @@
 <header class="head">
   <div class="row">
     <button class="course" onclick={() => showCatalogue('demos')}>{messages.current.demo}</button>
-    <a href={addressOfHandout(id, i18n.language)} target="_blank" rel="noopener"
-      >{messages.current.handout}</a
-    >
+    <a href={addressOfHandout(id, i18n.language)} target="_blank" rel="noopener">
+      {messages.current.handout}
+    </a>
     <Clock startedAt={demo.startedAt} />
   </div>
   <h2>{lesson.words?.title ?? '…'}</h2>
@@ -124,9 +124,9 @@
         <a href={audience.address} target="_blank" rel="noopener">{messages.current.open}</a>
       </p>
     {:else}
-      <button class="button" onclick={() => audience.open()}
-        ><Icon name="present" />{messages.current.open}</button
-      >
+      <button class="button" onclick={() => audience.open()}>
+        <Icon name="present" />{messages.current.open}
+      </button>
     {/if}
     <button class="button quiet" onclick={present}>{messages.current.here}</button>
   {/if}
@@ -136,8 +136,10 @@
     class="button"
     aria-label={messages.current.back}
     title={messages.current.back}
-    onclick={() => press('back')}><Icon name="left" /></button
+    onclick={() => press('back')}
   >
+    <Icon name="left" />
+  </button>
   <NextButton
     text={forwardLabel}
     onclick={() => (phase === 'end' ? void demo.restart() : press('forward'))}
@@ -147,8 +149,10 @@
     aria-pressed={demo.isBlack}
     aria-label={messages.current.black}
     title={messages.current.black}
-    onclick={() => press('black')}><Icon name="moon" /></button
+    onclick={() => press('black')}
   >
+    <Icon name="moon" />
+  </button>
 </div>
 
 <style>

@@ -50,14 +50,14 @@
         maxlength="80"
         bind:value={progress.name}
       />
-      <button class="button" onclick={() => void downloadResult(progress.name)}
-        >{messages.current.saveFile}</button
-      >
+      <button class="button" onclick={() => void downloadResult(progress.name)}>
+        {messages.current.saveFile}
+      </button>
     {/if}
     <button class="button strong" onclick={() => print()}>{messages.current.print}</button>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}
-      ><Icon name="close" /></button
-    >
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
   </div>
   <article>
     <p class="brand">

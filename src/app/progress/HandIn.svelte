@@ -34,9 +34,9 @@
 <dialog aria-labelledby="hand-in-title" bind:this={dialog} {onclose}>
   <header>
     <h2 id="hand-in-title">{messages.current.handIn}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}
-      ><Icon name="close" /></button
-    >
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
   </header>
   <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, lesson.steps.length)}</b></p>
   <label for="hand-in-name">{messages.current.yourName}</label>
@@ -49,9 +49,9 @@
       bind:value={progress.name}
       onkeydown={({ key, isComposing }) => key === 'Enter' && !isComposing && void save()}
     />
-    <button class="button strong" disabled={!canSave} onclick={() => void save()}
-      >{messages.current.saveFile}</button
-    >
+    <button class="button strong" disabled={!canSave} onclick={() => void save()}>
+      {messages.current.saveFile}
+    </button>
   </div>
   <p role="status" class:quiet={savedAs === undefined}>
     {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}

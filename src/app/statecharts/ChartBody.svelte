@@ -96,9 +96,13 @@
     {#if owner.scopes.length > 1 && !isReadOnly}
       <div class="charts" role="group" aria-label={text.chooseChart}>
         {#each owner.scopes as { chart } (chart)}
-          <button class="button" aria-pressed={chart === shape.id} onclick={() => choose({ chart })}
-            >{dictionaryOf(chart, i18n.language).name}</button
+          <button
+            class="button"
+            aria-pressed={chart === shape.id}
+            onclick={() => choose({ chart })}
           >
+            {dictionaryOf(chart, i18n.language).name}
+          </button>
         {/each}
       </div>
     {/if}
@@ -166,10 +170,10 @@
     {#if !isText}
       <p class="legend quiet">
         <span><span class="count" aria-hidden="true">n</span> {text.legend.count}</span>
-        <span
-          ><span aria-hidden="true">×n</span>
-          {data.isRecentOnly ? text.legend.recent : text.legend.entries}</span
-        >
+        <span>
+          <span aria-hidden="true">×n</span>
+          {data.isRecentOnly ? text.legend.recent : text.legend.entries}
+        </span>
         {#if !isReadOnly}<span>{text.clickHint}</span>{/if}
       </p>
     {/if}

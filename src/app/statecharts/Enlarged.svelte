@@ -44,9 +44,9 @@
 >
   <header>
     <h2>{data.owner.name}</h2>
-    <button class="button" aria-label={playLabel} title={playLabel} onclick={world.toggle}
-      ><Icon name={isPlaying ? 'pause' : 'play'} /></button
-    >
+    <button class="button" aria-label={playLabel} title={playLabel} onclick={world.toggle}>
+      <Icon name={isPlaying ? 'pause' : 'play'} />
+    </button>
     <input
       type="range"
       min={openAt}
@@ -67,14 +67,18 @@
       aria-pressed={isText}
       aria-label={messages.current.asText}
       title={messages.current.asText}
-      onclick={() => (isText = !isText)}><Icon name="text" /></button
+      onclick={() => (isText = !isText)}
     >
+      <Icon name="text" />
+    </button>
     <button
       class="button"
       aria-label={i18n.current.close}
       title={i18n.current.close}
-      onclick={() => dialog.close()}><Icon name="close" /></button
+      onclick={() => dialog.close()}
     >
+      <Icon name="close" />
+    </button>
   </header>
   <div class="content" bind:clientHeight={height}>
     <ChartBody {data} {selected} {isText} maxHeight={Math.max(360, height - 8)} />

@@ -51,9 +51,9 @@
         >
           <code><bdi>{each.name}</bdi></code>
           {#if hasSeveralMachines}<span class="quiet">{each.machine}</span>{/if}
-          {#if hasRepeats && !hasSeveralMachines}<time class="number quiet"
-              >{formatClock(each.steps.at(-1)?.at ?? 0, 1)}</time
-            >{/if}
+          {#if hasRepeats && !hasSeveralMachines}<time class="number quiet">
+              {formatClock(each.steps.at(-1)?.at ?? 0, 1)}
+            </time>{/if}
           <span class:quiet={!each.isRunning}>{statusOf(each)}</span>
         </button>
       </li>
@@ -74,10 +74,10 @@
           step.from === '' ? text.start : words.event(eventOf(data.shape, step), step.to).name}
         <li>
           <time class="number quiet">{formatClock(step.at, 3)}</time>
-          <span
-            >{event} → <b>{words.state(step.to).name}</b>
-            <code class="quiet">{step.detail}</code></span
-          >
+          <span>
+            {event} → <b>{words.state(step.to).name}</b>
+            <code class="quiet">{step.detail}</code>
+          </span>
         </li>
       {/each}
     </ol>

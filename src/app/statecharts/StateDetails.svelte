@@ -30,9 +30,9 @@
     <li>
       {cause.name} <code>{event}</code> → <b>{words.state(to).name}</b>
       {#if dueAt !== undefined}
-        <span class="number"
-          >{messages.current.dueIn((Math.max(0, dueAt - world.now) / 1000).toFixed(1))}</span
-        >
+        <span class="number">
+          {messages.current.dueIn((Math.max(0, dueAt - world.now) / 1000).toFixed(1))}
+        </span>
       {/if}
       <p>{cause.about}</p>
     </li>

@@ -85,11 +85,11 @@
       {#each edges as { edge, rank } (`${edge.from} ${edge.to}`)}
         {@const [start] = edge.points}
         <g class:taken={rank > 0} class:last={rank === 2}>
-          <title
-            >{edge.events
+          <title>
+            {edge.events
               .map((event) => `${words.event(event, edge.to).name} (${event})`)
-              .join(', ')}</title
-          >
+              .join(', ')}
+          </title>
           <path class="line" d={pathOf(edge.points)} />
           <path d={headOf(edge.points)} />
           {#if start && (edge.from === '' || edge.from === '*')}
@@ -108,10 +108,11 @@
           style:left="{x - bounds.x}px"
           style:top="{y - bounds.y}px"
           style:width="{width + 4}px"
-          >{step && edge.events.length > 1
-            ? words.event(eventOf(data.shape, step), edge.to).name
-            : text}</span
         >
+          {step && edge.events.length > 1
+            ? words.event(eventOf(data.shape, step), edge.to).name
+            : text}
+        </span>
       {/if}
     {/each}
     {#each layout.states as { id, isFinal, hasLoop, ...box } (id)}

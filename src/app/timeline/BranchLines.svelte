@@ -77,8 +77,10 @@
         onpointerenter={() => point(branch)}
         onpointerleave={() => point(undefined)}
         onfocus={() => point(branch)}
-        onblur={() => point(undefined)}>{nameOfBranch(branch, i18n.current)}</button
+        onblur={() => point(undefined)}
       >
+        {nameOfBranch(branch, i18n.current)}
+      </button>
     </li>
   {/each}
 </ul>

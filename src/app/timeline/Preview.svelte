@@ -16,9 +16,9 @@
 <div class="head">
   <b class="number">{formatClock(at, 1)}</b>
   {#each preview?.owners ?? [] as owner, index (index)}
-    <span class="owner" class:whole={owner.ready === owner.wanted}
-      >{owner.name} <span class="number">{owner.ready}/{owner.wanted}</span></span
-    >
+    <span class="owner" class:whole={owner.ready === owner.wanted}>
+      {owner.name} <span class="number">{owner.ready}/{owner.wanted}</span>
+    </span>
   {/each}
 </div>
 {#if preview}

@@ -48,20 +48,26 @@
       class="button step"
       aria-label={i18n.current.stepBack}
       title="{i18n.current.stepBack} (Shift+F8)"
-      onclick={() => world.step(-1)}><Icon name="back" /></button
+      onclick={() => world.step(-1)}
     >
+      <Icon name="back" />
+    </button>
     <button
       class="button play"
       aria-label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
       title={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
-      onclick={world.toggle}><Icon name={world.playback.isPlaying ? 'pause' : 'play'} /></button
+      onclick={world.toggle}
     >
+      <Icon name={world.playback.isPlaying ? 'pause' : 'play'} />
+    </button>
     <button
       class="button step"
       aria-label={i18n.current.stepForward}
       title="{i18n.current.stepForward} (F8)"
-      onclick={() => world.step(1)}><Icon name="forward" /></button
+      onclick={() => world.step(1)}
     >
+      <Icon name="forward" />
+    </button>
     <label class="pace" title={i18n.current.explainHint}>
       <span class="unseen">{i18n.current.speed}</span>
       <select
@@ -72,9 +78,9 @@
         }}
       >
         {#each paces as pace (pace)}
-          <option value={String(pace)}
-            >{pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}</option
-          >
+          <option value={String(pace)}>
+            {pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}
+          </option>
         {/each}
       </select>
     </label>
@@ -90,9 +96,9 @@
       {#await import('../statecharts/StatePause.svelte') then { default: StatePause }}
         {#if stateHit}<StatePause hit={stateHit} />{/if}
       {/await}
-    {:else if world.playback.stoppedBy}<span class="said"
-        >{i18n.current.stoppedBy(world.playback.stoppedBy)}</span
-      >
+    {:else if world.playback.stoppedBy}<span class="said">
+        {i18n.current.stoppedBy(world.playback.stoppedBy)}
+      </span>
     {:else if isBehind}
       <button
         class="button"
@@ -100,8 +106,10 @@
         title="{i18n.current.toNow}. {world.playback.isServed
           ? i18n.current.servedPast
           : i18n.current.inPast}"
-        onclick={() => world.seek(world.playback.until)}><Icon name="latest" /></button
+        onclick={() => world.seek(world.playback.until)}
       >
+        <Icon name="latest" />
+      </button>
     {/if}
     {#if world.playback.canUndo}
       <button

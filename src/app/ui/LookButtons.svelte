@@ -13,12 +13,14 @@
   lang={settings.language === 'en' ? 'zh' : 'en'}
   aria-label={i18n.current.languageLabel}
   onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-  >{i18n.current.language}</button
 >
+  {i18n.current.language}
+</button>
 <button
   type="button"
   class="button"
   aria-label={isDark ? i18n.current.themeToChart : i18n.current.themeToAbyss}
   onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
-  ><Icon name={isDark ? 'sun' : 'moon'} /></button
 >
+  <Icon name={isDark ? 'sun' : 'moon'} />
+</button>

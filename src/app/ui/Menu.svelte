@@ -83,8 +83,10 @@
       role="menuitem"
       tabindex="-1"
       class:breaking={action.isBreaking}
-      onclick={() => onact(action)}>{action.text}</button
+      onclick={() => onact(action)}
     >
+      {action.text}
+    </button>
   {/each}
 {/snippet}
 
@@ -109,8 +111,10 @@
     onclick={() => {
       onzoom(key);
       onclose();
-    }}>{i18n.current.zoomTo}</button
+    }}
   >
+    {i18n.current.zoomTo}
+  </button>
   {@render items(harmless)}
   {#if breaking.length > 0}<hr />{/if}
   {@render items(breaking)}

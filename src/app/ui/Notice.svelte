@@ -41,12 +41,14 @@
           onclick={() => {
             action.run();
             close();
-          }}>{action.text}</button
+          }}
         >
+          {action.text}
+        </button>
       {/if}
-      <button class="button" aria-label={i18n.current.dismiss} onclick={close}
-        ><Icon name="close" /></button
-      >
+      <button class="button" aria-label={i18n.current.dismiss} onclick={close}>
+        <Icon name="close" />
+      </button>
     </div>
   {/if}
 </div>

@@ -12,4 +12,5 @@ export interface ExecBody {
 
 /** One line of the response. */
 export type ExecLine =
-  { readonly stream: 'stdout' | 'stderr'; readonly text: string } | { readonly code: number };
+  | { readonly stream: 'stdout' | 'stderr'; readonly text: string }
+  | { readonly code: number };

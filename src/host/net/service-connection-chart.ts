@@ -6,7 +6,8 @@ import { emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
 export type ServiceConnectionEvent = { readonly detail?: string | undefined } & (
-  { type: 'ruleMatched'; hasEndpoint: boolean } | { type: 'reply' | 'timeout' | 'deleted' }
+  | { type: 'ruleMatched'; hasEndpoint: boolean }
+  | { type: 'reply' | 'timeout' | 'deleted' }
 );
 
 export interface ServiceConnectionEffect {

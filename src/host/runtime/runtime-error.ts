@@ -6,7 +6,8 @@ export interface RuntimeError {
 
 /** The result of a runtime call: a value or an error. */
 export type RuntimeResult<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: RuntimeError };
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: RuntimeError };
 
 export const success = <T>(value: T): RuntimeResult<T> => ({ ok: true, value });
 

@@ -195,7 +195,8 @@ export class Bootstrap {
   private *markServiceCidrReady(): Coroutine {
     const resource = this.server.registry.named('servicecidrs.networking.k8s.io');
     const range = resource?.cache.get(resource.key('', 'kubernetes'))?.object as
-      ServiceCIDR | undefined;
+      | ServiceCIDR
+      | undefined;
     if (resource === undefined || range === undefined) return;
     const { metadata, spec, status } = range;
     if (metadata.deletionTimestamp !== undefined) return;

@@ -164,7 +164,8 @@ function isRelated(registry: ResourceRegistry, pod: Pod, attempted: AccessAttrib
   if (resource === 'persistentvolumes') {
     const volumes = registry.named(resource);
     const volume = volumes?.cache.get(volumes.key('', name))?.object as
-      PersistentVolume | undefined;
+      | PersistentVolume
+      | undefined;
     const claim = volume?.spec?.claimRef;
     return (
       pod.metadata.namespace === claim?.namespace &&

@@ -7,7 +7,14 @@ import type { ResourceRegistry, Resource } from './resource.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 
 export type Verb =
-  'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
+  | 'get'
+  | 'list'
+  | 'watch'
+  | 'create'
+  | 'update'
+  | 'patch'
+  | 'delete'
+  | 'deletecollection';
 
 export interface Route {
   readonly verb: string;

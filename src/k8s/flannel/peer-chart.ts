@@ -4,7 +4,8 @@ import { Chart } from '../../kernel/index.ts';
 import { type SubnetLease, isSameLease } from './backend.ts';
 
 export type PeerEvent = { readonly detail?: string | undefined } & (
-  { type: 'nodeSeen'; lease: SubnetLease | undefined } | { type: 'nodeDeleted' }
+  | { type: 'nodeSeen'; lease: SubnetLease | undefined }
+  | { type: 'nodeDeleted' }
 );
 
 export interface PeerEffect {

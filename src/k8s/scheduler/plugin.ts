@@ -55,7 +55,11 @@ export type Profiles = ReadonlyMap<string, readonly SchedulerPlugin[]>;
 export const defaultSchedulerName = 'default-scheduler';
 
 export type ClusterChange =
-  'node added' | 'node updated' | 'pod added' | 'pod deleted' | 'volume changed';
+  | 'node added'
+  | 'node updated'
+  | 'pod added'
+  | 'pod deleted'
+  | 'volume changed';
 
 export const maxScore = 100;
 

@@ -32,7 +32,13 @@ const forbidden = /[\0-\x08\v\f\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]/;
 
 /** A decoded value. Keys are not strings yet, so `1` and `"1"` are different keys. */
 type Value =
-  string | number | bigint | boolean | null | readonly Value[] | ReadonlyMap<Value, Value>;
+  | string
+  | number
+  | bigint
+  | boolean
+  | null
+  | readonly Value[]
+  | ReadonlyMap<Value, Value>;
 
 /** The maximum share of a large document's nodes that may come from aliases. */
 const aliasShare = 0.99;

@@ -75,7 +75,7 @@ export function formatDate(epochMs: number, format: string, zone: TimeZone = utc
       if (text === undefined || flag === '') return text ?? whole;
       if (flag === '^') return text.toUpperCase();
       return text.replace(/^[0 ]+(?=.)/, ({ length }) =>
-        (({ '-': '', _: ' ' })[flag] ?? '0').repeat(length),
+        ({ '-': '', _: ' ' }[flag] ?? '0').repeat(length),
       );
     },
   );

@@ -23,7 +23,12 @@ export type RequestResult =
     }
   | {
       readonly type:
-        'connected' | 'waiting' | 'refused' | 'unreachable' | 'unanswered' | 'unresolved';
+        | 'connected'
+        | 'waiting'
+        | 'refused'
+        | 'unreachable'
+        | 'unanswered'
+        | 'unresolved';
     };
 
 /** Something that happened to a request on one machine. */

@@ -24,7 +24,9 @@ import type { Fault, Input } from './input.ts';
 export const inputAddress = 2;
 
 export type ExternalEvent =
-  PublishedEvent | { readonly type: 'boot' } | { readonly type: 'input'; readonly input: Input };
+  | PublishedEvent
+  | { readonly type: 'boot' }
+  | { readonly type: 'input'; readonly input: Input };
 
 /** The faults that can be injected into a machine's network card. */
 export interface Cable {

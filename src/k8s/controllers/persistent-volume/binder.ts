@@ -169,11 +169,7 @@ function syncBoundClaim(view: ReconcileView, claim: PersistentVolumeClaim): Reco
   );
 }
 
-const markLost = (
-  claim: PersistentVolumeClaim,
-  reason: string,
-  message: string,
-): ReconcileResult =>
+const markLost = (claim: PersistentVolumeClaim, reason: string, message: string): ReconcileResult =>
   claim.status?.phase === 'Lost'
     ? nothingToDo
     : {

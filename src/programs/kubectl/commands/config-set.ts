@@ -189,7 +189,8 @@ function checkCredentials(context: Context, name: string, flags: CredentialFlags
 
 function setProvider(value: Value, flags: CredentialFlags, { set, remove }: Pairs): void {
   const old = value['auth-provider'] as
-    { name: string; config?: Record<string, string> } | undefined;
+    | { name: string; config?: Record<string, string> }
+    | undefined;
   const name = flags.changed.has('auth-provider') ? flags['auth-provider'] : old?.name;
   if (name === undefined) return;
   const config = { ...(old?.name === name ? old.config : {}), ...set };

@@ -41,7 +41,8 @@ function* printLogs(
   try {
     for (let left = request.asked.length; left > 0; left--) {
       const answer = (yield* select([request.answers], answerTimeoutMs))?.value as
-        LogAnswer | undefined;
+        | LogAnswer
+        | undefined;
       if (answer === undefined) break;
       silent.delete(answer.nodeId);
       for (const { taskId, time, stream, text } of answer.lines) {

@@ -116,7 +116,8 @@ function* query(
     const until = process.site.now + timeoutMs / tries;
     while (open.size > 0 && process.site.now < until) {
       const answer = (yield* select([inbox], until - process.site.now))?.value as
-        DnsAnswer | undefined;
+        | DnsAnswer
+        | undefined;
       if (answer === undefined || !open.delete(answer.id)) continue;
       if (!hasAnswer) process.print(`Server:\t\t${server.name}\nAddress:\t${server.ip}:53\n\n`);
       hasAnswer = true;

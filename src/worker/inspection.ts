@@ -1,0 +1,43 @@
+/** What the inspector shows about an object, a machine or a component. */
+import type { Reason } from '../k8s/client/reason.ts';
+
+/** The inspector's subject: an object by uid, a machine, or a machine's component. */
+export type InspectorSubject =
+  | { readonly type: 'object'; readonly uid: string }
+  | { readonly type: 'machine'; readonly name: string }
+  | { readonly type: 'component'; readonly machine: string; readonly name: string };
+
+export interface EventLine {
+  readonly type: string;
+  readonly reason: string;
+  readonly age: string;
+  readonly from: string;
+  readonly message: string;
+  readonly count: number;
+}
+
+/** One write in an object's chain of causes. Chains are ordered newest first. */
+export interface Cause {
+  readonly at: number;
+  /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
+  readonly by: string;
+  readonly what: string;
+  readonly because?: Reason | undefined;
+}
+
+export interface Inspection {
+  readonly subject: InspectorSubject;
+  readonly title: string;
+  readonly kind: string;
+  readonly yaml: string;
+  readonly events: readonly EventLine[];
+  /** Whether the statechart diagram has something to show for it. */
+  readonly hasCharts: boolean;
+  readonly why: readonly Cause[];
+  /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
+  readonly tables: readonly {
+    readonly title: string;
+    readonly columns: readonly string[];
+    readonly rows: readonly (readonly string[])[];
+  }[];
+}
