@@ -1,4 +1,4 @@
-/** What the inspector shows about an object, a machine or a component. */
+/** The inspector's view of an object, a machine or a component. */
 import type { Reason } from '../k8s/client/reason.ts';
 
 /** The inspector's subject: an object by uid, a machine, or a machine's component. */

@@ -4,7 +4,6 @@
  */
 import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/tab-completion.ts';
-import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { Input } from '../world/inputs/input.ts';

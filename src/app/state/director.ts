@@ -6,6 +6,7 @@ import {
   type UpdateListener,
   remoteDirector,
 } from '../../worker/protocol.ts';
+import { newWorker } from './new-worker.ts';
 import { isServed } from './page-mode.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
@@ -16,12 +17,7 @@ function startWorker(onChunk: ConnectionListener, onInput: (at: number) => void)
   const load = (isRetry: boolean) =>
     // Wrapped in an object, because a promise would mistake Comlink's proxy for a thenable.
     new Promise<{ remote: Director }>((resolve) => {
-      // The built worker is a classic script, because a module cannot load its chunks synchronously.
-      worker = import.meta.env.DEV
-        ? new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
-            type: 'module',
-          })
-        : new Worker(new URL('../../worker/director.worker.ts', import.meta.url));
+      worker = newWorker();
       const remote = wrap<Director>(worker) as unknown as Director;
       worker.onerror = () => (isRetry ? onChunk(false) : resolve(load(true)));
       worker.onmessage = ({ data }) => {

@@ -1,19 +1,12 @@
 /** Runs a task in a new worker, so that no input can freeze the page or its cluster. */
 import { wrap } from 'comlink';
 import type { Marker, Tasks as FileTasks } from '../../worker/for-lessons.ts';
+import { newWorker } from './new-worker.ts';
 
 type Tasks = FileTasks & Marker;
 
 /** Starts a worker for tasks. Its first message says that it has loaded. */
-export function startTaskWorker(): Worker {
-  // The bundler needs literal options. The built worker is a classic script.
-  return import.meta.env.DEV
-    ? new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
-        type: 'module',
-        name: 'tasks',
-      })
-    : new Worker(new URL('../../worker/director.worker.ts', import.meta.url), { name: 'tasks' });
-}
+export const startTaskWorker = (): Worker => newWorker('tasks');
 
 /** Rejects if the task fails, or takes longer than `timeoutMs`, which includes the worker's download. */
 export async function runTask<Name extends keyof Tasks>(
