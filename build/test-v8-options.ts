@@ -32,6 +32,9 @@ function supported(options: readonly string[]): string[] {
 /** Returns V8's options for Vitest's workers. */
 export const testV8Options = (): string[] => supported(wanted);
 
+/** V8's options for a Chromium that only simulates. It ignores those that it does not know. */
+export const chromiumV8Options: readonly string[] = wanted;
+
 /**
  * Returns V8's options for a `kubarium` process of a test. With any option, `kubarium run` does not
  * use its startup snapshot.

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { isPractice } from '../../src/cli/lesson/practice.ts';
+import { isPractice } from '../../src/lesson/exam/check/check-practice.ts';
 
 const recordFile = 'tests/lessons/checked-lessons.json';
 

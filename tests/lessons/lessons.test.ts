@@ -1,40 +1,30 @@
 /** One test for each lesson, challenge, exam, task and drill: it passes `kubarium lesson check` (lessons/FORMAT.md). */
-import { execFile } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { promisify } from 'node:util';
-import { Worker } from 'node:worker_threads';
-import { afterAll, beforeAll, describe, it } from 'vitest';
-import type { TimedVerdict } from '../../src/cli/lesson/timed-check.ts';
+import { afterAll, describe, it } from 'vitest';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
 import { practiceIn } from '../../src/cli/lesson/practice.ts';
-import type { CheckTask } from '../../src/cli/lesson/thread.ts';
 import { formatProblem } from '../../src/lesson/read/index.ts';
 import { isRewriting } from '../rewriting.ts';
 import { isUnchangedSinceFullCheck, recordFullCheck } from './checked-lessons.ts';
+import { type Checker, startInChromium, startWithCache } from './checkers.ts';
 
 /**
- * Each thread of the checker compiles the whole simulation again, which is costly. The lessons are
- * less than half of Vitest's work, so they get half of the cores, and other files get the rest.
+ * Each checker compiles the whole simulation again, which is costly. The lessons are less than half
+ * of Vitest's work, so they get half of the cores, and other files get the rest.
  */
-const threadCount = Math.max(1, Math.floor(availableParallelism() / 2));
+const groupCount = Math.max(1, Math.floor(availableParallelism() / 2));
 
 const { lessons, broken } = contentsOf('lessons');
 const ids = [...lessons, ...broken, ...practiceIn('lessons')];
 
-// This rebuilds dist-node if it is out of date.
-beforeAll(async () => {
-  await promisify(execFile)(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
-});
-
-for (let number = 0; number < threadCount; number++) {
+for (let number = 0; number < groupCount; number++) {
   describe.concurrent('lesson check', () => {
-    /** The thread of the built checker, which is faster than the source and caches its results. */
-    let thread: Worker | undefined;
-    afterAll(async () => void (await thread?.terminate()));
+    /** The checkers that are ready for the next test, by the function that started them. */
+    const idle = new Map<() => Promise<Checker>, Checker>();
+    afterAll(() => Promise.all([...idle.values()].map((checker) => checker.close())));
 
-    it.for(ids.filter((_, index) => index % threadCount === number))(
+    it.for(ids.filter((_, index) => index % groupCount === number))(
       '%s has no problems',
       { timeout: 600_000, concurrent: false },
       async (id, { expect, onTestFinished }) => {
@@ -44,14 +34,13 @@ for (let number = 0; number < threadCount; number++) {
         const usesCache =
           id === broken[0] || existsSync(`node_modules/.kubarium/lessons/${id}.json.gz`);
 
-        const worker = thread ?? new Worker('./dist-node/lesson-thread.js', { execArgv: [] });
-        // A thread that has crashed or is still busy must not answer the next test.
-        thread = undefined;
-        onTestFinished(async () => void (thread === worker || (await worker.terminate())));
-        const options = { seeds: 0, hasMutants, usesCache };
-        worker.postMessage({ folder: 'lessons', id, options } satisfies CheckTask);
-        const [{ problems }] = (await once(worker, 'message')) as [TimedVerdict];
-        thread = worker;
+        const start = usesCache ? startWithCache : startInChromium;
+        const checker = idle.get(start) ?? (await start());
+        // A checker that has crashed or is still busy must not answer the next test.
+        idle.delete(start);
+        onTestFinished(async () => void (idle.has(start) || (await checker.close())));
+        const { problems } = await checker.check(id, hasMutants);
+        idle.set(start, checker);
 
         const lines = problems.map(
           (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,

@@ -19,7 +19,8 @@ import { linkOf, previewPort } from '../lesson/author/replay-link.ts';
 import { showPlay } from '../lesson/author/show-play.ts';
 import { syncLesson } from '../lesson/author/sync.ts';
 import { watchLessons } from '../lesson/author/watch.ts';
-import { isPractice, playTask, practiceIn, tasksOf } from '../lesson/practice.ts';
+import { isPractice } from '../../lesson/exam/check/check-practice.ts';
+import { playTask, practiceIn, tasksOf } from '../lesson/practice.ts';
 import { describeSystemError } from '../files.ts';
 import { readSessionFile } from '../open-world.ts';
 

@@ -1,10 +1,10 @@
 /** Checks one lesson of a folder, with the play cache on disk, and measures how long it takes. */
-import { isInBuiltInCourse } from '../../lesson/check/built-in.ts';
+import { checkById } from '../../lesson/check/check-by-id.ts';
 import { contentsOf, readerOf } from './folder.ts';
 import type { CheckOptions } from '../../lesson/check/play.ts';
-import { checkLesson, type Verdict } from '../../lesson/check/check.ts';
+import type { Verdict } from '../../lesson/check/check.ts';
 import { FilePlayCache } from './play-cache.ts';
-import { checkPractice, isPractice } from './practice.ts';
+import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
@@ -18,20 +18,14 @@ export interface TimedVerdict extends Verdict {
   readonly seconds: number;
 }
 
-/** Checks a lesson in a folder. The folder's courses decide whether it is built in. */
 export function timedCheck(
   folder: string,
   id: string,
   { usesCache, ...options }: FolderCheckOptions,
 ): TimedVerdict {
   const startedAt = performance.now();
-  if (isPractice(id)) {
-    const own = checkPractice(folder, id, { seeds: options.seeds, isBrief: !options.hasMutants });
-    return { ...own, seconds: (performance.now() - startedAt) / 1_000 };
-  }
-  const read = readerOf(folder);
-  const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
-  const cache = usesCache ? new FilePlayCache(id) : noCache;
-  const verdict = checkLesson(read, id, { ...options, isBuiltIn, cache });
+  const cache = usesCache && !isPractice(id) ? new FilePlayCache(id) : noCache;
+  const { courses } = contentsOf(folder);
+  const verdict = checkById(readerOf(folder), courses, id, { ...options, cache });
   return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
 }

@@ -1,0 +1,50 @@
+/**
+ * Runs a module in Chromium. Learners run the simulation there, and it needs about 40% less CPU time
+ * than in Node 20.
+ */
+import { chromium } from 'playwright';
+import { build, type Rolldown } from 'vite';
+import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../build/chromium.ts';
+import { chromiumV8Options } from '../build/test-v8-options.ts';
+
+export interface ChromiumModule<Exports extends Record<string, (...args: never[]) => unknown>> {
+  /** Calls an exported function. Its arguments and its result travel as JSON. */
+  call<Name extends keyof Exports & string>(
+    name: Name,
+    ...args: Parameters<Exports[Name]>
+  ): Promise<ReturnType<Exports[Name]>>;
+  /** Ends the browser, even during a call. */
+  close(): Promise<void>;
+}
+
+/** @param entry the absolute path of a module that uses nothing of Node. */
+export async function loadInChromium<Exports extends Record<string, (...args: never[]) => unknown>>(
+  entry: string,
+): Promise<ChromiumModule<Exports>> {
+  const [{ output }] = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    build: {
+      write: false,
+      minify: false,
+      target: 'esnext',
+      lib: { entry, formats: ['iife'], name: 'loaded' },
+      rolldownOptions: { output: { strict: true } },
+    },
+  })) as [Rolldown.RolldownOutput];
+  const browser = await chromium.launch({
+    executablePath: CHROMIUM_PATH,
+    args: [...CHROMIUM_ARGUMENTS, `--js-flags=${chromiumV8Options.join(' ')}`],
+  });
+  const page = await browser.newPage();
+  await page.addScriptTag({ content: output[0].code });
+  return {
+    async call(name, ...args) {
+      const result = await page.evaluate(
+        `JSON.stringify([loaded.${name}(...${JSON.stringify(args)})])`,
+      );
+      return JSON.parse(result as string)[0];
+    },
+    close: () => browser.close(),
+  };
+}

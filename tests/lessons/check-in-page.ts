@@ -1,0 +1,13 @@
+/** The checker for Chromium, which gets the lessons folder as data. */
+import { checkById } from '../../src/lesson/check/check-by-id.ts';
+
+let files = new Map<string, Uint8Array>();
+
+/** @param base64 the contents of each file, by its path in the folder. */
+export function setFiles(base64: Record<string, string>): void {
+  const bytesOf = (text: string) => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
+  files = new Map(Object.entries(base64).map(([path, text]) => [path, bytesOf(text)]));
+}
+
+export const check = (courses: readonly string[], id: string, hasMutants: boolean) =>
+  checkById((path) => files.get(path), courses, id, { seeds: 0, hasMutants });

@@ -1,0 +1,48 @@
+/** Two ways to check the entries of `lessons`, one after another, outside the test's own thread. */
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { normalizePath } from 'vite';
+import { contentsOf } from '../../src/cli/lesson/folder.ts';
+import type { CheckTask } from '../../src/cli/lesson/thread.ts';
+import type { Verdict } from '../../src/lesson/check/check.ts';
+import { loadInChromium } from '../in-chromium.ts';
+import type * as InPage from './check-in-page.ts';
+
+export interface Checker {
+  check(id: string, hasMutants: boolean): Promise<Verdict>;
+  /** Also ends a check that is running. */
+  close(): Promise<unknown>;
+}
+
+/** Plays everything, without a cache. */
+export async function startInChromium(): Promise<Checker> {
+  const page = await loadInChromium<typeof InPage>(join(import.meta.dirname, 'check-in-page.ts'));
+  const files = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
+    .filter((path) => statSync(join('lessons', path)).isFile())
+    .map((path) => [normalizePath(path), readFileSync(join('lessons', path), 'base64')]);
+  await page.call('setFiles', Object.fromEntries(files));
+  const { courses } = contentsOf('lessons');
+  return {
+    check: (id, hasMutants) => page.call('check', courses, id, hasMutants),
+    close: () => page.close(),
+  };
+}
+
+/** Uses the thread of `kubarium lesson check`, which reads and writes the play cache. */
+export async function startWithCache(): Promise<Checker> {
+  // This rebuilds dist-node if it is out of date.
+  await promisify(execFile)(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
+  const worker = new Worker('./dist-node/lesson-thread.js', { execArgv: [] });
+  return {
+    async check(id, hasMutants) {
+      const options = { seeds: 0, hasMutants, usesCache: true };
+      worker.postMessage({ folder: 'lessons', id, options } satisfies CheckTask);
+      return (await once(worker, 'message'))[0] as Verdict;
+    },
+    close: () => worker.terminate(),
+  };
+}
