@@ -294,7 +294,7 @@ export class SessionDirector extends Queries implements Director {
       if (until === undefined) return;
       const engine = this.checkpoints.take(until, inputs);
       try {
-        while (!engine.advance(until, this.limits(seekMs, false))) {
+        while (!engine.replay(until, this.limits(seekMs, false))) {
           this.seeking.reportProgress({ now: engine.now, until });
           await this.environment.yieldToEvents();
           if (!isCurrent()) return this.checkpoints.keep(engine);

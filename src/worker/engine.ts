@@ -235,6 +235,17 @@ export class InlineEngine implements Engine {
     return false;
   }
 
+  /** Like `advance`, if no time before `until` will be shown. Messages on the way are not drawn. */
+  replay(until: Ms, limits: AdvanceLimits): boolean {
+    const { messages } = this.observer;
+    messages.shownFrom = until;
+    try {
+      return this.advance(until, limits);
+    } finally {
+      messages.shownFrom = 0;
+    }
+  }
+
   halt(): void {
     this.recorder.isHalted = true;
   }

@@ -2,7 +2,7 @@
  * Turns each packet in the trace into a flight: a message that the cluster view animates. The
  * client program of a control plane connection is learned from its first packet.
  */
-import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
+import { type Ms, timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import type { Flight, FlightEndpoint } from '../protocol.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -15,8 +15,11 @@ function serverAt(end: string): string | undefined {
   return end.endsWith(':10250') ? 'kubelet' : undefined;
 }
 
-/** The maximum number of client addresses to remember. */
+/** A client address is remembered until at least this many others have been used. */
 const maxClients = 10_000;
+
+/** The page draws a message for at least this long (`progressOf` in scene/flight-drawing.ts). */
+export const minDrawnMs = 1;
 
 /**
  * A heartbeat takes 0.25 ms, too short for any frame, so it is drawn for `drawnMs`. The extra
@@ -25,8 +28,11 @@ const maxClients = 10_000;
 const heartbeat = { drawnMs: 400, leastGapMs: 99 };
 
 export class FlightReader {
+  /** No earlier time will be shown, so a message that arrives before it needs no flight. */
+  shownFrom: Ms = 0;
   /** The program behind each client address (`ip:port`). */
-  private readonly clients = new Map<string, string>();
+  private clients = new Map<string, string>();
+  private olderClients = new Map<string, string>();
   /** When the last drawn heartbeat was sent to each machine. */
   private readonly heartbeats = new Map<string, number>();
   /** Machines where a load balancer listens on the API server's port. */
@@ -37,14 +43,20 @@ export class FlightReader {
     this.placeOf = placeOf;
   }
 
-  /** Converts a `flight` record. Returns undefined for bare acknowledgements. */
+  /** Converts a `flight` record. Returns undefined for a message that is not drawn. */
   flightOf(entry: TraceEntry): Flight | undefined {
     const fields: Fields = entry.record;
     const program = text(fields, 'program');
     const what = text(fields, 'what');
     if (program === 'etcd' && what.startsWith('Msg')) return this.raft(entry, fields, what);
-    if (fields['isBrief'] !== true || isProbe(fields)) return this.packet(entry, fields, what);
-    return what === '' ? undefined : this.call(entry, fields, program, what);
+    const isShown = Number(fields['dueAt']) + minDrawnMs >= this.shownFrom;
+    if (fields['isBrief'] !== true || isProbe(fields))
+      return isShown ? this.packet(entry, fields, what) : undefined;
+    if (what === '') return undefined;
+    const server = serverAt(text(fields, 'dst'));
+    if (program === 'haproxy') this.balancers.add(text(fields, 'from'));
+    if (server !== undefined) this.rememberClient(text(fields, 'src'), program);
+    return isShown ? this.call(entry, fields, program, what) : undefined;
   }
 
   private raft(entry: TraceEntry, fields: Fields, what: string): Flight | undefined {
@@ -65,24 +77,17 @@ export class FlightReader {
     const from = { machine: text(fields, 'from'), component: program };
     const machine = text(fields, 'to');
     const server = serverAt(dst);
-    if (program === 'haproxy') this.balancers.add(from.machine);
-    if (server !== undefined) this.rememberClient(src, program);
-    const component =
-      (server && this.balancers.has(machine) ? 'haproxy' : server) ?? this.clients.get(dst) ?? '';
+    const client = this.clients.get(dst) ?? this.olderClients.get(dst) ?? '';
+    const component = (server && this.balancers.has(machine) ? 'haproxy' : server) ?? client;
     const to = component === '' ? { machine } : { machine, component };
     return flight(entry, from, to, kindOf(server, src, what), what);
   }
 
-  /** Remembers a client and evicts the oldest one, whose connection is long closed. */
+  /** Remembers a client, and forgets those whose connections are long closed. */
   private rememberClient(client: string, program: string): void {
-    const { clients } = this;
-    clients.delete(client);
-    clients.set(client, program);
-    if (clients.size <= maxClients) return;
-    for (const oldest of clients.keys()) {
-      clients.delete(oldest);
-      return;
-    }
+    if (this.clients.set(client, program).size < maxClients) return;
+    this.olderClients = this.clients;
+    this.clients = new Map();
   }
 
   private packet(entry: TraceEntry, fields: Fields, what: string): Flight {
@@ -102,7 +107,7 @@ export class FlightReader {
   }
 }
 
-/** Creates a flight. A replay makes one for every packet, so it has no spread and formats no fraction. */
+/** Creates a flight. Playback makes one for every packet, so it has no spread and formats no fraction. */
 function flight(
   { at, record }: TraceEntry,
   from: FlightEndpoint,

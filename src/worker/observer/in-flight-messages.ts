@@ -1,11 +1,10 @@
 /** Messages that are new or still in flight, for the cluster view to draw. */
 import type { Ms } from '../../kernel/index.ts';
 import type { Flight } from '../protocol.ts';
+import { minDrawnMs } from './flights.ts';
 
 /** The maximum number of messages in one update. The newest are kept. */
 const maxFlights = 400;
-/** The page draws a message for at least this long (`progressOf` in scene/flight-drawing.ts). */
-const minDrawnMs = 1;
 
 export class InFlightMessages {
   private flights: Flight[] = [];

@@ -84,7 +84,7 @@ export class Observer {
   private readonly changedObjects = new Set<string>();
   private readonly changedMachines = new Set<string>();
   private readonly removed = new Set<string>();
-  private readonly messages = new FlightReader((ip) => this.endpointOf(ip));
+  readonly messages = new FlightReader((ip) => this.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
   private readonly terminals = new Terminals();

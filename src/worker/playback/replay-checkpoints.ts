@@ -110,7 +110,7 @@ export class ReplayCheckpoints {
       this.building = undefined;
     else if (building !== undefined) {
       building.engine.setInputs(branch.inputs);
-      if (building.engine.advance(building.to, limits)) {
+      if (building.engine.replay(building.to, limits)) {
         this.engines.push(building.engine);
         this.building = undefined;
       }
@@ -119,7 +119,7 @@ export class ReplayCheckpoints {
     const { move, missing } = this.plan(branch);
     if (move !== undefined) {
       move.engine.setInputs(branch.inputs);
-      move.engine.advance(move.to, limits);
+      move.engine.replay(move.to, limits);
       return true;
     }
     if (missing === undefined) return false;

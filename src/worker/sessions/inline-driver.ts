@@ -9,5 +9,5 @@ export const inlineDriver = (
   inputs: options.inputs,
   book: options.book,
   open: (book) => new InlineEngine({ ...options, book }),
-  advance: (engine, until) => engine.advance(until, limits()),
+  advance: (engine, until) => engine.replay(until, limits()),
 });

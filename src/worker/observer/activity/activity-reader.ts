@@ -71,6 +71,7 @@ export class ActivityReader {
     const record = recordOf(entry);
     switch (record?.type) {
       case 'write':
+        if (record.object.kind === 'Lease') return this.ofLease(at, record.object as Lease);
         return this.ofWrite(at, { ...record, user: narratedUser(record) });
       case 'fault':
         return faultActivity(at, record, this.cluster, this.machines);
@@ -127,7 +128,6 @@ export class ActivityReader {
     const { object, user } = record;
     const { kind, metadata } = object;
     const previous = this.cluster.objects.get(metadata.uid);
-    if (kind === 'Lease') return this.ofLease(at, object as Lease, previous as Lease | undefined);
     // Objects restored from an etcd snapshot are not new writes.
     if (user === 'etcd') return undefined;
     if (unnarratedKinds.has(kind) || bootstrapUsers.test(user)) return undefined;
@@ -149,11 +149,8 @@ export class ActivityReader {
     return kind === 'EndpointSlice' ? sliceActivity(write) : objectActivity(write);
   }
 
-  private ofLease(
-    at: number,
-    lease: Lease,
-    previous: Lease | undefined,
-  ): ActivityDraft | undefined {
+  private ofLease(at: number, lease: Lease): ActivityDraft | undefined {
+    const previous = this.cluster.objects.get(lease.metadata.uid) as Lease | undefined;
     const isTaken = previous && previous.spec?.holderIdentity !== lease.spec?.holderIdentity;
     const taken = isTaken ? leaseActivity(at, lease, previous, this.machines) : undefined;
     return taken ?? this.heartbeats.activityOf(at, this.cluster);
