@@ -1,4 +1,5 @@
 /** Measures the page while 1,000 Pods start: long tasks, frames per second, and bytes received. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright';
 import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, median } from './measure.ts';
@@ -9,13 +10,6 @@ const settledMs = 3_000;
 /** Real ms after which a world that has not opened, or not started its Pods, is an error. */
 const timeout = 180_000;
 
-/** The test hook that src/app/main.ts exposes. */
-declare const kubarium: {
-  readonly world: {
-    readonly opened: Promise<void>;
-    readonly model: { readonly owners: Map<string, { readonly ready: number }> };
-  };
-};
 declare function requestAnimationFrame(callback: () => void): number;
 
 /** The page's figures from the command until the last Pod is Ready. */
@@ -77,7 +71,7 @@ async function measureRun(browser: Browser, url: string): Promise<PodStartFigure
     await page.goto(url);
     await page.locator('div.screen[data-ready=true]').waitFor({ timeout });
     // The console takes input before the world has booted.
-    await page.evaluate(() => kubarium.world.opened);
+    await page.locator('[data-open=true]').waitFor({ state: 'attached', timeout });
     await page.waitForTimeout(settledMs);
     return await startPods(page);
   } finally {
@@ -90,28 +84,31 @@ export async function startPods(page: Page): Promise<PodStartFigures> {
   await page.getByLabel('Speed').selectOption('10');
   await page.locator('#pane-console textarea').focus();
   await page.keyboard.insertText(`kubectl create deployment web --image=nginx --replicas=${pods}`);
-  // The director's worker starts first. Counting there adds no work to the main thread.
-  const sent = await page.workers()[0]?.evaluateHandle(countBytes);
-  // Playwright injects a large script for its first wait, which would count as a long task.
-  await page.waitForFunction(() => true);
+  // The director's worker starts first. Watching there adds no work to the main thread, and needs
+  // no test hook, which earlier releases lack.
+  const [worker] = page.workers();
+  if (worker === undefined) throw new Error('the page has no worker');
+  const updates = await worker.evaluateHandle(watchUpdates, pods);
   const watched = await page.evaluateHandle(watchMainThread);
   await page.keyboard.press('Enter');
-  await page.waitForFunction(
-    (count) => [...kubarium.world.model.owners.values()].some(({ ready }) => ready === count),
-    pods,
-    { polling: 250, timeout },
-  );
-  return { ...(await watched.jsonValue()), bytes: (await sent?.jsonValue())?.bytes ?? NaN };
+  const deadline = Date.now() + timeout;
+  while (!(await updates.jsonValue()).isReady) {
+    if (Date.now() > deadline) throw new Error(`the Pods were not Ready after ${timeout} ms`);
+    await sleep(250);
+  }
+  return { ...(await watched.jsonValue()), bytes: (await updates.jsonValue()).bytes };
 }
 
 /** Runs in the worker. Comlink sends each update as a call, whose type is `APPLY`. */
-function countBytes(): { bytes: number } {
-  const sent = { bytes: 0 };
+function watchUpdates(count: number): { bytes: number; isReady: boolean } {
+  const sent = { bytes: 0, isReady: false };
   const { prototype } = MessagePort;
   const post = prototype.postMessage;
   prototype.postMessage = function postAndCount(...args: unknown[]) {
     const message = args[0] as { readonly type?: string } | null;
-    if (message?.type === 'APPLY') sent.bytes += JSON.stringify(message).length;
+    const json = message?.type === 'APPLY' ? JSON.stringify(message) : '';
+    sent.bytes += json.length;
+    sent.isReady ||= json.includes(`"ready":${count},`);
     Reflect.apply(post, this, args);
   };
   return sent;
