@@ -1,5 +1,9 @@
 import { defineConfig } from '@playwright/test';
+import { pageV8Options } from './build/test-v8-options.ts';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
+
+/** These flags save about a tenth of the CPU time. */
+const economy = ['--in-process-gpu', `--js-flags=${pageV8Options.join(' ')}`];
 
 /** Tests the built page in a real browser. Build it first. */
 export default defineConfig({
@@ -26,6 +30,6 @@ export default defineConfig({
     serviceWorkers: 'block',
     locale: 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],
-    launchOptions: { executablePath: CHROMIUM_PATH, args: [...CHROMIUM_ARGUMENTS] },
+    launchOptions: { executablePath: CHROMIUM_PATH, args: [...CHROMIUM_ARGUMENTS, ...economy] },
   },
 });

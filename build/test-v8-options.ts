@@ -35,6 +35,17 @@ export const testV8Options = (): string[] => supported(wanted);
 /** V8's options for a Chromium that only simulates. It ignores those that it does not know. */
 export const chromiumV8Options: readonly string[] = wanted;
 
+/** V8's options for a test's page, which is closed before most optimized code would be used. */
+export const pageV8Options: readonly string[] = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=512',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+  '--invocation-count-for-maglev=3000',
+  '--invocation-count-for-turbofan=100000',
+];
+
 /**
  * Returns V8's options for a `kubarium` process of a test. With any option, `kubarium run` does not
  * use its startup snapshot.

@@ -144,6 +144,21 @@ test('the plain-text console for screen readers runs commands', async ({ page })
   await expect(page.getByLabel('Command')).toHaveValue('echo 好');
   await untilFinished(page, () => page.getByLabel('Command').press('Enter'));
   await expect(page.getByRole('log')).toContainText(/\$ echo 好\s*好/);
+
+  await test.step('typing elsewhere also goes to the plain-text console', async () => {
+    await page.getByRole('tab', { name: 'Events' }).click();
+    await page.keyboard.type('echo typed');
+    await expect(page.getByLabel('Command')).toHaveValue('echo typed');
+    await untilFinished(page, () => page.keyboard.press('Enter'));
+    await expect(page.getByRole('log')).toContainText(/\ntyped|\$ echo typed\s*typed/);
+    // Typing in another input field stays there.
+    await page.getByRole('tab', { name: 'Editor' }).click();
+    await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
+    await page.getByRole('button', { name: 'New file' }).click();
+    await expect(page.getByLabel('File name')).toBeFocused();
+    await page.keyboard.type('kube.yaml');
+    await expect(page.getByLabel('File name')).toHaveValue('kube.yaml');
+  });
 });
 
 test('on a phone, tapping a command runs it', async ({ browser }) => {
@@ -218,22 +233,4 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
   await expect.poll(() => consoleText(page)).toContain('$ echo 你');
   await page.keyboard.press('Enter');
   await waitForOutput('你');
-});
-
-test('typing also goes to the plain-text console', async ({ page }) => {
-  await openHeld(page);
-  await page.getByRole('button', { name: 'Plain text' }).click();
-  await expect(page.getByLabel('Command')).toBeVisible();
-  await page.getByRole('tab', { name: 'Events' }).click();
-  await page.keyboard.type('echo typed');
-  await expect(page.getByLabel('Command')).toHaveValue('echo typed');
-  await untilFinished(page, () => page.keyboard.press('Enter'));
-  await expect(page.getByRole('log')).toContainText(/\ntyped|\$ echo typed\s*typed/);
-  // Typing in another input field stays there.
-  await page.getByRole('tab', { name: 'Editor' }).click();
-  await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-  await page.getByRole('button', { name: 'New file' }).click();
-  await expect(page.getByLabel('File name')).toBeFocused();
-  await page.keyboard.type('kube.yaml');
-  await expect(page.getByLabel('File name')).toHaveValue('kube.yaml');
 });

@@ -116,7 +116,19 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   expect(errors).toEqual([]);
 });
 
-test('New file asks for a name and does not overwrite an existing file', async ({ page }) => {
+const editorLines = async (page: Page): Promise<string[]> => {
+  const lines = page.locator('.monaco-editor .view-line');
+  return lines.evaluateAll((all) =>
+    all
+      .map((line) => ({ y: line.getBoundingClientRect().top, text: line.textContent ?? '' }))
+      .sort((a, b) => a.y - b.y)
+      .map(({ text }) => text.replaceAll('\u00a0', ' ')),
+  );
+};
+
+test('New file asks for a name, suggests fields, and does not overwrite an existing file', async ({
+  page,
+}) => {
   await openHeld(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
@@ -126,6 +138,28 @@ test('New file asks for a name and does not overwrite an existing file', async (
     await expect(page.getByLabel('File name')).toBeFocused();
     await page.keyboard.type(`${text}\n`);
   };
+  await test.step('Enter inserts a new line after a complete word, and Tab accepts a suggestion', async () => {
+    await name('typed.yaml');
+    await expect(page.locator('.editor select').first()).toHaveValue('typed.yaml');
+    await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
+    const list = page.locator('.suggest-widget.visible');
+    // Type slowly, so that the typed value is being suggested when Enter is pressed.
+    await page.keyboard.type('apiVersion: apps/v1', { delay: 30 });
+    await expect(list).toContainText('apps/v1');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('kind: Deployment', { delay: 30 });
+    await expect(list).toContainText('Deployment');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('metadata:\n', { delay: 30 });
+    await expect
+      .poll(async () => (await editorLines(page)).map((line) => line.trimEnd()))
+      .toEqual(['apiVersion: apps/v1', 'kind: Deployment', 'metadata:', '']);
+    await page.keyboard.type('nam', { delay: 30 });
+    await expect(list).toContainText('name');
+    await page.keyboard.press('Tab');
+    await expect.poll(async () => (await editorLines(page)).at(-1)).toMatch(/^ *name[a-zA-Z]*: /);
+  });
+
   await name('quota.yaml');
   await expect(page.locator('.editor select').first()).toHaveValue('quota.yaml');
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
@@ -195,45 +229,6 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await editorShows(page, 'nginx-deployment.yaml');
   await expect(page.locator('.editor option', { hasText: 'web.yaml' })).toHaveCount(0);
   expect(errors).toEqual([]);
-});
-
-const editorLines = async (page: Page): Promise<string[]> => {
-  const lines = page.locator('.monaco-editor .view-line');
-  return lines.evaluateAll((all) =>
-    all
-      .map((line) => ({ y: line.getBoundingClientRect().top, text: line.textContent ?? '' }))
-      .sort((a, b) => a.y - b.y)
-      .map(({ text }) => text.replaceAll('\u00a0', ' ')),
-  );
-};
-
-test('Enter inserts a new line after a complete word, and Tab accepts a suggestion', async ({
-  page,
-}) => {
-  await openHeld(page);
-  await page.getByRole('tab', { name: 'Editor' }).click();
-  await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-  await page.getByRole('button', { name: 'New file' }).click();
-  await expect(page.getByLabel('File name')).toBeFocused();
-  await page.keyboard.type('typed.yaml\n');
-  await expect(page.locator('.editor select').first()).toHaveValue('typed.yaml');
-  await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
-  const list = page.locator('.suggest-widget.visible');
-  // Type slowly, so that the typed value is being suggested when Enter is pressed.
-  await page.keyboard.type('apiVersion: apps/v1', { delay: 30 });
-  await expect(list).toContainText('apps/v1');
-  await page.keyboard.press('Enter');
-  await page.keyboard.type('kind: Deployment', { delay: 30 });
-  await expect(list).toContainText('Deployment');
-  await page.keyboard.press('Enter');
-  await page.keyboard.type('metadata:\n', { delay: 30 });
-  await expect
-    .poll(async () => (await editorLines(page)).map((line) => line.trimEnd()))
-    .toEqual(['apiVersion: apps/v1', 'kind: Deployment', 'metadata:', '']);
-  await page.keyboard.type('nam', { delay: 30 });
-  await expect(list).toContainText('name');
-  await page.keyboard.press('Tab');
-  await expect.poll(async () => (await editorLines(page)).at(-1)).toMatch(/^ *name[a-zA-Z]*: /);
 });
 
 test('the console and the editor follow a theme change, even while hidden', async ({ page }) => {

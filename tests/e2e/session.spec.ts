@@ -4,10 +4,8 @@ import {
   consoleText,
   inClusterView,
   openHeld,
-  reloadHeld,
   run,
   untilFinished,
-  waitForServiceWorker,
   waitUntilStored,
 } from './page.ts';
 
@@ -77,26 +75,4 @@ test('language and theme change without touching anything else', async ({ page }
   // The URL asked for English, but the user's later choice is the one that is stored.
   await page.goto('./');
   await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
-});
-
-test.describe(() => {
-  test.use({ serviceWorkers: 'allow' });
-
-  test('the page works offline after the first visit', async ({ page, context }) => {
-    await openHeld(page);
-    await waitForServiceWorker(page);
-    // Only the service worker may answer, and not the HTTP cache.
-    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
-    await context.setOffline(true);
-    // Programs that were never used work, both before and after a reload.
-    await run(page, `awk 'BEGIN { print 6 * 7 }'`);
-    await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
-    await reloadHeld(page);
-    await run(page, 'ssh control-plane sudo kubeadm version');
-    await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
-    await page.getByRole('tab', { name: 'Editor' }).click();
-    await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-    await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
-    await expect(page.locator('.reader .option').first()).toBeAttached();
-  });
 });

@@ -3,9 +3,11 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { CSP } from '../../build/csp.ts';
 import {
   advanceUntil,
   collectErrors,
+  consoleText,
   openHeld,
   readyPods,
   reloadHeld,
@@ -26,15 +28,20 @@ const folder = '/class/7b/kubarium/';
 
 /** Files of a newer release, served instead of the built ones. */
 const newer = new Map<string, string>();
+/** While it is set, the server drops every connection. */
+let isUnreachable = false;
 
 /** Creates a plain static file server that serves the build from a subfolder. */
 const host = (): Server =>
   createServer(({ url = '/' }, out) => {
+    if (isUnreachable) return void out.destroy();
     const { pathname } = new URL(url, 'http://localhost');
     const file = normalize(pathname.slice(folder.length) || 'index.html');
     try {
       if (!pathname.startsWith(folder)) throw new Error('outside');
       const text = newer.get(file) ?? readFileSync(join('dist', file));
+      // With `npm start`, the service worker is subject to this policy too.
+      if (file === 'sw.js') out.setHeader('Content-Security-Policy', CSP);
       out.writeHead(200, { 'content-type': types[extname(file)] ?? 'application/octet-stream' });
       out.end(text);
     } catch {
@@ -50,9 +57,13 @@ test.beforeAll(async () => {
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
 });
 test.afterAll(() => {
-  // In other tests, `setOffline` must reach the service worker.
   delete process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'];
   server.close();
+});
+
+test.afterEach(() => {
+  isUnreachable = false;
+  newer.clear();
 });
 
 test.use({ serviceWorkers: 'allow' });
@@ -70,16 +81,34 @@ test.describe('hosted in a subfolder of a static web server', () => {
     await context.close();
   });
 
-  test("a link to a new lesson loads the newer release, and a teacher's files stay visible", async ({
+  test("the page works offline, a teacher's files stay visible, and a new lesson loads the newer release", async ({
     browser,
   }) => {
     const { port } = server.address() as AddressInfo;
     const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
     const page = await context.newPage();
     await openHeld(page);
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-    await reloadHeld(page);
     await waitForServiceWorker(page);
+
+    await test.step('the page works offline after the first visit', async () => {
+      // Only the service worker may answer, and not the HTTP cache.
+      await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+      await context.setOffline(true);
+      // `setOffline` does not reach a service worker whose requests are not recorded.
+      isUnreachable = true;
+      // Programs that were never used work, both before and after a reload.
+      await run(page, `awk 'BEGIN { print 6 * 7 }'`);
+      await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
+      await reloadHeld(page);
+      await run(page, 'ssh control-plane sudo kubeadm version');
+      await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
+      await page.getByRole('tab', { name: 'Editor' }).click();
+      await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
+      await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
+      await expect(page.locator('.reader .option').first()).toBeAttached();
+      isUnreachable = false;
+      await context.setOffline(false);
+    });
 
     newer.set('week1/notes.html', '<h1>Week 1</h1>');
     const notes = await context.newPage();

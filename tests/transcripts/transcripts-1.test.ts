@@ -1,3 +1,0 @@
-import { testTranscripts } from './transcript-tests.ts';
-
-testTranscripts(import.meta.filename);
