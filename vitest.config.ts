@@ -6,10 +6,16 @@ import { testV8Options } from './build/test-v8-options.ts';
 
 /** Whole clusters that live for minutes. Vitest remembers what takes long, but not on a fresh clone. */
 const long =
-  /tests\/(lessons\/(gates|check)|node\/cli|sessions|world\/(chaos|ha)|transcripts|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
+  /tests\/(lessons\/(gates|check)|sessions|world\/(chaos|ha)|parity|narration)|src\/worker\/(director|shards|playback\/lesson)/;
 
 /** The check of all lessons keeps one worker busy for most of the run. */
 const longest = /tests\/lessons\/lessons\.test/;
+
+/**
+ * These simulate in other processes, and take about equally long. They come last, so that the worker
+ * that has checked the lessons need not load and compile the simulation.
+ */
+const last = /tests\/(node\/cli|transcripts\/transcripts)\.test/;
 
 /**
  * Modules that Node loads itself, because the simulation runs faster that way than in Vitest's module
@@ -24,7 +30,7 @@ class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     const rankOf = ({ moduleId }: TestSpecification): number =>
-      longest.test(moduleId) ? 0 : long.test(moduleId) ? 1 : 2;
+      longest.test(moduleId) ? 0 : long.test(moduleId) ? 1 : last.test(moduleId) ? 3 : 2;
     return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }

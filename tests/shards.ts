@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 
 /**
- * Returns the items that belong to one of several numbered test files, such as `transcripts-1.test.ts`.
+ * Returns the items that belong to one of several numbered test files, such as `parity-1.test.ts`.
  * The files are counted in their folder, so adding or removing one loses no item.
  */
 export function shardOf<T>(testFile: string, items: readonly T[]): T[] {
