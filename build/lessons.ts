@@ -38,25 +38,47 @@ const isList = (id: string): boolean =>
     id,
   );
 
+/** A lesson as it was read, with the files that it needs. */
+interface ReadLesson {
+  readonly result: ParseResult<LessonSource>;
+  readonly files: readonly string[];
+}
+
 export function lessons(): Plugin {
+  /** Each lesson has several modules, but is read only once until a file changes. */
+  const known = new Map<string, ReadLesson>();
+  function lessonIn(folder: string, id: string, watch: (file: string) => void) {
+    let lesson = known.get(join(folder, id));
+    if (lesson === undefined) {
+      const files: string[] = [];
+      const read = readerOf(folder, (file) => void files.push(file));
+      lesson = { result: readLesson(read, id), files };
+      known.set(join(folder, id), lesson);
+    }
+    for (const file of lesson.files) watch(file);
+    return lesson.result;
+  }
+
   return {
     name: 'lessons',
+    watchChange: () => known.clear(),
     load: {
       filter: { id: all },
       handler(path) {
         const found = all.map((file) => file.exec(path)).find((match) => match !== null);
         const [, folder = '', id = '', part] = found ?? [];
         // The development server treats a watched file as an import, so it must exist.
-        const read = readerOf(folder, (file) => {
+        const watch = (file: string): void => {
           if (existsSync(file)) this.addWatchFile(file);
-        });
+        };
+        const read = readerOf(folder, watch);
         const { value, problems } = courseFile.test(path)
           ? readCourse(read, id)
           : examFile.test(path)
             ? (part === 'list' ? readExamEntry : examSources)(read, id)
             : drillFile.test(path)
               ? readDrillEntry(read, id)
-              : onlyPart(readLesson(read, id), parts[part ?? 'module']);
+              : onlyPart(lessonIn(folder, id, watch), parts[part ?? 'module']);
         if (problems.length > 0) this.error(toBuildError(problems, folder));
         return { code: `export default ${JSON.stringify(value)};`, moduleType: 'js' };
       },
