@@ -5,6 +5,9 @@ import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 /** These flags save about a tenth of the CPU time. */
 const economy = ['--in-process-gpu', `--js-flags=${pageV8Options.join(' ')}`];
 
+/** Gives classroom.spec.ts a local address that is not a secure context. */
+const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
+
 /** Tests the built page in a real browser. Build it first. */
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -30,6 +33,9 @@ export default defineConfig({
     serviceWorkers: 'block',
     locale: 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],
-    launchOptions: { executablePath: CHROMIUM_PATH, args: [...CHROMIUM_ARGUMENTS, ...economy] },
+    launchOptions: {
+      executablePath: CHROMIUM_PATH,
+      args: [...CHROMIUM_ARGUMENTS, ...economy, ...insecureLoopback],
+    },
   },
 });

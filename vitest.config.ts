@@ -11,11 +11,8 @@ const long =
 /** The check of all lessons keeps one worker busy for most of the run. */
 const longest = /tests\/lessons\/lessons\.test/;
 
-/**
- * These simulate in other processes, and take about equally long. They come last, so that the worker
- * that has checked the lessons need not load and compile the simulation.
- */
-const last = /tests\/(node\/cli|transcripts\/transcripts)\.test/;
+/** These simulate in Chromium or in child processes. They are about half of the work. */
+const elsewhere = /tests\/(lessons\/lessons|transcripts\/transcripts|node\/cli)\.test/;
 
 /**
  * Modules that Node loads itself, because the simulation runs faster that way than in Vitest's module
@@ -27,10 +24,20 @@ const nativeModules = process.argv.includes('run')
 
 /** What takes long begins first: at the end every core has something to do. */
 class LongestFirst extends BaseSequencer {
+  /**
+   * Of two shards, the first has the tests that simulate elsewhere. So on two cores only one of
+   * Vitest's workers has to load and compile the simulation.
+   */
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard ?? {};
+    if (count !== 2) return super.shard(files);
+    return files.filter(({ moduleId }) => elsewhere.test(moduleId) === (index === 1));
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     const rankOf = ({ moduleId }: TestSpecification): number =>
-      longest.test(moduleId) ? 0 : long.test(moduleId) ? 1 : last.test(moduleId) ? 3 : 2;
+      longest.test(moduleId) ? 0 : long.test(moduleId) || elsewhere.test(moduleId) ? 1 : 2;
     return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }

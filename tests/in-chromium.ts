@@ -2,6 +2,7 @@
  * Runs a module in Chromium. Learners run the simulation there, and it needs about 40% less CPU time
  * than in Node 20.
  */
+import { existsSync } from 'node:fs';
 import { chromium } from 'playwright';
 import { build, type Rolldown } from 'vite';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../build/chromium.ts';
@@ -33,7 +34,7 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
     },
   })) as [Rolldown.RolldownOutput];
   const browser = await chromium.launch({
-    executablePath: CHROMIUM_PATH,
+    executablePath: existsSync(CHROMIUM_PATH) ? CHROMIUM_PATH : chromium.executablePath(),
     args: [...CHROMIUM_ARGUMENTS, `--js-flags=${chromiumV8Options.join(' ')}`],
   });
   const page = await browser.newPage();

@@ -7,7 +7,16 @@ import { root, run } from './set-up.mjs';
 export const failures = [];
 
 /** The steps keep all cores busy, so fewer garbage collections in one thread save CPU time. */
-const v8Options = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
+const v8Options = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1024',
+  '--single-threaded-gc',
+  // Optimizing less saves CPU time too. Later versions of V8 lack the first option.
+  ...(process.versions.node.startsWith('20.')
+    ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=250']
+    : []),
+];
 
 const nodeArguments = (command, args) => [
   ...v8Options,

@@ -22,10 +22,20 @@ const patterns = process.argv.slice(2);
 const isAll = patterns.length === 0;
 // The lessons' play cache is in this folder too, and stays.
 const results = join(root, 'node_modules', '.kubarium');
-const vitest = join(results, 'vitest.json');
+const vitestReports = ['vitest.json', 'vitest-elsewhere.json'].map((name) => join(results, name));
 const browser = join(results, 'e2e.json');
 mkdirSync(results, { recursive: true });
-for (const report of [vitest, browser]) rmSync(report, { force: true });
+for (const report of [...vitestReports, browser]) rmSync(report, { force: true });
+
+/** Returns the arguments of a Vitest run that writes this report. */
+const vitestRun = (report, ...args) => [
+  'run',
+  '--reporter=dot',
+  '--reporter=json',
+  `--outputFile.json=${report}`,
+  ...args,
+];
+const [unitReport, elsewhereReport] = vitestReports;
 
 if (isAll) {
   const build = ['build', '--logLevel', 'warn'];
@@ -37,24 +47,29 @@ if (isAll) {
   await import('./check.mjs');
   for (const isBuilt of builds) await isBuilt();
   process.env.BUILT ??= 'some';
-}
-step('unit and browser tests', 'vitest/vitest.mjs', [
-  'run',
-  '--reporter=dot',
-  '--reporter=json',
-  `--outputFile.json=${vitest}`,
-  ...patterns,
-]);
-// Not beside Vitest: an open page uses CPU time for as long as it is open, so slowing it down costs more.
-if (isAll) {
+
+  // vitest.config.ts divides the files.
+  const half = '--maxWorkers=50%';
+  const waitForLessons = begin(
+    'lessons, transcripts and the command line',
+    'vitest/vitest.mjs',
+    vitestRun(elsewhereReport, '--shard=1/2', half, '--project=unit'),
+  );
+  step('unit and browser tests', 'vitest/vitest.mjs', vitestRun(unitReport, '--shard=2/2', half));
+  // Not earlier: an open page uses CPU time for as long as it is open, so slowing it down costs more.
   process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = browser;
   step('the page in a browser', '@playwright/test/cli.js', ['test', '--reporter=list,json']);
+  await waitForLessons();
+} else {
+  step('unit and browser tests', 'vitest/vitest.mjs', vitestRun(unitReport, ...patterns));
 }
 
-const counts = existsSync(vitest) ? JSON.parse(readFileSync(vitest, 'utf8')) : {};
-const { stats = {} } = existsSync(browser) ? JSON.parse(readFileSync(browser, 'utf8')) : {};
-const passed = (counts.numPassedTests ?? 0) + (stats.expected ?? 0);
-const failed = (counts.numFailedTests ?? 0) + (stats.unexpected ?? 0);
+const readReport = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
+const countOf = (name) =>
+  vitestReports.reduce((sum, report) => sum + (readReport(report)[name] ?? 0), 0);
+const { stats = {} } = readReport(browser);
+const passed = countOf('numPassedTests') + (stats.expected ?? 0);
+const failed = countOf('numFailedTests') + (stats.unexpected ?? 0);
 const cpu = Math.round(cpuSeconds() - cpuBefore);
 console.log(`\n${Math.round(process.uptime())} s; this machine used ${cpu} CPU seconds meanwhile`);
 console.log(`${passed} passed, ${Math.max(failed, failures.length)} failed`);

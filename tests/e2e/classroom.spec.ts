@@ -2,18 +2,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from '@playwright/test';
-import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../../build/chromium.ts';
 import { atStep, guess } from './lesson-panel.ts';
 import { holdClock, inClusterView, run, storeText } from './page.ts';
 
-// The server accepts an IP address as its host. This one is loopback, but not a secure context.
+// The server accepts an IP address as its host. This one is not a secure context, and
+// playwright.config.ts maps it to loopback.
 const host = '0.0.0.0';
-const args = [
-  ...CHROMIUM_ARGUMENTS,
-  '--no-proxy-server',
-  `--host-resolver-rules=MAP ${host} 127.0.0.1`,
-];
-test.use({ launchOptions: { executablePath: CHROMIUM_PATH, args } });
 
 let server: ChildProcess | undefined;
 test.afterEach(() => server?.kill('SIGINT'));
