@@ -16,13 +16,15 @@ const monacoAlias = {
 /** 434 kB that only "format document" would use. */
 const prettierAlias = {
   find: /^prettier\/(standalone|plugins\/(yaml|estree))$/,
-  replacement: fileURLToPath(new URL('./src/app/editor/no-prettier.ts', import.meta.url)),
+  replacement: fileURLToPath(new URL('./src/app/workspace/editor/no-prettier.ts', import.meta.url)),
 };
 
 /** d3-zoom imports d3-transition, about 10 kB that the camera never calls. */
 const transitionAlias = {
   find: /^d3-transition$/,
-  replacement: fileURLToPath(new URL('./src/app/cluster-view/no-transition.ts', import.meta.url)),
+  replacement: fileURLToPath(
+    new URL('./src/app/workspace/cluster-view/no-transition.ts', import.meta.url),
+  ),
 };
 
 const visit = firstVisit('src/app/state/opening.ts');

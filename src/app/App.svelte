@@ -2,30 +2,30 @@
   /** The page: lesson panel, top bar, cluster view, timeline, dock and inspector. */
   import { flushSync, onMount } from 'svelte';
   import type { Action } from './state/actions.ts';
-  import Router from './layout/Router.svelte';
-  import { leaveInspector } from './layout/focus-areas.ts';
-  import TopBar from './layout/TopBar.svelte';
-  import { shell } from './console/console.svelte.ts';
-  import Dock, { heightSettingOf, type Pane } from './layout/Dock.svelte';
-  import KeyHandler from './layout/KeyHandler.svelte';
+  import Router from './workspace/layout/Router.svelte';
+  import { leaveInspector } from './workspace/layout/focus-areas.ts';
+  import TopBar from './workspace/layout/TopBar.svelte';
+  import { shell } from './workspace/console/console.svelte.ts';
+  import Dock, { heightSettingOf, type Pane } from './workspace/layout/Dock.svelte';
+  import KeyHandler from './workspace/layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
   import { route } from './lesson/route.svelte.ts';
-  import LessonPanel from './layout/LessonPanel.svelte';
+  import LessonPanel from './workspace/layout/LessonPanel.svelte';
   import {
     hasColumn,
     hasLessonColumn,
     hasRoomForEditor,
     hasTwoColumns,
     isNarrow,
-  } from './layout/breakpoints.ts';
+  } from './workspace/layout/breakpoints.ts';
   import { isEmbedded } from './state/page-mode.ts';
   import { applySettings, settings } from './state/settings.svelte.ts';
-  import type { Shortcut } from './layout/shortcuts.ts';
-  import ClusterView from './cluster-view/ClusterView.svelte';
-  import type { Tab } from './layout/Tabs.svelte';
-  import Timeline from './timeline/Timeline.svelte';
+  import type { Shortcut } from './workspace/layout/shortcuts.ts';
+  import ClusterView from './workspace/cluster-view/ClusterView.svelte';
+  import type { Tab } from './workspace/layout/Tabs.svelte';
+  import Timeline from './workspace/timeline/Timeline.svelte';
   import { i18n } from './words/index.svelte.ts';
-  import LoadingProgress from './cluster-view/LoadingProgress.svelte';
+  import LoadingProgress from './workspace/cluster-view/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
 
   /** The inspector's width in pixels. */
@@ -139,7 +139,7 @@
     const files = [...(event.dataTransfer?.files ?? [])];
     const entries = items.map((item) => item.webkitGetAsEntry());
     if (files.length === 0) return;
-    const { readDrop } = await import('./home-files/drop.ts');
+    const { readDrop } = await import('./workspace/home-files/drop.ts');
     await readDrop(files, entries, (path, text) => {
       tab = 'console';
       dock.openEditor({ path, text });
@@ -193,14 +193,14 @@
             onmenu={(key, at) => (menu = { key, ...at })}
           />
           {#if world.selected ?? world.lesson?.diagram}
-            {#await import('./diagrams/Diagrams.svelte') then { default: Diagrams }}<Diagrams
+            {#await import('./workspace/diagrams/Diagrams.svelte') then { default: Diagrams }}<Diagrams
                 {covered}
               />{/await}
           {/if}
         </div>
         <LoadingProgress />
         {#if !hasPanel || !hasColumn() || isInLesson}
-          {#await import('./narration/Narration.svelte') then { default: Narration }}<Narration
+          {#await import('./workspace/narration/Narration.svelte') then { default: Narration }}<Narration
               {isPresenting}
             />{/await}
         {/if}
@@ -210,7 +210,7 @@
     </main>
     {#if world.selected !== undefined}
       <div class="side" class:inside={isInColumn} class:card={isCard}>
-        {#await import('./inspector/Inspector.svelte') then { default: Inspector }}
+        {#await import('./workspace/inspector/Inspector.svelte') then { default: Inspector }}
           {#if world.selected !== undefined}
             <Inspector
               key={world.selected}
@@ -223,11 +223,13 @@
       </div>
     {/if}
     {#if isNarrow()}
-      {#await import('./layout/Tabs.svelte') then { default: Tabs }}<Tabs bind:tab />{/await}
+      {#await import('./workspace/layout/Tabs.svelte') then { default: Tabs }}<Tabs
+          bind:tab
+        />{/await}
     {/if}
   </div>
   {#if world.isOpen}
-    {#await import('./narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
+    {#await import('./workspace/narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
       />{/await}
   {/if}
 {/if}
@@ -253,12 +255,12 @@
   {#await import('./embed/Embed.svelte') then { default: Embed }}<Embed onact={act} />{/await}
 {/if}
 {#if isHelpOpen}
-  {#await import('./layout/Help.svelte') then { default: Help }}<Help
+  {#await import('./workspace/layout/Help.svelte') then { default: Help }}<Help
       bind:isOpen={isHelpOpen}
     />{/await}
 {/if}
 {#if world.crash}
-  {#await import('./layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
+  {#await import('./workspace/layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
     />{/await}
 {/if}
 <Notice onopen={(text) => dock.openEditor({ path: 'pasted.yaml', text })} />

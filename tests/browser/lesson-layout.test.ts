@@ -17,7 +17,7 @@ import { recordFullCheck, unchangedLessons } from './lesson-layout/record.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
-vi.mock('../../src/app/editor/Editor.svelte', () => ({ default: () => undefined }));
+vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
 
 const all = Object.values(
   import.meta.glob<LessonModule>(

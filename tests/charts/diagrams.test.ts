@@ -5,11 +5,11 @@ import {
   overlaps,
   segmentsOf,
   textWidth,
-} from '../../src/app/statecharts/layout.ts';
-import { layoutOf } from '../../src/app/statecharts/layouts.ts';
-import { placements } from '../../src/app/statecharts/placements.ts';
+} from '../../src/app/workspace/statecharts/layout.ts';
+import { layoutOf } from '../../src/app/workspace/statecharts/layouts.ts';
+import { placements } from '../../src/app/workspace/statecharts/placements.ts';
 import type { Box } from '../../src/scene/geometry.ts';
-import { dictionaryOf, wordsByChart } from '../../src/app/statecharts/words/index.ts';
+import { dictionaryOf, wordsByChart } from '../../src/app/workspace/statecharts/words/index.ts';
 import { chartsByComponent, chartsOfSubject } from '../../src/lesson/chart-subjects.ts';
 import { shapeOf } from '../../src/worker/diagrams/statechart/shape.ts';
 import { charts } from '../../src/world/chart-list.ts';

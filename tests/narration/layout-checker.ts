@@ -3,7 +3,7 @@
  * languages.
  */
 import { expect } from 'vitest';
-import { sectionsOf } from '../../src/app/cluster-view/setup-outline.ts';
+import { sectionsOf } from '../../src/app/workspace/cluster-view/setup-outline.ts';
 import { setupMessages as inEnglish } from '../../src/app/words/setup.en.ts';
 import { setupMessages as inChinese } from '../../src/app/words/setup.zh.ts';
 import type { TraceEntry } from '../../src/kernel/index.ts';

@@ -1,6 +1,6 @@
 /** What the page receives and draws for a fleet, from a real director. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { fleetOutline } from '../../src/app/cluster-view/fleet-outline.ts';
+import { fleetOutline } from '../../src/app/workspace/cluster-view/fleet-outline.ts';
 import { fleetMessages } from '../../src/app/words/fleet.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import { censusOf } from '../../src/scene/fleet/census.ts';

@@ -2,12 +2,12 @@
   /** A read-only copy of a learner's cluster and console, with the timeline and the inspector. */
   import { onMount } from 'svelte';
   import type { LearnerDetails } from '../../lib/classroom.ts';
-  import ClusterView from '../cluster-view/ClusterView.svelte';
-  import LoadingProgress from '../cluster-view/LoadingProgress.svelte';
+  import ClusterView from '../workspace/cluster-view/ClusterView.svelte';
+  import LoadingProgress from '../workspace/cluster-view/LoadingProgress.svelte';
   import type { Action } from '../state/actions.ts';
   import { applySettings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import Timeline from '../timeline/Timeline.svelte';
+  import Timeline from '../workspace/timeline/Timeline.svelte';
   import Notice from '../ui/Notice.svelte';
   import { goalTextOf, stepNumberOf, titleOf } from './lesson-texts.svelte.ts';
   import LookButtons from '../ui/LookButtons.svelte';
@@ -88,7 +88,7 @@
   </main>
   {#if world.selected !== undefined}
     <div class="side">
-      {#await import('../inspector/Inspector.svelte') then { default: Inspector }}
+      {#await import('../workspace/inspector/Inspector.svelte') then { default: Inspector }}
         {#if world.selected !== undefined}
           <Inspector
             key={world.selected}

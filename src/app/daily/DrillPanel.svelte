@@ -3,9 +3,9 @@
   import '../lesson/lesson.css';
   import { onMount, untrack } from 'svelte';
   import { taskStep } from '../../worker/for-lessons.ts';
-  import { shell } from '../console/console.svelte.ts';
+  import { shell } from '../workspace/console/console.svelte.ts';
   import GoalList from '../exam-review/GoalList.svelte';
-  import { isNarrow } from '../layout/breakpoints.ts';
+  import { isNarrow } from '../workspace/layout/breakpoints.ts';
   import Blocks from '../lesson/Blocks.svelte';
   import { demonstration } from '../lesson/demonstration.svelte.ts';
   import Demonstration from '../lesson/Demonstration.svelte';

@@ -2,7 +2,7 @@
   /** The tasks of a running exam: the text of one, beside its console. */
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../worker/for-lessons.ts';
-  import NotSimulated from '../layout/NotSimulated.svelte';
+  import NotSimulated from '../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import Confirm from './Confirm.svelte';
   import Flag from './Flag.svelte';

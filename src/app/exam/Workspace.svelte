@@ -1,10 +1,10 @@
 <script lang="ts">
   /** A task's console, the editor while a program waits for a file, and in practice mode the cluster view. */
   import { tick } from 'svelte';
-  import ClusterView from '../cluster-view/ClusterView.svelte';
-  import { shell } from '../console/console.svelte.ts';
-  import TerminalConsole from '../console/TerminalConsole.svelte';
-  import KeyHandler from '../layout/KeyHandler.svelte';
+  import ClusterView from '../workspace/cluster-view/ClusterView.svelte';
+  import { shell } from '../workspace/console/console.svelte.ts';
+  import TerminalConsole from '../workspace/console/TerminalConsole.svelte';
+  import KeyHandler from '../workspace/layout/KeyHandler.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Icon from '../ui/Icon.svelte';
@@ -37,7 +37,7 @@
   {#if isViewShown}<div class="views"><ClusterView covered={0} onmenu={noop} /></div>{/if}
   {#if hasEditor}
     <div class="pane large" hidden={!isEditing}>
-      {#await import('../editor/Editor.svelte') then { default: Editor }}
+      {#await import('../workspace/editor/Editor.svelte') then { default: Editor }}
         <Editor
           request={undefined}
           hasSchema={false}
@@ -70,7 +70,7 @@
   </div>
   <div class="pane" class:editing={isEditing}>
     {#if settings.isPlainConsole}
-      {#await import('../console/PlainConsole.svelte') then { default: PlainConsole }}<PlainConsole
+      {#await import('../workspace/console/PlainConsole.svelte') then { default: PlainConsole }}<PlainConsole
           onopen={noop}
         />{/await}
     {:else}

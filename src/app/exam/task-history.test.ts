@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LineEditor } from '../console/line-editor.ts';
+import { LineEditor } from '../workspace/console/line-editor.ts';
 import { typedLines } from './task-history.ts';
 
 const line = (text: string) =>

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
   import type { Action } from '../state/actions.ts';
-  import { hasColumn } from '../layout/breakpoints.ts';
-  import { drawLater } from '../cluster-view/render-loop.ts';
+  import { hasColumn } from '../workspace/layout/breakpoints.ts';
+  import { drawLater } from '../workspace/cluster-view/render-loop.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import PanelNarration from '../narration/PanelNarration.svelte';
+  import PanelNarration from '../workspace/narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionsWithStandIn } from './stuck.ts';

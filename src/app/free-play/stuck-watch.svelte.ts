@@ -1,6 +1,6 @@
 /** Polls the director for a stuck object while simulated time passes. */
 import type { StuckObject } from '../../worker/protocol.ts';
-import { drawLater } from '../cluster-view/render-loop.ts';
+import { drawLater } from '../workspace/cluster-view/render-loop.ts';
 import { world } from '../state/world.svelte.ts';
 
 /** Real ms between two polls. A poll visits every object, so each Pod adds a millisecond. */

@@ -5,7 +5,7 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
-  import ClusterView from '../cluster-view/ClusterView.svelte';
+  import ClusterView from '../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { handoutPlayer } from './handout-player.svelte.ts';

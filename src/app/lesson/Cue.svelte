@@ -6,7 +6,7 @@
   import { onMount } from 'svelte';
   import type { CueView, StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
-  import { cued } from '../cluster-view/cued.svelte.ts';
+  import { cued } from '../workspace/cluster-view/cued.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';

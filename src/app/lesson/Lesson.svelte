@@ -3,7 +3,7 @@
   import './lesson.css';
   import { untrack } from 'svelte';
   import type { Action } from '../state/actions.ts';
-  import { isNarrow } from '../layout/breakpoints.ts';
+  import { isNarrow } from '../workspace/layout/breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { challengeMessages } from '../challenges/messages.ts';

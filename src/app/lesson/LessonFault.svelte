@@ -4,8 +4,8 @@
   import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import { visibleNarration } from '../narration/visible-narration.ts';
-  import SentenceText from '../narration/SentenceText.svelte';
+  import { visibleNarration } from '../workspace/narration/visible-narration.ts';
+  import SentenceText from '../workspace/narration/SentenceText.svelte';
 
   const latest = $derived.by(() => {
     void world.version;

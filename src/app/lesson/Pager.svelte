@@ -6,7 +6,7 @@
    */
   import { onMount, type Snippet } from 'svelte';
   import Icon from '../ui/Icon.svelte';
-  import { hasLessonColumn } from '../layout/breakpoints.ts';
+  import { hasLessonColumn } from '../workspace/layout/breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { paginate } from './paginate.ts';
   import { messages } from './words/index.ts';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
-  import { hasLessonColumn } from '../layout/breakpoints.ts';
+  import { hasLessonColumn } from '../workspace/layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
   import Blocks, { type ButtonState } from './Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';

@@ -5,8 +5,8 @@
 import { parseTaskName } from '../../worker/for-lessons.ts';
 import type { LearnerAction, Pace, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
-import { shell } from '../console/console.svelte.ts';
-import { clearPromptBlocker } from '../console/prompt-blocker.ts';
+import { shell } from '../workspace/console/console.svelte.ts';
+import { clearPromptBlocker } from '../workspace/console/prompt-blocker.ts';
 import { world } from '../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { sleep, performAction, typeLines, waitUntil } from './perform.ts';

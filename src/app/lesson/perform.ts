@@ -7,7 +7,7 @@ import {
 } from '../../worker/for-lessons.ts';
 import type { LearnerAction } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
-import { shell } from '../console/console.svelte.ts';
+import { shell } from '../workspace/console/console.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 

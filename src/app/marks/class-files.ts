@@ -1,5 +1,5 @@
 /** Finds the results and lesson packs among files, folders and zips that were dropped or chosen. */
-import type { Source } from '../home-files/read-sources.ts';
+import type { Source } from '../workspace/home-files/read-sources.ts';
 
 export interface ClassFile {
   /** The file's name, after the names of the folders that it came in. */
@@ -54,7 +54,7 @@ const isHidden = (path: string): boolean =>
 /** Returns the files of a zip, as learning platforms hand them out, or undefined if it cannot be read. */
 async function unzip(zip: File): Promise<Omit<ClassFile, 'kind'>[] | undefined> {
   if (zip.size > maxZipBytes) return undefined;
-  const { listZip } = await import('../home-files/zip.ts');
+  const { listZip } = await import('../workspace/home-files/zip.ts');
   let left = maxZipBytes;
   try {
     return listZip(zip.name, new Uint8Array(await zip.arrayBuffer()))

@@ -1,5 +1,5 @@
 /** Sends dropped or chosen files to the marks page, if they are a class's results. */
-import type { Source } from '../home-files/read-sources.ts';
+import type { Source } from '../workspace/home-files/read-sources.ts';
 import { route, showCatalogue } from '../lesson/route.svelte.ts';
 import { areHandedIn, listFiles } from './class-files.ts';
 

@@ -6,11 +6,11 @@
    */
   import { onMount } from 'svelte';
   import type { Action } from '../state/actions.ts';
-  import { shell } from '../console/console.svelte.ts';
-  import TerminalConsole from '../console/TerminalConsole.svelte';
+  import { shell } from '../workspace/console/console.svelte.ts';
+  import TerminalConsole from '../workspace/console/TerminalConsole.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
-  import ClusterView from '../cluster-view/ClusterView.svelte';
+  import ClusterView from '../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';
@@ -88,7 +88,7 @@
   <div class="views">
     <ClusterView bind:this={clusterView} covered={0} onmenu={() => undefined} />
     {#if presenter?.diagram}
-      {#await import('../diagrams/Frame.svelte') then { default: Frame }}{#if presenter?.diagram}<Frame
+      {#await import('../workspace/diagrams/Frame.svelte') then { default: Frame }}{#if presenter?.diagram}<Frame
             {...presenter.diagram}
           />{/if}{/await}
     {/if}

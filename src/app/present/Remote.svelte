@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Handles a presentation remote's keys, wherever the focus is. */
-  import { shell } from '../console/console.svelte.ts';
-  import { isInputMethodKey } from '../layout/shortcuts.ts';
+  import { shell } from '../workspace/console/console.svelte.ts';
+  import { isInputMethodKey } from '../workspace/layout/shortcuts.ts';
   import { type RemoteCommand, remoteCommandOf } from './remote.ts';
 
   let { onpress }: { onpress: (press: RemoteCommand) => void } = $props();

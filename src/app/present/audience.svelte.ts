@@ -1,7 +1,7 @@
 /** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../worker/protocol.ts';
-import { shell } from '../console/console.svelte.ts';
-import { shownDiagram } from '../diagrams/shown.svelte.ts';
+import { shell } from '../workspace/console/console.svelte.ts';
+import { shownDiagram } from '../workspace/diagrams/shown.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { settings } from '../state/settings.svelte.ts';

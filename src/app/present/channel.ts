@@ -5,7 +5,7 @@
  * projectors.
  */
 import type { UpdateMessage } from '../../worker/protocol.ts';
-import type { OpenDiagram } from '../diagrams/shown.svelte.ts';
+import type { OpenDiagram } from '../workspace/diagrams/shown.svelte.ts';
 import type { Theme } from '../state/settings.svelte.ts';
 import type { Language } from '../words/index.svelte.ts';
 import type { RemoteCommand } from './remote.ts';

@@ -3,7 +3,7 @@
  * Page Up, some send arrows. Logitech's also have a button that alternates F5 and Escape, and one
  * that sends a full stop for a black screen.
  */
-import { isInClusterTree, keepsFocus, takesText } from '../layout/shortcuts.ts';
+import { isInClusterTree, keepsFocus, takesText } from '../workspace/layout/shortcuts.ts';
 
 export type RemoteCommand = 'forward' | 'back' | 'black' | 'start';
 

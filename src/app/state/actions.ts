@@ -10,7 +10,7 @@ import type {
   PodView,
 } from '../../worker/protocol.ts';
 import type { SceneModel } from '../../scene/model.ts';
-import type { EditorRequest } from '../editor/request.ts';
+import type { EditorRequest } from '../workspace/editor/request.ts';
 import type { PageMessages } from '../words/en.ts';
 import { clusterOf, withContext } from './subject.ts';
 

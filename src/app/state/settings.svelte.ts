@@ -1,6 +1,6 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
 import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
-import { NARROW } from '../layout/breakpoints.ts';
+import { NARROW } from '../workspace/layout/breakpoints.ts';
 import type { Language } from '../words/index.svelte.ts';
 import { migrateStorage } from '../session/storage-format.ts';
 import { languageOfBrowser, setLanguage } from '../words/index.svelte.ts';

@@ -39,7 +39,7 @@ import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { StallRecovery } from './stall-recovery.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
-import { beforeNextDraw } from '../cluster-view/render-loop.ts';
+import { beforeNextDraw } from '../workspace/cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { i18n } from '../words/index.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows one notice at a time, with an optional action button. */
-  import { shell } from '../console/console.svelte.ts';
+  import { shell } from '../workspace/console/console.svelte.ts';
   import Icon from './Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';

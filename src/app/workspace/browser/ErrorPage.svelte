@@ -1,0 +1,73 @@
+<script lang="ts">
+  /** The browser's error page, with one sentence that explains the cause. */
+  import type { Snippet } from 'svelte';
+  import type { LoadFailureCause as Reason } from '../../../worker/protocol.ts';
+  import FailureExplanation from './FailureExplanation.svelte';
+  import type { ErrorPageText } from './words/en.ts';
+
+  let {
+    host,
+    told,
+    code,
+    why,
+    onvisit,
+    children,
+  }: {
+    host: string;
+    told: ErrorPageText;
+    code: string;
+    why: Reason | undefined;
+    onvisit: (url: string) => void;
+    /** Additional actions. */
+    children?: Snippet;
+  } = $props();
+
+  /** The text before and after the host name, which is shown in bold. */
+  const [before, after] = $derived(told[1]('\n').split('\n'));
+</script>
+
+<div class="problem" role="alert">
+  <div class="told">
+    <h2>{told[0]}</h2>
+    <p>
+      {before}{#if after !== undefined}<b>{host}</b>{after}{/if}
+    </p>
+    <p class="code">{code}</p>
+    {@render children?.()}
+  </div>
+  {#if why !== undefined}<FailureExplanation {why} {onvisit} />{/if}
+</div>
+
+<style>
+  .problem {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 16px 48px;
+    align-content: flex-start;
+    padding: 22px 28px;
+    overflow: auto;
+    user-select: text;
+  }
+  .told {
+    flex: 1 1 280px;
+    max-width: 420px;
+  }
+  h2 {
+    margin: 0 0 8px;
+    font-size: 20px;
+    font-weight: 560;
+    line-height: 1.3;
+  }
+  p {
+    margin: 0;
+    font-size: var(--type-large);
+    overflow-wrap: anywhere;
+  }
+  .code {
+    margin-top: 10px;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+</style>

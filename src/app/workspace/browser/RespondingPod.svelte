@@ -1,0 +1,111 @@
+<script lang="ts">
+  /** Names the Pod that served the page, and highlights it in the cluster view. */
+  import { onMount } from 'svelte';
+  import type { RequestHop } from '../../../worker/protocol.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { messages } from './words/index.ts';
+
+  let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
+
+  /** A response newer than `FRESH_MS` (simulated) highlights its Pod for `SHOWN_MS` (real). */
+  const FRESH_MS = 3_000;
+  const SHOWN_MS = 4_000;
+
+  const pods = $derived(
+    by.flatMap(({ pod, machine }) => (pod === undefined ? [] : { ...pod, machine })),
+  );
+  const last = $derived(pods.at(-1));
+
+  onMount(() => {
+    const uid = last?.uid;
+    if (uid === undefined || world.now - at > FRESH_MS) return undefined;
+    world.hovered = uid;
+    const hide = (): void => {
+      if (world.hovered === uid) world.hovered = undefined;
+    };
+    const hiding = setTimeout(hide, SHOWN_MS);
+    return () => {
+      clearTimeout(hiding);
+      hide();
+    };
+  });
+
+  /** Splits off the name's suffix, which distinguishes the Pod from its siblings. */
+  const parts = (name: string): string[] => /^(.*-)([^-]+)$/.exec(name)?.slice(1) ?? ['', name];
+</script>
+
+{#if last !== undefined}
+  {@const [stem, end] = parts(last.name)}
+  <p class="answer" role="status">
+    <span class="light" aria-hidden="true"></span>
+    <span class="unseen">{messages.current.answeredBy}</span>
+    <button
+      class="pod"
+      type="button"
+      title={messages.current.answeredBy}
+      onclick={() => (world.selected = last.uid)}
+      onpointerenter={() => (world.hovered = last.uid)}
+      onpointerleave={() => (world.hovered = undefined)}
+    >
+      {stem}<b>{end}</b>
+    </button>
+    <span class="where">{messages.current.on(last.machine)}</span>
+    {#if pods.length > 1}<span class="way">
+        {messages.current.through(pods[0]?.name ?? '')}
+      </span>{/if}
+  </p>
+{/if}
+
+<style>
+  .answer {
+    display: flex;
+    flex: 0 1 auto;
+    align-items: center;
+    gap: 6px;
+    min-width: 0;
+    margin: 0;
+    padding: 0 10px 0 8px;
+    height: 28px;
+    color: var(--quiet);
+    white-space: nowrap;
+    animation: arrive 900ms var(--ease);
+  }
+  .light {
+    flex: none;
+    width: 8px;
+    height: 8px;
+    border-radius: 4px;
+    background: var(--ready);
+  }
+  .pod {
+    flex: 0 1 auto;
+    min-width: 0;
+    overflow: hidden;
+    color: var(--quiet);
+    font: 12px var(--mono);
+    text-overflow: ellipsis;
+    /* Truncates at the start, so that the suffix stays visible. */
+    direction: rtl;
+    unicode-bidi: plaintext;
+  }
+  .pod:hover {
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 640;
+  }
+  .way {
+    flex: 0 10 auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  @keyframes arrive {
+    from {
+      color: var(--ready);
+      background: color-mix(in srgb, var(--ready) 24%, transparent);
+      border-radius: 14px;
+    }
+  }
+</style>

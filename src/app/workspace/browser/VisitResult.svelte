@@ -1,0 +1,76 @@
+<script lang="ts">
+  /** Shows the result of a visit: the page, a note about a file, or an error page. */
+  import type { FormRequest } from '../../../lib/html-form.ts';
+  import type { PageView } from '../../../worker/protocol.ts';
+  import { hostOf } from './address.ts';
+  import ErrorPage from './ErrorPage.svelte';
+  import PageFrame from './PageFrame.svelte';
+  import { messages } from './words/index.ts';
+
+  let {
+    page,
+    onvisit,
+    ontrust,
+    onsubmit,
+  }: {
+    page: PageView;
+    onvisit: (url: string) => void;
+    /** Proceeds despite an untrusted certificate. */
+    ontrust: (url: string) => void;
+    onsubmit: (request: FormRequest) => void;
+  } = $props();
+
+  const host = $derived(hostOf(page.url));
+  const { status = 0, content, problem } = $derived(page);
+
+  const size = (bytes: number): string =>
+    bytes < 100_000 ? `${(bytes / 1000).toFixed(1)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
+</script>
+
+{#if problem !== undefined}
+  <ErrorPage
+    {host}
+    told={messages.current.problems[problem]}
+    code={problem.replace(/^ERR_CERT/, 'NET::ERR_CERT')}
+    why={page.why}
+    {onvisit}
+  >
+    {#if problem === 'ERR_CERT_AUTHORITY_INVALID'}
+      <button class="button proceed" onclick={() => ontrust(page.url)}>
+        {messages.current.proceed(host)}
+      </button>
+    {/if}
+  </ErrorPage>
+{:else if content?.bytes === 0 && status >= 400}
+  {@const told = status === 404 ? messages.current.notFound : messages.current.serverError}
+  <ErrorPage {host} {told} code="HTTP ERROR {status}" why={undefined} {onvisit} />
+{:else if content?.text === undefined}
+  <div class="file" role="status">
+    <h2>{content?.form === 'too-large' ? messages.current.tooLarge : messages.current.file}</h2>
+    <p>{content?.type}, {size(content?.bytes ?? 0)}</p>
+    <p>{messages.current.saveIt} <code>curl -O {page.url}</code></p>
+  </div>
+{:else}
+  <PageFrame {page} {onvisit} {onsubmit} />
+{/if}
+
+<style>
+  .proceed {
+    margin: 12px 0 0 -8px;
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  .file {
+    padding: 22px 28px;
+    user-select: text;
+  }
+  h2 {
+    margin: 0 0 8px;
+    font-size: 20px;
+    font-weight: 560;
+  }
+  p {
+    margin: 0 0 4px;
+    font-size: var(--type-large);
+  }
+</style>

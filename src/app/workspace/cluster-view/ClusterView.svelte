@@ -1,0 +1,500 @@
+<script lang="ts">
+  /** The cluster view: the renderer, its camera, and pointer handling. */
+  import { onMount, untrack } from 'svelte';
+  import type { Frame, CardArea } from '../../../scene/frame.ts';
+  import { activeComponentCheck } from '../../../scene/active-component.ts';
+  import { compose } from '../../../scene/compose.ts';
+  import { boundingBox, type Box } from '../../../scene/geometry.ts';
+  import { OPEN_SCALE } from '../../../scene/pack.ts';
+  import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
+  import { Camera, BASE_FONT_SIZE, SCALE_MAX, transformToFit, unitOf } from './camera.ts';
+  import { annotated, cued } from './cued.svelte.ts';
+  import { hintFor } from './hint.ts';
+  import { clustersView } from './lazy-clusters.svelte.ts';
+  import { fleetView } from './lazy-fleet.svelte.ts';
+  import { setupOverlay } from './lazy-overlay.svelte.ts';
+  import { awaitLongPress } from './long-press.ts';
+  import { sceneMessages } from './scene-messages.ts';
+
+  let {
+    onmenu,
+    covered: overlap,
+  }: {
+    onmenu: (key: string, at: { x: number; y: number }) => void;
+    /** The pixels on the right that the inspector covers. */
+    covered: number;
+  } = $props();
+  const covered = $derived(cued.hasDiagram ? 0 : overlap);
+
+  let host: HTMLElement;
+  let svg: SVGSVGElement;
+  let dots: HTMLCanvasElement;
+  let flights: HTMLCanvasElement;
+  let renderer: SceneRenderer | undefined;
+  let camera: Camera | undefined;
+  let frame: Frame | undefined;
+  let width = $state(0);
+  let height = $state(0);
+  /** The font size of the scene's smallest text. It is larger in presentation mode. */
+  let fontSize = BASE_FONT_SIZE;
+  let isZoomed = $state(false);
+  /** Whether the camera has been positioned since the last resize. */
+  let isPlaced = false;
+  /** The arguments of `lookAt` while the camera is there. They are applied again after a resize. */
+  let looked: Parameters<typeof lookAt> | undefined;
+  let hint = $state<{ text: string; meaning: string; x: number; y: number } | undefined>();
+  /** The signature of the state that the current frame was composed from. */
+  let drawn = $state('');
+  let hasManyPods = $state(false);
+  let isFar = $state(false);
+
+  const MANY_PODS = 60;
+  /** The real ms between two frames with many Pods. It grows with their number. */
+  const CROWD_MS = { least: 40, most: 130 };
+  let cardArea: CardArea | undefined;
+  let composedAt = 0;
+  /** The real ms per frame that drawing may take, not counting style, layout and paint. */
+  const DRAW_MS = 5;
+  let isBehind = false;
+
+  const now = () => performance.now();
+
+  /** Returns a string that changes whenever the frame must be composed again. */
+  function signature(): string {
+    const { selected, hovered, focused, expanded, version, resets } = world;
+    const shot = camera?.transform ?? { x: 0, y: 0, k: 1 };
+    const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, fontSize);
+    const lens = isOpening
+      ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
+      : '';
+    const looks = [selected, hovered, focused, ...expanded, ...cued.keys, annotated.version].join();
+    return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}`;
+  }
+
+  function redraw(): void {
+    if (renderer === undefined || width === 0) return;
+    if (isBehind && frame !== undefined) {
+      isBehind = !renderer.draw(frame, DRAW_MS);
+      return;
+    }
+    const wanted = signature();
+    if (wanted === drawn) return;
+    // With many Pods, single changes cannot be followed, so compose less often.
+    const { size } = world.model.pods;
+    const isCrowd = size > MANY_PODS;
+    if (isCrowd && now() - composedAt < Math.min(CROWD_MS.most, CROWD_MS.least + size / 10)) return;
+    composedAt = now();
+    drawn = wanted;
+    const { x, y, k } = camera?.transform ?? { x: 0, y: 0, k: 1 };
+    const view = { x: -x / k, y: -y / k, width: width / k, height: height / k };
+    const { selected, hovered, focused, expanded } = world;
+    if (world.model.cards.size > 0) void loadCardArea();
+    setupOverlay.loadIfNeeded(world.model);
+    const overlay = setupOverlay.module?.overlay();
+    const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.keys };
+    const unit = unitOf(width, height, fontSize);
+    const room = { width: width / unit, height: height / unit };
+    const special = fleetView.moduleFor(world.model) ?? clustersView.moduleFor(world.model);
+    frame = (special?.compose ?? compose)(
+      world.model,
+      { ...room, scale: k / unit, view },
+      { ...viewState, messages: sceneMessages(), annotation: annotated.annotation },
+    );
+    hasManyPods = isCrowd;
+    clearHoverIfMoved(frame);
+    isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
+    const fit = fitScale();
+    camera?.limit({ ...frame.bounds, width: frame.bounds.width + covered / fit }, fit);
+    const isOff = !isPlaced || Math.abs((camera?.transform.k ?? fit) - fit) > 0.001;
+    if (!isZoomed && isOff) showAll(true);
+    else if (!isPlaced && looked) lookAt(...looked);
+    isPlaced = true;
+  }
+
+  /** Loads the code for cards, when the first one is needed. */
+  async function loadCardArea(): Promise<void> {
+    if (isCardAreaRequested) return;
+    isCardAreaRequested = true;
+    ({ cardArea } = await import('../../../scene/cards/card-area.ts'));
+    renderer?.add(cardArea.layer);
+    drawn = '';
+  }
+  let isCardAreaRequested = false;
+
+  /** Returns the scale at which the whole scene fits the view. */
+  function fitScale(): number {
+    const bounds = frame?.bounds ?? { width: width || 1, height: height || 1 };
+    return Math.min(unitOf(width, height, fontSize), width / bounds.width, height / bounds.height);
+  }
+
+  /** Whether transitions are off, because a slow computer cannot draw them on every frame. */
+  let isSlowDevice = $state(false);
+
+  function renderFrame(): boolean {
+    isSlowDevice = isSlow();
+    redraw();
+    if (isBehind || (width > 0 && signature() !== drawn)) requestDraw();
+    return tick();
+  }
+
+  // Updates request their own frame. This requests one for the user's and the lesson's changes.
+  $effect(() => {
+    if (signature() !== drawn) requestDraw();
+  });
+
+  function tick(): boolean {
+    const { model, playback } = world;
+    if (renderer === undefined) return false;
+    return renderer.tick({
+      now: world.now,
+      flights: model.flights,
+      isStill: !playback.isPlaying,
+      isReduced: settings.isMotionReduced,
+      isActing: activeComponentCheck(model.story.at(-1), world.now, model.machines),
+    });
+  }
+
+  onMount(() => {
+    renderer = createRenderer({ svg, dots, flights });
+    void import('../../../scene/flight-canvas.ts').then(({ flightPainter }) => {
+      renderer?.addFlights(flightPainter(flights));
+      requestDraw();
+    });
+    camera = new Camera(svg, (shot, isByHand) => {
+      if (isByHand) {
+        isZoomed = true;
+        looked = undefined;
+        hide();
+      }
+      renderer?.setCamera(shot);
+      requestDraw();
+      isFar = shot.k < 0.72;
+    });
+    const observer = new ResizeObserver(() => resize());
+    observer.observe(host);
+    resize();
+    const stop = startRenderLoop(renderFrame);
+    return () => {
+      observer.disconnect();
+      stop();
+    };
+  });
+
+  function resize(): void {
+    width = host.clientWidth;
+    height = host.clientHeight;
+    fontSize = parseFloat(getComputedStyle(host).fontSize) || BASE_FONT_SIZE;
+    renderer?.resize(width, height, Math.min(2, devicePixelRatio));
+    renderer?.restyle();
+    isPlaced = false;
+    requestDraw();
+    if (!isZoomed) showAll(true);
+  }
+
+  $effect(() => {
+    void [settings.theme, settings.isMotionReduced];
+    renderer?.restyle();
+    requestDraw();
+  });
+
+  for (const lazy of [setupOverlay, fleetView, clustersView]) {
+    $effect(() => {
+      if (lazy.module === undefined) return;
+      renderer?.add(lazy.module.layer);
+      drawn = '';
+    });
+  }
+
+  export function showAll(isCut = false): void {
+    isZoomed = false;
+    looked = undefined;
+    const bounds = frame?.bounds ?? { x: 0, y: 0, width, height };
+    const k = fitScale();
+    const x = Math.max(0, (width - bounds.width * k) / 2);
+    shift = coveredWidthOf(k, x);
+    camera?.moveTo({ x: x - shift, y: 0, k }, isCut || settings.isMotionReduced);
+  }
+
+  /** How far the whole scene is shifted to the left. */
+  let shift = $state(0);
+
+  /** Returns how far the selected object would extend under the inspector. */
+  function coveredWidthOf(k: number, x: number): number {
+    const box = covered > 0 ? frame?.places.get(world.selected ?? '') : undefined;
+    if (box === undefined) return 0;
+    return Math.max(0, x + (box.x + box.width) * k + UNCOVERED - (width - covered));
+  }
+  const UNCOVERED = 20;
+
+  $effect(() => {
+    void covered;
+    void world.selected;
+    if (!untrack(() => isZoomed)) untrack(() => showAll());
+  });
+
+  export function zoomTo(key: string): void {
+    const box = frame?.places.get(key);
+    if (box === undefined) return;
+    // A hollow node may be only a few pixels wide.
+    const closest = frame?.fleet ? Math.min(SCALE_MAX, Math.max(3, 130 / box.width)) : 3;
+    lookAt([key], key.startsWith('group/') ? 8 : closest);
+  }
+
+  /** Zooms in as far as still shows all of these keys. */
+  export function lookAt(keys: readonly string[], closest = 1.4): void {
+    const boxes = keys.flatMap((key) => frame?.places.get(key) ?? []);
+    if (boxes.length === 0) return showAll();
+    const box = boundingBox(boxes);
+    isZoomed = true;
+    looked = [keys, closest];
+    camera?.moveTo(transformToFit(box, width - covered, height, closest), settings.isMotionReduced);
+  }
+
+  function zoomBy(factor: number): void {
+    if (camera === undefined) return;
+    const { x, y, k } = camera.transform;
+    const next = k * factor;
+    isZoomed = true;
+    looked = undefined;
+    camera.moveTo(
+      {
+        k: next,
+        x: width / 2 - ((width / 2 - x) * next) / k,
+        y: height / 2 - ((height / 2 - y) * next) / k,
+      },
+      settings.isMotionReduced,
+    );
+  }
+
+  /** Returns an event's position relative to the cluster view. */
+  function pointOf(event: MouseEvent): { x: number; y: number } {
+    const { left, top } = host.getBoundingClientRect();
+    return { x: event.clientX - left, y: event.clientY - top };
+  }
+
+  function keyAt(event: MouseEvent): string | undefined {
+    const dot = renderer?.hit(pointOf(event));
+    if (dot !== undefined) return dot;
+    const mark = (event.target as Element).closest('[data-key]');
+    return mark?.getAttribute('data-key') ?? undefined;
+  }
+
+  const isMark = (key: string | undefined): key is string =>
+    key !== undefined && (frame?.places.has(key) === true || world.model.pods.has(key));
+
+  function click(event: MouseEvent): void {
+    hide();
+    const note = (event.target as Element).closest('[data-folds]');
+    if (note !== null) return world.toggleExpanded(note.getAttribute('data-folds') ?? '');
+    const key = keyAt(event);
+    if (key?.startsWith('group/') === true) return zoomTo(key);
+    world.selected = isMark(key) ? key : undefined;
+  }
+
+  function move(event: PointerEvent): void {
+    if (event.pointerType === 'touch') return;
+    const key = keyAt(event);
+    world.hovered = isMark(key) ? key : undefined;
+    pointed =
+      world.hovered === undefined
+        ? undefined
+        : { key: world.hovered, box: frame?.places.get(world.hovered) };
+    const at = pointOf(event);
+    const tooltip = hintFor(world.hovered);
+    hide();
+    if (tooltip === undefined) return;
+    const x = Math.min(at.x + 14, width - covered - 300);
+    const y = Math.min(at.y + 18, height - 80);
+    // Asked again: the definitions may have loaded in the meantime.
+    hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? tooltip), x, y }), HINT_MS);
+  }
+  let hinting: ReturnType<typeof setTimeout> | undefined;
+  const HINT_MS = 320;
+
+  /** The hovered object and its box when the pointer entered it. It may move or disappear. */
+  let pointed: { key: string; box: Box | undefined } | undefined;
+
+  function clearHoverIfMoved({ places }: Frame): void {
+    if (pointed === undefined || pointed.key !== world.hovered) return;
+    const [was, is] = [pointed.box, places.get(pointed.key)];
+    if (was?.x === is?.x && was?.y === is?.y) return;
+    pointed = undefined;
+    world.hovered = undefined;
+    hide();
+  }
+
+  function hide(): void {
+    clearTimeout(hinting);
+    hint = undefined;
+  }
+
+  function menu(event: MouseEvent): void {
+    event.preventDefault();
+    hide();
+    const key = keyAt(event);
+    if (isMark(key)) onmenu(key, { x: event.clientX, y: event.clientY });
+  }
+
+  function doubleClick(event: MouseEvent): void {
+    const key = keyAt(event);
+    if (isMark(key)) zoomTo(key);
+    else showAll();
+  }
+</script>
+
+<section
+  class="stage"
+  class:glides={!settings.isMotionReduced &&
+    !world.playback.isSeeking &&
+    !hasManyPods &&
+    !isSlowDevice}
+  class:far={isFar}
+  style:margin-right="{overlap - covered}px"
+  aria-label={i18n.current.stage}
+  bind:this={host}
+>
+  <!-- The tree below offers the same content and actions to the keyboard and screen readers. -->
+  <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
+  <div
+    class="picture"
+    aria-hidden="true"
+    onclick={click}
+    ondblclick={doubleClick}
+    oncontextmenu={menu}
+    onpointerdown={awaitLongPress}
+    onpointermove={move}
+    onpointerleave={() => {
+      hide();
+      world.hovered = undefined;
+    }}
+  >
+    <svg bind:this={svg} {width} {height}>
+      <defs>
+        <linearGradient id="glass" x1="0" x2="0" y1="0" y2="1">
+          <stop offset="0" stop-color="var(--glass-top)" stop-opacity="0.2" />
+          <stop offset="0.2" stop-color="var(--glass-top)" />
+          <stop offset="0.45" stop-color="var(--glass)" />
+          <stop offset="1" stop-color="var(--glass-low)" />
+        </linearGradient>
+        <pattern
+          id="hatch"
+          width="7"
+          height="7"
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(40)"
+        >
+          <line x1="0" x2="0" y1="0" y2="7" stroke="var(--lost)" stroke-width="2" opacity="0.25" />
+        </pattern>
+      </defs>
+    </svg>
+    <canvas bind:this={dots}></canvas>
+    <canvas bind:this={flights}></canvas>
+    {#if hint}
+      <div class="hint" style:left="{hint.x}px" style:top="{hint.y}px">
+        {hint.text}
+        <p>{hint.meaning}</p>
+      </div>
+    {/if}
+  </div>
+  {#await import('./ClusterTree.svelte') then { default: ClusterTree }}<ClusterTree
+      {onmenu}
+      onzoom={zoomTo}
+    />{/await}
+  <div class="lens" style:right="{10 + covered}px">
+    <button
+      class="button"
+      aria-label={i18n.current.zoomIn}
+      title={i18n.current.zoomIn}
+      onclick={() => zoomBy(1.5)}
+    >
+      <Icon name="plus" />
+    </button>
+    <button
+      class="button"
+      aria-label={i18n.current.zoomOut}
+      title={i18n.current.zoomOut}
+      onclick={() => zoomBy(1 / 1.5)}
+    >
+      <Icon name="minus" />
+    </button>
+    {#if isZoomed}
+      <button
+        class="button"
+        aria-label={i18n.current.zoomFit}
+        title={i18n.current.zoomFit}
+        onclick={() => showAll()}
+      >
+        <Icon name="fit" />
+      </button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  .stage {
+    position: relative;
+    min-height: 0;
+    min-width: 0;
+    overflow: clip;
+    contain: strict;
+    background: var(--sea);
+    font-size: 11px;
+  }
+  .picture {
+    position: absolute;
+    inset: 0;
+  }
+  svg,
+  canvas {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    display: block;
+  }
+  svg {
+    touch-action: none;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  canvas {
+    pointer-events: none;
+  }
+  canvas:global([hidden]) {
+    display: none;
+  }
+  .hint {
+    position: absolute;
+    max-width: max(286px, 24em);
+    padding: 6px 10px;
+    border-radius: var(--radius);
+    background: var(--raised);
+    border: 1px solid var(--hairline);
+    box-shadow: 0 6px 20px var(--shade);
+    font: 500 max(12px, 1em) / 1.5 var(--mono);
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+    pointer-events: none;
+  }
+  .hint p {
+    margin: 0;
+    font-family: var(--sans);
+    font-weight: 400;
+    overflow-wrap: normal;
+  }
+  .lens {
+    position: absolute;
+    bottom: 6px;
+    display: flex;
+    opacity: 0.75;
+  }
+  .lens:hover,
+  .lens:focus-within {
+    opacity: 1;
+  }
+</style>

@@ -1,0 +1,136 @@
+<script lang="ts">
+  /**
+   * Shows that the world is starting, or the progress of a long replay. The user can already type
+   * in the console, and no input is lost.
+   */
+  import type { ReplayProgress } from '../../../worker/protocol.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+
+  /** Real ms before anything is shown, and between two polls of the progress. */
+  const DELAY_MS = 700;
+  const POLL_MS = 200;
+
+  let isLong = $state(false);
+  let progress = $state.raw<ReplayProgress | undefined>();
+  const isLoading = $derived(!world.isOpen || world.isOpening);
+  const isBusy = $derived(isLoading || world.playback.isSeeking);
+  /** A new session has nothing to replay, so it shows only that it is starting. */
+  const isStarting = $derived(isLong && isLoading && world.isNew);
+
+  $effect(() => {
+    if (!isBusy) return;
+    let isOver = false;
+    let timer = setTimeout(() => {
+      isLong = true;
+      void poll();
+    }, DELAY_MS);
+    async function poll(): Promise<void> {
+      const found = await world.director?.replayProgress().catch(() => undefined);
+      if (isOver) return;
+      progress = found;
+      timer = setTimeout(poll, POLL_MS);
+    }
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+      progress = undefined;
+      isLong = false;
+    };
+  });
+</script>
+
+<!-- A live region must exist before its text appears, or screen readers do not announce it. -->
+<div class="said" role="status" data-open={!isLoading}>
+  {#if isStarting}
+    <div class="way">
+      {i18n.current.starting}
+      <p>{i18n.current.startingType}</p>
+    </div>
+  {:else if isLong && isLoading}
+    <span class="unseen">{i18n.current.seeking} {i18n.current.startingType}</span>
+  {/if}
+</div>
+{#if progress && !isStarting}
+  {@const text = i18n.current.replayed(formatClock(progress.now), formatClock(progress.until))}
+  <div class="way number" class:reopening={isLoading}>
+    <div
+      role="progressbar"
+      aria-label={i18n.current.seeking}
+      aria-valuemin="0"
+      aria-valuemax={Math.round(progress.until)}
+      aria-valuenow={Math.round(progress.now)}
+      aria-valuetext={text}
+    >
+      {text}
+      <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
+    </div>
+    {#if isLoading}<p aria-hidden="true">{i18n.current.startingType}</p>{/if}
+    {#if world.stall.canCancel && progress}
+      <button class="button" onclick={world.stall.cancelOpening}>{i18n.current.cancel}</button>
+    {/if}
+  </div>
+{:else if world.version === 0 && !isStarting}
+  <div class="opening">{i18n.current.loading}</div>
+{/if}
+
+<style>
+  .said {
+    position: absolute;
+    inset: 0;
+    pointer-events: none;
+  }
+  .opening {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-items: center;
+    color: var(--quiet);
+    font-size: var(--type-large);
+    pointer-events: none;
+  }
+  .way {
+    position: absolute;
+    left: 50%;
+    top: 50%;
+    width: max-content;
+    min-width: 280px;
+    max-width: calc(100% - 24px);
+    padding: 10px 16px 12px;
+    transform: translate(-50%, -50%);
+    border: 1px solid var(--hairline);
+    border-radius: 12px;
+    background: var(--raised);
+    box-shadow: 0 8px 28px var(--shade);
+    text-align: center;
+    animation: come 300ms var(--ease);
+    z-index: 10;
+  }
+  p {
+    margin: 4px 0 0;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+  button {
+    margin-top: 8px;
+  }
+  .rail {
+    height: 4px;
+    margin-top: 8px;
+    border-radius: 2px;
+    background: var(--hairline);
+    overflow: hidden;
+  }
+  /* No transition: drawing it would take CPU time from the replay. */
+  .rail div {
+    height: 100%;
+    border-radius: 2px;
+    background: var(--accent);
+  }
+  @keyframes come {
+    from {
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,19 @@
+import { flagsOf, hasStandIn } from '../../../scene/text.ts';
+import { nameOf, termOf } from '../../state/subject.ts';
+import { world } from '../../state/world.svelte.ts';
+import { i18n } from '../../words/index.svelte.ts';
+import { fleetView } from './lazy-fleet.svelte.ts';
+
+/** Returns the tooltip for an object. */
+export function hintFor(key: string | undefined): { text: string; meaning: string } | undefined {
+  if (key === undefined) return undefined;
+  if (key.startsWith('machine/')) return fleetView.module?.hintFor(key);
+  const pod = world.model.pods.get(key);
+  if (pod === undefined) {
+    return { text: nameOf(key, world.model), meaning: i18n.meaning(termOf(key, world.model)) };
+  }
+  const labels = flagsOf(pod.labels).map(({ text }) => text);
+  const mark = hasStandIn(pod) ? `  ${i18n.current.standIn}` : '';
+  const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}${mark}`;
+  return { text: [pod.name, facts, labels.join('  ')].join('\n'), meaning: '' };
+}

@@ -1,0 +1,15 @@
+import { i18n } from '../../words/index.svelte.ts';
+
+/** Returns the texts that the scene draws, in the page's language. */
+export const sceneMessages = () => ({
+  off: i18n.current.stageOff,
+  cut: i18n.current.cableCut,
+  cordoned: i18n.current.stageCordoned,
+  standIn: i18n.current.standIn,
+  allReady: i18n.current.stageAllReady,
+  notReady: i18n.current.stageNotReady,
+  old: i18n.current.stageOld,
+  reserved: i18n.current.stageReserved,
+  memory: i18n.current.stageMemory,
+  first: i18n.current.stageFirst,
+});

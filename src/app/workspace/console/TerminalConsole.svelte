@@ -1,0 +1,110 @@
+<script lang="ts">
+  /** The console as a terminal. It is loaded right after the first render. */
+  import { onMount } from 'svelte';
+  import { isEmbedded } from '../../state/page-mode.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { shell } from './console.svelte.ts';
+  import { tintLabels } from './tint.ts';
+  import type { Screen } from './screen.ts';
+
+  let { onleave, onopen }: { onleave: () => void; onopen: (address: string) => void } = $props();
+
+  let host: HTMLElement;
+  let screen: Screen | undefined;
+  let isReady = $state(false);
+
+  onMount(() => {
+    let stop = (): void => undefined;
+    let isGone = false;
+    void import('./screen.ts').then(({ createScreen }) => {
+      if (!isGone) stop = open(createScreen);
+    });
+    return () => {
+      isGone = true;
+      stop();
+    };
+  });
+
+  function open(createScreen: typeof import('./screen.ts').createScreen): () => void {
+    const made = createScreen(host, {
+      data: (data) => shell.handleInput(data),
+      isPageKey: (event) => shell.isPageKey(event),
+      leave: onleave,
+      open: onopen,
+    });
+    screen = made;
+    made.fit();
+    shell.view = {
+      redraw: () => {
+        const { editor, sent } = shell;
+        const before = sent.map((line) => `${line}\n`).join('');
+        made.showLine(editor.line, before + (editor.searchPrompt ?? ''));
+      },
+      clear: () => made.clear(),
+      note: (text) => {
+        const { line } = shell.editor;
+        const prompt = world.transcript.slice(world.transcript.lastIndexOf('\n') + 1);
+        made.showLine({ text: '', cursor: 0 }, '');
+        made.write(`${line.text}\n${text}\n${prompt}`, false);
+      },
+      focus: () => made.focus(),
+      get columns() {
+        return made.columns;
+      },
+    };
+    const unsubscribe = world.onTerminal(({ text }, isWhole) => {
+      if (!isWhole) shell.sent = [];
+      made.write(tintLabels(text, world.model.pods.values()), isWhole);
+      shell.view?.redraw();
+    });
+    const observer = new ResizeObserver(() => made.fit());
+    observer.observe(host);
+    isReady = true;
+    // When embedded, focusing would scroll the surrounding page.
+    if (document.activeElement === document.body && !isEmbedded()) made.focus();
+    return () => {
+      unsubscribe();
+      observer.disconnect();
+      made.dispose();
+      shell.view = undefined;
+    };
+  }
+
+  $effect(() => {
+    void settings.theme;
+    screen?.restyle();
+  });
+</script>
+
+<div class="screen" bind:this={host} data-ready={isReady}></div>
+
+<style>
+  .screen {
+    position: absolute;
+    inset: 8px 4px 4px 14px;
+    overflow: hidden;
+    /* For screen readers xterm measures each line that it writes. This limits the layout work. */
+    contain: strict;
+  }
+  .screen :global(.xterm) {
+    height: 100%;
+  }
+  /* The hidden field's own caret would cost two frames a second. */
+  .screen :global(textarea) {
+    caret-animation: manual;
+  }
+  /* Text that an input method is composing. */
+  .screen :global(.composition-view) {
+    padding-bottom: 1px;
+    border-bottom: 1px solid var(--accent);
+    background: var(--screen);
+    color: var(--ink);
+  }
+  .screen:global([data-unseen-cursor] .xterm-cursor) {
+    box-shadow: none !important;
+  }
+  .screen :global(.xterm-viewport) {
+    background: transparent !important;
+  }
+</style>

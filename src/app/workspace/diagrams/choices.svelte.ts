@@ -1,0 +1,10 @@
+import type { DiagramKind } from '../../../worker/protocol.ts';
+
+/** The user's choices about diagrams. They last until the page is reloaded. */
+export const choices = $state({
+  preferred: undefined as DiagramKind | undefined,
+  option: undefined as string | undefined,
+  isText: false,
+  /** Whether the user opened or closed the diagram, by lesson step; the sandbox has the key ''. */
+  isOpen: {} as Record<string, boolean>,
+});

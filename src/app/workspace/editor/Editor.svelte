@@ -1,0 +1,481 @@
+<script lang="ts">
+  /** The editor: writes files on the laptop and applies them, and serves `kubectl edit`. */
+  import { onMount, tick, untrack } from 'svelte';
+  import { shell } from '../console/console.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { messages } from '../../lesson/words/index.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
+  import FileNameField from './FileNameField.svelte';
+  import { EditorFiles } from './files.svelte.ts';
+  import { yamlFormatOf } from './format.ts';
+  import type { ManifestEditor, Diagnostic } from './monaco.ts';
+  import type { EditorRequest } from './request.ts';
+  import Status from './Status.svelte';
+
+  let {
+    request = $bindable(),
+    hasSchema = true,
+    isVisible,
+    isLarge,
+    onapply,
+    onapplied,
+    onresize,
+  }: {
+    request: EditorRequest | undefined;
+    /** Whether manifests are checked and completed. */
+    hasSchema?: boolean;
+    isVisible: boolean;
+    isLarge: boolean;
+    onapply: () => void;
+    /** Called unless kubectl reports an error, which is shown in the editor. */
+    onapplied: () => void;
+    /** Enlarges the editor, or closes the large one. */
+    onresize: () => void;
+  } = $props();
+
+  /** Real ms between two reads of the file on the laptop. */
+  const REFRESH_MS = 700;
+
+  const files = new EditorFiles();
+  let host: HTMLElement;
+  let compareHost: HTMLElement;
+  let editor = $state.raw<ManifestEditor | undefined>();
+  let hasFailed = $state(false);
+  let isLoaded = $state(false);
+  let message = $state('');
+  /** The first schema error. */
+  let diagnostic = $state.raw<Diagnostic | undefined>();
+  let answer = $state.raw<ApplyAnswer | undefined>();
+  let isApplying = $state(false);
+  /** Whether the file is a script or notes. Notepad saves a manifest as `web.yaml.txt`. */
+  const isOtherText = $derived(
+    /\.(sh|bash|py|js|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
+      files.path,
+    ) && !/\.(ya?ml|json)\.txt$/i.test(files.path),
+  );
+  let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
+  let compared = $state(0);
+  let isNaming = $state(false);
+  let wantsFocus = $state(false);
+  /** Counts the files that were asked for by name. */
+  let opened = 0;
+  let requested: string | undefined;
+
+  const isReady = $derived(isLoaded && (editor !== undefined || hasFailed));
+  const key = $derived(files.key);
+  const text = $derived(files.text);
+  const isEditing = $derived(files.edited !== undefined);
+
+  onMount(() => {
+    let isGone = false;
+    void Promise.all([files.load(), world.opened]).then(() => (isLoaded = true));
+    void start().catch((problem: unknown) => {
+      hasFailed = true;
+      console.warn('the editor could not be loaded', problem);
+    });
+
+    async function start(): Promise<void> {
+      // Monaco's menus use the language pack that is loaded before it.
+      if (settings.language === 'zh') await import('monaco-editor/nls/lang/zh-cn');
+      const [{ configure, createManifestEditor }, schema] = await Promise.all([
+        import('./monaco.ts'),
+        world.director?.schema(),
+        world.opened,
+      ]);
+      if (isGone) return;
+      configure(schema);
+      editor = createManifestEditor(host, compareHost, typed, (first) => (diagnostic = first));
+    }
+    // In a lesson, `kubectl apply -f` typed in the console uses what the editor shows.
+    shell.beforeLine = (line) => {
+      const isCurrent = world.lessonId !== undefined && files.isUnsaved && !files.isOutdated;
+      if (isCurrent && sendsFile(line, files.path)) void files.save();
+    };
+    return () => {
+      isGone = true;
+      shell.beforeLine = undefined;
+      editor?.dispose();
+    };
+  });
+
+  $effect(() => {
+    void settings.theme;
+    editor?.restyle();
+  });
+
+  // Each session has its own files.
+  $effect(() => {
+    if (world.isOpening) return files.forgetSaved();
+    if (!isReady) return;
+    const before = opened;
+    void untrack(() => files.list()).then(() => {
+      const isKept = before !== opened || (isLarge && requested === files.path);
+      if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
+    });
+  });
+
+  $effect(() => {
+    if (!isReady || request === undefined) return;
+    const { path, text: draft, takesFocus } = request;
+    request = undefined;
+    requested = path ?? requested;
+    if (path !== undefined) untrack(() => open(path, draft));
+    if (takesFocus) focus();
+  });
+
+  $effect(() => {
+    void [key, world.isAtPrompt, world.resets, world.lesson?.step];
+    if (!isReady) return undefined;
+    const refresh = (): void => void files.refresh();
+    untrack(refresh);
+    const timer = isVisible ? setInterval(refresh, REFRESH_MS) : undefined;
+    return () => clearInterval(timer);
+  });
+
+  $effect(() => {
+    void key;
+    untrack(leaveComparison);
+    message = '';
+    answer = undefined;
+  });
+
+  $effect(() => {
+    // `vi` also opens files such as /etc/fstab.
+    const isYaml =
+      files.edited === undefined ? !isOtherText : /\.(ya?ml|json)$/i.test(files.edited.path);
+    if (isReady && text !== undefined) {
+      const format = isYaml ? yamlFormatOf(files.edited?.path ?? files.path, text) : 'plaintext';
+      editor?.open(
+        key,
+        text,
+        files.isReadOnly,
+        format === 'manifest' && !hasSchema ? 'yaml' : format,
+      );
+    }
+  });
+
+  // After `kubectl edit`, typing goes into the file, as in a terminal's editor.
+  $effect(() => {
+    if (isReady && isEditing) focus();
+  });
+
+  // Monaco can be focused only when it has a model.
+  $effect(() => {
+    if (!wantsFocus || !isReady || text === undefined) return;
+    wantsFocus = false;
+    void tick().then(() => editor?.focus());
+  });
+
+  const focus = (): void => void (wantsFocus = true);
+
+  function open(path: string, draft?: string): void {
+    opened += 1;
+    files.path = path;
+    if (draft !== undefined) files.write(draft, path);
+    void files.list();
+    void files.refresh();
+  }
+
+  function typed(at: string, next: string): void {
+    if (at !== key || next === text) return;
+    message = '';
+    // An error stays in view while it is being fixed.
+    if (answer?.isError !== true) answer = undefined;
+    files.write(next);
+  }
+
+  function press(event: KeyboardEvent): void {
+    if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    void (isEditing ? files.closeEdited(true) : save());
+  }
+
+  async function save(): Promise<void> {
+    await files.save();
+    message = messages.current.saved;
+  }
+
+  async function apply(): Promise<void> {
+    if (isApplying) return;
+    isApplying = true;
+    answer = undefined;
+    leaveComparison();
+    const clusters = [...world.model.machines.values()].flatMap(({ cluster }) => cluster ?? []);
+    const applied = { key, command: applyCommand(files.path, clusters) };
+    onapply();
+    await save();
+    const output = await shell.run(applied.command, { takesFocus: false });
+    isApplying = false;
+    if (key !== applied.key) return;
+    answer = output === undefined ? undefined : answerIn(output);
+    if (answer?.isError !== true) onapplied();
+  }
+
+  async function compare(): Promise<void> {
+    const diff = await world.director?.diff(text ?? '');
+    if (diff === undefined) return;
+    message = '';
+    answer = diff.error ? { text: diff.error, isError: true } : undefined;
+    if (answer !== undefined) return;
+    const changed = diff.objects.filter((each) => each.before !== each.after);
+    if (changed.length === 0) return void (message = messages.current.diffNothing);
+    comparison = changed;
+    showComparison(0);
+  }
+
+  function showComparison(index: number): void {
+    compared = index;
+    const object = comparison?.[index];
+    if (object !== undefined) editor?.compare(object.before, object.after);
+  }
+
+  function leaveComparison(): void {
+    comparison = undefined;
+    editor?.leaveComparison();
+  }
+
+  function nameFile(name: string): void {
+    isNaming = false;
+    // A file that exists is opened, not overwritten.
+    if (name !== '') open(name, files.names.includes(name) ? undefined : '');
+    focus();
+  }
+</script>
+
+<svelte:window onpagehide={files.store} />
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div class="editor" class:large={isLarge} onkeydown={press}>
+  {#if files.edited}
+    <div class="row">
+      <code class="path">{files.edited.path}</code>
+      <button class="button" onclick={() => void files.closeEdited(false)}>
+        {messages.current.closeUnsaved}
+      </button>
+      <button class="button strong" onclick={() => void files.closeEdited(true)}>
+        {messages.current.saveAndClose}
+      </button>
+    </div>
+  {:else}
+    <div class="row">
+      {#if isNaming}
+        <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />
+      {:else}
+        <select
+          aria-label={i18n.current.file}
+          value={files.path}
+          onchange={(event) => open(event.currentTarget.value)}
+          onfocus={() => void files.list()}
+        >
+          {#each new Set([...files.names, files.path]) as name (name)}<option value={name}>
+              {name}{files.hasDraft(name) ? ' •' : ''}
+            </option>{/each}
+        </select>
+        <button
+          class="button"
+          aria-label={messages.current.newFile}
+          title={messages.current.newFile}
+          disabled={files.isReadOnly}
+          onclick={() => (isNaming = true)}
+        >
+          <Icon name="plus" />
+        </button>
+      {/if}
+      <span class="space"></span>
+      {#if comparison}
+        {#if comparison.length > 1}
+          <select
+            aria-label={messages.current.diff}
+            value={String(compared)}
+            onchange={(event) => showComparison(Number(event.currentTarget.value))}
+          >
+            {#each comparison as object, index (object.name)}<option value={String(index)}>
+                {object.name}
+              </option>{/each}
+          </select>
+        {/if}
+        <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
+      {:else}
+        <button class="button" title={messages.current.diffHint} onclick={() => void compare()}>
+          {messages.current.diff}
+        </button>
+        <button class="button" disabled={files.isReadOnly} onclick={() => void save()}>
+          {messages.current.save}
+        </button>
+      {/if}
+      {#if !isOtherText}<button
+          class="button strong apply"
+          title={messages.current.applyHint}
+          disabled={files.isReadOnly || text === undefined}
+          aria-busy={isApplying}
+          onclick={() => void apply()}
+        >
+          <Icon name="play" />{i18n.current.apply}
+        </button>{/if}
+      <button
+        class="button resize"
+        aria-label={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
+        title={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
+        onclick={onresize}
+      >
+        <Icon name={isLarge ? 'close' : 'fit'} />
+      </button>
+    </div>
+  {/if}
+  <div class="sheets">
+    {#if hasFailed}
+      <textarea
+        aria-label="YAML"
+        value={text ?? ''}
+        readonly={files.isReadOnly}
+        spellcheck="false"
+        oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
+    {:else if editor === undefined}<p class="opening" role="status">
+        {messages.current.openingEditor}
+      </p>{/if}
+    <div
+      class="sheet"
+      bind:this={host}
+      data-ready={isReady && text !== undefined}
+      hidden={comparison !== undefined}
+    ></div>
+    <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>
+    {#if editor && text === '' && !files.isReadOnly}
+      <p class="empty" aria-hidden="true">{messages.current.emptyFile}</p>
+    {/if}
+  </div>
+  <Status
+    {files}
+    {answer}
+    message={isApplying ? messages.current.applying : message}
+    slip={comparison ? undefined : diagnostic}
+    ongo={(found) => editor?.goTo(found)}
+  />
+  <p class="unseen">{messages.current.tabMoves}</p>
+</div>
+
+<style>
+  .editor {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-direction: column;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    flex: none;
+    padding: 2px 10px 4px;
+    background: var(--paper);
+  }
+  select {
+    height: 28px;
+    max-width: 260px;
+    border: 0;
+    border-radius: 7px;
+    background: transparent;
+    font-family: var(--mono);
+    font-size: 12px;
+    min-width: 0;
+    text-overflow: ellipsis;
+  }
+  option {
+    background: var(--raised);
+  }
+  .space {
+    flex: 1;
+  }
+  .row .button {
+    flex: none;
+  }
+  .large .row {
+    height: 46px;
+    padding: 0 8px 0 10px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .large .strong {
+    height: 32px;
+    padding: 0 14px;
+    font-size: 14px;
+  }
+  .apply :global(svg) {
+    width: 13px;
+    fill: currentColor;
+  }
+  .apply[aria-busy='true'] {
+    opacity: 0.7;
+  }
+  .empty {
+    position: absolute;
+    inset: 8px 12px auto 50px;
+    margin: 0;
+    color: var(--quiet);
+    font: 13px/20px var(--mono);
+    pointer-events: none;
+  }
+  @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
+    .resize {
+      display: none;
+    }
+  }
+  .path {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    padding: 0 6px;
+    font: 12px/28px var(--mono);
+    color: var(--ink);
+  }
+  .sheets {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+  .sheet {
+    position: absolute;
+    inset: 0;
+    /* Monaco's context menu is outside the editor element, where its theme does not apply. */
+    --vscode-menu-background: var(--raised);
+    --vscode-menu-foreground: var(--ink);
+    --vscode-menu-border: var(--hairline);
+    --vscode-menu-separatorBackground: var(--hairline);
+    --vscode-list-hoverBackground: var(--selection);
+    --vscode-list-hoverForeground: var(--ink);
+    --vscode-disabledForeground: var(--quiet);
+    --vscode-strokeThickness: 1px;
+    --vscode-cornerRadius-large: 11px;
+    --vscode-cornerRadius-medium: 7px;
+    --vscode-shadow-lg: 0 12px 36px var(--shade);
+  }
+  .sheet[hidden] {
+    display: none;
+  }
+  .opening {
+    position: absolute;
+    inset: 0;
+    margin: 0;
+    display: grid;
+    place-items: center;
+    color: var(--quiet);
+  }
+  textarea {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    border: 0;
+    padding: 8px 14px;
+    background: var(--screen);
+    font: 13px/1.5 var(--mono);
+    resize: none;
+    z-index: 1;
+  }
+  .strong {
+    margin-left: 4px;
+  }
+</style>

@@ -1,0 +1,106 @@
+<script lang="ts">
+  /** Below the editor: kubectl's answer, the first schema error, and whether the file is saved. */
+  import { messages } from '../../lesson/words/index.ts';
+  import type { ApplyAnswer } from './apply.ts';
+  import type { EditorFiles } from './files.svelte.ts';
+  import type { Diagnostic } from './monaco.ts';
+
+  let {
+    files,
+    answer,
+    message,
+    slip,
+    ongo,
+  }: {
+    files: EditorFiles;
+    answer: ApplyAnswer | undefined;
+    message: string;
+    slip: Diagnostic | undefined;
+    ongo: (slip: Diagnostic) => void;
+  } = $props();
+
+  const state = $derived.by(() => {
+    if (files.edited !== undefined) return messages.current.editWaits;
+    if (files.isReadOnly) return messages.current.shownFile;
+    if (files.isOutdated) return messages.current.fileChanged;
+    return message || (files.isUnsaved ? messages.current.unsaved : '');
+  });
+</script>
+
+<div class="status">
+  <div role="status">
+    {#if answer}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <pre class="answer" class:error={answer.isError} tabindex="0">{answer.text}</pre>
+    {/if}
+  </div>
+  {#if slip && files.text?.trim()}
+    {@const found = slip}
+    <button class="slip" title={found.message} onclick={() => ongo(found)}>
+      <b>{messages.current.line(found.line)}</b>
+      {found.message}
+    </button>
+  {/if}
+  <div class="state" class:outdated={files.isOutdated}>
+    <span role="status">{state}</span>
+    {#if files.isUnsaved && files.onLaptop !== undefined}
+      <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}>
+        {files.isOutdated ? messages.current.loadFile : messages.current.revert}
+      </button>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .status {
+    flex: none;
+    border-top: 1px solid var(--hairline);
+    background: var(--paper);
+    font-size: var(--type-small);
+  }
+  .answer {
+    max-height: min(9.5em, 18vh);
+    margin: 0;
+    padding: 8px 14px;
+    border-left: 3px solid var(--ready);
+    background: color-mix(in srgb, var(--ready) 10%, transparent);
+    font-size: 12px;
+    line-height: 1.5;
+    overflow: auto;
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+  .error {
+    border-color: var(--failed);
+    background: color-mix(in srgb, var(--failed) 10%, transparent);
+  }
+  .slip {
+    display: block;
+    width: 100%;
+    padding: 5px 14px 1px;
+    color: var(--failed);
+    text-align: left;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .slip:hover {
+    text-decoration: underline;
+  }
+  .state {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    min-height: 28px;
+    padding: 0 6px 0 14px;
+    color: var(--quiet);
+  }
+  .outdated {
+    color: var(--warning);
+  }
+  .button {
+    height: 24px;
+    font-size: inherit;
+  }
+</style>

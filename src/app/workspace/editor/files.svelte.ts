@@ -1,0 +1,163 @@
+/**
+ * The file in the editor, and the drafts: what was typed and is not on the laptop yet. Drafts are
+ * stored in this browser at once, separately for each lesson.
+ */
+import { parseTaskName } from '../../../worker/for-lessons.ts';
+import type { OpenFile } from '../../../worker/protocol.ts';
+import { loadDrafts, saveDraft } from '../../session/store.ts';
+import { world } from '../../state/world.svelte.ts';
+
+const FIRST = 'nginx-deployment.yaml';
+/** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */
+const PREFIXED = /^(lesson|edit):/;
+const STORE_AFTER_MS = 250;
+
+export class EditorFiles {
+  names = $state.raw<readonly string[]>([]);
+  path = $state(FIRST);
+  /** A file that a program waits for. It is shown instead of the one at `path`. */
+  edited = $derived<OpenFile | undefined>(world.openFiles[0]);
+  #drafts = $state.raw<ReadonlyMap<string, string>>(new Map());
+  /** The file as it was last read from the laptop. */
+  #read = $state.raw<{ readonly key: string; readonly text: string | undefined }>();
+  /** By draft: what the laptop had when the draft was started. */
+  readonly #bases = new Map<string, string | undefined>();
+  /** By file: what the user saved last, and on which replay of the history. */
+  readonly #saved = new Map<string, { readonly text: string; readonly resets: number }>();
+  readonly #unstored = new Set<string>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  get #prefix(): string {
+    return world.lessonId === undefined ? '' : `lesson:${world.lessonId}:`;
+  }
+
+  /** "Show me" plays on its own branch, and leaves the user's drafts alone. */
+  get isReadOnly(): boolean {
+    return world.lesson?.isShown === true && this.edited === undefined;
+  }
+
+  /** Identifies the text that is shown. */
+  get key(): string {
+    const { edited } = this;
+    // The tasks of an exam often open new files with the same name.
+    const task = parseTaskName(world.lessonId ?? '') ? this.#prefix : '';
+    if (edited !== undefined) return `edit:${task}${edited.path}\n${edited.text}`;
+    return (this.isReadOnly ? 'shown:' : '') + this.#prefix + this.path;
+  }
+
+  get onLaptop(): string | undefined {
+    return this.#read?.key === this.key ? this.#read.text : undefined;
+  }
+
+  /** Undefined until the file has been read. */
+  get text(): string | undefined {
+    const text = this.#drafts.get(this.key) ?? this.edited?.text;
+    return text ?? (this.#read?.key === this.key ? (this.#read.text ?? '') : undefined);
+  }
+
+  get isUnsaved(): boolean {
+    return this.edited === undefined && this.#drafts.has(this.key);
+  }
+
+  /** Whether something else has written the file since the draft was started. */
+  get isOutdated(): boolean {
+    const { key, onLaptop } = this;
+    const base = this.#bases.has(key) ? this.#bases.get(key) : onLaptop;
+    return this.isUnsaved && onLaptop !== undefined && base !== onLaptop;
+  }
+
+  hasDraft(path: string): boolean {
+    return this.#drafts.has(this.#prefix + path);
+  }
+
+  async load(): Promise<void> {
+    this.#drafts = await loadDrafts().catch(() => new Map<string, string>());
+  }
+
+  /** Lists the editable files on the laptop, and the drafts. */
+  async list(): Promise<void> {
+    const found = (await world.director?.files()) ?? [];
+    const prefix = this.#prefix;
+    const drafts = [...this.#drafts.keys()]
+      .filter((key) => (prefix === '' ? !PREFIXED.test(key) : key.startsWith(prefix)))
+      .map((key) => key.slice(prefix.length));
+    this.names = [...new Set([...found, ...drafts])].toSorted();
+  }
+
+  get defaultPath(): string {
+    if (this.names.includes(FIRST)) return FIRST;
+    return this.names.find((name) => /\.(ya?ml|json)$/.test(name)) ?? this.names[0] ?? FIRST;
+  }
+
+  /** Reads the file again: commands, step setups and the timeline can all change it. */
+  async refresh(): Promise<void> {
+    const { key, path, edited } = this;
+    if (edited !== undefined || world.isOpening || world.playback.isSeeking) return;
+    const text = await world.director?.readFile(path);
+    if (key !== this.key) return;
+    const { resets } = world;
+    const saved = this.#saved.get(key);
+    const draft = this.#drafts.get(key);
+    if (key !== this.#read?.key || text !== this.#read.text) this.#read = { key, text };
+    if (draft !== undefined && !this.#bases.has(key)) this.#bases.set(key, text);
+    this.#saved.delete(key);
+    if (text !== undefined && text === (draft ?? saved?.text)) {
+      if (draft !== undefined) this.discard();
+      this.#saved.set(key, { text, resets });
+    } else if (draft === undefined && saved !== undefined && saved.resets !== resets) {
+      // Going back in time took the file away. What the user wrote is a draft again.
+      this.write(saved.text);
+    }
+  }
+
+  /** Another session starts from its own files. */
+  forgetSaved(): void {
+    this.#saved.clear();
+  }
+
+  /** Makes a text the draft of the file that is shown, or of the one at `path`. */
+  write(text: string, path?: string): void {
+    const key = path === undefined ? this.key : this.#prefix + path;
+    if (!this.#drafts.has(key) && this.#read?.key === key) this.#bases.set(key, this.#read.text);
+    this.#drafts = new Map(this.#drafts).set(key, text);
+    this.#storeSoon(key);
+  }
+
+  discard(key = this.key): void {
+    const drafts = new Map(this.#drafts);
+    drafts.delete(key);
+    this.#drafts = drafts;
+    this.#bases.delete(key);
+    this.#storeSoon(key);
+  }
+
+  /** Writes the file to the laptop. The draft goes when `refresh` finds it there. */
+  async save(): Promise<void> {
+    const { path, text } = this;
+    if (text === undefined || this.isReadOnly || text === this.onLaptop) return;
+    await world.act({ type: 'file', path, text });
+    await this.refresh();
+  }
+
+  /** Ends `kubectl edit`, with the text or without it. */
+  async closeEdited(isSaved: boolean): Promise<void> {
+    const { edited, key, text = '' } = this;
+    if (edited === undefined) return;
+    const { machine, path } = edited;
+    await world.act({ type: 'edited', machine, path, ...(isSaved ? { text } : {}) });
+    this.discard(key);
+  }
+
+  #storeSoon(key: string): void {
+    this.#unstored.add(key);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(this.store, STORE_AFTER_MS);
+  }
+
+  store = (): void => {
+    for (const key of this.#unstored) {
+      void saveDraft(key, this.#drafts.get(key)).catch(() => undefined);
+    }
+    this.#unstored.clear();
+  };
+}

@@ -1,0 +1,20 @@
+/** Handles what is dropped on the page. */
+import { markFiles } from '../../marks/mark-files.ts';
+import { isOneTextFile, readDroppedFile } from '../../session/files.ts';
+import { isReview } from '../../state/page-mode.ts';
+
+/** @param entries for each file, its entry if it came from the file system. Only an entry can be a folder. */
+export async function readDrop(
+  files: readonly File[],
+  entries: readonly (FileSystemEntry | null)[],
+  edit: (path: string, text: string) => void,
+): Promise<void> {
+  const [first] = files;
+  if (first === undefined) return;
+  const sources = files.map((file, index) => entries[index] ?? file);
+  if (!isReview() && (await markFiles(sources))) return;
+  if (await isOneTextFile(files, entries))
+    return readDroppedFile(first, (text) => edit(first.name, text));
+  const { addFiles } = await import('./transfer.ts');
+  await addFiles(sources);
+}

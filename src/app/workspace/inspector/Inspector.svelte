@@ -1,0 +1,336 @@
+<script lang="ts">
+  /** The inspector: details of the selected object, and its actions. */
+  import { onMount } from 'svelte';
+  import type { Inspection } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { actionsFor } from '../../state/actions.ts';
+  import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
+  import { chartChoices } from '../statecharts/choices.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { clusterOf, nameOf, subjectOf, termOf } from '../../state/subject.ts';
+  import { cardMeanings } from '../../words/card-meanings.ts';
+  import type { PageMessages } from '../../words/en.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { inspectorMessages } from '../../words/inspector.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Card from './Card.svelte';
+  import Summary from './Summary.svelte';
+  import Causes from './Causes.svelte';
+  import Yaml from './Yaml.svelte';
+
+  let {
+    key,
+    onact,
+    onzoom,
+    onedit,
+  }: {
+    key: string;
+    onact: (action: Action) => void;
+    onzoom: (key: string) => void;
+    onedit: (name: string, text: string) => void;
+  } = $props();
+
+  type Tab = 'summary' | 'why' | 'events' | 'chart' | 'yaml';
+  let tab = $state<Tab>('summary');
+  let found = $state.raw<Inspection | undefined>();
+  let tabList = $state<HTMLElement | undefined>();
+  let isGone = $state(false);
+  let requestCount = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** The minimum interval between two refreshes while the cluster changes. */
+  const REFRESH_MS = 400;
+  const MIN_CHART_HEIGHT = 400;
+
+  async function refresh(): Promise<void> {
+    const turn = (requestCount += 1);
+    const answer = await world.director?.inspect(subjectOf(key));
+    if (turn !== requestCount) return;
+    isGone = answer === undefined;
+    if (answer !== undefined) found = answer;
+  }
+
+  $effect(() => {
+    void key;
+    found = undefined;
+    void refresh();
+  });
+  $effect(() => {
+    void world.version;
+    void world.resets;
+    timer ??= setTimeout(() => {
+      timer = undefined;
+      void refresh();
+    }, REFRESH_MS);
+  });
+  $effect(() => () => clearTimeout(timer));
+
+  $effect(() => {
+    if (chartChoices.requested !== key) return;
+    tab = 'chart';
+    chartChoices.requested = undefined;
+  });
+
+  onMount(onInspectorMounted);
+
+  const actions = $derived.by(() => {
+    void world.version;
+    return actionsFor(key, world.model, i18n.current);
+  });
+  const name = $derived.by(() => {
+    void world.version;
+    return found?.title ?? chartChoices.of(key)?.owner?.name ?? nameOf(key, world.model);
+  });
+  const meaning = $derived.by(() => {
+    void world.version;
+    const term = termOf(key, world.model);
+    return i18n.meaning(term) || (cardMeanings[term as keyof typeof cardMeanings] ?? '');
+  });
+  const cluster = $derived.by(() => {
+    void world.version;
+    return clusterOf(key, world.model);
+  });
+  const card = $derived.by(() => {
+    void world.version;
+    return world.model.cards.get(key);
+  });
+  const tabs = $derived(
+    (['summary', 'why', 'events', 'chart', 'yaml'] as const).filter(
+      (each) =>
+        each === 'summary' ||
+        (each === 'why' && (found?.why.length ?? 0) > 0) ||
+        (each === 'events' && (found?.events.length ?? 0) > 0) ||
+        (each === 'chart' && (found?.hasCharts ?? chartChoices.of(key) !== undefined)) ||
+        (each === 'yaml' && (found?.yaml ?? '') !== ''),
+    ),
+  );
+  const shown = $derived(tabs.includes(tab) ? tab : 'summary');
+  const WORDS: Readonly<Record<Tab, keyof PageMessages>> = {
+    summary: 'summary',
+    why: 'why',
+    events: 'events',
+    chart: 'chart',
+    yaml: 'yaml',
+  };
+
+  /** In a low inspector, a chart needs the room of the heading and the actions too. */
+  function revealChart(): void {
+    const parent = tabList?.parentElement;
+    if (!tabList || !parent) return;
+    const top = tabList.getBoundingClientRect().top - parent.getBoundingClientRect().top;
+    if (parent.clientHeight - top < MIN_CHART_HEIGHT) parent.scrollBy(0, top);
+  }
+
+  function onTabKey(event: KeyboardEvent): void {
+    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    tab = tabs[(tabs.indexOf(shown) + by + tabs.length) % tabs.length] as Tab;
+    document.getElementById(`inspect-${tab}`)?.focus();
+  }
+</script>
+
+<aside class="inspector" class:scrolls={shown === 'chart'} aria-label={i18n.current.inspector}>
+  <div class="head">
+    <div class="who">
+      <div class="kind">{[found?.kind, cluster].filter(Boolean).join(' · ')}</div>
+      <h2 tabindex="-1">{name}</h2>
+    </div>
+    <button
+      class="button"
+      aria-label={i18n.current.zoomTo}
+      title={i18n.current.zoomTo}
+      onclick={() => onzoom(key)}
+    >
+      <Icon name="fit" />
+    </button>
+    <button
+      class="button"
+      aria-label={i18n.current.close}
+      title={i18n.current.close}
+      onclick={(event) => {
+        if (event.detail === 0) leaveInspector();
+        world.selected = undefined;
+      }}
+    >
+      <Icon name="close" />
+    </button>
+  </div>
+  {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
+  {#if isGone}<p class="gone" role="status">{inspectorMessages.current.gone}</p>{/if}
+  {#if actions.length > 0 && !isGone}
+    <div class="actions" role="group" aria-label={inspectorMessages.current.actions}>
+      {#each actions as action (action.id)}
+        <button
+          class="act"
+          class:breaking={action.isBreaking}
+          title={action.command}
+          onclick={() => onact(action)}
+        >
+          {action.text}
+        </button>
+      {/each}
+    </div>
+  {/if}
+  <div class="tabs" bind:this={tabList} role="tablist" tabindex="-1" onkeydown={onTabKey}>
+    {#each tabs as each (each)}
+      <button
+        role="tab"
+        id="inspect-{each}"
+        aria-selected={shown === each}
+        tabindex={shown === each ? 0 : -1}
+        onclick={() => (tab = each)}
+      >
+        {i18n.current[WORDS[each]]}
+      </button>
+    {/each}
+  </div>
+  <div class="body" role="tabpanel" aria-labelledby="inspect-{shown}" tabindex="-1">
+    {#if shown === 'summary' && card}
+      <Card {card} tables={found?.tables ?? []} />
+    {:else if shown === 'summary'}
+      <Summary {key} tables={found?.tables ?? []} events={found?.events ?? []} />
+    {:else if shown === 'why'}
+      <Causes causes={found?.why ?? []} />
+    {:else if shown === 'events'}
+      <ul class="events">
+        {#each found?.events ?? [] as event, index (index)}
+          <li data-type={event.type}>
+            <div>
+              <b>{event.reason}</b>{#if event.count > 1}<span> ×{event.count}</span>{/if}
+              <small>{event.age} · {event.from}</small>
+            </div>
+            <p>{event.message}</p>
+          </li>
+        {/each}
+      </ul>
+    {:else if shown === 'chart'}
+      {#await import('../statecharts/ChartTab.svelte') then { default: ChartTab }}
+        {#key key}<ChartTab selected={key} onshown={revealChart} />{/key}
+      {/await}
+    {:else if found}
+      <Yaml
+        yaml={found.yaml}
+        onedit={() => onedit(`${cluster ? `${cluster}/` : ''}${name}.yaml`, found?.yaml ?? '')}
+      />
+    {/if}
+  </div>
+</aside>
+
+<style>
+  .inspector {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    min-height: 0;
+  }
+  .head {
+    display: flex;
+    align-items: flex-start;
+    gap: 2px;
+    padding: 12px 8px 8px 16px;
+  }
+  .who {
+    flex: 1;
+    min-width: 0;
+  }
+  .kind {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    min-height: 18px;
+  }
+  h2 {
+    margin: 0;
+    font: 600 14px/1.4 var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .meaning {
+    margin: 0 16px 12px;
+    color: var(--quiet);
+  }
+  .gone {
+    margin: 0 16px 8px;
+    color: var(--warning);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    padding: 0 16px 12px;
+  }
+  .act {
+    height: 27px;
+    padding: 0 10px;
+    border: 1px solid var(--hairline);
+    border-radius: 14px;
+    font-size: var(--type-small);
+    transition:
+      border-color 150ms var(--ease),
+      color 150ms var(--ease);
+  }
+  .act:hover {
+    border-color: var(--accent);
+  }
+  .act.breaking:hover {
+    border-color: var(--failed);
+    color: var(--failed);
+  }
+  .tabs {
+    display: flex;
+    flex: none;
+    gap: 2px;
+    padding: 0 10px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .tabs button {
+    position: relative;
+    height: 34px;
+    padding: 0 7px;
+    color: var(--quiet);
+    white-space: nowrap;
+  }
+  .tabs button[aria-selected='true'] {
+    color: var(--ink);
+    font-weight: 560;
+  }
+  .tabs button[aria-selected='true']::after {
+    content: '';
+    position: absolute;
+    inset: auto 6px -1px;
+    height: 2px;
+    background: var(--accent);
+  }
+  .body {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    padding: 12px 16px 24px;
+  }
+  .scrolls {
+    overflow: hidden auto;
+  }
+  .scrolls .body {
+    flex: none;
+    overflow: visible;
+  }
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  .events p {
+    margin: 2px 0 0;
+    overflow-wrap: anywhere;
+  }
+  .events li {
+    padding: 8px 0;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .events li[data-type='Warning'] b {
+    color: var(--warning);
+  }
+  small {
+    color: var(--quiet);
+  }
+</style>

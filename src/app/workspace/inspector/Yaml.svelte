@@ -1,0 +1,64 @@
+<script lang="ts">
+  /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
+  import { i18n } from '../../words/index.svelte.ts';
+  import { inspectorMessages } from '../../words/inspector.ts';
+
+  let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
+  let isCopied = $state(false);
+  let text: HTMLElement;
+
+  interface Piece {
+    readonly indent: string;
+    readonly key: string;
+    readonly rest: string;
+  }
+
+  const lines = $derived(
+    yaml.split('\n').map((line): Piece => {
+      const parts = /^(\s*(?:- )*)([^\s:#'"][^:#]*:(?=\s|$))?(.*)$/.exec(line);
+      return { indent: parts?.[1] ?? '', key: parts?.[2] ?? '', rest: parts?.[3] ?? '' };
+    }),
+  );
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(yaml);
+    } catch {
+      // Select the text so that it can be copied by hand.
+      return getSelection()?.selectAllChildren(text);
+    }
+    isCopied = true;
+    setTimeout(() => (isCopied = false), 1500);
+  }
+</script>
+
+<div class="row">
+  <button class="button" onclick={() => void copy()}>
+    {isCopied ? i18n.current.copied : i18n.current.copy}
+  </button>
+  <button class="button" onclick={onedit}>{inspectorMessages.current.openInEditor}</button>
+</div>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<pre
+  tabindex="0"
+  aria-label="YAML"
+  bind:this={text}>{#each lines as line, index (index)}{line.indent}<b>{line.key}</b
+    >{line.rest}{'\n'}{/each}</pre>
+
+<style>
+  .row {
+    display: flex;
+    margin: -6px -8px 2px;
+  }
+  pre {
+    margin: 0;
+    font-size: 12px;
+    line-height: 1.55;
+    overflow-x: auto;
+    user-select: text;
+  }
+  b {
+    font-weight: 500;
+    color: var(--accent);
+  }
+</style>

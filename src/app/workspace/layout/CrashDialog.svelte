@@ -1,0 +1,88 @@
+<script lang="ts">
+  /**
+   * Shown when the simulation throws. Offers the session file, and recovery from the last good
+   * time.
+   */
+  import { formatClock } from '../../ui/format-time.ts';
+  import { shell } from '../console/console.svelte.ts';
+  import { download } from '../../ui/download.ts';
+  import { type RecoveryOption, recoveryOf } from '../../session/recovery.ts';
+  import { crashMessages } from '../../words/crash.ts';
+  import { world } from '../../state/world.svelte.ts';
+
+  let dialog: HTMLDialogElement;
+
+  $effect(() => {
+    if (world.crash !== undefined) dialog.showModal();
+    else dialog.close();
+  });
+
+  function recover(option: RecoveryOption): void {
+    // The line that caused the crash will never be echoed.
+    shell.sent = [];
+    void world.recover(option);
+  }
+</script>
+
+<dialog
+  bind:this={dialog}
+  aria-labelledby="crash-title"
+  oncancel={(event) => event.preventDefault()}
+>
+  {#if world.crash}
+    {@const crash = world.crash}
+    {@const option = recoveryOf(crash, world.recovered)}
+    <h2 id="crash-title">{crashMessages.current.crashTitle}</h2>
+    <p>{crashMessages.current.crashText}</p>
+    <pre>{crash.message}</pre>
+    <div class="row">
+      <button
+        class="button"
+        onclick={() =>
+          download(
+            'kubarium-crash.json',
+            JSON.stringify({ ...crash.session, crash: crash.message }),
+          )}
+      >
+        {crashMessages.current.crashDownload}
+      </button>
+      <button class="button strong" onclick={() => recover(option)}>
+        {option.without === undefined
+          ? crashMessages.current.crashGoOn
+          : crashMessages.current.crashGoBack} · {formatClock(option.at)}
+      </button>
+    </div>
+  {/if}
+</dialog>
+
+<style>
+  dialog {
+    max-width: 560px;
+    border: 1px solid var(--hairline);
+    border-radius: 16px;
+    padding: 20px 24px;
+    background: var(--raised);
+    color: var(--ink);
+  }
+  dialog::backdrop {
+    background: var(--shade);
+  }
+  h2 {
+    margin: 0 0 8px;
+    font-size: 18px;
+  }
+  pre {
+    max-height: 180px;
+    overflow: auto;
+    padding: 10px 12px;
+    border-radius: var(--radius);
+    background: var(--screen);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .row {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
+</style>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  /**
+   * Routes key presses. Typed characters go to the console wherever the user has clicked. After a
+   * click on something that needs no keyboard, the console borrows the focus at once, so that an
+   * input method has a field. Otherwise the first character shows the console and is delivered to
+   * it.
+   */
+  import { focusNextArea } from './focus-areas.ts';
+  import { shell } from '../console/console.svelte.ts';
+  import { stepDirectionOf } from '../narration/narration-keys.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import * as keys from './shortcuts.ts';
+  import { world } from '../../state/world.svelte.ts';
+
+  let {
+    actions,
+    onescape,
+    ontype,
+  }: {
+    /** Absent in an exam, which has no shortcuts, undo or steps. */
+    actions?: Readonly<Record<keys.Shortcut, () => void>>;
+    onescape: () => void;
+    /** Shows the console synchronously, before a character is delivered to it. */
+    ontype: () => void;
+  } = $props();
+
+  /** Whether the focus was set by a mouse. After a touch, focusing would open the keyboard. */
+  let isByMouse = false;
+
+  /** Whether nothing else is waiting for input: no dialog, and no file opened by a program. */
+  const isFree = (): boolean =>
+    document.querySelector('dialog[open]') === null && world.openFiles.length === 0;
+
+  /**
+   * Whether typing should go to the console. A select reached by keyboard uses it for type-ahead.
+   */
+  const wantsConsole = (target: Element): boolean =>
+    isFree() && !keys.takesText(target) && (isByMouse || target.closest('select') === null);
+
+  /** While the simulation does not answer, Ctrl-C stops it wherever the focus is, unless it copies. */
+  const isStopKey = ({ ctrlKey, key }: KeyboardEvent): boolean =>
+    ctrlKey && key === 'c' && world.stall.isStalled && getSelection()?.isCollapsed !== false;
+
+  function press(event: KeyboardEvent): void {
+    const target = event.target as Element;
+    const isInClusterView = settings.hasSingleKeys && keys.isInClusterTree(target);
+    if (event.defaultPrevented) return;
+    if (keys.isInputMethodKey(event) || event.key === 'Dead') {
+      // The composed character arrives later, at whatever has the focus then.
+      if (!isInClusterView && wantsConsole(target)) ontype();
+      return;
+    }
+    // Escape also closes dialogs and menus, so it is not prevented.
+    if (event.key === 'Escape') return onescape();
+    const isForField = keys.takesText(target) && !shell.hasBorrowedFocus;
+    if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
+    else if (isStopKey(event)) shell.handleInput('\x03');
+    else if (actions && keys.isUndo(event) && !isForField) void world.undo();
+    else if (isInClusterView) {
+      const name = keys.singleKey(event);
+      if (name === undefined) return;
+      actions?.[name]();
+    } else if (keys.isCharacterKey(event) && wantsConsole(target)) {
+      target.closest<HTMLElement>('[popover]')?.hidePopover();
+      ontype();
+      shell.handleInput(event.key);
+    } else return;
+    event.preventDefault();
+  }
+
+  function paste(event: ClipboardEvent): void {
+    const text = event.clipboardData?.getData('text') ?? '';
+    if (event.defaultPrevented || text === '' || !wantsConsole(event.target as Element)) return;
+    event.preventDefault();
+    ontype();
+    shell.handleInput(text);
+  }
+
+  /** Lends the focus to the console after a click. Anything that the click opens takes it later. */
+  function lendFocus(event: Event): void {
+    if (!isByMouse || (event.type === 'click' && keys.keepsFocus(event.target as Element))) return;
+    setTimeout(() => {
+      const isSelecting = getSelection()?.isCollapsed === false;
+      const here = document.activeElement ?? document.body;
+      const isKept =
+        keys.takesText(here) || here.closest('[popover], [data-popover], [role=menu]') !== null;
+      if (isFree() && !isSelecting && !isKept) shell.borrowFocus();
+    });
+  }
+</script>
+
+<svelte:window
+  onpointerdowncapture={(event) => {
+    isByMouse = event.pointerType === 'mouse';
+    shell.hasBorrowedFocus = false;
+  }}
+  onkeydowncapture={(event) => {
+    if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
+    const direction = actions && stepDirectionOf(event);
+    if (direction === undefined) return;
+    // Handled in the capture phase, before the terminal or the editor gets it.
+    event.preventDefault();
+    event.stopPropagation();
+    world.step(direction);
+  }}
+  onkeydown={press}
+  onpaste={paste}
+  onclick={lendFocus}
+  onchange={(event) => (event.target as Element).matches('select') && lendFocus(event)}
+/>

@@ -1,0 +1,209 @@
+<script lang="ts">
+  /** The lesson panel beside the cluster view. */
+  import type { Action } from '../../state/actions.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Welcome from '../../free-play/Welcome.svelte';
+
+  let { onact }: { onact: (action: Action) => void } = $props();
+
+  /** On a phone: whether the sheet was pulled up. */
+  let isUp = $state(false);
+
+  // Opening a lesson, even by a link, dismisses the welcome screen for good.
+  $effect(() => {
+    if (world.lessonId !== undefined) settings.hasLookedAround = true;
+  });
+
+  /** Whether this is a first-time visitor who has done nothing yet. */
+  const isNew = $derived.by(() => {
+    void world.version;
+    if (world.lessonId !== undefined || settings.hasLookedAround) return false;
+    // A visitor who requests a specific world skips the welcome screen.
+    if (new URLSearchParams(location.search).has('world')) return false;
+    return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
+  });
+
+  let clicked: Element | null = null;
+  /** The second half of a double click must not press the button that replaced the first one. */
+  function guard(event: MouseEvent): void {
+    const control = (event.target as Element).closest('button, a');
+    if (event.detail <= 1) clicked = control;
+    else if (control !== null && control !== clicked) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }
+</script>
+
+<section class="reader" class:up={isUp} aria-label={i18n.current.reader} onclickcapture={guard}>
+  <button
+    class="grip"
+    aria-expanded={isUp}
+    aria-label={i18n.current.readerUp}
+    onclick={() => (isUp = !isUp)}
+  ></button>
+  <button
+    class="button fold"
+    aria-label={i18n.current.readerFold}
+    title={i18n.current.readerFold}
+    onclick={() => (settings.isReaderFolded = true)}
+  >
+    <Icon name="column" />
+  </button>
+  {#if world.version === 0 && world.lessonId === undefined}
+    <!-- It is not yet known whether this is a new visitor. -->
+  {:else if isNew}<Welcome />
+  {:else}
+    {#await import('./PanelContent.svelte') then { default: PanelContent }}<PanelContent
+        {onact}
+      />{/await}
+  {/if}
+</section>
+
+<style>
+  .reader {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    height: 100%;
+    background: var(--paper);
+    font-size: var(--type-large);
+  }
+  .fold {
+    position: absolute;
+    top: 7px;
+    right: 8px;
+    z-index: 1;
+  }
+  .grip {
+    display: none;
+  }
+  /* Styles shared by all contents of the panel. */
+  .reader :global(.head) {
+    flex: none;
+    padding: 10px 48px 0 20px;
+  }
+  .reader :global(.course) {
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  .reader :global(h2) {
+    margin: 2px 0 0;
+    font-size: 21px;
+    font-weight: 680;
+    letter-spacing: -0.014em;
+    line-height: 1.3;
+  }
+  .reader :global(h3) {
+    margin: 4px 0 -4px;
+    color: var(--quiet);
+    font-size: var(--type);
+    font-weight: 600;
+  }
+  .reader :global(.body) {
+    /* Contains the screen-reader-only text, which would otherwise make the page scroll. */
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+    padding: 14px 20px 12px;
+    mask-image: linear-gradient(transparent, #000 12px);
+    scroll-padding-top: 14px;
+    scrollbar-width: thin;
+  }
+  .reader :global(.body > *) {
+    flex: none;
+    scroll-margin: 12px;
+  }
+  .reader :global(:where(.body p)) {
+    margin: 0;
+    line-height: var(--reading);
+    text-wrap: pretty;
+  }
+  .reader :global(.foot) {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    min-height: 55px;
+    padding: 6px 12px;
+    border-top: 1px solid var(--hairline);
+  }
+  .reader :global(.big) {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 10px;
+    width: 100%;
+    min-height: 42px;
+    padding: 8px 16px;
+    border-radius: 10px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-size: var(--type-large);
+    font-weight: 640;
+    text-decoration: none;
+  }
+  .reader :global(.big:hover) {
+    filter: brightness(1.1);
+  }
+  /* A short panel has a one-line header and smaller text. */
+  :global(.page:not(.tall)) .reader :global(.head) {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    height: 40px;
+    padding: 0 48px 0 16px;
+  }
+  :global(.page:not(.tall)) .reader :global(.head h2) {
+    flex: 1;
+    margin: 0;
+    overflow: hidden;
+    font-size: var(--type-large);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  :global(.page:not(.tall)) .reader > :global(.body:not(.welcome)) {
+    padding: 8px 16px 12px;
+  }
+  :global(.page:not(.tall)) .reader :global(.foot) {
+    min-height: 40px;
+    padding: 4px 8px;
+  }
+  @media (max-width: 640px) {
+    .grip {
+      display: block;
+      flex: none;
+      position: relative;
+      z-index: 1;
+      height: 24px;
+      margin-bottom: -8px;
+    }
+    .grip::before {
+      content: '';
+      display: block;
+      width: 40px;
+      height: 4px;
+      margin: 5px auto;
+      border-radius: 2px;
+      background: var(--rim);
+    }
+    .fold {
+      top: 22px;
+    }
+  }
+  .reader {
+    --reading: 1.55;
+  }
+  :global(:lang(zh)) .reader {
+    --reading: 1.75;
+  }
+</style>

@@ -1,0 +1,26 @@
+<script lang="ts">
+  /** The lesson panel's content after the welcome screen. It is loaded after the first render. */
+  import { parseTaskName } from '../../../worker/for-lessons.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import FreePlay from '../../free-play/FreePlay.svelte';
+  import Lesson from '../../lesson/Lesson.svelte';
+  import { lesson } from '../../lesson/lesson.svelte.ts';
+  import NotSimulated from './NotSimulated.svelte';
+
+  let { onact }: { onact: (action: Action) => void } = $props();
+
+  const taskId = $derived(parseTaskName(world.lessonId ?? '') && world.lessonId);
+</script>
+
+{#if taskId !== undefined}
+  {#await import('../../exam/TaskPanel.svelte') then { default: TaskPanel }}
+    {#if taskId !== undefined}{#key taskId}<TaskPanel id={taskId} {onact} />{/key}{/if}
+  {/await}
+{:else if world.lessonId !== undefined && lesson.isDemo}
+  {#await import('../../present/Demo.svelte') then { default: Demo }}
+    {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
+  {/await}
+{:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />
+{:else}<FreePlay {onact} />{/if}
+<NotSimulated />

@@ -1,0 +1,255 @@
+<script lang="ts">
+  /** The top bar: the app's name, the session menu, sharing, language, theme and help. */
+  import Icon from '../../ui/Icon.svelte';
+  import Popover from '../../ui/Popover.svelte';
+  import { settings } from '../../state/settings.svelte.ts';
+  import type { PageMessages } from '../../words/en.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+
+  let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
+
+  /** Each world's name, and the message keys of its title and its description. */
+  const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
+    ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
+    ['one-node', 'worldOneNode', 'worldOneNodeFor'],
+    ['minikube', 'worldMinikube', 'worldMinikubeFor'],
+    ['ha', 'worldHa', 'worldHaFor'],
+    ['two-clusters', 'worldTwoClusters', 'worldTwoClustersFor'],
+    ['federation', 'worldFederation', 'worldFederationFor'],
+    ['fleet-1000', 'worldFleet', 'worldFleetFor'],
+    ['prepared', 'worldPrepared', 'worldPreparedFor'],
+    ['bare', 'worldBare', 'worldBareFor'],
+    ['bare-rocky', 'worldBareRocky', 'worldBareRockyFor'],
+    ['bare-ha', 'worldBareHa', 'worldBareHaFor'],
+  ];
+
+  const MAX_EARLIER_SESSIONS = 6;
+
+  /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
+  function choose(
+    options: { accept?: string; multiple?: true; webkitdirectory?: true },
+    use: (files: File[]) => Promise<void>,
+  ): void {
+    const input = Object.assign(document.createElement('input'), { type: 'file' }, options);
+    input.addEventListener('change', () => void use([...(input.files ?? [])]));
+    input.click();
+  }
+
+  const openFile = (): void =>
+    choose({ accept: '.json,application/json', multiple: true }, async (files) =>
+      (await import('../../session/files.ts')).readSessions(files),
+    );
+
+  const transfer = () => import('../home-files/transfer.ts');
+  const addFiles = async (files: File[]): Promise<void> => (await transfer()).addFiles(files);
+
+  async function share(): Promise<void> {
+    await (await import('../../session/share-link.ts')).share();
+  }
+</script>
+
+<header class="bar">
+  {#if settings.isReaderFolded}
+    <button
+      class="button"
+      aria-label={i18n.current.readerShow}
+      title={i18n.current.readerShow}
+      onclick={() => (settings.isReaderFolded = false)}
+    >
+      <Icon name="column" />
+    </button>
+  {/if}
+  <h1>
+    <svg viewBox="0 0 24 24" aria-hidden="true">
+      <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
+      <path
+        class="sea"
+        d="M2 13q3-2.200 6.700 0t6.700 0 6.600 0v2.500a5.500 5.500 0 0 1-5.500 5.500h-9A5.500 5.500 0 0 1 2 15.500z"
+      />
+      <rect class="capsule" x="6" y="7.500" width="12" height="6" rx="3" />
+    </svg>
+    {i18n.current.appName}
+  </h1>
+  <a class="button" href="#lessons" title={i18n.current.catalogue}>
+    <Icon name="book" /><span class="word">{i18n.current.catalogue}</span>
+  </a>
+  <Popover
+    label={i18n.current.session}
+    text={i18n.current.session}
+    side="below"
+    onopen={() => void world.listEarlier()}
+  >
+    {#if world.playback.isServed}
+      <p class="served">{i18n.current.servedAbout}</p>
+      <hr />
+      <button class="item" onclick={() => void world.exportSession()}>
+        {i18n.current.exportFile}
+      </button>
+    {:else}
+      <h3>{i18n.current.newWorld}</h3>
+      {#each WORLDS as [name, word, purpose] (name)}
+        <button class="item" onclick={() => void world.openFresh(name)}>
+          <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
+        </button>
+      {/each}
+      <hr />
+      <button class="item" onclick={() => void world.exportSession()}>
+        {i18n.current.exportFile}
+      </button>
+      <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
+      <button
+        class="item"
+        onclick={async () => (await import('../../assignment/open.ts')).openAssignment()}
+      >
+        {i18n.current.makeAssignment}
+      </button>
+    {/if}
+    <hr />
+    <h3>{i18n.current.homeFolder}</h3>
+    <button class="item" onclick={() => choose({ multiple: true }, addFiles)}>
+      {i18n.current.addFiles}
+    </button>
+    <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
+      {i18n.current.addFolder}
+    </button>
+    <button class="item" onclick={async () => (await transfer()).downloadHome()}>
+      {i18n.current.downloadHome}
+    </button>
+    {#if !world.playback.isServed && world.earlier.length > 0}
+      <hr />
+      <h3>{i18n.current.earlierSessions}</h3>
+      {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+        <button class="item" onclick={() => void world.openEarlier(each)}>
+          <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
+        </button>
+      {/each}
+    {/if}
+  </Popover>
+  {#if world.playback.isServed}
+    <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
+  {/if}
+  <span class="space"></span>
+  {#if !world.playback.isServed}
+    <button class="button" onclick={share} title={i18n.current.share}>
+      <Icon name="share" /><span class="word">{i18n.current.share}</span>
+    </button>
+  {/if}
+  <button class="button wide" onclick={onpresent} title={i18n.current.present}>
+    <Icon name="present" /><span class="word">{i18n.current.present}</span>
+  </button>
+  <button
+    class="button"
+    lang={settings.language === 'en' ? 'zh' : 'en'}
+    aria-label={i18n.current.languageLabel}
+    title={i18n.current.languageLabel}
+    onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
+  >
+    {i18n.current.language}
+  </button>
+  <button
+    class="button"
+    aria-label={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
+    title={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
+    onclick={() => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss')}
+  >
+    <Icon name={settings.theme === 'abyss' ? 'sun' : 'moon'} />
+  </button>
+  <button class="button" aria-label={i18n.current.help} title={i18n.current.help} onclick={onhelp}>
+    <Icon name="help" />
+  </button>
+</header>
+
+<style>
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    height: 44px;
+    padding: 0 var(--s2) 0 var(--s4);
+    background: var(--paper);
+    border-bottom: 1px solid var(--hairline);
+  }
+  h1 {
+    display: inline-flex;
+    align-items: center;
+    gap: 9px;
+    margin: 0 var(--s2) 0 0;
+    font-size: var(--type-large);
+    font-weight: 660;
+    letter-spacing: -0.012em;
+  }
+  h1 svg {
+    width: 22px;
+    height: 22px;
+  }
+  .tank {
+    fill: none;
+    stroke: var(--rim);
+    stroke-width: 1.4;
+  }
+  .sea {
+    fill: var(--accent);
+    opacity: 0.32;
+  }
+  .capsule {
+    fill: var(--paper);
+    stroke: var(--ready);
+    stroke-width: 1.7;
+  }
+  a {
+    text-decoration: none;
+  }
+  .space {
+    flex: 1;
+  }
+  .world i {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    font-style: normal;
+  }
+  .served {
+    max-width: 260px;
+    margin: 0;
+    padding: 6px 10px;
+    color: var(--quiet);
+  }
+  .badge {
+    padding: 2px 9px;
+    border: 1px solid var(--accent);
+    border-radius: 999px;
+    color: var(--accent);
+    font-size: var(--type-small);
+  }
+  @media (max-width: 640px) {
+    .word,
+    .wide {
+      display: none;
+    }
+    .bar {
+      padding-left: var(--s3);
+    }
+  }
+  /* The logo replaces the name when the buttons need the room. */
+  @media (max-width: 420px) {
+    button + h1 {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  @media (max-width: 385px) {
+    h1 {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  /* A phone in landscape. */
+  @media (max-width: 1000px) and (max-height: 500px) {
+    .wide {
+      display: none;
+    }
+    .bar {
+      height: 38px;
+    }
+  }
+</style>

@@ -1,0 +1,32 @@
+<script lang="ts">
+  /** Buttons that step to the previous and the next sentence. */
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+
+  let { onstep }: { onstep?: () => void } = $props();
+
+  function step(direction: 1 | -1): void {
+    onstep?.();
+    world.step(direction);
+  }
+</script>
+
+<button
+  class="button"
+  aria-label={i18n.current.sentenceBefore}
+  title="{i18n.current.sentenceBefore} (Shift+F8)"
+  aria-keyshortcuts="Shift+F8"
+  onclick={() => step(-1)}
+>
+  <Icon name="back" />
+</button>
+<button
+  class="button"
+  aria-label={i18n.current.sentenceNext}
+  title="{i18n.current.sentenceNext} (F8)"
+  aria-keyshortcuts="F8"
+  onclick={() => step(1)}
+>
+  <Icon name="forward" />
+</button>

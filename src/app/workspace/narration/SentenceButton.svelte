@@ -1,0 +1,43 @@
+<script lang="ts">
+  /**
+   * A sentence as a button. Hovering highlights its object in the cluster view; a click selects it.
+   */
+  import type { Activity } from '../../../worker/protocol.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import SentenceText from './SentenceText.svelte';
+
+  let { activity, tabindex = 0 }: { activity: Activity; tabindex?: 0 | -1 } = $props();
+
+  /** Returns the key of the object under the pointer, or else of the sentence's first object. */
+  function keyAt(event: Event): string | undefined {
+    const mark = (event.target as Element).closest('[data-thing]');
+    return mark?.getAttribute('data-thing') ?? activity.things[0]?.key;
+  }
+</script>
+
+<button
+  class="sentence"
+  {tabindex}
+  onclick={(event) => (world.selected = keyAt(event) ?? world.selected)}
+  onpointerover={(event) => (world.hovered = keyAt(event))}
+  onpointerleave={() => (world.hovered = undefined)}
+>
+  <SentenceText {activity} />
+</button>
+
+<style>
+  .sentence {
+    display: block;
+    width: 100%;
+    text-align: left;
+    text-wrap: pretty;
+    color: inherit;
+    font: inherit;
+  }
+  :global(:lang(zh)) .sentence {
+    text-wrap: wrap;
+  }
+  .sentence:hover {
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,46 @@
+/**
+ * The narration that is shown. It hides a lesson's setup, and does not attribute the lesson's
+ * faults to the learner.
+ */
+import type { Activity } from '../../../worker/protocol.ts';
+import { SCRIPTED_FAULT_USER } from '../../words/narration.ts';
+import { world } from '../../state/world.svelte.ts';
+
+const none: readonly Activity[] = [];
+/** The maximum simulated ms between a fault and the lesson's record of it. */
+const NOTED_WITHIN = 5;
+
+export function visibleNarration(): readonly Activity[] {
+  const { story } = world.model;
+  if (world.lessonId === undefined) return story;
+  const { steps = [], troubleAt = [] } = world.lesson ?? {};
+  const from = steps[0]?.begunAt;
+  if (from === undefined) return none;
+  const visible = story.filter(({ at }) => at >= from);
+  return troubleAt.length === 0
+    ? visible
+    : visible.map((activity) => attributeFault(activity, troubleAt));
+}
+
+/** Attributes a fault to the lesson if the lesson injected it. */
+function attributeFault(activity: Activity, troubleAt: readonly number[]): Activity {
+  const isOwn = faults.has(activity.did) && troubleAt.some((at) => isNear(at, activity.at));
+  return isOwn ? { ...activity, by: SCRIPTED_FAULT_USER } : activity;
+}
+
+const isNear = (one: number, other: number): boolean => Math.abs(one - other) <= NOTED_WITHIN;
+
+const faults: ReadonlySet<string> = new Set([
+  ...['shut-down', 'erased'],
+  ...[
+    'powered-off',
+    'powered-on',
+    'zone-powered-off',
+    'zone-powered-on',
+    'cable-cut',
+    'cable-mended',
+    'unit-stopped',
+    'unit-started',
+  ],
+  ...['process-killed', 'pause-killed', 'container-killed'],
+]);

@@ -1,0 +1,14 @@
+<script lang="ts">
+  /** In the timeline's list of breakpoints: the armed states, so that each can be disarmed from anywhere. */
+  import { i18n } from '../../words/index.svelte.ts';
+  import { armedStates, disarm } from './breakpoints.ts';
+  import { dictionaryOf } from './words/index.ts';
+</script>
+
+{#each armedStates() as breakpoint (breakpoint)}
+  {@const words = dictionaryOf(breakpoint.scope.chart, i18n.language)}
+  <label class="item">
+    <input type="checkbox" checked onchange={() => disarm(breakpoint)} />
+    <span>{breakpoint.owner.name} · {words.name} · {words.state(breakpoint.state).name}</span>
+  </label>
+{/each}

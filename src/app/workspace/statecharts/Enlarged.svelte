@@ -1,0 +1,126 @@
+<script lang="ts">
+  /** A statechart that fills the window. It covers the timeline, so it has its own playback controls. */
+  import { onMount } from 'svelte';
+  import type { StatechartData } from '../../../worker/protocol.ts';
+  import { shownDiagram } from '../diagrams/shown.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import ChartBody from './ChartBody.svelte';
+  import { messages } from './messages.ts';
+
+  let {
+    data,
+    selected,
+    onclose,
+  }: { data: StatechartData; selected: string | undefined; onclose: () => void } = $props();
+
+  let dialog: HTMLDialogElement;
+  let height = $state(0);
+  let isText = $state(false);
+  /** The slider's value while it is dragged. */
+  let dragged = $state<number | undefined>();
+
+  const { isPlaying, openAt, until } = $derived(world.playback);
+  const playLabel = $derived(isPlaying ? i18n.current.pause : i18n.current.play);
+
+  onMount(() => {
+    dialog.showModal();
+    return () => (shownDiagram.enlarged = undefined);
+  });
+  $effect(() => {
+    const view = { kind: 'statechart', kinds: ['statechart'], now: 0, data } as const;
+    shownDiagram.enlarged = { view, option: undefined };
+  });
+</script>
+
+<!-- Escape must close only the dialog, and not also the inspector. -->
+<dialog
+  bind:this={dialog}
+  aria-label="{i18n.current.chart}: {data.owner.name}"
+  {onclose}
+  onkeydown={(event) => event.key === 'Escape' && event.stopPropagation()}
+>
+  <header>
+    <h2>{data.owner.name}</h2>
+    <button class="button" aria-label={playLabel} title={playLabel} onclick={world.toggle}>
+      <Icon name={isPlaying ? 'pause' : 'play'} />
+    </button>
+    <input
+      type="range"
+      min={openAt}
+      max={until}
+      step="any"
+      value={dragged ?? world.now}
+      aria-label={messages.current.position}
+      aria-valuetext={formatClock(dragged ?? world.now, 1)}
+      oninput={({ currentTarget }) => (dragged = currentTarget.valueAsNumber)}
+      onchange={({ currentTarget }) => {
+        world.seek(currentTarget.valueAsNumber);
+        dragged = undefined;
+      }}
+    />
+    <span class="number">{formatClock(dragged ?? world.now, 1)}</span>
+    <button
+      class="button"
+      aria-pressed={isText}
+      aria-label={messages.current.asText}
+      title={messages.current.asText}
+      onclick={() => (isText = !isText)}
+    >
+      <Icon name="text" />
+    </button>
+    <button
+      class="button"
+      aria-label={i18n.current.close}
+      title={i18n.current.close}
+      onclick={() => dialog.close()}
+    >
+      <Icon name="close" />
+    </button>
+  </header>
+  <div class="content" bind:clientHeight={height}>
+    <ChartBody {data} {selected} {isText} maxHeight={Math.max(360, height - 8)} />
+  </div>
+</dialog>
+
+<style>
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+    gap: 0.6em;
+    width: 100vw;
+    max-width: none;
+    height: 100dvh;
+    max-height: none;
+    padding: 0.6em 1em;
+    border: 0;
+    background: var(--paper);
+    color: var(--ink);
+    font-size: max(13px, min(1.25vw, 2.2223vh));
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: 0.4em;
+  }
+  h2 {
+    flex: 1;
+    min-width: 0;
+    margin: 0;
+    overflow: hidden;
+    font: 600 1.08em var(--mono);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  input {
+    width: 22vw;
+    accent-color: var(--accent);
+  }
+  .content {
+    flex: 1;
+    min-height: 0;
+    overflow: hidden auto;
+  }
+</style>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  /** In the timeline: says on which state playback has paused, and opens that chart. */
+  import { untrack } from 'svelte';
+  import type { StateHit } from '../../../worker/protocol.ts';
+  import { choices } from '../diagrams/choices.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { disarm } from './breakpoints.ts';
+  import { chartChoices } from './choices.svelte.ts';
+  import { messages } from './messages.ts';
+  import { dictionaryOf } from './words/index.ts';
+
+  let { hit }: { hit: StateHit } = $props();
+
+  const { scope, state, owner, selected } = $derived(hit.breakpoint);
+  const sentence = $derived(
+    messages.current.paused(
+      hit.instance.name,
+      dictionaryOf(scope.chart, i18n.language).state(state).name,
+    ),
+  );
+  /** Every update brings a new copy of the hit. */
+  const identity = $derived(JSON.stringify(hit));
+
+  function show(): void {
+    const { chart, isOwnOnly, subjects } = scope;
+    const controller =
+      chart === 'work-queue-key' ? subjects?.[0]?.replace('controller ', '') : undefined;
+    chartChoices.change(selected, {
+      owner,
+      chart,
+      controller,
+      isOwnOnly,
+      instance: hit.instance.id,
+    });
+    chartChoices.requested = selected;
+    world.selected = selected;
+    if (selected === undefined && world.lesson)
+      choices.isOpen[`${world.lesson.id}/${world.lesson.step}`] = true;
+  }
+
+  $effect(() => {
+    void identity;
+    untrack(() => {
+      disarm(hit.breakpoint);
+      show();
+    });
+  });
+</script>
+
+<button title="{sentence} {messages.current.showPause}" onclick={show}>{sentence}</button>
+
+<style>
+  button {
+    max-width: min(220px, 24vw);
+    overflow: hidden;
+    color: var(--warning);
+    font-size: var(--type-small);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,22 @@
+/** Keeps each chart's layout, since its data is replaced several times a second. */
+import type { ChartShape } from '../../../worker/protocol.ts';
+import { type ChartLayout, layOutChart } from './layout.ts';
+import { dictionaryOf } from './words/index.ts';
+
+const layouts = new Map<string, ChartLayout>();
+
+export function layoutOf(shape: ChartShape, language: string, isWide: boolean): ChartLayout {
+  const key = `${shape.id} ${language} ${isWide}`;
+  const words = dictionaryOf(shape.id, language);
+  const anyState = language === 'zh' ? '任意状态：' : 'any state: ';
+  const layout =
+    layouts.get(key) ??
+    layOutChart(
+      shape,
+      ({ from, to, events: [first = '', ...more] }) =>
+        `${from === '*' ? anyState : ''}${words.event(first, to).name}${more.length > 0 ? ', …' : ''}`,
+      isWide,
+    );
+  layouts.set(key, layout);
+  return layout;
+}

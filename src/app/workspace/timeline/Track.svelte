@@ -1,0 +1,335 @@
+<script lang="ts">
+  /**
+   * The timeline's track: ticks, a preview on hover, a handle for dragging and keys, and the other
+   * branches below it.
+   */
+  import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { drawLater } from '../cluster-view/render-loop.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { bucketsOf, shapesOf } from './buckets.ts';
+  import { marksOf, timeScale } from './scale.ts';
+  import type BranchLines from './BranchLines.svelte';
+  import { BEND, LANE, nameOfBranch, layOutBranches } from './branch-lines.ts';
+
+  let width = $state(600);
+  let peekX = $state<number | undefined>();
+  let peekedBranch = $state.raw<Branch | undefined>();
+  let preview = $state.raw<ClusterPreview | undefined>();
+  let isDragging = $state(false);
+  /** The time under the pointer while dragging. The simulation follows as fast as it can. */
+  let draggedTo = $state(0);
+  let ticks = $state.raw<readonly Tick[]>([]);
+  let from = $state(0);
+  let until = $state(1);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let previewTimer: ReturnType<typeof setTimeout> | undefined;
+  let slider: HTMLElement;
+  let branchList = $state<BranchLines | undefined>();
+
+  const PAD = 8;
+  const RAIL = 24;
+  const HEIGHT = 44;
+  /** Real ms between two redraws. Many ticks take longer to draw, and add to it. */
+  const REFRESH_MS = 160;
+  /** How long the pointer must rest before a preview is requested. */
+  const REST_MS = 60;
+  /** Further branches appear only in the list. */
+  const MAX_BRANCH_LINES = 4;
+
+  $effect(() => {
+    void world.now;
+    timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
+      timer = undefined;
+      ({ from, until } = ends());
+      ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
+      // The scale changes under a resting pointer as the timeline grows.
+      const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
+      if (Math.abs(moved) > 500) requestPreview(peekX);
+    });
+  });
+
+  function ends(): { from: number; until: number } {
+    const first = Math.min(world.playback.openAt, world.now);
+    return { from: first, until: Math.max(world.playback.until, world.now, first + 1) };
+  }
+
+  let height = $state(innerHeight);
+  const room = $derived(Math.max(40, width - 2 * PAD));
+  /** Each branch takes height from the cluster view, so small screens show fewer. */
+  const maxBranchLines = $derived(
+    width < 240 ? 0 : width < 500 || height < 800 ? 1 : MAX_BRANCH_LINES,
+  );
+  const others = $derived(
+    world.playback.branches
+      .filter((branch) => branch.id !== world.playback.branch)
+      .filter((_, at, all) => at >= all.length - maxBranchLines),
+  );
+  /** The right end of the scale. Other branches may be longer than this one. */
+  const end = $derived(Math.max(until, ...others.map((branch) => branch.until)));
+  const scale = $derived.by(() => {
+    const moments = ticks.map((tick) => tick.at);
+    const ends = others.flatMap(({ forkedAt, done }) => [forkedAt, ...done.map(({ at }) => at)]);
+    const all = others.length === 0 ? moments : [...moments, until, ...ends].sort((a, b) => a - b);
+    return timeScale(all, { from, until: end }, room);
+  });
+  const buckets = $derived(bucketsOf(ticks, scale));
+  const shapes = $derived(shapesOf(buckets, RAIL));
+  const strands = $derived(layOutBranches(others, scale, room, widthOf));
+  const marks = $derived(
+    marksOf(scale, end, room).filter((at) =>
+      strands.every((strand) => Math.abs(scale.toX(at) - strand.from - BEND / 2) > 26),
+    ),
+  );
+  const lanes = $derived(Math.max(0, ...strands.map((strand) => strand.lane + 1)));
+  const handle = $derived(Math.round(scale.toX(isDragging ? draggedTo : world.now)));
+  const peeked = $derived(peekX === undefined ? undefined : peekAt(peekX));
+
+  /** Estimates the width of a branch's name in the 11 px mono font. */
+  function widthOf(branch: Branch): number {
+    return nameOfBranch(branch, i18n.current).length * 6.7 + 11;
+  }
+
+  function peekAt(x: number): { at: number; ticks: readonly Tick[] } {
+    const near = buckets.filter((bucket) => Math.abs(bucket.x - x) <= 5);
+    const at = Math.min(until, scale.toTime(x));
+    return { at, ticks: near.flatMap((bucket) => bucket.ticks) };
+  }
+
+  /** Requests a preview for a position once the pointer rests. */
+  function requestPreview(x: number | undefined): void {
+    peekX = x;
+    clearTimeout(previewTimer);
+    if (x === undefined || isDragging) return void (preview = undefined);
+    const at = Math.min(until, scale.toTime(x));
+    previewTimer = setTimeout(() => {
+      void world.director?.preview(at).then(
+        (found) => {
+          if (peekX !== undefined && found !== undefined) preview = found;
+        },
+        () => undefined,
+      );
+    }, REST_MS);
+  }
+
+  function xOf(event: PointerEvent): number {
+    const rect = (event.currentTarget as Element).getBoundingClientRect();
+    return Math.min(room, Math.max(0, event.clientX - rect.left - PAD));
+  }
+
+  let lastSeekAt = 0;
+  function seekTo(x: number, isLast: boolean): void {
+    draggedTo = Math.min(until, scale.toTime(x));
+    const time = performance.now();
+    if (!isLast && time - lastSeekAt < 60) return;
+    lastSeekAt = time;
+    world.seek(Math.round(draggedTo));
+  }
+
+  function press(event: KeyboardEvent): void {
+    // The drawn range lags a little behind the simulation, so use the current one.
+    const { from: first, until: last } = ends();
+    const far = event.shiftKey ? 10_000 : 1_000;
+    const moves: Record<string, number> = {
+      ArrowLeft: world.now - far,
+      ArrowRight: world.now + far,
+      PageDown: world.now - 60_000,
+      PageUp: world.now + 60_000,
+      Home: first,
+      End: last,
+    };
+    const at = moves[event.key];
+    if (at === undefined && event.key !== 'ArrowDown') return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (at === undefined) branchList?.focus();
+    else world.seek(Math.min(last, Math.max(first, at)));
+  }
+</script>
+
+<svelte:window bind:innerHeight={height} />
+
+<div class="line" bind:clientWidth={width} style:height="{HEIGHT + lanes * LANE}px">
+  <div
+    class="slider"
+    role="slider"
+    tabindex="0"
+    aria-label={i18n.current.position}
+    aria-valuemin={Math.round(from)}
+    aria-valuemax={Math.round(until)}
+    aria-valuenow={Math.round(world.now)}
+    aria-valuetext={formatClock(world.now, 1)}
+    bind:this={slider}
+    onkeydown={press}
+    onpointerdown={(event) => {
+      event.currentTarget.setPointerCapture(event.pointerId);
+      isDragging = true;
+      requestPreview(undefined);
+      seekTo(xOf(event), false);
+    }}
+    onpointermove={(event) => {
+      if (isDragging) seekTo(xOf(event), false);
+      else if (event.pointerType === 'mouse') requestPreview(xOf(event));
+    }}
+    onpointerup={(event) => {
+      if (isDragging) seekTo(xOf(event), true);
+      isDragging = false;
+    }}
+    onpointercancel={() => (isDragging = false)}
+    onpointerleave={() => requestPreview(undefined)}
+  >
+    <svg {width} height={HEIGHT} aria-hidden="true">
+      <g transform="translate({PAD},0)">
+        <path class="rail" d="M0 {RAIL}H{Math.round(scale.toX(until))}" />
+        <path class="played" d="M0 {RAIL}H{handle}" />
+        {#each marks as at (at)}
+          {@const x = Math.round(scale.toX(at))}
+          <path class="mark" d="M{x} 22v4" />
+          <text {x} y="40">{formatClock(at)}</text>
+        {/each}
+        {#each shapes as { kind, d } (kind)}
+          <path class="tick" data-kind={kind} {d} />
+        {/each}
+        <circle class="handle" cx={handle} cy={RAIL} r="6" />
+        {#if peekX !== undefined}<path class="cursor" d="M{peekX} 4V32" />{/if}
+      </g>
+    </svg>
+  </div>
+  {#if strands.length > 0}
+    <div class="strands" style:left="{PAD}px" style:width="{room}px">
+      {#await import('./BranchLines.svelte') then { default: Lines }}
+        <Lines
+          bind:this={branchList}
+          {strands}
+          {scale}
+          rail={RAIL}
+          onpeek={(branch) => (peekedBranch = branch)}
+          onleave={() => slider.focus()}
+        />
+      {/await}
+    </div>
+  {/if}
+  {#if peeked}
+    <div class="peek" style:left="{Math.min(Math.max(peekX ?? 0, 90), width - 260)}px">
+      {#await import('./Preview.svelte') then { default: Preview }}
+        <Preview at={peeked.at} ticks={peeked.ticks} {preview} />
+      {/await}
+    </div>
+  {:else if peekedBranch}
+    {@const x = scale.toX(peekedBranch.forkedAt)}
+    <div class="peek" style:left="{Math.min(Math.max(x, 90), width - 260)}px">
+      {#each peekedBranch.done as action, index (index)}
+        <div class="action"><span class="number">{formatClock(action.at)}</span> {action.what}</div>
+      {/each}
+      <small>{i18n.current.branchGo}</small>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .line {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+  }
+  .slider {
+    position: relative;
+    height: 44px;
+    cursor: ew-resize;
+    touch-action: none;
+  }
+  .strands {
+    position: absolute;
+    inset: 0 auto;
+    pointer-events: none;
+  }
+  .strands :global(button) {
+    pointer-events: auto;
+  }
+  svg {
+    display: block;
+    overflow: visible;
+  }
+  path {
+    fill: none;
+    stroke-width: 1.5;
+  }
+  .rail {
+    stroke: var(--hairline);
+    stroke-width: 2;
+  }
+  .played {
+    stroke: var(--accent);
+    stroke-width: 2;
+    opacity: 0.7;
+  }
+  .mark {
+    stroke: var(--rim);
+    stroke-width: 1;
+  }
+  text {
+    font-size: 11px;
+    fill: var(--quiet);
+    text-anchor: middle;
+    font-feature-settings: 'tnum';
+  }
+  .handle {
+    fill: var(--accent);
+    stroke: var(--paper);
+    stroke-width: 2;
+  }
+  .cursor {
+    stroke: var(--quiet);
+    stroke-dasharray: 2 3;
+  }
+  path.tick {
+    stroke: var(--waiting);
+  }
+  path.tick[data-kind='input'] {
+    stroke: var(--ink);
+    fill: var(--ink);
+    stroke-width: 1;
+  }
+  path.tick[data-kind='ready'],
+  path.tick[data-kind='node'] {
+    stroke: var(--ready);
+  }
+  path.tick[data-kind='deleted'] {
+    stroke: var(--leaving);
+  }
+  path.tick[data-kind='warning'] {
+    stroke: var(--warning);
+  }
+  path.tick[data-kind='failed'],
+  path.tick[data-kind='fault'] {
+    stroke: var(--failed);
+    stroke-width: 2;
+  }
+  .peek {
+    position: absolute;
+    bottom: calc(100% + 2px);
+    transform: translateX(-80px);
+    width: max-content;
+    max-width: min(380px, 90vw);
+    padding: 6px 10px;
+    border-radius: var(--radius);
+    background: var(--raised);
+    border: 1px solid var(--hairline);
+    box-shadow: 0 6px 20px var(--shade);
+    font-size: var(--type-small);
+    pointer-events: none;
+    z-index: 20;
+  }
+  .action {
+    font-family: var(--mono);
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .action span,
+  small {
+    color: var(--quiet);
+    font-size: inherit;
+  }
+</style>

@@ -1,0 +1,62 @@
+/** Merges ticks that would overlap into buckets, one per mark on the timeline. */
+import type { Tick } from '../../../worker/protocol.ts';
+import type { TimeScale } from './scale.ts';
+
+export interface Bucket {
+  readonly x: number;
+  readonly kind: Tick['kind'];
+  readonly ticks: readonly Tick[];
+}
+
+/** The kinds by priority. A bucket is drawn as its highest kind. */
+const RANK: readonly Tick['kind'][] = [
+  'input',
+  'fault',
+  'failed',
+  'node',
+  'warning',
+  'deleted',
+  'ready',
+  'created',
+];
+
+/** Returns a kind's rank. It also sets the mark's height, so kinds differ in more than colour. */
+export const rankOf = (kind: Tick['kind']): number => RANK.indexOf(kind);
+
+export const BUCKET_WIDTH = 5;
+
+export function bucketsOf(ticks: readonly Tick[], scale: TimeScale): Bucket[] {
+  const buckets = new Map<number, Tick[]>();
+  for (const tick of ticks) {
+    const slot = Math.round(scale.toX(tick.at) / BUCKET_WIDTH);
+    const bucket = buckets.get(slot);
+    if (bucket === undefined) buckets.set(slot, [tick]);
+    else bucket.push(tick);
+  }
+  return [...buckets].map(([slot, gathered]) => ({
+    x: slot * BUCKET_WIDTH,
+    kind: gathered.reduce((best, each) => (rankOf(each.kind) < rankOf(best.kind) ? each : best))
+      .kind,
+    ticks: gathered,
+  }));
+}
+
+/** Returns a bucket's path: a flag for an input, a bolt for a fault, or else a stroke. */
+function shapeOf({ x, kind, ticks }: Bucket, rail: number): string {
+  if (kind === 'input') return `M${x} ${rail - 3}v-12h7l-2 2.5 2 2.5h-7`;
+  if (kind === 'fault') return `M${x + 2} ${rail - 16}l-4 6h4l-4 6`;
+  const height = 4 + Math.max(0, 8 - rankOf(kind)) + Math.min(4, ticks.length / 4);
+  return `M${x} ${rail - 3}v${-height}`;
+}
+
+/** Returns one path per kind, because hundreds of moving elements would slow every frame. */
+export function shapesOf(
+  buckets: readonly Bucket[],
+  rail: number,
+): readonly { readonly kind: Tick['kind']; readonly d: string }[] {
+  const shapes = new Map<Tick['kind'], string>();
+  for (const bucket of buckets) {
+    shapes.set(bucket.kind, (shapes.get(bucket.kind) ?? '') + shapeOf(bucket, rail));
+  }
+  return [...shapes].map(([kind, d]) => ({ kind, d }));
+}
