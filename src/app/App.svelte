@@ -9,7 +9,7 @@
   import Dock, { heightSettingOf, type Pane } from './workspace/layout/Dock.svelte';
   import KeyHandler from './workspace/layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
-  import { route } from './lesson/route.svelte.ts';
+  import { route } from './learning/lesson/route.svelte.ts';
   import LessonPanel from './workspace/layout/LessonPanel.svelte';
   import {
     hasColumn,

@@ -8,7 +8,7 @@ import { flushSync, mount, tick, unmount } from 'svelte';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
-import { lesson } from '../../src/app/lesson/lesson.svelte.ts';
+import { lesson } from '../../src/app/learning/lesson/lesson.svelte.ts';
 import { settings } from '../../src/app/state/settings.svelte.ts';
 import { type Language, setLanguage } from '../../src/app/words/index.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';

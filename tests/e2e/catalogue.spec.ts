@@ -1,4 +1,4 @@
-/** The catalogue and the cheat sheet. Ranking and ordering are tested in src/app/catalogue. */
+/** The catalogue and the cheat sheet. Ranking and ordering are tested in src/app/learning/catalogue. */
 import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The end of the assignment dialog: the check, its result, and the ways to share. */
   import type { AssignmentProblem } from '../../worker/for-lessons.ts';
-  import { goToLesson } from '../lesson/route.svelte.ts';
+  import { goToLesson } from '../learning/lesson/route.svelte.ts';
   import { library } from '../packs/library.svelte.ts';
   import { linkToPack, maxLinkLength } from '../packs/pack-link.ts';
   import { fragmentOf } from '../session/address.ts';

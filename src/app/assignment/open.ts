@@ -1,6 +1,6 @@
 /** Opens the dialog that turns the session into an assignment. */
 import { mount, unmount } from 'svelte';
-import { followAddress } from '../lesson/route.svelte.ts';
+import { followAddress } from '../learning/lesson/route.svelte.ts';
 import { setFragment } from '../session/address.ts';
 import { world } from '../state/world.svelte.ts';
 import AssignmentDialog from './AssignmentDialog.svelte';

@@ -2,7 +2,7 @@
 import type { Position } from '../../lib/classroom.ts';
 import { plainText } from '../../worker/for-lessons.ts';
 import type { LessonModule, Span, StepWords } from '../../worker/protocol.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../learning/lesson/fetch-lesson.ts';
 import { i18n } from '../words/index.svelte.ts';
 
 let modules = $state.raw<ReadonlyMap<string, LessonModule>>(new Map());

@@ -2,7 +2,7 @@
 import { classLimits, classTimes, sandboxKey } from '../../lib/classroom.ts';
 import { editionOf, parseTaskName, solvedStepsOf } from '../../worker/for-lessons.ts';
 import type { SessionFile } from '../../worker/protocol.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../learning/lesson/fetch-lesson.ts';
 import { lessonOf } from '../session/check.ts';
 import { loadSessions } from '../session/store.ts';
 import { world } from '../state/world.svelte.ts';

@@ -8,11 +8,15 @@
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { examListeners, type ExamResult } from '../exam-review/exam-result.ts';
-  import { fetchLesson, missingLesson } from '../lesson/fetch-lesson.ts';
-  import { closeCatalogue } from '../lesson/route.svelte.ts';
+  import { fetchLesson, missingLesson } from '../learning/lesson/fetch-lesson.ts';
+  import { closeCatalogue } from '../learning/lesson/route.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { isRefusal, lessonOf, parseSession } from '../session/check.ts';
-  import { createResult, resultListeners, type SavedResult } from '../progress/result-file.ts';
+  import {
+    createResult,
+    resultListeners,
+    type SavedResult,
+  } from '../learning/progress/result-file.ts';
   import { isReview, profile } from '../state/page-mode.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The progress of judging, and then the exam's score, in all and by domain. */
   import { domainsOf, type Exam } from '../../worker/for-lessons.ts';
-  import { progress } from '../progress/progress.svelte.ts';
+  import { progress } from '../learning/progress/progress.svelte.ts';
   import { isReview } from '../state/page-mode.ts';
   import { download } from '../ui/download.ts';
   import { i18n } from '../words/index.svelte.ts';

@@ -11,7 +11,7 @@
     taskStep,
   } from '../../worker/for-lessons.ts';
   import { keyOfResult } from '../exam/attempts.ts';
-  import Blocks from '../lesson/Blocks.svelte';
+  import Blocks from '../learning/lesson/Blocks.svelte';
   import { formatClock } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';

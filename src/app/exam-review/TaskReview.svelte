@@ -10,13 +10,13 @@
     taskStep,
   } from '../../worker/for-lessons.ts';
   import type { SessionFile } from '../../worker/protocol.ts';
-  import Blocks from '../lesson/Blocks.svelte';
-  import Command from '../lesson/Command.svelte';
-  import { demonstration } from '../lesson/demonstration.svelte.ts';
-  import { lesson } from '../lesson/lesson.svelte.ts';
-  import PanelPlace from '../lesson/PanelPlace.svelte';
-  import PastBanner from '../lesson/PastBanner.svelte';
-  import { messages } from '../lesson/words/index.ts';
+  import Blocks from '../learning/lesson/Blocks.svelte';
+  import Command from '../learning/lesson/Command.svelte';
+  import { demonstration } from '../learning/lesson/demonstration.svelte.ts';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
+  import PanelPlace from '../learning/lesson/PanelPlace.svelte';
+  import PastBanner from '../learning/lesson/PastBanner.svelte';
+  import { messages } from '../learning/lesson/words/index.ts';
   import { judgeTask } from '../practice/judge.ts';
   import { loadExam } from '../practice/library.ts';
   import type { Action } from '../state/actions.ts';

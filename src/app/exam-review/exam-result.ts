@@ -1,6 +1,6 @@
 /** The result file of an exam, for a download and for a host page. */
 import type { ExamFile, ExamScore } from '../../worker/for-lessons.ts';
-import { fileNameParts } from '../progress/result-file.ts';
+import { fileNameParts } from '../learning/progress/result-file.ts';
 
 /** The fields of the embedded page's `exam` message. */
 export interface ExamResult

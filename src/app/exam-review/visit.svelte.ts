@@ -4,7 +4,7 @@
  */
 import { type ExamFile, lessonIdOfTask, type TaskName } from '../../worker/for-lessons.ts';
 import { addressOfResult, listResults } from '../exam/attempts.ts';
-import { closeCatalogue, inTurn } from '../lesson/route.svelte.ts';
+import { closeCatalogue, inTurn } from '../learning/lesson/route.svelte.ts';
 import { settings } from '../state/settings.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 

@@ -2,7 +2,7 @@
   /** The page `#exams`: all mock exams, with the learner's best score. */
   import { onMount } from 'svelte';
   import { type ExamEntry, type ExamFile, kubernetesVersion } from '../../worker/for-lessons.ts';
-  import { messages as catalogueMessages } from '../catalogue/messages.ts';
+  import { messages as catalogueMessages } from '../learning/catalogue/messages.ts';
   import { examEntries } from '../practice/library.ts';
   import { formatClock } from '../ui/format-time.ts';
   import { i18n } from '../words/index.svelte.ts';

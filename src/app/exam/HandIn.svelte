@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Asks before the hand-in, and names what is flagged or not done. */
-  import { progress } from '../progress/progress.svelte.ts';
+  import { progress } from '../learning/progress/progress.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { formatClock } from '../ui/format-time.ts';
   import Confirm from './Confirm.svelte';

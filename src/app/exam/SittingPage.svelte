@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A running exam: the bar with its clock, and below it the tasks or the questions. */
   import { onMount } from 'svelte';
-  import { progress } from '../progress/progress.svelte.ts';
+  import { progress } from '../learning/progress/progress.svelte.ts';
   import { isEmbedded } from '../state/page-mode.ts';
   import { formatClock } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Chooses the panel of a task that is open as a lesson. A running exam's task leads to that exam. */
   import { drillSet, parseTaskName } from '../../worker/for-lessons.ts';
-  import { route } from '../lesson/route.svelte.ts';
+  import { route } from '../learning/lesson/route.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
   import type { Action } from '../state/actions.ts';
   import { isGuest } from '../state/page-mode.ts';
@@ -25,7 +25,7 @@
 </script>
 
 {#if name?.set === drillSet}
-  {#await import('../daily/DrillPanel.svelte') then { default: DrillPanel }}
+  {#await import('../learning/daily/DrillPanel.svelte') then { default: DrillPanel }}
     <DrillPanel {id} {onact} />
   {/await}
 {:else if !isRunning}

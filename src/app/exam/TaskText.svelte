@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A task's host and text. A click copies a name, the `ssh` command or a listing. */
   import { type Task, taskStep } from '../../worker/for-lessons.ts';
-  import Listing from '../lesson/Listing.svelte';
+  import Listing from '../learning/lesson/Listing.svelte';
   import { world } from '../state/world.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { messages } from './messages.ts';

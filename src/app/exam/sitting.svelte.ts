@@ -3,7 +3,7 @@
  * attempt last may change it, so two tabs cannot overwrite each other's work.
  */
 import type { Exam } from '../../worker/for-lessons.ts';
-import { progress } from '../progress/progress.svelte.ts';
+import { progress } from '../learning/progress/progress.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { addressOfResult } from './attempts.ts';
 import { msLeft } from './clock.ts';

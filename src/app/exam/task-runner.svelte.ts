@@ -5,7 +5,7 @@
 import type { Task } from '../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../worker/protocol.ts';
 import { shell } from '../workspace/console/console.svelte.ts';
-import { inTurn } from '../lesson/route.svelte.ts';
+import { inTurn } from '../learning/lesson/route.svelte.ts';
 import { loadDrafts, saveDraft } from '../session/store.ts';
 import { world } from '../state/world.svelte.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';

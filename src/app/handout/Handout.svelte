@@ -2,7 +2,7 @@
   /** A printable version of any lesson. The browser's print dialog chooses the paper or PDF. */
   import { onMount } from 'svelte';
   import { courses } from '../state/lessons.ts';
-  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
   import ClusterView from '../workspace/cluster-view/ClusterView.svelte';

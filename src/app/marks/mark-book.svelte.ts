@@ -12,7 +12,7 @@ import {
   withProblem,
 } from '../../worker/for-lessons.ts';
 import type { LessonModule } from '../../worker/protocol.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../learning/lesson/fetch-lesson.ts';
 import { library } from '../packs/library.svelte.ts';
 import { packMessages } from '../packs/messages.ts';
 import { examEntries, loadExam } from '../practice/library.ts';

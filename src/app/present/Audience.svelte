@@ -8,7 +8,7 @@
   import type { Action } from '../state/actions.ts';
   import { shell } from '../workspace/console/console.svelte.ts';
   import TerminalConsole from '../workspace/console/TerminalConsole.svelte';
-  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../state/settings.svelte.ts';
   import ClusterView from '../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../words/index.svelte.ts';

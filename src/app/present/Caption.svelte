@@ -5,11 +5,11 @@
    */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
-  import { isButton } from '../lesson/is-button.ts';
-  import Blocks from '../lesson/Blocks.svelte';
-  import Cue from '../lesson/Cue.svelte';
-  import { lesson } from '../lesson/lesson.svelte.ts';
-  import RichText from '../lesson/RichText.svelte';
+  import { isButton } from '../learning/lesson/is-button.ts';
+  import Blocks from '../learning/lesson/Blocks.svelte';
+  import Cue from '../learning/lesson/Cue.svelte';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
+  import RichText from '../learning/lesson/RichText.svelte';
   import { world } from '../state/world.svelte.ts';
   import { messages } from './messages.ts';
 

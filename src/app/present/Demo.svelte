@@ -5,14 +5,14 @@
    */
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
-  import Blocks from '../lesson/Blocks.svelte';
-  import CommandText from '../lesson/CommandText.svelte';
-  import Cue from '../lesson/Cue.svelte';
-  import { lesson } from '../lesson/lesson.svelte.ts';
-  import NextButton from '../lesson/NextButton.svelte';
-  import { showCatalogue } from '../lesson/route.svelte.ts';
-  import RichText from '../lesson/RichText.svelte';
-  import StepProgress from '../lesson/StepProgress.svelte';
+  import Blocks from '../learning/lesson/Blocks.svelte';
+  import CommandText from '../learning/lesson/CommandText.svelte';
+  import Cue from '../learning/lesson/Cue.svelte';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
+  import NextButton from '../learning/lesson/NextButton.svelte';
+  import { showCatalogue } from '../learning/lesson/route.svelte.ts';
+  import RichText from '../learning/lesson/RichText.svelte';
+  import StepProgress from '../learning/lesson/StepProgress.svelte';
   import { addressOfHandout } from '../session/address.ts';
   import { i18n } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';

@@ -5,7 +5,7 @@
    * view.
    */
   import type { Action } from '../state/actions.ts';
-  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
   import { i18n } from '../words/index.svelte.ts';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();

@@ -2,7 +2,7 @@
 import type { UpdateMessage } from '../../worker/protocol.ts';
 import { shell } from '../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../workspace/diagrams/shown.svelte.ts';
-import { lesson } from '../lesson/lesson.svelte.ts';
+import { lesson } from '../learning/lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { settings } from '../state/settings.svelte.ts';
 import { i18n } from '../words/index.svelte.ts';

@@ -4,8 +4,8 @@
  */
 import type { LearnerAction, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
-import { lesson } from '../lesson/lesson.svelte.ts';
-import { performAction, waitUntil } from '../lesson/perform.ts';
+import { lesson } from '../learning/lesson/lesson.svelte.ts';
+import { performAction, waitUntil } from '../learning/lesson/perform.ts';
 import { world } from '../state/world.svelte.ts';
 
 type Act = (action: Action) => void;

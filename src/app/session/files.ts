@@ -74,7 +74,7 @@ async function openSession(session: SessionFile): Promise<void> {
   // A notice about differences from the saved session takes priority.
   world.notice ??= { text: i18n.current.sessionImported, kind: 'good' };
   if ('result' in session)
-    await (await import('../progress/certificate.ts')).verifyCertificate(session);
+    await (await import('../learning/progress/certificate.ts')).verifyCertificate(session);
 }
 
 /**

@@ -26,7 +26,7 @@ import { download } from '../ui/download.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
 import { opening } from './opening.ts';
 import { noticeAfterLoad, type Notice } from '../ui/notice.ts';
-import { fetchLesson, reportMissingLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from '../session/address.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import { isEmbedded, isGuest } from './page-mode.ts';

@@ -2,7 +2,7 @@
   /**
    * Lists the clicked commands that wait for the prompt, with the reason and a button to fix it.
    */
-  import { messages } from '../../lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/words/index.ts';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';

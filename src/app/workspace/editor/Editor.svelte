@@ -3,7 +3,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { messages } from '../../lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/words/index.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -5,7 +5,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Welcome from '../../free-play/Welcome.svelte';
+  import Welcome from '../../learning/free-play/Welcome.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

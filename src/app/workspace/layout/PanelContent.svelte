@@ -3,9 +3,9 @@
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
-  import FreePlay from '../../free-play/FreePlay.svelte';
-  import Lesson from '../../lesson/Lesson.svelte';
-  import { lesson } from '../../lesson/lesson.svelte.ts';
+  import FreePlay from '../../learning/free-play/FreePlay.svelte';
+  import Lesson from '../../learning/lesson/Lesson.svelte';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import NotSimulated from './NotSimulated.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();

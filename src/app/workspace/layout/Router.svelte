@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../../worker/protocol.ts';
-  import { fetchLesson } from '../../lesson/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, route } from '../../lesson/route.svelte.ts';
+  import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+  import { closeCatalogue, followAddress, route } from '../../learning/lesson/route.svelte.ts';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
@@ -39,7 +39,7 @@
 />
 
 {#if route.page !== undefined}
-  {#await import('../../catalogue/Pages.svelte').catch(closeCatalogue) then loaded}
+  {#await import('../../learning/catalogue/Pages.svelte').catch(closeCatalogue) then loaded}
     {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}
 {/if}

@@ -10,8 +10,8 @@
   import CurrentSentence from './CurrentSentence.svelte';
   import { visibleNarration } from './visible-narration.ts';
   import WaitCountdown from './WaitCountdown.svelte';
-  import { lesson } from '../../lesson/lesson.svelte.ts';
-  import { messages } from '../../lesson/words/index.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { messages } from '../../learning/lesson/words/index.ts';
 
   let { isPresenting }: { isPresenting: boolean } = $props();
 

@@ -1,0 +1,31 @@
+<script lang="ts">
+  /** The section with the lessons from packs. It is absent if there are none. */
+  import { library } from '../../packs/library.svelte.ts';
+  import { packMessages } from '../../packs/messages.ts';
+  import Entry from './Entry.svelte';
+  import Section from './Section.svelte';
+
+  void library.load();
+</script>
+
+{#if library.packs.length > 0 || library.problems.length > 0}
+  <Section id="added" title={packMessages.current.title} about={packMessages.current.about}>
+    {#each library.problems as problem, at (at)}<p role="alert">{problem}</p>{/each}
+    {#each library.packs as { key, lessons, file } (key)}
+      <ol class="entries path">
+        {#each lessons as { entry }, place (entry.id)}<Entry {entry} number={place + 1} />{/each}
+      </ol>
+      {#if file === undefined}
+        <button class="action" onclick={() => void library.remove(key)}>
+          {packMessages.current.remove(lessons.length)}
+        </button>
+      {/if}
+    {/each}
+  </Section>
+{/if}
+
+<style>
+  button {
+    justify-self: start;
+  }
+</style>

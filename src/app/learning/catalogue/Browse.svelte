@@ -1,0 +1,187 @@
+<script lang="ts">
+  /** The whole catalogue in order: the path, exams, challenges, demos, sandboxes and the learner's progress. */
+  import { addressOfLesson } from '../../session/address.ts';
+  import DueReview from '../daily/DueReview.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { goToLesson } from '../lesson/route.svelte.ts';
+  import { isServed } from '../../state/page-mode.ts';
+  import { addressOfHandout } from '../../session/address.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import AddedLessons from './AddedLessons.svelte';
+  import { challengeOfTheDay, randomChallenge } from './challenge-picks.ts';
+  import Continue from './Continue.svelte';
+  import { contents } from './entries.ts';
+  import Entry from './Entry.svelte';
+  import Exams from './Exams.svelte';
+  import Feature from './Feature.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
+  import { nextLesson } from './path.ts';
+  import Progress from './Progress.svelte';
+  import Section from './Section.svelte';
+  import { learner, linkTarget, play } from './state.svelte.ts';
+  import { messages } from './messages.ts';
+
+  const { courses, path, challenges, demos, sandboxes } = contents;
+  const today = challengeOfTheDay(challenges, new Date());
+  const next = $derived(nextLesson(path, learner));
+  const solved = $derived(challenges.filter(({ id }) => learner.isFinished(id)).length);
+
+  function playAny(): void {
+    const found = randomChallenge(challenges, learner.isFinished, learner.open, Math.random());
+    if (found !== undefined) void play(found.id);
+  }
+</script>
+
+<AddedLessons />
+<DueReview />
+<Continue />
+
+{#each courses as { id, title, lessons }, at (id)}
+  {@const ticks = lessons.map((lesson) => learner.isFinished(lesson.id))}
+  <Section id="course-{id}" title={title[i18n.language]} overline={messages.current.course(at + 1)}>
+    {#snippet aside()}
+      <span class="ticks" aria-hidden="true">
+        {#each ticks as isDone, tick (tick)}<i class:done={isDone}></i>{/each}
+      </span>
+      {messages.current.finishedOf(ticks.filter(Boolean).length, ticks.length)} ·
+      {messages.current.minutes(lessons.reduce((sum, { minutes }) => sum + minutes, 0))}
+    {/snippet}
+    <ol class="entries path">
+      {#each lessons as entry, place (entry.id)}
+        <Entry {entry} number={place + 1} isNext={entry === next} />
+      {/each}
+    </ol>
+  </Section>
+{/each}
+
+<Section id="exams" title={messages.current.exams} about={messages.current.examsAbout}>
+  <Exams />
+</Section>
+
+<Section
+  id="challenges"
+  title={messages.current.challenges}
+  about={messages.current.challengesAbout}
+>
+  {#snippet aside()}
+    <span>{messages.current.solvedOf(solved, challenges.length)}</span>
+    <button class="action" onclick={playAny}>
+      <CatalogueIcon name="shuffle" />{messages.current.surprise}
+    </button>
+  {/snippet}
+  {#if today}
+    {@const isSolved = learner.isFinished(today.id)}
+    <Feature
+      entry={today}
+      label={messages.current.today}
+      note={isSolved ? messages.current.solved : undefined}
+    >
+      {#if isSolved}
+        <button class="action primary" onclick={() => void play(today.id)}>
+          {messages.current.solveAgain}
+        </button>
+      {:else}
+        <a class="action primary" href={addressOfLesson(today.id)} target={linkTarget()}>
+          {today.id === learner.open
+            ? messages.current.resume
+            : messages.current.solve}<CatalogueIcon name="arrow" />
+        </a>
+      {/if}
+    </Feature>
+  {/if}
+  <ul class="entries pairs">
+    {#each challenges as entry (entry.id)}<Entry {entry} />{/each}
+  </ul>
+</Section>
+
+<Section id="demos" title={messages.current.demos} about={messages.current.demosAbout}>
+  {#snippet aside()}
+    {#if !isServed()}
+      {@const href = addressOfHandout(learner.open ?? '', i18n.language)}
+      <a class="action" {href} target="_blank" rel="noopener">
+        <CatalogueIcon name="print" />{messages.current.handouts}
+      </a>
+    {/if}
+  {/snippet}
+  <ul class="entries pairs">
+    {#each demos as entry (entry.id)}<Entry {entry} />{/each}
+  </ul>
+</Section>
+
+<Section id="sandboxes" title={messages.current.sandboxes} about={messages.current.sandboxesAbout}>
+  <ul class="entries pairs">
+    {#if !isServed()}
+      <li>
+        <button class="own" onclick={() => goToLesson(undefined)}>
+          <span class="mark"><Icon name="play" /></span>
+          <span>
+            <b>{messages.current.ownCluster}</b>
+            <small>{messages.current.ownClusterAbout}</small>
+          </span>
+        </button>
+      </li>
+    {/if}
+    {#each sandboxes as entry (entry.id)}<Entry {entry} />{/each}
+  </ul>
+</Section>
+
+<Section id="progress" title={messages.current.progress}><Progress /></Section>
+
+<style>
+  .ticks {
+    display: flex;
+    gap: 3px;
+  }
+  i {
+    width: 12px;
+    height: 4px;
+    border-radius: 2px;
+    background: color-mix(in srgb, var(--ink) 16%, transparent);
+  }
+  .done {
+    background: var(--ready);
+  }
+  /* The line from each lesson's number to the next. */
+  .path > :global(li:not(:last-child))::before {
+    content: '';
+    position: absolute;
+    inset: 44px auto -8px 25px;
+    border-left: 2px solid var(--hairline);
+  }
+  .path > :global(li.finished:not(:last-child))::before {
+    border-color: var(--ready);
+  }
+  .own {
+    display: grid;
+    grid-template-columns: 28px minmax(0, 1fr);
+    align-content: start;
+    gap: 14px;
+    width: 100%;
+    height: 100%;
+    padding: 12px;
+    border-radius: 12px;
+    text-align: left;
+  }
+  .own:hover {
+    background: color-mix(in srgb, var(--ink) 5%, transparent);
+  }
+  .mark {
+    display: grid;
+    place-items: center;
+    height: 28px;
+    border: 1.5px solid var(--rim);
+    border-radius: 8px;
+    color: var(--quiet);
+  }
+  b {
+    display: block;
+    padding-top: 2px;
+    font-size: 16px;
+    font-weight: 620;
+  }
+  small {
+    display: block;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,197 @@
+<script lang="ts">
+  /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
+  import { onMount } from 'svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import LookButtons from '../../ui/LookButtons.svelte';
+  import { closeCatalogue, route } from '../lesson/route.svelte.ts';
+  import { isEmbedded } from '../../state/page-mode.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import './catalogue.css';
+  import Lessons from './Lessons.svelte';
+  import { messages } from './messages.ts';
+  import { learner } from './state.svelte.ts';
+
+  let { onclosed }: { onclosed: () => void } = $props();
+
+  /** Each page in the navigation, with the message of its name. */
+  const PAGES = {
+    lessons: 'catalogue',
+    review: 'dailyReview',
+    exams: 'mockExams',
+    'cheat-sheet': 'cheatSheet',
+    marks: 'marks',
+  } as const;
+  type Page = keyof typeof PAGES;
+
+  const pages = (Object.keys(PAGES) as Page[]).filter((each) => each !== 'marks' || !isEmbedded());
+  const page = $derived<Page>(
+    route.page === 'exam'
+      ? 'exams'
+      : Object.hasOwn(PAGES, route.page ?? '')
+        ? (route.page as Page)
+        : 'lessons',
+  );
+  const name = $derived(messages.current[PAGES[page]]);
+  const back = $derived.by(() => {
+    if (world.lessonId === undefined) return messages.current.backToCluster;
+    return learner.open === undefined ? messages.current.backToTask : messages.current.backToLesson;
+  });
+
+  $effect(() => {
+    if (route.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
+  });
+
+  onMount(() => {
+    const covered = document.querySelector('#app > .page');
+    covered?.setAttribute('inert', '');
+    document.documentElement.classList.add('has-catalogue');
+    return () => {
+      covered?.removeAttribute('inert');
+      document.documentElement.classList.remove('has-catalogue');
+      onclosed();
+    };
+  });
+
+  function press(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing) return;
+    event.preventDefault();
+    closeCatalogue();
+  }
+</script>
+
+<svelte:window onkeydown={press} />
+
+<div class="catalogue">
+  <header class="screen-only">
+    <button
+      class="button back"
+      aria-label={back}
+      aria-keyshortcuts="Escape"
+      onclick={closeCatalogue}
+    >
+      <Icon name="left" /><span>{back}</span>
+    </button>
+    <nav aria-label={messages.current.pages}>
+      {#each pages as each (each)}
+        <a
+          href="#{each}"
+          aria-current={each === page ? 'page' : undefined}
+          {@attach (link) => void (each === page && link.scrollIntoView({ block: 'nearest' }))}
+        >
+          {messages.current[PAGES[each]]}
+        </a>
+      {/each}
+    </nav>
+    <div class="settings">
+      <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
+        {messages.current.docs}
+      </a>
+      <!-- The page around an embedded one chooses the language and the theme. -->
+      {#if !isEmbedded()}<LookButtons />{/if}
+    </div>
+  </header>
+  {#if page === 'cheat-sheet'}
+    {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
+    {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
+  {:else if page === 'exams'}
+    {#await import('../../exam/ExamPages.svelte') then { default: ExamPages }}<ExamPages />{/await}
+  {:else if page === 'review'}
+    {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
+  {:else if page === 'marks'}
+    {#await import('../../marks/Marks.svelte') then { default: Marks }}<Marks
+        title={name}
+      />{/await}
+  {:else}<Lessons />{/if}
+</div>
+
+<style>
+  header {
+    display: grid;
+    flex: none;
+    grid-template-columns: 1fr minmax(0, auto) 1fr;
+    align-items: center;
+    height: 44px;
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--hairline);
+  }
+  .back {
+    justify-self: start;
+    color: var(--ink);
+  }
+  nav {
+    display: flex;
+    align-self: stretch;
+    gap: 4px;
+    margin-bottom: -1px;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+  nav a {
+    display: flex;
+    align-items: center;
+    padding: 2px 12px 0;
+    border-bottom: 2px solid transparent;
+    outline-offset: -4px;
+    color: var(--quiet);
+    font-size: 14px;
+    font-weight: 560;
+    text-decoration: none;
+    white-space: nowrap;
+  }
+  nav a:hover {
+    color: var(--ink);
+  }
+  nav a[aria-current] {
+    border-color: var(--accent);
+    color: var(--ink);
+  }
+  .settings {
+    display: flex;
+    justify-self: end;
+    gap: 2px;
+  }
+  .docs {
+    text-decoration: none;
+  }
+  @media (max-width: 900px) {
+    .docs {
+      display: none;
+    }
+  }
+  @media (max-width: 760px) {
+    nav {
+      gap: 0;
+    }
+    nav a {
+      padding-inline: 7px;
+    }
+    .back {
+      width: 40px;
+      height: 40px;
+    }
+    .back span {
+      display: none;
+    }
+  }
+  /* On a phone the pages get a row of their own. */
+  @media (max-width: 600px) {
+    header {
+      grid-template: 40px 36px / 1fr auto;
+      height: auto;
+    }
+    nav {
+      grid-area: 2 / 1 / 3 / 3;
+      justify-content: space-between;
+    }
+    nav a {
+      padding-inline: 4px;
+      font-size: var(--type);
+    }
+  }
+  @media (max-width: 384px) {
+    nav [href='#marks'] {
+      display: none;
+    }
+  }
+</style>

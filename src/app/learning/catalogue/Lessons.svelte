@@ -1,0 +1,163 @@
+<script lang="ts" module>
+  import { contents } from './entries.ts';
+  import { indexEntries, search, type SearchIndex } from './search.ts';
+  import { messages, topicNames } from './messages.ts';
+
+  const entries = [contents.path, contents.challenges, contents.demos, contents.sandboxes].flat();
+  /** Built for the first search. */
+  let index: SearchIndex | undefined;
+  /** Where the page was scrolled to when it was left. */
+  let scrollTop: number | undefined;
+</script>
+
+<script lang="ts">
+  /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
+  import { tick, untrack } from 'svelte';
+  import { route } from '../lesson/route.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import Browse from './Browse.svelte';
+  import Contents from './Contents.svelte';
+  import Filters from './Filters.svelte';
+  import { parseQuery } from './match.ts';
+  import Results from './Results.svelte';
+  import SearchField from './SearchField.svelte';
+  import { clearFilters, filters } from './state.svelte.ts';
+
+  /** Pixels below the top of the page at which a section becomes the current one. */
+  const READING_LINE = 160;
+
+  let main: HTMLElement;
+  let jumpedTo: number | undefined;
+  let current = $state<string | undefined>();
+
+  const query = $derived(parseQuery(filters.query));
+  const isFiltered = $derived(query.length > 0 || Boolean(filters.topic ?? filters.difficulty));
+  const found = $derived(
+    isFiltered ? search((index ??= indexEntries(entries, topicNames)), query, i18n.language) : [],
+  );
+  const results = $derived(
+    found.filter(
+      ({ entry }) =>
+        (filters.topic ?? entry.topic) === entry.topic &&
+        (filters.difficulty ?? entry.difficulty) === entry.difficulty,
+    ),
+  );
+
+  async function jump(id: string): Promise<void> {
+    clearFilters();
+    await tick();
+    if (!main) return;
+    const section = document.getElementById(`catalogue-${id}`);
+    section?.scrollIntoView();
+    section?.querySelector('h2')?.focus({ preventScroll: true });
+    current = id;
+    jumpedTo = main.scrollTop;
+  }
+
+  function track(): void {
+    // A scroll event can arrive after the page was left.
+    if (!main) return;
+    scrollTop = main.scrollTop;
+    // The last sections cannot reach the top: the one that was chosen stays the current one.
+    if (scrollTop === jumpedTo) return;
+    jumpedTo = undefined;
+    const sections = [...main.querySelectorAll<HTMLElement>('[data-section]')];
+    const passed = sections.findLast((one) => one.getBoundingClientRect().top < READING_LINE);
+    current = passed?.dataset['section'];
+  }
+
+  // Back returns to the same results and the same place in the list. A link starts afresh.
+  let isReturning = history.state?.isCatalogueSeen === true && scrollTop !== undefined;
+  if (!isReturning) clearFilters();
+
+  $effect(() => {
+    const { page } = route;
+    if (page === undefined || page === 'cheat-sheet') return;
+    history.replaceState({ isCatalogueSeen: true }, '');
+    main.focus({ preventScroll: true });
+    if (isReturning) main.scrollTop = scrollTop ?? 0;
+    else if (page === 'lessons') main.scrollTop = scrollTop = 0;
+    else untrack(() => void jump(page));
+    isReturning = false;
+  });
+</script>
+
+<main tabindex="-1" bind:this={main} onscroll={track}>
+  <div class="hero">
+    <div class="columns">
+      <div class="intro">
+        <h1>{messages.current.heading}</h1>
+        <p>
+          {messages.current.intro(contents.path.length, contents.challenges.length)}
+          <button onclick={() => void jump('challenges')}>{messages.current.toChallenges}</button>
+        </p>
+      </div>
+      <div class="tools">
+        <SearchField
+          bind:value={filters.query}
+          label={messages.current.search}
+          placeholder={messages.current.searchExample}
+        />
+        <Filters {entries} />
+      </div>
+    </div>
+  </div>
+  <p class="unseen" role="status">{isFiltered ? messages.current.results(results.length) : ''}</p>
+  <div class="columns listing">
+    <Contents current={isFiltered ? undefined : current} onjump={(id) => void jump(id)} />
+    <div class="sections">
+      {#if isFiltered}<Results {results} unfiltered={found.length} {query} />{:else}<Browse />{/if}
+    </div>
+  </div>
+</main>
+
+<style>
+  .columns {
+    display: grid;
+    grid-template-columns: 232px minmax(0, 1fr);
+    align-items: start;
+    gap: 0 40px;
+  }
+  .intro {
+    grid-column: 1 / -1;
+    margin-bottom: 20px;
+  }
+  .intro button {
+    color: var(--accent);
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  .tools {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+  }
+  .tools > :global([role='search']) {
+    margin-bottom: 4px;
+  }
+  .listing {
+    padding-block: 32px 96px;
+  }
+  .sections {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 40px;
+  }
+  @media (max-width: 1100px) {
+    .columns {
+      grid-template-columns: 200px minmax(0, 1fr);
+      column-gap: 28px;
+    }
+  }
+  @media (max-width: 860px) {
+    .listing {
+      display: block;
+      padding-top: 0;
+    }
+    .sections {
+      gap: 32px;
+      margin-top: 20px;
+    }
+  }
+</style>

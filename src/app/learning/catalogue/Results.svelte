@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** The entries that match the search and the filters, grouped by kind. */
+  import type { LessonKind } from '../../../worker/protocol.ts';
+  import Entry from './Entry.svelte';
+  import type { QueryWord } from './match.ts';
+  import type { Result } from './search.ts';
+  import Section from './Section.svelte';
+  import { clearFilters, filters } from './state.svelte.ts';
+  import { messages } from './messages.ts';
+
+  interface Props {
+    results: readonly Result[];
+    /** How many results the query has without the filters. */
+    unfiltered: number;
+    query: readonly QueryWord[];
+  }
+
+  let { results, unfiltered, query }: Props = $props();
+
+  const GROUPS = [
+    ['lesson', 'lessons'],
+    ['challenge', 'challenges'],
+    ['demo', 'demos'],
+    ['sandbox', 'sandboxes'],
+  ] as const satisfies readonly (readonly [LessonKind, string])[];
+</script>
+
+{#each GROUPS as [kind, name] (kind)}
+  {@const found = results.filter(({ entry }) => entry.kind === kind)}
+  {#if found.length > 0}
+    <Section id={name} title={messages.current[name]}>
+      {#snippet aside()}{messages.current.results(found.length)}{/snippet}
+      <ul class="entries">
+        {#each found as { entry, matches } (entry.id)}<Entry {entry} {query} {matches} />{/each}
+      </ul>
+    </Section>
+  {/if}
+{/each}
+
+<div class={results.length === 0 ? 'empty' : 'more'}>
+  {#if results.length === 0}
+    <h2>{messages.current.noResults}</h2>
+    {#if unfiltered === 0}<p>{messages.current.noResultsHelp}</p>{/if}
+  {/if}
+  {#if query.length > 0 && unfiltered > results.length}
+    <button class="action" onclick={() => clearFilters(filters.query)}>
+      {messages.current.hiddenByFilters(unfiltered)}
+    </button>
+  {:else}
+    <button class="action" onclick={() => clearFilters()}>{messages.current.showAll}</button>
+  {/if}
+</div>
+
+<style>
+  .more {
+    justify-self: center;
+  }
+</style>

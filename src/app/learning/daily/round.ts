@@ -1,0 +1,54 @@
+/** Starts a round of drills, records how each ends, and opens the next. */
+import { type DrillEntry, drillSet, lessonIdOfTask } from '../../../worker/for-lessons.ts';
+import { goToLesson, showCatalogue } from '../lesson/route.svelte.ts';
+import { addressOfLesson } from '../../session/address.ts';
+import { LESSON_KEY_PREFIX, loadDrafts, removeLessons, saveDraft } from '../../session/store.ts';
+import { isServed } from '../../state/page-mode.ts';
+import type { Attempt } from './attempt.ts';
+import { localDay } from './days.ts';
+import { openAttempts } from './drills.ts';
+import { rate } from './rating.ts';
+import { reviews } from './reviews.svelte.ts';
+
+const MAX_SEED = 999_999;
+
+export const lessonIdOf = ({ id, seed }: Attempt): string =>
+  lessonIdOfTask({ set: drillSet, id, seed });
+
+/** Replaces the last round. Each drill gets a new seed. */
+export function startRound(drills: readonly DrillEntry[]): void {
+  const attempts = drills.map(({ id }) => ({
+    ...{ id, seed: 1 + Math.floor(Math.random() * MAX_SEED) },
+    ...{ hasMissed: false, outcome: undefined },
+  }));
+  reviews.update({ round: { day: localDay(), attempts } });
+  void removeStoredDrills().catch(() => undefined);
+  openNext();
+}
+
+async function removeStoredDrills(): Promise<void> {
+  await removeLessons(`${LESSON_KEY_PREFIX}${drillSet}.`);
+  const paths = [...(await loadDrafts()).keys()];
+  const old = paths.filter((path) => path.startsWith(`lesson:${drillSet}.`));
+  await Promise.all(old.map((path) => saveDraft(path, undefined)));
+}
+
+/** Opens the round's next drill, or after the last one the summary. */
+export function openNext(): void {
+  const [next] = openAttempts();
+  if (next === undefined) showCatalogue('review');
+  // A served cluster is shared, so a drill needs a page of its own.
+  else if (isServed()) window.open(addressOfLesson(lessonIdOf(next)), '_blank', 'noopener');
+  else goToLesson(lessonIdOf(next));
+}
+
+/** Stores an attempt of the round, and rates its drill if it has ended. */
+export function saveAttempt(attempt: Attempt): void {
+  const { round, cards } = reviews;
+  if (round === undefined) return;
+  const { id, outcome } = attempt;
+  reviews.update({
+    round: { ...round, attempts: round.attempts.map((each) => (each.id === id ? attempt : each)) },
+    ...(outcome && { cards: new Map(cards).set(id, rate(cards.get(id), outcome, localDay())) }),
+  });
+}

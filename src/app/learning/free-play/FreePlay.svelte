@@ -1,0 +1,96 @@
+<script lang="ts">
+  /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
+  import type { Action } from '../../state/actions.ts';
+  import { hasColumn } from '../../workspace/layout/breakpoints.ts';
+  import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import PanelNarration from '../../workspace/narration/PanelNarration.svelte';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import { watchStuck } from './stuck-watch.svelte.ts';
+  import { suggestionsWithStandIn } from './stuck.ts';
+  import type { Suggestion } from './suggestions.ts';
+  import { suggestionFor } from './suggestions.ts';
+  import Command from '../lesson/Command.svelte';
+  import { messages } from '../lesson/words/index.ts';
+
+  let { onact }: { onact: (action: Action) => void } = $props();
+
+  let suggestion = $state.raw<Suggestion | undefined>();
+  let hasLookedBack = false;
+  let isInPast = $state(false);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  $effect(() => {
+    void world.version;
+    void world.now;
+    void i18n.language;
+    if (world.version === 0) return;
+    timer ??= drawLater(300, () => {
+      timer = undefined;
+      isInPast = world.playback.until - world.now > 1_000;
+      // Once the user has seen the past, rewinding is no longer suggested.
+      hasLookedBack ||= isInPast;
+      suggestion = isInPast
+        ? { text: world.playback.isServed ? i18n.current.servedPast : messages.current.tryPast }
+        : suggestionFor(world.model, { ...i18n.current, ...messages.current }, hasLookedBack);
+    });
+  });
+  $effect(() => () => clearTimeout(timer));
+
+  const stuck = watchStuck();
+  /** A suggested rollback takes priority over the hint about the stuck rollout. */
+  const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
+  const isStopped = $derived(suggestion?.command === 'minikube start');
+  const [shown, second] = $derived(
+    stuck.current === undefined || isInPast || isRollback || isStopped
+      ? [suggestion]
+      : suggestionsWithStandIn(
+          stuck.current,
+          messages.current,
+          world.model.machines.has('minikube'),
+        ),
+  );
+</script>
+
+<header class="head">
+  <h2>{messages.current.sandbox}</h2>
+</header>
+<div class="body try" class:short={hasColumn()}>
+  {#if shown}
+    <p>{shown.text}</p>
+    {#if shown.command}
+      {#key shown.command}<Command command={shown.command} look="ready" {onact} />{/key}
+    {:else if shown.again !== undefined}
+      {@const { again } = shown}
+      <button class="big" onclick={() => world.replay(again)}>{messages.current.tryAgain}</button>
+    {:else if shown.fault}
+      {@const { fault, faultText = '' } = shown}
+      <button class="big" onclick={() => onact({ id: 'try', text: faultText, fault })}>
+        {faultText}
+      </button>
+    {:else if isInPast}
+      <button class="big" onclick={() => world.replay(world.playback.until)}>
+        {messages.current.toNow}
+      </button>
+    {/if}
+    {#if second?.command}
+      <p>{second.text}</p>
+      {#key second.command}<Command command={second.command} look="ready" {onact} />{/key}
+    {/if}
+  {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
+  {/if}
+</div>
+<PanelNarration />
+<div class="foot">
+  <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
+</div>
+
+<style>
+  /* A minimum height, so that the content below does not move when a suggestion is longer. */
+  .try.short {
+    flex: none;
+    min-height: 190px;
+    max-height: 50%;
+  }
+</style>

@@ -1,0 +1,86 @@
+<script lang="ts">
+  /**
+   * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
+   */
+  import { onMount } from 'svelte';
+  import type { GoalView } from '../../../worker/protocol.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
+  import { objectNameOf } from './object-name.ts';
+  import { messages } from './words/index.ts';
+
+  let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
+
+  /**
+   * A question that appears this many simulated ms after the step started is scrolled into view.
+   */
+  const LATE_MS = 1_000;
+
+  let text = $state('');
+  let place = $state<HTMLElement>();
+  onMount(() => {
+    if (world.now < lesson.begunAt + LATE_MS) return;
+    reveal(place);
+  });
+  const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    if (text.trim() !== '') void world.move({ do: 'tell', goal: goal.id, answer: text.trim() });
+  }
+
+  /** A selection in the cluster view is the answer, and does not open the inspector. */
+  $effect(() => {
+    const { selected } = world;
+    if (goal.asks !== 'object' || selected === undefined || !isWaiting) return;
+    const answer = objectNameOf(selected, world.model);
+    if (answer === undefined) return;
+    world.selected = undefined;
+    void world.move({ do: 'tell', goal: goal.id, answer });
+  });
+</script>
+
+{#if goal.asks === 'object'}
+  <span class="pick" bind:this={place}>{messages.current.pick}</span>
+{:else}
+  <form onsubmit={submit} bind:this={place}>
+    <input
+      bind:value={text}
+      aria-labelledby={labelledby}
+      inputmode={goal.asks === 'number' ? 'decimal' : 'text'}
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      disabled={!isWaiting}
+    />
+    <button class="button strong" disabled={!isWaiting}>{messages.current.answer}</button>
+  </form>
+{/if}
+
+<style>
+  form {
+    display: flex;
+    gap: 6px;
+    margin-top: 6px;
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    height: 32px;
+    padding: 0 10px;
+    border: 1px solid var(--rim);
+    border-radius: 8px;
+    background: var(--screen);
+    color: var(--ink);
+    font: 14px var(--mono);
+  }
+  .button {
+    height: 32px;
+  }
+  .pick {
+    display: block;
+    color: var(--accent);
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts" module>
+  /** Whether a button can be used now, after a prediction, or belongs to a step that is solved. */
+  export type ButtonState = 'ready' | 'waiting' | 'over';
+</script>
+
+<script lang="ts">
+  /** The text of a lesson: paragraphs, lists, listings, and buttons. */
+  import type { Block } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import Command from './Command.svelte';
+  import Fault from './Fault.svelte';
+  import Listing from './Listing.svelte';
+  import RichText from './RichText.svelte';
+  import Visit from './Visit.svelte';
+
+  let {
+    blocks,
+    look = 'ready',
+    onact,
+  }: {
+    blocks: readonly Block[];
+    look?: ButtonState;
+    onact: (action: Action) => void;
+  } = $props();
+</script>
+
+{#each blocks as block, index (index)}
+  {#if 'text' in block}<p><RichText spans={block.text} /></p>
+  {:else if 'list' in block}
+    {#snippet items()}{#each block.list as spans, number (number)}<li>
+          <RichText {spans} />
+        </li>{/each}{/snippet}
+    {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
+        {@render items()}
+      </ul>{/if}
+  {:else if 'listing' in block}<Listing listing={block.listing} language={block.language} />
+  {:else if 'command' in block}<Command command={block.command} {look} {onact} />
+  {:else if 'visit' in block}<Visit address={block.visit} {look} {onact} />
+  {:else}<Fault fault={block.fault} {look} {onact} />{/if}
+{/each}
+
+<style>
+  .list {
+    display: grid;
+    gap: 0.25em;
+    margin: 0;
+    padding-left: 1.35em;
+    line-height: var(--reading, inherit);
+  }
+  .list li::marker {
+    color: var(--quiet);
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  /** A button that types its command into the console. Typing it by hand also counts. */
+  import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { shell } from '../../workspace/console/console.svelte.ts';
+  import './action.css';
+  import type { ButtonState } from './Blocks.svelte';
+  import CommandText from './CommandText.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import { messages } from './words/index.ts';
+
+  let {
+    command,
+    look,
+    onact,
+  }: { command: string; look: ButtonState; onact: (action: Action) => void } = $props();
+
+  const filled = $derived(lesson.fillNames(command));
+  /** A read-only command can still be run after the step is solved. */
+  const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
+  const needsGuess = $derived(look === 'waiting' && lesson.isAsking);
+  const isOff = $derived(
+    look === 'waiting' || isOver || lesson.isInPast || lesson.isMissing(command),
+  );
+  const isWaiting = $derived(shell.waiting.some((job) => job.command === filled));
+  let isClicked = $state(false);
+  const isTyped = $derived(isClicked && shell.typed.has(filled));
+  const label = $derived.by(() => {
+    if (needsGuess) return messages.current.guessFirst;
+    if (isWaiting) return messages.current.waits;
+    return isTyped ? messages.current.typeAgain : messages.current.typeIt;
+  });
+
+  function type({ detail }: MouseEvent): void {
+    // A double click runs it once.
+    if (isWaiting || detail > 1) return;
+    isClicked = true;
+    onact({ id: 'lesson', text: filled, command: filled });
+  }
+</script>
+
+<button
+  class="command lesson-button"
+  class:typed={isTyped}
+  class:waits={isWaiting}
+  disabled={isOff}
+  onclick={type}
+>
+  <CommandText {command} />
+  {#if !isOver}
+    <span class="do">{label}</span>
+  {/if}
+</button>

@@ -1,0 +1,77 @@
+<script lang="ts">
+  /**
+   * A cue directs the learner's attention: the cluster view zooms to objects and highlights them,
+   * and a sentence says the same for screen readers and reduced motion. The camera moves only once.
+   */
+  import { onMount } from 'svelte';
+  import type { CueView, StepWords } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { reveal } from './reveal.ts';
+  import RichText from './RichText.svelte';
+  import { keyOf } from './object-name.ts';
+  import { messages } from './words/index.ts';
+
+  let {
+    cue,
+    words,
+    onact,
+  }: { cue: CueView; words: StepWords['cues']; onact: (action: Action) => void } = $props();
+
+  let place: HTMLElement;
+
+  const keys = $derived([cue.follow, ...cue.highlight].flatMap((one) => (one && keyOf(one)) ?? []));
+  const look = (at: readonly string[]): void => onact({ id: 'look', text: '', look: at });
+
+  $effect(() => {
+    cued.keys = keys;
+    return () => (cued.keys = []);
+  });
+
+  onMount(() => {
+    const { view, speed } = cue;
+    const { pace } = world.playback;
+    const isNear = view === 'near' && keys.length > 0;
+    look(isNear ? keys : []);
+    reveal(place);
+    if (speed !== undefined) world.setPace(speed);
+    return () => {
+      if (isNear) look([]);
+      if (speed !== undefined && world.playback.pace === speed) world.setPace(pace);
+    };
+  });
+
+  const pausedAt = $derived(cue.pausedAt);
+  $effect(() => {
+    if (pausedAt !== undefined) world.pause();
+  });
+</script>
+
+<div class="cue" bind:this={place}>
+  <p role="status"><RichText spans={words[cue.id] ?? []} /></p>
+  {#if pausedAt !== undefined && !world.playback.isPlaying}
+    <p class="still">
+      {messages.current.standsStill}
+      <button class="button strong" onclick={() => world.play()}>{messages.current.goOn}</button>
+    </p>
+  {/if}
+</div>
+
+<style>
+  .cue {
+    padding-left: 13px;
+    border-left: 2px solid var(--accent);
+    font-weight: 560;
+  }
+  .still {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+    margin-top: 6px;
+    color: var(--quiet);
+    font-weight: 400;
+    font-size: 14px;
+  }
+</style>

@@ -1,0 +1,132 @@
+<script lang="ts">
+  /** The panel during "Show me": the actions so far, the goals, and a button to return. */
+  import { parseTaskName } from '../../../worker/for-lessons.ts';
+  import type { StepWords } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import CommandText from './CommandText.svelte';
+  import Fault from './Fault.svelte';
+  import Goals from './Goals.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import NextButton from './NextButton.svelte';
+  import OpenFile from './OpenFile.svelte';
+  import RichText from './RichText.svelte';
+  import { demonstration } from './demonstration.svelte.ts';
+  import { messages } from './words/index.ts';
+
+  let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
+
+  const isTask = $derived(parseTaskName(world.lessonId ?? '') !== undefined);
+  /** A task has no goals to wait for. */
+  const isWaiting = $derived(demonstration.isDone && !lesson.isOver && !isTask);
+  /** Also true after a reload, which does not resume a demonstration. */
+  const isOver = $derived(!demonstration.isRunning && !isWaiting);
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="body" tabindex="0">
+  <div>
+    <p><strong>{messages.current.showing}</strong></p>
+    <p class="about">{messages.current.showAbout}</p>
+  </div>
+  <ol aria-live="polite">
+    {#each demonstration.actions as action, index (index)}
+      <li
+        class:now={demonstration.isRunning && index === demonstration.actions.length - 1}
+        {@attach (item) => item.scrollIntoView({ block: 'nearest' })}
+      >
+        {#if 'command' in action}<div class="typed">
+            <CommandText command={action.command.trimEnd()} />
+          </div>
+        {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
+        {:else if 'write' in action}
+          <p class="what">{messages.current.showWrites}</p>
+          <OpenFile path={action.write} {onact} />
+        {:else if 'visit' in action}{messages.current.showVisits}
+          <code>{lesson.fillNames(action.visit)}</code>
+          {#if action.submit !== undefined}
+            {#each Object.entries(action.fields ?? {}) as [name, value] (name)}
+              <p><code>{name} ← {typeof value === 'string' ? value : value.from}</code></p>
+            {/each}
+            <p>{messages.current.showClicks} <code>{action.submit}</code></p>
+          {/if}
+        {:else if 'quiz' in action}
+          {@const asked = words.questions?.[action.quiz]}
+          <p class="what"><RichText spans={asked?.question ?? []} /></p>
+          {#each action.choice as option, number (number)}
+            <p><strong><RichText spans={asked?.options[option] ?? [option]} /></strong></p>
+          {/each}
+        {:else if 'tell' in action}
+          {#if typeof action.answer === 'string'}
+            {messages.current.showAnswers} <code>{lesson.fillNames(action.answer)}</code>
+          {:else}{messages.current.showClicks}
+            <code>{lesson.fillNames(action.answer.name)}</code>{/if}
+        {:else}{messages.current.showWaits}{/if}
+      </li>
+    {/each}
+    {#if isWaiting}<li class="now">
+        {messages.current.showWaits}
+      </li>{/if}
+  </ol>
+</div>
+{#if lesson.goals.length > 0}<div class="pinned"><Goals {words} /></div>{/if}
+<div class="foot">
+  {#if isOver}
+    {#if demonstration.hasAnother}
+      <button class="button" onclick={() => void demonstration.start(onact)}>
+        {messages.current.showAnother}
+      </button>
+    {/if}
+    <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
+  {:else}
+    <button class="button enough" onclick={() => void demonstration.end()}>
+      {messages.current.showEnough}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .about {
+    margin-top: 4px;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  ol {
+    display: grid;
+    gap: 8px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  ol:empty {
+    display: none;
+  }
+  li {
+    padding-left: 12px;
+    border-left: 2px solid var(--hairline);
+    animation: come 260ms var(--ease);
+  }
+  .now {
+    border-color: var(--accent);
+  }
+  li .what {
+    margin-bottom: 4px;
+  }
+  .typed {
+    border-radius: 8px;
+    overflow: hidden;
+    white-space: pre-wrap;
+  }
+  .foot .button {
+    flex: none;
+  }
+  .enough {
+    margin-left: auto;
+  }
+  @keyframes come {
+    from {
+      opacity: 0;
+      transform: translateY(6px);
+    }
+  }
+</style>

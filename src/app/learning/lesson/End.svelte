@@ -1,0 +1,167 @@
+<script lang="ts">
+  /** The end of a lesson: its recap, the certificate, and the next lesson. */
+  import type { Action } from '../../state/actions.ts';
+  import { isEmbedded } from '../../state/page-mode.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import Blocks from './Blocks.svelte';
+  import ChallengesLink from '../challenges/ChallengesLink.svelte';
+  import { showOwnCertificate } from '../progress/certificate.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import { goToLesson } from './route.svelte.ts';
+  import { resetLesson } from '../progress/resets.ts';
+  import { messages } from './words/index.ts';
+
+  let { onact }: { onact: (action: Action) => void } = $props();
+  let heading: HTMLElement;
+
+  const next = $derived(lesson.nextLesson);
+  const recap = $derived(lesson.words?.recap);
+  $effect(() => heading.focus());
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="body roomy" tabindex="0">
+  <div class="banner">
+    <svg viewBox="0 0 48 48" aria-hidden="true">
+      <circle class="ripple" cx="24" cy="24" r="20" />
+      <circle cx="24" cy="24" r="20" />
+      <path d="m15.5 24.8 5.8 5.8 11.4-12.4" />
+    </svg>
+    <div>
+      <h3 tabindex="-1" bind:this={heading}>{messages.current.ended}</h3>
+      <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
+    </div>
+    <div class="ways">
+      <button class="button" onclick={showOwnCertificate}>
+        {messages.current.viewCertificate}
+      </button>
+      <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>
+    </div>
+  </div>
+  <Blocks blocks={lesson.words?.end ?? []} {onact} />
+  {#if recap}
+    <h3>{messages.current.recap}</h3>
+    <Blocks blocks={recap.blocks} {onact} />
+  {/if}
+  {#if !isEmbedded()}
+    {#await import('../daily/DueReview.svelte') then { default: DueReview }}<DueReview />{/await}
+  {/if}
+  {#if lesson.isLast}<ChallengesLink />{/if}
+  <div class="others">
+    <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
+    <button class="button" onclick={() => void resetLesson()}>{messages.current.anew}</button>
+  </div>
+</div>
+<div class="foot">
+  {#if next}
+    <button class="big next" onclick={() => goToLesson(next.id)}>
+      <small>
+        {lesson.isLast ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(
+          next.minutes,
+        )}
+      </small>
+      <b>{next.title[i18n.language]}</b>
+    </button>
+  {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}
+</div>
+
+<style>
+  .banner {
+    display: grid;
+    grid-template-columns: 48px 1fr;
+    align-items: center;
+    gap: 10px 12px;
+    padding: 14px;
+    border-radius: 14px;
+    background: linear-gradient(
+      135deg,
+      color-mix(in srgb, var(--ready) 18%, transparent),
+      color-mix(in srgb, var(--ready) 5%, transparent)
+    );
+  }
+  .banner h3 {
+    margin: 0;
+    color: var(--ink);
+    font-size: 20px;
+    font-weight: 700;
+    letter-spacing: -0.012em;
+    line-height: 1.25;
+    outline: none;
+  }
+  .banner span {
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  svg {
+    width: 48px;
+    fill: var(--ready);
+    overflow: visible;
+  }
+  .ripple {
+    opacity: 0;
+    transform-origin: center;
+    animation: ripple 1100ms var(--ease) 2;
+  }
+  path {
+    fill: none;
+    stroke: var(--paper);
+    stroke-width: 3.5;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    stroke-dasharray: 26;
+    animation: tick 520ms var(--ease) both;
+  }
+  .ways {
+    grid-column: 1 / -1;
+    display: flex;
+    gap: 8px;
+  }
+  .ways .button {
+    flex: 1;
+    height: 32px;
+    border: 1px solid var(--rim);
+    background: var(--paper);
+    color: var(--ink);
+    font-weight: 540;
+    text-decoration: none;
+  }
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    margin: 0 -8px;
+  }
+  .foot .next {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 10px;
+    padding: 8px 16px 10px;
+    line-height: 1.35;
+    text-align: left;
+  }
+  .next::after {
+    content: '→' / '';
+    grid-area: 1 / 2 / 3;
+    font-size: 20px;
+  }
+  small {
+    font-size: var(--type-small);
+    font-weight: 500;
+  }
+  b {
+    font-weight: 640;
+  }
+  @keyframes tick {
+    from {
+      stroke-dashoffset: 26;
+    }
+  }
+  @keyframes ripple {
+    from {
+      opacity: 0.5;
+    }
+    to {
+      transform: scale(1.7);
+    }
+  }
+</style>

@@ -1,0 +1,88 @@
+<script lang="ts">
+  /** A button that injects a fault. No command is typed. */
+  import { parseFault } from '../../../worker/for-lessons.ts';
+  import type { Action } from '../../state/actions.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import type { ButtonState } from './Blocks.svelte';
+  import { lesson } from './lesson.svelte.ts';
+
+  let {
+    fault,
+    look,
+    onact,
+  }: { fault: string; look: ButtonState; onact: (action: Action) => void } = $props();
+
+  const isOff = $derived(look !== 'ready' || lesson.isMissing(fault));
+  /**
+   * The fault as it was run. Its placeholder may now name another machine, such as a new leader.
+   */
+  let done = $state<string>();
+  const filled = $derived((isOff ? done : undefined) ?? lesson.fillNames(fault));
+
+  /** The fault's label, as in the context menu, and its target. */
+  const text = $derived.by(() => {
+    const [what, first = '', second = ''] = filled.split(' ');
+    const messages = i18n.current;
+    const names: Readonly<Record<string, string>> = {
+      'power-off': messages.powerOff,
+      'power-on': messages.powerOn,
+      'cut-cable': messages.cutCable,
+      'mend-cable': messages.mendCable,
+      'kill-pause': messages.killPause,
+      'kill-container': messages.killContainer(second),
+      'stop-unit': messages.stopUnit(second),
+      'start-unit': messages.startUnit(second),
+    };
+    // A container often has its Pod's name, which is then shown only once.
+    return { name: names[what ?? ''] ?? filled, to: first === second ? '' : first };
+  });
+
+  function act(): void {
+    done = filled;
+    onact({ id: 'lesson', text: text.name, fault: parseFault(done) });
+  }
+</script>
+
+<button class="fault" disabled={isOff} onclick={act}>
+  <Icon name="bolt" />
+  <span>{text.name} <code>{text.to}</code></span>
+</button>
+
+<style>
+  .fault {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    width: 100%;
+    min-height: 42px;
+    padding: 8px 14px;
+    border: 1px solid var(--failed);
+    border-radius: 10px;
+    font-size: 14px;
+    font-weight: 600;
+    text-align: left;
+    transition: background 150ms var(--ease);
+  }
+  .fault:hover:enabled {
+    background: color-mix(in srgb, var(--failed) 12%, transparent);
+  }
+  .fault :global(svg) {
+    flex: none;
+    width: 17px;
+    height: 17px;
+    fill: none;
+    stroke: var(--failed);
+    stroke-width: 1.6;
+    stroke-linejoin: round;
+  }
+  .fault:disabled {
+    border-color: var(--hairline);
+    color: var(--quiet);
+    opacity: 1;
+  }
+  code {
+    font-weight: 500;
+    overflow-wrap: anywhere;
+  }
+</style>

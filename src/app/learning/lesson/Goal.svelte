@@ -1,0 +1,122 @@
+<script lang="ts">
+  /**
+   * One goal: whether it is met and, if not, why. If it failed for good, a button seeks to that
+   * time.
+   */
+  import type { GoalView, StepWords } from '../../../worker/protocol.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import AnswerInput from './AnswerInput.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import RichText from './RichText.svelte';
+  import { explainGoal } from './explain-goal.ts';
+  import { messages } from './words/index.ts';
+
+  let {
+    goal,
+    words,
+    isExplained,
+  }: {
+    goal: GoalView;
+    words: Pick<StepWords, 'goals' | 'fails'>;
+    isExplained: boolean;
+  } = $props();
+
+  const uid = $props.id();
+  const isMet = $derived(goal.isMet);
+  const brokenAt = $derived(goal.brokenAt);
+  const isWaiting = $derived(goal.why?.is === 'waiting');
+  const why = $derived(
+    isMet || !isExplained ? undefined : explainGoal(goal, words, messages.current),
+  );
+  const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
+  const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
+</script>
+
+<li class:met={isMet} class:broken={brokenAt !== undefined} class:later={isWaiting}>
+  <svg viewBox="0 0 18 18" aria-hidden="true">
+    <circle cx="9" cy="9" r="7.250" />
+    {#if brokenAt !== undefined}<path d="m6.300 6.300 5.400 5.400m0-5.400-5.400 5.400" />
+    {:else if isMet}<path d="m5.500 9.300 2.400 2.400 4.700-5" />{/if}
+  </svg>
+  <div>
+    <span id={uid}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
+    {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
+    {#if brokenAt !== undefined}
+      <small>
+        {messages.current.broken(formatClock(brokenAt))}
+        {#if why}<RichText spans={why} />{/if}
+        {#if !isThere && world.lesson?.isShown !== true}
+          <button class="there" onclick={() => world.seek(brokenAt)}>
+            {messages.current.goThere}
+          </button>
+        {/if}
+      </small>
+    {:else if goal.heldUntil !== undefined && secondsLeft > 0}
+      <small aria-live="off">{messages.current.held(secondsLeft)}</small>
+    {:else if why}<small><RichText spans={why} /></small>{/if}
+    {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
+  </div>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: 18px minmax(0, 1fr);
+    gap: 10px;
+    line-height: 1.45;
+    transition: color 300ms var(--ease);
+  }
+  svg {
+    width: 18px;
+    height: 18px;
+    margin-top: 0.1em;
+    fill: none;
+    stroke: var(--rim);
+    stroke-width: 1.5;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .met circle {
+    fill: var(--ready);
+    stroke: var(--ready);
+  }
+  .met path {
+    stroke: var(--paper);
+    stroke-width: 2;
+    stroke-dasharray: 12;
+    animation: tick 320ms var(--ease) both;
+  }
+  .broken circle,
+  .broken path {
+    stroke: var(--failed);
+  }
+  .later {
+    color: var(--quiet);
+  }
+  .later circle {
+    stroke-dasharray: 2 3;
+  }
+  small {
+    display: block;
+    color: var(--quiet);
+    font-size: var(--type);
+    line-height: 1.4;
+    overflow-wrap: anywhere;
+  }
+  .broken small {
+    color: var(--failed);
+  }
+  .there {
+    padding: 2px 0;
+    color: var(--accent);
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  @keyframes tick {
+    from {
+      stroke-dashoffset: 12;
+    }
+  }
+</style>

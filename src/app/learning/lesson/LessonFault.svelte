@@ -1,0 +1,25 @@
+<script lang="ts">
+  /** Shows the last fault that the lesson injected in this step, so that the learner notices it. */
+  import { SCRIPTED_FAULT_USER } from '../../words/narration.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
+  import { visibleNarration } from '../../workspace/narration/visible-narration.ts';
+  import SentenceText from '../../workspace/narration/SentenceText.svelte';
+
+  const latest = $derived.by(() => {
+    void world.version;
+    return visibleNarration().findLast(
+      ({ at, by }) => by === SCRIPTED_FAULT_USER && at >= lesson.begunAt,
+    );
+  });
+</script>
+
+{#if latest}<p role="status" {@attach reveal}><SentenceText activity={latest} /></p>{/if}
+
+<style>
+  p {
+    padding-left: 13px;
+    border-left: 2px solid var(--failed);
+  }
+</style>

@@ -1,0 +1,19 @@
+<script lang="ts">
+  /** A button that opens the step's manifest in the editor. */
+  import './action.css';
+  import type { Action } from '../../state/actions.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { messages } from './words/index.ts';
+
+  let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
+</script>
+
+<button
+  class="file lesson-button"
+  onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
+>
+  <code>{path}</code>
+  <span class="do">
+    {world.lesson?.isShown ? messages.current.visit : messages.current.editFile}
+  </span>
+</button>

@@ -1,0 +1,71 @@
+<script lang="ts">
+  /** The outcome of a solved step: the prediction's result, and what the cluster did. */
+  import type { StepWords } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import Blocks from './Blocks.svelte';
+  import { challengeMessages } from '../challenges/messages.ts';
+  import ChangeCount from '../challenges/ChangeCount.svelte';
+  import Guess from './Guess.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import NewSteps from '../progress/NewSteps.svelte';
+  import { reveal } from './reveal.ts';
+  import { messages } from './words/index.ts';
+
+  let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
+</script>
+
+<div class="spread outcome" aria-live="polite">
+  <div class="solved" data-section {@attach reveal}>
+    <h3>
+      <svg viewBox="0 0 18 18" aria-hidden="true">
+        <circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" />
+      </svg>{lesson.isChallenge
+        ? `${messages.current.fixed} · ${challengeMessages.current.cause}`
+        : messages.current.stepDone}
+    </h3>
+    {#if step.predict && lesson.prediction?.outcome !== undefined}
+      <Guess words={step.predict} hasQuestion />
+    {/if}
+  </div>
+  <Blocks blocks={step.done} {onact} />
+  <ChangeCount words={step} />
+  {#if lesson.isNextStepNew}<NewSteps />{/if}
+</div>
+
+<style>
+  .solved {
+    display: grid;
+    gap: 6px;
+    padding: 10px 13px 11px;
+    border-radius: 10px;
+    background: color-mix(in srgb, var(--ready) 11%, transparent);
+    animation: come 360ms var(--ease);
+  }
+  .solved h3 {
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    margin: 0;
+    color: var(--ready);
+    font-size: 1em;
+    font-weight: 650;
+  }
+  svg {
+    flex: none;
+    width: 18px;
+    height: 18px;
+    fill: var(--ready);
+  }
+  path {
+    fill: none;
+    stroke: var(--paper);
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  @keyframes come {
+    from {
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,52 @@
+<script lang="ts">
+  /** Asks for a guess before the action. */
+  import './question.css';
+  import type { StepWords } from '../../../worker/protocol.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
+  import RichText from './RichText.svelte';
+  import { messages } from './words/index.ts';
+
+  let { question }: { question: NonNullable<StepWords['predict']> } = $props();
+
+  const uid = $props.id();
+  let card: HTMLElement;
+
+  $effect(() => {
+    if (lesson.guessRequests > 0) reveal(card);
+  });
+</script>
+
+<div class="ask prediction roomy" role="group" aria-labelledby={uid} bind:this={card}>
+  <header>
+    {messages.current.guess}
+    <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
+  </header>
+  <p class="question" id={uid}><RichText spans={question.question} /></p>
+  {#each lesson.prediction?.options ?? [] as option (option)}
+    <button
+      class="option"
+      aria-pressed={lesson.prediction?.answer === option}
+      disabled={lesson.isInPast}
+      onclick={() => void lesson.answer(option)}
+    >
+      <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>
+    </button>
+  {/each}
+</div>
+
+<style>
+  .option[aria-pressed='true'] {
+    border-color: var(--accent);
+  }
+  .skip {
+    margin: -4px;
+    padding: 4px;
+    color: var(--quiet);
+    font-weight: 400;
+  }
+  .skip:hover {
+    color: var(--ink);
+    text-decoration: underline;
+  }
+</style>

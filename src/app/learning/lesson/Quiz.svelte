@@ -1,0 +1,226 @@
+<script lang="ts">
+  /** A quiz question. A wrong answer gets feedback, and the learner can try again. */
+  import './question.css';
+  import { untrack } from 'svelte';
+  import { plainText } from '../../../worker/for-lessons.ts';
+  import type { QuizView, QuizWords } from '../../../worker/protocol.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
+  import RichText from './RichText.svelte';
+  import { messages } from './words/index.ts';
+
+  let {
+    quiz,
+    words,
+    label,
+    isRevealed = false,
+  }: {
+    quiz: QuizView;
+    words: QuizWords;
+    label: string;
+    /** Whether the panel turns to its page at once. */
+    isRevealed?: boolean;
+  } = $props();
+
+  const uid = $props.id();
+  const isOver = $derived(quiz.isRight === true || lesson.isInPast);
+  const textOf = (option: string) => words.options[option] ?? [option];
+  const plain = (option: string): string => lesson.fillNames(plainText(textOf(option)));
+
+  /** The selection that is not submitted yet: options, an order, or each option's partner. */
+  let draft = $state<string[]>(
+    untrack(() => [...(quiz.answer ?? (quiz.type === 'order' ? quiz.options : []))]),
+  );
+  const isWhole = $derived(
+    quiz.type === 'match'
+      ? quiz.options.every((_, index) => Boolean(draft[index]))
+      : draft.length > 0,
+  );
+  /** The submitted options that have feedback. The current selection gets none. */
+  const withFeedback = $derived((quiz.answer ?? []).filter((option) => words.feedback[option]));
+
+  let card: HTMLElement;
+  // Feedback makes the card taller, which may move it to another page.
+  const tries = $derived(quiz.tries);
+  $effect(() => {
+    if (isRevealed || tries > 0) reveal(card);
+  });
+
+  const answer = (options: readonly string[]): void =>
+    void world.move({ do: 'quiz', quiz: quiz.id, answer: [...options] });
+
+  function choose(option: string): void {
+    draft = [option];
+    answer(draft);
+  }
+
+  function toggle(option: string): void {
+    draft = draft.includes(option) ? draft.filter((each) => each !== option) : [...draft, option];
+  }
+
+  function shift(index: number, by: 1 | -1): void {
+    const next = [...draft];
+    const [moved = ''] = next.splice(index, 1);
+    next.splice(index + by, 0, moved);
+    draft = next;
+  }
+</script>
+
+<div class="ask roomy" role="group" aria-labelledby={uid} bind:this={card}>
+  <header>{label}</header>
+  <p class="question" id={uid}><RichText spans={words.question} /></p>
+  {#if quiz.type === 'single'}
+    {#each quiz.options as option (option)}
+      {@const isChosen = quiz.answer?.[0] === option}
+      <button
+        class="option"
+        class:right={isChosen && quiz.isRight}
+        aria-pressed={isChosen}
+        disabled={isOver}
+        onclick={() => choose(option)}
+      >
+        <span><RichText spans={textOf(option)} isInControl /></span>
+      </button>
+    {/each}
+  {:else if quiz.type === 'multi'}
+    {#each quiz.options as option (option)}
+      <label class="option">
+        <input
+          type="checkbox"
+          checked={draft.includes(option)}
+          disabled={isOver}
+          onchange={() => toggle(option)}
+        />
+        <span><RichText spans={textOf(option)} isInControl /></span>
+      </label>
+    {/each}
+  {:else if quiz.type === 'order'}
+    <ol>
+      {#each draft as option, index (option)}
+        <li class="option">
+          <span><RichText spans={textOf(option)} isInControl /></span>
+          <button
+            class="button"
+            aria-label={messages.current.earlier(plain(option))}
+            disabled={isOver || index === 0}
+            onclick={() => shift(index, -1)}
+          >
+            ↑
+          </button>
+          <button
+            class="button"
+            aria-label={messages.current.later(plain(option))}
+            disabled={isOver || index === draft.length - 1}
+            onclick={() => shift(index, 1)}
+          >
+            ↓
+          </button>
+        </li>
+      {/each}
+    </ol>
+  {:else}
+    {#each quiz.options as option, index (option)}
+      <label class="pair">
+        <span><RichText spans={textOf(option)} isInControl /></span>
+        <select bind:value={draft[index]} disabled={isOver}>
+          <option value={undefined}>…</option>
+          {#each quiz.partners ?? [] as partner (partner)}
+            <option value={partner}>{plain(partner)}</option>
+          {/each}
+        </select>
+      </label>
+    {/each}
+  {/if}
+  {#if quiz.type !== 'single' && !isOver}
+    <button class="button strong" disabled={!isWhole} onclick={() => answer(draft)}>
+      {messages.current.answer}
+    </button>
+  {/if}
+  <div class="verdict" role="status">
+    {#if quiz.answer !== undefined}
+      <p class="word" class:good={quiz.isRight}>
+        {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}
+      </p>
+      {#each withFeedback as option (option)}<p>
+          <RichText spans={words.feedback[option] ?? []} />
+        </p>{/each}
+    {/if}
+  </div>
+</div>
+
+<style>
+  ol {
+    display: grid;
+    gap: 6px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .pair {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 36px;
+    padding: 6px 12px;
+    border: 1px solid var(--rim);
+    border-radius: 9px;
+    font-size: 14px;
+    line-height: 1.35;
+    text-align: left;
+  }
+  .ask li.option {
+    padding-right: 4px;
+  }
+  .pair {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 4px 10px;
+    padding: 4px 4px 4px 12px;
+  }
+  li span {
+    flex: 1;
+  }
+  .ask .option[aria-pressed='true'] {
+    border-color: var(--warning);
+  }
+  .ask .option.right {
+    border-color: var(--ready);
+    background: color-mix(in srgb, var(--ready) 12%, transparent);
+    color: var(--ink);
+    font-weight: 640;
+    opacity: 1;
+  }
+  input {
+    width: 16px;
+    height: 16px;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  select {
+    min-height: 30px;
+    max-width: 100%;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--screen);
+    color: var(--ink);
+    font: inherit;
+  }
+  .strong {
+    justify-self: start;
+  }
+  .verdict:not(:has(p)) {
+    margin-top: -6px;
+  }
+  .verdict {
+    display: grid;
+    font-size: 14px;
+  }
+  .word {
+    color: var(--warning);
+    font-weight: 620;
+  }
+  .good {
+    color: var(--ready);
+  }
+</style>

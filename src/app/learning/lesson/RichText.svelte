@@ -1,0 +1,79 @@
+<script lang="ts">
+  /** A sentence of a lesson. A label has the colour that it has in the cluster view. */
+  import { textOfSpan } from '../../../worker/for-lessons.ts';
+  import type { Span } from '../../../worker/protocol.ts';
+  import { hueOf } from '../../../scene/text.ts';
+  import { lesson } from './lesson.svelte.ts';
+  import Term from './Term.svelte';
+
+  let {
+    spans,
+    isInControl = false,
+  }: {
+    spans: readonly Span[];
+    /** Inside a button or a label, terms and links are plain text. */
+    isInControl?: boolean;
+  } = $props();
+
+  /** Code up to this length is not broken at its hyphens. */
+  const LONGEST_WHOLE = 20;
+
+  const hue = (pair: string): number => {
+    const [key = '', value = ''] = pair.split('=');
+    return hueOf(key, value);
+  };
+  const termOf = (span: Span) =>
+    typeof span === 'object' && 'term' in span && !isInControl
+      ? lesson.words?.terms?.[span.term ?? '']
+      : undefined;
+</script>
+
+{#snippet piece(span: Span)}
+  {@const text = lesson.fillNames(textOfSpan(span))}
+  {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong>
+      {text}
+    </strong>{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code
+      class:whole={text.length <= LONGEST_WHOLE}
+    >
+      {text}
+    </code>{:else if 'label' in span}<span class="label" style:--hue="var(--hue-{hue(text)})">
+      {text}
+    </span>{:else if isInControl}{text}{:else}<a href={span.href} target="_blank" rel="noopener">
+      {text}
+    </a>{/if}
+{/snippet}
+
+{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term {term}>
+      {@render piece(span)}
+    </Term>{:else}{@render piece(span)}{/if}{/each}
+
+<style>
+  strong {
+    font-weight: 640;
+  }
+  em:lang(zh) {
+    font-weight: 600;
+  }
+  a {
+    color: var(--accent);
+    text-underline-offset: 0.22em;
+  }
+  code {
+    padding: 0.05em 0.25em;
+    border-radius: 4px;
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+    font-size: 0.88em;
+    overflow-wrap: anywhere;
+  }
+  .whole {
+    white-space: nowrap;
+  }
+  .label {
+    padding: 1px 6px 2px;
+    border-radius: 4px;
+    background: var(--hue);
+    color: var(--on-hue);
+    font: 500 0.84em var(--mono);
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,193 @@
+<script lang="ts">
+  /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
+  import { untrack } from 'svelte';
+  import type { StepWords } from '../../../worker/protocol.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { hasLessonColumn } from '../../workspace/layout/breakpoints.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Blocks, { type ButtonState } from './Blocks.svelte';
+  import { challengeMessages } from '../challenges/messages.ts';
+  import Cue from './Cue.svelte';
+  import Goals from './Goals.svelte';
+  import Guess from './Guess.svelte';
+  import Hints from './Hints.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import NewSteps from '../progress/NewSteps.svelte';
+  import NextButton from './NextButton.svelte';
+  import OpenFile from './OpenFile.svelte';
+  import Outcome from './Outcome.svelte';
+  import Pager from './Pager.svelte';
+  import Prediction from './Prediction.svelte';
+  import Quiz from './Quiz.svelte';
+  import Prerequisite from './Prerequisite.svelte';
+  import { resetLesson, resetStep } from '../progress/resets.ts';
+  import { reveal } from './reveal.ts';
+  import { demonstration } from './demonstration.svelte.ts';
+  import LessonFault from './LessonFault.svelte';
+  import { messages } from './words/index.ts';
+
+  let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
+
+  const cue = $derived(world.lesson?.cue);
+  const quiz = $derived(step.quiz && world.lesson?.quiz);
+  const isSolved = $derived(lesson.isSolved);
+  const isAsking = $derived(lesson.isAsking);
+  const look = $derived<ButtonState>(
+    isSolved ? 'over' : isAsking || lesson.isInPast ? 'waiting' : 'ready',
+  );
+
+  // A question stays on screen with its feedback until Next is pressed.
+  const questions = $derived(world.lesson?.questions ?? []);
+  const firstOpen = $derived(questions.filter((_, at) => areRight(at + 1)).length);
+  const areRight = (count: number): boolean =>
+    questions.slice(0, count).every(({ isRight }) => isRight === true);
+  let passed = $state(untrack(() => firstOpen));
+  const questionAt = $derived(Math.min(passed, firstOpen));
+  const question = $derived(questions[questionAt]);
+
+  const hasOutcome = $derived(isSolved && !lesson.awaitsOutcome && question === undefined);
+  let wantsQuiz = $state(false);
+  const isInQuiz = $derived(wantsQuiz && hasOutcome);
+  const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
+  const nextLabel = $derived.by(() => {
+    if (lesson.isChallenge) return challengeMessages.current.more;
+    if (lesson.isNextStepNew) return messages.current.tryNewStep;
+    return lesson.stepIndex + 1 < lesson.steps.length
+      ? messages.current.next
+      : messages.current.finish;
+  });
+
+  function passQuestion(): void {
+    const isLast = questionAt === questions.length - 1;
+    if (isLast && step.done.length === 0 && quiz === undefined) void lesson.advance();
+    else passed = questionAt + 1;
+  }
+
+  let task = $state<HTMLElement>();
+  let wasAsking = false;
+  // After the guess, back to the action that it was about.
+  $effect(() => {
+    if (wasAsking && !isAsking && !isSolved) {
+      reveal(task?.querySelector('.lesson-button, .fault') ?? task?.lastElementChild);
+    }
+    wasAsking = isAsking;
+  });
+</script>
+
+{#snippet status()}
+  {#if !isAsking && lesson.goals.length > 0}
+    <div class="pinned">
+      {#if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
+      <Goals words={step} />
+    </div>
+  {/if}
+{/snippet}
+
+{#if isInQuiz && quiz && step.quiz}
+  <Pager><Quiz {quiz} words={step.quiz} label={messages.current.quiz} /></Pager>
+{:else}
+  <Pager>
+    {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite /><NewSteps />{/if}
+    {#if questions.length === 0 || !hasOutcome}
+      <div class="spread task" bind:this={task}>
+        <Blocks blocks={step.task} {onact} {look} />
+        {#if lesson.file !== undefined}<OpenFile path={lesson.file} {onact} />{/if}
+      </div>
+    {/if}
+    {#if step.predict && isAsking}<Prediction question={step.predict} />{/if}
+    {#if question}
+      {@const words = step.questions?.[question.id]}
+      {#key question.id}
+        {#if words}
+          <Quiz
+            quiz={question}
+            {words}
+            label={messages.current.questionOf(questionAt + 1, questions.length)}
+            isRevealed={questionAt > 0}
+          />
+        {/if}
+      {/key}
+    {/if}
+    {#if world.lesson?.troubleAt}<LessonFault />{/if}
+    {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+    {#if cue && !lesson.isInPast}
+      {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+    {/if}
+    {#if !hasLessonColumn()}{@render status()}{/if}
+    {#if hasOutcome}<Outcome {step} {onact} />{/if}
+  </Pager>
+  {#if hasLessonColumn()}{@render status()}{/if}
+{/if}
+
+<div class="foot">
+  {#if lesson.isPreparing}
+    <p class="busy" role="status">{messages.current.preparingStep}</p>
+  {:else if lesson.isSandbox}
+    <button class="button" onclick={() => void resetLesson()}>
+      {messages.current.sandboxAnew}
+    </button>
+  {:else if question?.isRight && !lesson.isInPast}
+    {#key question.id}<NextButton text={messages.current.next} onclick={passQuestion} />{/key}
+  {:else if isInQuiz && quiz?.isRight !== true}
+    <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
+    <span class="space"></span>
+    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}>
+      {messages.current.skip}
+    </button>
+  {:else if hasOutcome && !lesson.isInPast}
+    {#if isQuizNext}<NextButton text={messages.current.next} onclick={() => (wantsQuiz = true)} />
+    {:else}<NextButton text={nextLabel} onclick={() => void lesson.advance()} />{/if}
+  {:else if !isSolved}
+    {#if lesson.hasMoreHints}
+      <button class="button help" onclick={() => lesson.askForHint()}>
+        {lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}
+      </button>
+    {:else}
+      <button class="button help" onclick={() => void demonstration.start(onact)}>
+        {messages.current.showMe}
+      </button>
+    {/if}
+    <span class="space"></span>
+    <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}>
+      {messages.current.again}
+    </button>
+  {:else if !lesson.isInPast}
+    <p class="busy" role="status">{messages.current.watch}</p>
+  {/if}
+</div>
+
+<style>
+  .space {
+    flex: 1;
+  }
+  .help {
+    height: 32px;
+    padding: 0 14px;
+    border: 1px solid var(--rim);
+    color: var(--ink);
+    font-weight: 540;
+  }
+  .busy {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin: 0 8px;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  .busy::before {
+    content: '';
+    flex: none;
+    width: 14px;
+    height: 14px;
+    border: 2px solid var(--hairline);
+    border-top-color: var(--accent);
+    border-radius: 50%;
+    animation: spin 900ms linear infinite;
+  }
+  @keyframes spin {
+    to {
+      transform: rotate(1turn);
+    }
+  }
+</style>

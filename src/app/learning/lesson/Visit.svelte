@@ -1,0 +1,26 @@
+<script lang="ts">
+  /** A button that opens an address in the laptop's browser. */
+  import type { Action } from '../../state/actions.ts';
+  import './action.css';
+  import type { ButtonState } from './Blocks.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import { messages } from './words/index.ts';
+
+  let {
+    address,
+    look,
+    onact,
+  }: { address: string; look: ButtonState; onact: (action: Action) => void } = $props();
+
+  const url = $derived(lesson.fillNames(address));
+  const isOff = $derived(look === 'waiting' || lesson.isInPast || lesson.isMissing(address));
+</script>
+
+<button
+  class="visit lesson-button"
+  disabled={isOff}
+  onclick={() => onact({ id: 'lesson', text: url, visit: url })}
+>
+  <code>{url}</code>
+  <span class="do">{messages.current.visit}</span>
+</button>

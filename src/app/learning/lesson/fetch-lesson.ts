@@ -1,0 +1,38 @@
+/** Downloads a lesson when it is opened: the first load has none. */
+import type { LessonModule } from '../../../worker/protocol.ts';
+import type { Notice } from '../../ui/notice.ts';
+import { i18n } from '../../words/index.svelte.ts';
+
+/** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
+export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
+  try {
+    const { loadLesson } = await import('../../state/lessons.ts');
+    return await loadLesson(id);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The last lesson that was requested and could not be opened. */
+export let missingLesson: string | undefined;
+
+/** Explains why `fetchLesson` did not deliver a lesson. */
+export async function reportMissingLesson(
+  id: string,
+  notify: (notice: Notice) => void,
+): Promise<void> {
+  missingLesson = id;
+  const missing = await import('./unknown-lesson.ts').catch(() => undefined);
+  notify(
+    (await missing?.handleUnknownLesson(id, notify)) ?? {
+      text: i18n.current.noLesson,
+      kind: 'bad',
+    },
+  );
+}
+
+/** Returns the id of the first lesson of the path. */
+export async function firstLesson(): Promise<string> {
+  const { courses } = await import('../../state/lessons.ts');
+  return courses[0].lessons[0]?.id ?? '';
+}

@@ -1,0 +1,285 @@
+/**
+ * The open lesson: its text, the learner's position, and the panel's own state (skipped questions,
+ * requested hints). Everything else is derived from the session.
+ */
+import type {
+  Course,
+  GoalView,
+  LessonModule,
+  LessonWords,
+  PredictionView,
+  StepWords,
+} from '../../../worker/protocol.ts';
+import { i18n } from '../../words/index.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { markFinished, isFinished } from '../progress/finished.svelte.ts';
+import { showCatalogue } from './route.svelte.ts';
+import { progress } from '../progress/progress.svelte.ts';
+
+/**
+ * A time this near the end counts as the present, in simulated ms. While playing, the page lags.
+ */
+const PRESENT_MS = 50;
+const PLAYING_MS = 2_000;
+/** The timeout for the update that follows a move, in real ms. */
+const UPDATE_MS = 2_000;
+const POLL_MS = 10;
+
+class OpenLesson {
+  course = $state.raw<Course | undefined>();
+  nextLesson = $state.raw<Course['lessons'][number] | undefined>();
+  /** Lessons that it builds on. */
+  prerequisites = $state.raw<Course['lessons']>([]);
+  module = $state.raw<LessonModule | undefined>();
+  hasFailed = $state(false);
+  /** Whether the learner has finished the last step. */
+  isAtEnd = $state(false);
+  /** Whether the next step is being set up. */
+  isPreparing = $state(false);
+  /** How often the learner asked to see the open prediction. */
+  guessRequests = $state(0);
+  /** The prediction whose answer is being changed. */
+  #reopened = $state<string | undefined>();
+  /** The ids of the skipped predictions. */
+  #skipped = $state.raw<ReadonlySet<string>>(new Set());
+  /** The number of requested hints, by step. */
+  #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
+  #names: Record<string, string> = {};
+
+  /** Loads the session's lesson. */
+  async fetch(id: string): Promise<void> {
+    this.hasFailed = false;
+    this.reset();
+    try {
+      const { courses, courseOf, lessonAfter, loadLesson } = await import('../../state/lessons.ts');
+      const module = await loadLesson(id);
+      if (world.lessonId !== id) return;
+      this.course = courseOf(id);
+      this.nextLesson = lessonAfter(id);
+      this.prerequisites = courses
+        .flatMap(({ lessons }) => lessons)
+        .filter((each) => module.lesson.requires?.includes(each.id));
+      this.module = module;
+    } catch {
+      this.hasFailed = true;
+    }
+  }
+
+  /** Resets the panel's own state, for a lesson that starts again. */
+  reset(): void {
+    this.isAtEnd = false;
+    this.guessRequests = 0;
+    this.#reopened = undefined;
+    this.#skipped = new Set();
+    this.#hintCounts = {};
+    this.#names = {};
+  }
+
+  /** The manifest that the step is about. */
+  get file(): string | undefined {
+    return this.module?.lesson.steps.find(({ id }) => id === world.lesson?.step)?.open;
+  }
+
+  /** Ids of the steps that were added since the learner finished this lesson, and are not solved. */
+  get newSteps(): readonly string[] {
+    const { id = '', steps = [] } = this.module?.lesson ?? {};
+    if (!isFinished(id)) return [];
+    const reached = progress.stepsOf(id);
+    return steps.flatMap((step) =>
+      (step.edition ?? 1) > 1 && !reached.includes(step.id) ? [step.id] : [],
+    );
+  }
+
+  get isNextStepNew(): boolean {
+    const next = this.steps[this.stepIndex + 1];
+    return next !== undefined && next.id === this.newSteps[0];
+  }
+
+  get words(): LessonWords | undefined {
+    return this.module?.words[i18n.language];
+  }
+
+  /** The lesson's number in its course, from 1. */
+  get number(): number {
+    return 1 + (this.course?.lessons.findIndex(({ id }) => id === this.module?.lesson.id) ?? 0);
+  }
+
+  /** Whether it is a challenge. Challenges are in no course. */
+  get isChallenge(): boolean {
+    return this.module?.lesson.kind === 'challenge';
+  }
+
+  /** Whether it is a sandbox, with nothing to solve. */
+  get isSandbox(): boolean {
+    return this.module?.lesson.kind === 'sandbox';
+  }
+
+  /** Whether it is a demo, which a presenter shows with speaker notes. */
+  get isDemo(): boolean {
+    const open = this.module?.lesson;
+    return open?.kind === 'demo' && open.id === world.lessonId;
+  }
+
+  /** Whether it is the last lesson of its course, or is in no course. */
+  get isLast(): boolean {
+    return this.course?.lessons[this.number] === undefined;
+  }
+
+  get steps(): readonly { readonly id: string; readonly solvedAt?: number }[] {
+    return world.lesson?.steps ?? this.module?.lesson.steps ?? [];
+  }
+
+  /** The current step's index from 0, or -1 while the lesson is being set up. */
+  get stepIndex(): number {
+    return this.steps.findIndex(({ id }) => id === world.lesson?.step);
+  }
+
+  /** When the current step started, or Infinity if there is none. */
+  get begunAt(): number {
+    return world.lesson?.steps[this.stepIndex]?.begunAt ?? Infinity;
+  }
+
+  get step(): StepWords | undefined {
+    return this.words?.steps[world.lesson?.step ?? ''];
+  }
+
+  /** The number of changes that the learner made in this step. Known once it is solved. */
+  get actions(): number | undefined {
+    return world.lesson?.steps[this.stepIndex]?.effort?.actions;
+  }
+
+  /** The minimum number of changes that solves the step. */
+  get par(): number {
+    return this.module?.par[world.lesson?.step ?? ''] ?? 0;
+  }
+
+  /** Whether the learner solved the step. A demonstration does not count. */
+  get isSolved(): boolean {
+    return this.isOver && world.lesson?.isShown !== true;
+  }
+
+  /** Whether all goals of the step were reached, by the learner or by a demonstration. */
+  get isOver(): boolean {
+    return this.steps[this.stepIndex]?.solvedAt !== undefined;
+  }
+
+  /**
+   * Whether the goals are met but the prediction's outcome is still to come, so that the learner
+   * sees it before reading it. It times out if the learner's solution never produces an outcome.
+   */
+  get awaitsOutcome(): boolean {
+    const { prediction } = this;
+    if (prediction === undefined || prediction.isOpen || prediction.outcome !== undefined)
+      return false;
+    const { id, solvedAt = Infinity } = this.steps[this.stepIndex] ?? {};
+    const { afterMs = 0 } = this.module?.lesson.steps.find((step) => step.id === id)?.predict ?? {};
+    return world.now < solvedAt + afterMs + PLAYING_MS;
+  }
+
+  get isInPast(): boolean {
+    const { until, isPlaying, isSeeking } = world.playback;
+    return !isSeeking && until - world.now > (isPlaying ? PLAYING_MS : PRESENT_MS);
+  }
+
+  get goals(): readonly GoalView[] {
+    return world.lesson?.goals ?? [];
+  }
+
+  get prediction(): PredictionView | undefined {
+    return world.lesson?.prediction;
+  }
+
+  /** Whether a guess is still to come before the action. */
+  get isAsking(): boolean {
+    const { prediction } = this;
+    if (prediction?.isOpen !== true || this.isOver) return false;
+    if (this.#reopened === prediction.id) return true;
+    return prediction.answer === undefined && !this.#skipped.has(prediction.id);
+  }
+
+  /** Shows the prediction, also if it was answered or skipped. */
+  guessAgain(): void {
+    this.#reopened = this.prediction?.id;
+    this.guessRequests += 1;
+  }
+
+  /** The hints that were requested in this step. */
+  get hints(): readonly string[] {
+    const { step = '', hints = [] } = world.lesson ?? {};
+    return hints.slice(0, this.#hintCounts[step] ?? 0);
+  }
+
+  get hasMoreHints(): boolean {
+    return this.hints.length < (world.lesson?.hints.length ?? 0);
+  }
+
+  askForHint(): void {
+    const { step = '' } = world.lesson ?? {};
+    this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
+  }
+
+  skip(): void {
+    const { prediction } = this;
+    if (prediction !== undefined) this.#skipped = new Set([...this.#skipped, prediction.id]);
+    this.#closePrediction();
+  }
+
+  async answer(option: string): Promise<void> {
+    const { prediction } = this;
+    if (prediction?.isOpen !== true) return;
+    await world.move({ do: 'answer', prediction: prediction.id, option });
+    this.#closePrediction();
+  }
+
+  #closePrediction(): void {
+    this.#reopened = undefined;
+    this.guessRequests = 0;
+  }
+
+  /** Goes to the next step or to the end. Works only from a solved step, and in the present. */
+  async advance(): Promise<void> {
+    if (!this.isSolved || this.isInPast || this.isAtEnd || this.isPreparing) return;
+    const next = this.steps[this.stepIndex + 1];
+    if (next !== undefined) return this.#begin(next.id);
+    if (this.isChallenge) showCatalogue('challenges');
+    else this.isAtEnd = true;
+    markFinished(world.lessonId ?? '');
+  }
+
+  async #begin(step: string): Promise<void> {
+    this.isPreparing = true;
+    this.#closePrediction();
+    await world.move({ do: 'begin', step });
+    // The update with the new step follows the move, unless its setup was interrupted.
+    for (let waited = 0; world.lesson?.step !== step && waited < UPDATE_MS; waited += POLL_MS) {
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    }
+    this.isPreparing = false;
+  }
+
+  /**
+   * Fills in a text's name placeholders with the current names, or the last known ones for deleted
+   * objects. Names that do not exist yet become an ellipsis: `worker-1:…`
+   */
+  fillNames(text: string): string {
+    Object.assign(this.#names, world.lesson?.names);
+    const known = this.module?.lesson.names ?? {};
+    return text.replaceAll(
+      NAME,
+      (braced, name: string) => this.#names[name] ?? (Object.hasOwn(known, name) ? '…' : braced),
+    );
+  }
+
+  /** Whether an object that the text names does not exist now. */
+  isMissing(text: string): boolean {
+    const known = this.module?.lesson.names ?? {};
+    const names = world.lesson?.names ?? {};
+    return [...text.matchAll(NAME)].some(
+      ([, name = '']) => Object.hasOwn(known, name) && names[name] === undefined,
+    );
+  }
+}
+
+const NAME = /\{([A-Za-z][\w-]*)\}/g;
+
+export const lesson = new OpenLesson();

@@ -1,0 +1,106 @@
+/** Performs a solution's actions visibly: typing, clicking or waiting. */
+import {
+  endsInPrompt,
+  parseFault,
+  parseInterruption,
+  actionText,
+} from '../../../worker/for-lessons.ts';
+import type { LearnerAction } from '../../../worker/protocol.ts';
+import type { Action } from '../../state/actions.ts';
+import { shell } from '../../workspace/console/console.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { lesson } from './lesson.svelte.ts';
+
+/** Real ms to wait for typing, for reading a file, and for looking at a result. */
+const TYPED_MS = 900;
+const READ_FILE_MS = 2_500;
+const LOOK_MS = 1_800;
+const POLL_MS = 100;
+/** The simulated ms between two commands of a task's solution, as when it is checked. */
+const BETWEEN_COMMANDS_MS = 1_000;
+
+/**
+ * Performs one action.
+ * @param act runs an action as if its button were clicked.
+ * @param isCurrent returns false to cancel.
+ * @param isWatched whether to pause so that a viewer can follow.
+ */
+export async function performAction(
+  action: LearnerAction,
+  act: (action: Action) => void,
+  isCurrent: () => boolean,
+  isWatched = true,
+): Promise<void> {
+  await waitUntil(
+    () => !isCurrent() || (world.playback.isPlaying && !lesson.isMissing(actionText(action))),
+  );
+  if (!isCurrent()) return;
+  const text = lesson.fillNames(actionText(action));
+  if ('waitMs' in action) {
+    const end = world.now + action.waitMs;
+    return waitUntil(() => !isCurrent() || world.now >= end);
+  }
+  if ('write' in action) {
+    await world.act({ type: 'file', path: action.write, text });
+    if (isWatched) {
+      act({ id: 'lesson', text, editor: { path: action.write } });
+      await sleep(READ_FILE_MS);
+    }
+  } else if ('quiz' in action)
+    await world.move({ do: 'quiz', quiz: action.quiz, answer: [...action.choice] });
+  else if ('visit' in action) {
+    const load = async (start: () => unknown): Promise<boolean> => {
+      const before = world.browser?.page?.at;
+      await start();
+      await waitUntil(() => !isCurrent() || world.browser?.page?.at !== before);
+      if (isWatched) await sleep(TYPED_MS);
+      return isCurrent();
+    };
+    const isLoaded = await load(() => act({ id: 'lesson', text, visit: text }));
+    if (isLoaded && (action.isTrusted || action.submit !== undefined))
+      await (await import('./perform-visit.ts')).finishVisit(action, load);
+  } else if ('tell' in action) {
+    const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
+    await world.move({ do: 'tell', goal: action.tell, answer });
+  } else if ('fault' in action) act({ id: 'lesson', text, fault: parseFault(text) });
+  else {
+    const { text: command, afterMs = Infinity } = parseInterruption(text);
+    act({ id: 'lesson', text, command });
+    await sleep(isWatched ? TYPED_MS : POLL_MS);
+    const end = world.now + afterMs;
+    await waitUntil(() => !isCurrent() || shell.isIdle || world.now >= end);
+    if (isCurrent() && !shell.isIdle)
+      await world.act({ type: 'interrupt', terminal: world.terminal });
+    await waitUntil(() => !isCurrent() || shell.isIdle);
+  }
+  if (isWatched) await sleep(LOOK_MS);
+}
+
+/** Types a task's command line by line, into whichever shell is open. */
+export async function typeLines(
+  command: string,
+  act: (action: Action) => void,
+  isCurrent: () => boolean,
+): Promise<void> {
+  const isLive = (): boolean => world.playback.isPlaying && !lesson.isInPast;
+  for (const text of command.split('\n')) {
+    await waitUntil(() => !isCurrent() || isLive());
+    if (!isCurrent()) return;
+    const before = world.transcript;
+    // Only the laptop's own prompt takes a command as a click, which also shows the console.
+    if (shell.isIdle) act({ id: 'lesson', text, command: text });
+    else await world.act({ type: 'line', terminal: world.terminal, text });
+    const isDone = (): boolean => world.transcript !== before && endsInPrompt(world.transcript);
+    await waitUntil(() => !isCurrent() || (isLive() && isDone()));
+  }
+  const end = world.now + BETWEEN_COMMANDS_MS;
+  await sleep(TYPED_MS);
+  await waitUntil(() => !isCurrent() || world.now >= end);
+}
+
+export const sleep = (ms: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, ms));
+
+export async function waitUntil(condition: () => boolean): Promise<void> {
+  while (!condition()) await sleep(POLL_MS);
+}

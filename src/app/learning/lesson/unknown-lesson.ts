@@ -1,0 +1,28 @@
+/** Handles an address that names a lesson which this release does not have. */
+import { library } from '../../packs/library.svelte.ts';
+import { hasTask } from '../../practice/library.ts';
+import { lessonInAddress } from '../../session/address.ts';
+import { hasLesson } from '../../state/lessons.ts';
+import type { Notice } from '../../ui/notice.ts';
+import { i18n } from '../../words/index.svelte.ts';
+import { downloadNewerRelease } from './newer-release.ts';
+
+/**
+ * Reloads the page if a newer release has been published, and otherwise returns the notice to show.
+ * Returns undefined if the lesson exists, or may exist in files that cannot be downloaded.
+ */
+export async function handleUnknownLesson(
+  id: string,
+  notify: (notice: Notice) => void,
+): Promise<Notice | undefined> {
+  if (hasLesson(id) || (await hasTask(id).catch(() => true))) return undefined;
+  if ((await downloadNewerRelease(notify)) && lessonInAddress() === id) {
+    location.reload();
+    // Going on would replace the lesson in the address before the page is unloaded.
+    await new Promise(() => undefined);
+  }
+  const problem = library.problems.find((text) => text.includes(id)) ?? library.problems.at(-1);
+  if (problem !== undefined) return { text: problem, kind: 'bad' };
+  const action = { text: i18n.current.browseLessons, run: () => void (location.hash = 'lessons') };
+  return { text: i18n.current.unknownLesson(id.slice(0, 60)), kind: 'bad', action };
+}

@@ -1,0 +1,118 @@
+<script lang="ts">
+  /** Asks for the learner's name, and saves the result file of the steps that are solved so far. */
+  import { onMount } from 'svelte';
+  import { solvedStepsOf } from '../../../worker/for-lessons.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { messages } from '../lesson/words/index.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { progress } from './progress.svelte.ts';
+  import { downloadResult } from './result-file.ts';
+
+  let { onclose }: { onclose: () => void } = $props();
+
+  let dialog: HTMLDialogElement;
+  let field: HTMLInputElement;
+  let savedAs = $state<string | undefined>();
+  const solved = $derived(world.lesson === undefined ? 0 : solvedStepsOf(world.lesson).length);
+  const canSave = $derived(progress.name.trim() !== '' && !world.playback.isSeeking);
+
+  async function save(): Promise<void> {
+    if (canSave) savedAs = await downloadResult(progress.name);
+  }
+
+  onMount(() => {
+    // The file has the whole history, so the count must be that of its end.
+    if (lesson.isInPast) world.seek(world.playback.until);
+    dialog.showModal();
+    field.focus();
+  });
+</script>
+
+<!-- There is no form, because a sandboxed frame may forbid forms. -->
+<dialog aria-labelledby="hand-in-title" bind:this={dialog} {onclose}>
+  <header>
+    <h2 id="hand-in-title">{messages.current.handIn}</h2>
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
+  </header>
+  <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, lesson.steps.length)}</b></p>
+  <label for="hand-in-name">{messages.current.yourName}</label>
+  <div class="row">
+    <input
+      id="hand-in-name"
+      autocomplete="name"
+      maxlength="80"
+      bind:this={field}
+      bind:value={progress.name}
+      onkeydown={({ key, isComposing }) => key === 'Enter' && !isComposing && void save()}
+    />
+    <button class="button strong" disabled={!canSave} onclick={() => void save()}>
+      {messages.current.saveFile}
+    </button>
+  </div>
+  <p role="status" class:quiet={savedAs === undefined}>
+    {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}
+  </p>
+</dialog>
+
+<style>
+  dialog {
+    width: min(440px, calc(100vw - 16px));
+    max-width: none;
+    padding: 14px 20px 20px;
+    border: 1px solid var(--hairline);
+    border-radius: 16px;
+    background: var(--raised);
+    color: var(--ink);
+    box-shadow: 0 24px 80px var(--shade);
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+  dialog::backdrop {
+    background: #04101599;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-right: -8px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 18px;
+  }
+  p {
+    margin: 10px 0 0;
+  }
+  label {
+    display: block;
+    margin: 14px 0 4px;
+  }
+  .row {
+    display: flex;
+    gap: 8px;
+  }
+  .row .button {
+    flex: none;
+    height: 36px;
+    padding: 0 12px;
+  }
+  .row .button:disabled {
+    opacity: 0.45;
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    padding: 0 10px;
+    border: 1px solid var(--rim);
+    border-radius: 8px;
+    background: var(--screen);
+    font-size: 16px;
+  }
+  .quiet {
+    color: var(--quiet);
+  }
+</style>
