@@ -219,7 +219,7 @@
     report();
   }
 
-  /** The key of the running attempt in local storage (src/app/exam/running.ts). */
+  /** The key of the running attempt in local storage (src/app/exams/sitting/running.ts). */
   const attemptKey = `kubarium.exam.${lesson}/${profile}`;
   let savedAnswers;
 

@@ -7,7 +7,7 @@
   import { onMount } from 'svelte';
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
-  import { examListeners, type ExamResult } from '../exam-review/exam-result.ts';
+  import { examListeners, type ExamResult } from '../exams/review/exam-result.ts';
   import { fetchLesson, missingLesson } from '../learning/lesson/fetch-lesson.ts';
   import { closeCatalogue } from '../learning/lesson/route.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';

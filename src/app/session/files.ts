@@ -55,7 +55,7 @@ export async function openSessionText(text: string, file: string): Promise<void>
   if (/"format"\s*:\s*"kubarium-lessons"/.test(text))
     return (await import('../packs/open-pack.ts')).openPackText(text, file);
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) {
-    const { openExamText } = await import('../exam-review/open-exam-file.ts');
+    const { openExamText } = await import('../exams/review/open-exam-file.ts');
     if (await openExamText(text)) return;
   }
   const { parseLenientJson: savedJson } = await import('../../worker/saved.ts');

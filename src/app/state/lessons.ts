@@ -49,7 +49,9 @@ const loaderOf = <Part>(parts: Loaders<Part>, id: string): (() => Promise<Part>)
   parts[`../../../lessons/${id}/lesson.yaml`] ?? parts[`../../../lessons/broken/${id}.yaml`];
 
 const loadOther = async (id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> =>
-  parseTaskName(id) ? (await import('../practice/library.ts')).loadTask(id) : loadFromPack(id);
+  parseTaskName(id)
+    ? (await import('../exams/practice/library.ts')).loadTask(id)
+    : loadFromPack(id);
 
 /** Set once a lesson that is not built in has been requested. */
 let packs: typeof library | undefined;

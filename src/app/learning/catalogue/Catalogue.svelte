@@ -95,7 +95,8 @@
     {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
     {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
   {:else if page === 'exams'}
-    {#await import('../../exam/ExamPages.svelte') then { default: ExamPages }}<ExamPages />{/await}
+    {#await import('../../exams/sitting/ExamPages.svelte') then { default: ExamPages }}<ExamPages
+      />{/await}
   {:else if page === 'review'}
     {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
   {:else if page === 'marks'}

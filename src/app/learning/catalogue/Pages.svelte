@@ -7,5 +7,5 @@
 </script>
 
 {#if route.page === 'attempt'}
-  {#await import('../../exam/Room.svelte') then { default: Room }}<Room />{/await}
+  {#await import('../../exams/sitting/Room.svelte') then { default: Room }}<Room />{/await}
 {:else}<Catalogue {onclosed} />{/if}

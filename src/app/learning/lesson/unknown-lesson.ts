@@ -1,6 +1,6 @@
 /** Handles an address that names a lesson which this release does not have. */
 import { library } from '../../packs/library.svelte.ts';
-import { hasTask } from '../../practice/library.ts';
+import { hasTask } from '../../exams/practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';
 import type { Notice } from '../../ui/notice.ts';

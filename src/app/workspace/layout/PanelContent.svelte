@@ -14,7 +14,7 @@
 </script>
 
 {#if taskId !== undefined}
-  {#await import('../../exam/TaskPanel.svelte') then { default: TaskPanel }}
+  {#await import('../../exams/sitting/TaskPanel.svelte') then { default: TaskPanel }}
     {#if taskId !== undefined}{#key taskId}<TaskPanel id={taskId} {onact} />{/key}{/if}
   {/await}
 {:else if world.lessonId !== undefined && lesson.isDemo}

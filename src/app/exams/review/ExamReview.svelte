@@ -1,0 +1,75 @@
+<script lang="ts">
+  /** The review of a handed-in exam: its score, and each task or question. */
+  import { onMount, untrack } from 'svelte';
+  import { type ExamFile, minutesUsed, sanitize } from '../../../worker/for-lessons.ts';
+  import { examEntries } from '../practice/library.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { reviewMessages } from './messages.ts';
+  import Questions from './Questions.svelte';
+  import { startReview } from './review.svelte.ts';
+  import Score from './Score.svelte';
+  import TaskResult from './TaskResult.svelte';
+
+  let { file }: { file: ExamFile } = $props();
+
+  let main: HTMLElement;
+  let review = $state.raw<ReturnType<typeof startReview> | undefined>();
+  $effect(() => {
+    const given = file;
+    review = untrack(() => startReview(given));
+  });
+
+  const words = $derived(reviewMessages.current);
+  const entry = $derived(examEntries.find(({ id }) => id === file.exam));
+  const facts = $derived([
+    sanitize(file.name),
+    new Date(file.at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }),
+    entry && words.timeUsed(minutesUsed(file), entry.minutes),
+    file.isPractice && words.practiceMode,
+    words.seed(file.seed),
+  ]);
+
+  onMount(() => main.focus({ preventScroll: true }));
+</script>
+
+<main class="exam-review" tabindex="-1" bind:this={main}>
+  <div class="hero">
+    <div class="columns">
+      <h1>{words.heading(entry?.title[i18n.language] ?? file.exam)}</h1>
+      <p>{facts.filter((fact) => fact).join(' · ')}</p>
+    </div>
+  </div>
+  <div class="columns">
+    {#if review?.exam}
+      {@const { exam } = review}
+      {#key review}
+        <Score {review} {exam} />
+        {#if exam.tasks.length > 0}
+          <h2>{words.tasks}</h2>
+          <ol>
+            {#each exam.tasks as task, index (task.id)}
+              <li><TaskResult {review} {exam} {task} number={index + 1} /></li>
+            {/each}
+          </ol>
+        {:else}<Questions {exam} answers={file.answers} />{/if}
+      {/key}
+    {:else if review?.hasLoadFailed}
+      <div class="empty">
+        <p role="alert">{words.loadFailed}</p>
+        <button class="action" onclick={() => void review?.start()}>{words.retry}</button>
+      </div>
+    {:else}<div class="empty"><p role="status">{words.loading}</p></div>{/if}
+  </div>
+</main>
+
+<style>
+  .hero p {
+    overflow-wrap: anywhere;
+  }
+  ol {
+    margin: 12px 0 48px;
+    padding: 0;
+    border-top: 1px solid var(--hairline);
+    list-style: none;
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  /** A link to a lesson or a challenge, with its title. */
+  import { linkTarget } from '../../learning/catalogue/state.svelte.ts';
+  import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+  import { addressOfLesson } from '../../session/address.ts';
+  import { courses } from '../../state/lessons.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+
+  let { id, label }: { id: string; label: string } = $props();
+
+  const entry = $derived(courses.flatMap(({ lessons }) => lessons).find((each) => each.id === id));
+</script>
+
+<span>
+  {label}
+  <a href={addressOfLesson(id)} target={linkTarget()}>
+    {#if entry}{entry.title[i18n.language]}
+    {:else}{#await fetchLesson(id)}{id}{:then found}{found?.words[i18n.language].title ??
+          id}{/await}{/if}
+  </a>
+</span>
+
+<style>
+  span {
+    color: var(--quiet);
+  }
+  a {
+    color: var(--accent);
+    text-underline-offset: 0.22em;
+  }
+</style>

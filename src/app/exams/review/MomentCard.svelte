@@ -1,0 +1,45 @@
+<script lang="ts">
+  /** The missed goal for which the cluster was rewound. */
+  import type { GoalScore, Task } from '../../../worker/for-lessons.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import GoalList from './GoalList.svelte';
+  import { reviewMessages } from './messages.ts';
+  import MomentText from './MomentText.svelte';
+
+  let { task, goal }: { task: Task; goal: GoalScore } = $props();
+
+  const words = $derived(reviewMessages.current);
+  const alone = $derived({ ...task, goals: task.goals.filter(({ id }) => id === goal.id) });
+  const { moment } = $derived(goal);
+</script>
+
+<div class="moment">
+  <GoalList task={alone} score={{ points: 0, goals: [goal] }} />
+  {#if moment}<MomentText {moment} />{/if}
+  {#if moment?.line}
+    {@const { at } = moment.line}
+    <button class="button" onclick={() => world.seek(at - 1)}>{words.beforeLine}</button>
+  {/if}
+  <p class="quiet">{moment?.is === 'end' ? words.atEnd : ''} {words.tryFromHere}</p>
+</div>
+
+<style>
+  .moment {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+    padding: 10px 12px;
+    border: 1px dashed var(--rim);
+    border-radius: 10px;
+    font-size: 14px;
+  }
+  button {
+    justify-self: start;
+    border: 1px solid var(--rim);
+    color: var(--ink);
+  }
+  .quiet {
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+</style>

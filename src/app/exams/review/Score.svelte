@@ -1,0 +1,196 @@
+<script lang="ts">
+  /** The progress of judging, and then the exam's score, in all and by domain. */
+  import { domainsOf, type Exam } from '../../../worker/for-lessons.ts';
+  import { progress } from '../../learning/progress/progress.svelte.ts';
+  import { isReview } from '../../state/page-mode.ts';
+  import { download } from '../../ui/download.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { fileNameOf, textOf } from './exam-result.ts';
+  import { reviewMessages } from './messages.ts';
+  import type { Review } from './review.svelte.ts';
+
+  let { review, exam }: { review: Review; exam: Exam } = $props();
+
+  const words = $derived(reviewMessages.current);
+  const { file, score, pending, unjudged } = $derived(review);
+  const started = $derived(exam.tasks.filter(({ id }) => file.sessions[id]).length);
+  const isJudging = $derived(pending.length > 0);
+  const domains = $derived(domainsOf({ certification: exam.exam, domains: score?.domains ?? [] }));
+
+  function save(): void {
+    const named = { ...file, name: file.name || progress.name.trim() };
+    download(fileNameOf(named), textOf(named));
+  }
+</script>
+
+<div class="score">
+  <div class="total">
+    <div role="status">
+      {#if isJudging}
+        <p class="verdict number">{words.judging(started - pending.length, started)}</p>
+      {:else if score}
+        <p class="result">
+          <b class="number">{score.percent}%</b>
+          {#if score.isPassed}<span class="verdict passed">{words.passed}</span>
+          {:else if unjudged.length > 0}<span class="verdict warning">{words.incomplete}</span>
+          {:else}<span class="verdict failed">{words.notPassed}</span>{/if}
+        </p>
+        <p class="quiet">
+          {words[exam.tasks.length > 0 ? 'points' : 'answers'](
+            score.points,
+            score.maxPoints,
+            exam.pass,
+          )}
+        </p>
+      {/if}
+    </div>
+    {#if isJudging}
+      <span class="bar">
+        <i class="busy" style:width="{100 - (100 * pending.length) / started}%"></i>
+      </span>
+      <p class="quiet">{words.judgingAbout}</p>
+    {:else if unjudged.length > 0}
+      <p class="warning" role="alert">{words.notJudged(unjudged.length)}</p>
+      <button class="action" onclick={() => void review.start()}>{words.retry}</button>
+    {/if}
+    {#if review.isUnsaved && !isReview()}<p class="warning" role="alert">{words.unsaved}</p>{/if}
+    {#if !isReview()}
+      <div class="tools screen-only">
+        {#if file.name === ''}
+          <label>
+            <span class="quiet">{words.name}</span>
+            <input autocomplete="name" maxlength="80" bind:value={progress.name} />
+          </label>
+        {/if}
+        <button class="action" onclick={save}>{words.download}</button>
+        <a class="action" href="#exam={exam.id}">{words.again}</a>
+      </div>
+    {/if}
+  </div>
+  <table>
+    <caption>{words.domains}</caption>
+    <tbody>
+      {#each domains as { id, title, points, maxPoints } (id)}
+        <tr>
+          <th scope="row">{title[i18n.language]}</th>
+          <td class="share">
+            <span class="bar">
+              <i
+                class:busy={isJudging}
+                class:weak={100 * points < exam.pass * maxPoints}
+                style:width="{(100 * points) / maxPoints}%"
+              ></i>
+            </span>
+          </td>
+          <td class="number">{points}/{maxPoints}</td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .score {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr));
+    align-items: start;
+    gap: 24px 56px;
+    margin: 28px 0 36px;
+  }
+  .total {
+    display: grid;
+    justify-items: start;
+    gap: 10px;
+  }
+  .result {
+    display: flex;
+    align-items: baseline;
+    gap: 14px;
+  }
+  b {
+    font-size: 56px;
+    font-weight: 700;
+    letter-spacing: -0.03em;
+    line-height: 1.1;
+  }
+  .verdict {
+    font-size: 21px;
+    font-weight: 680;
+  }
+  .passed {
+    color: var(--ready);
+  }
+  .failed {
+    color: var(--failed);
+  }
+  .warning {
+    color: var(--warning);
+  }
+  .quiet {
+    color: var(--quiet);
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    gap: 8px;
+    margin-top: 6px;
+  }
+  label {
+    display: grid;
+    gap: 2px;
+    font-size: var(--type);
+  }
+  input {
+    width: 170px;
+    height: 34px;
+    padding: 0 10px;
+    border: 1px solid var(--rim);
+    border-radius: 9px;
+    background: var(--raised);
+    font-size: 16px;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: 14px;
+  }
+  caption {
+    padding-bottom: 4px;
+    color: var(--quiet);
+    font-size: var(--type);
+    font-weight: 600;
+    text-align: left;
+  }
+  th {
+    padding: 5px 0;
+    font-weight: inherit;
+    text-align: left;
+  }
+  .share {
+    width: 40%;
+    padding: 0 12px;
+  }
+  td.number {
+    width: 1%;
+    text-align: right;
+  }
+  .bar {
+    display: flex;
+    width: 100%;
+    height: 6px;
+    border-radius: 3px;
+    background: var(--hairline);
+    overflow: hidden;
+  }
+  i {
+    background: var(--ready);
+    transition: width 300ms var(--ease);
+  }
+  .weak {
+    background: var(--warning);
+  }
+  .busy {
+    background: var(--accent);
+  }
+</style>

@@ -1,0 +1,228 @@
+<script lang="ts">
+  /** The panel of an exam's task outside a running exam: to look at an attempt, or to practise. */
+  import { untrack } from 'svelte';
+  import {
+    type Exam,
+    type ExamFile,
+    parseTaskName,
+    type TaskName,
+    type TaskScore,
+    taskStep,
+  } from '../../../worker/for-lessons.ts';
+  import type { SessionFile } from '../../../worker/protocol.ts';
+  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import Command from '../../learning/lesson/Command.svelte';
+  import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
+  import PastBanner from '../../learning/lesson/PastBanner.svelte';
+  import { messages } from '../../learning/lesson/words/index.ts';
+  import { judgeTask } from '../practice/judge.ts';
+  import { loadExam } from '../practice/library.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import GoalList from './GoalList.svelte';
+  import LessonLink from './LessonLink.svelte';
+  import { reviewMessages } from './messages.ts';
+  import MomentCard from './MomentCard.svelte';
+  import SolutionSteps from './SolutionSteps.svelte';
+  import { visit } from './visit.svelte.ts';
+
+  let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
+
+  const name = $derived(parseTaskName(id) as TaskName);
+  let exam = $state.raw<Exam | undefined>();
+  // The task is open, so its exam has been loaded.
+  $effect(() => void loadExam(name.set, name.seed).then((loaded) => (exam = loaded)));
+  /** Undefined if the task is practised without an attempt at its exam. */
+  let result = $state.raw<ExamFile | undefined>();
+  $effect(() => void visit.findResult(name).then((found) => (result = found)));
+
+  const words = $derived(reviewMessages.current);
+  const task = $derived(exam?.tasks.find((each) => each.id === name.id));
+  const texts = $derived(task?.module.words[i18n.language]);
+  const step = $derived(texts?.steps[taskStep]);
+  const hasBegun = $derived(world.lesson?.id === id && world.lesson.step !== undefined);
+  const isReady = $derived(hasBegun && !world.isOpening && !world.playback.isSeeking);
+  const isShown = $derived(world.lesson?.isShown === true);
+  const missed = $derived(
+    visit.fileOf(name)?.scores[name.id]?.goals.find((goal) => goal.id === visit.goal),
+  );
+
+  let checked = $state.raw<{ score: TaskScore; at: number } | { failure: string } | undefined>();
+  let isChecking = $state(false);
+  /** Counts the changes of session, after which a running check is out of date. */
+  let generation = 0;
+
+  function forgetCheck(): void {
+    generation += 1;
+    checked = undefined;
+    isChecking = false;
+  }
+  $effect(() => {
+    void visit.last;
+    untrack(forgetCheck);
+  });
+
+  /** In the past, Check scores the cluster that is shown. The record belongs to the history's end. */
+  function upToShownTime(session: SessionFile): SessionFile {
+    const { at, record: _, ...rest } = session;
+    if (at === undefined) return session;
+    return { ...rest, until: at, inputs: session.inputs.filter((input) => input.at <= at) };
+  }
+
+  async function check(): Promise<void> {
+    if (task === undefined || isChecking) return;
+    forgetCheck();
+    const own = generation;
+    isChecking = true;
+    const outcome = await (async () => {
+      const whole = await world.director?.export();
+      const session = whole && upToShownTime(whole);
+      return session && { score: await judgeTask(task, session), at: session.until };
+    })().catch((problem: unknown) => ({
+      failure: problem instanceof Error ? problem.message : String(problem),
+    }));
+    if (own !== generation) return;
+    [checked, isChecking, visit.goal] = [outcome, false, undefined];
+  }
+
+  async function restart(): Promise<void> {
+    forgetCheck();
+    visit.goal = undefined;
+    await world.restartStep();
+    world.notice = { text: words.restarted, kind: 'good', closesOnInput: true };
+  }
+
+  const showSolution = (): void => void demonstration.start(onact);
+
+  $effect(() => {
+    if (visit.solutionOf !== id || !isReady) return;
+    visit.solutionOf = undefined;
+    untrack(showSolution);
+  });
+
+  const reveal = (element: HTMLElement): void => element.scrollIntoView({ block: 'start' });
+</script>
+
+{#snippet explanation()}
+  <Blocks blocks={step?.done ?? []} {onact} />
+  {#if task}<p><LessonLink id={task.lessonId} label={words.lesson} /></p>{/if}
+{/snippet}
+
+<header class="head">
+  <PanelPlace
+    back={result ? words.review : words.exam}
+    position={exam && task && words.taskOf(exam.tasks.indexOf(task) + 1, exam.tasks.length)}
+    onback={() => visit.leave(name, result)}
+  />
+  <h2>{texts?.title ?? '…'}</h2>
+</header>
+
+{#if lesson.isInPast && (missed === undefined || isShown)}<PastBanner />{/if}
+{#key isShown}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="body" tabindex="0">
+    {#if task && isShown}
+      <h3>{words.showing}</h3>
+      <SolutionSteps />
+      {#if !demonstration.isRunning}
+        <h3 {@attach reveal}>{words.explanation}</h3>
+        {@render explanation()}
+      {/if}
+    {:else if task}
+      {#if missed}<MomentCard {task} goal={missed} />{/if}
+      {#if !hasBegun && !lesson.isInPast}
+        <p class="quiet" role="status">{messages.current.preparing}</p>
+      {/if}
+      {#if task.host !== undefined}
+        <h3>{words.workOn}</h3>
+        <Command
+          command="ssh {task.host}"
+          look={hasBegun && world.isAtPrompt ? 'ready' : 'over'}
+          {onact}
+        />
+      {/if}
+      <Blocks blocks={step?.task ?? []} {onact} />
+      <div role="status">
+        {#if checked && 'failure' in checked}
+          <p class="warning" {@attach reveal}>{words.failure(checked.failure)}</p>
+        {:else if checked}
+          <p class="checked" {@attach reveal}>
+            {words.checked(checked.score.points, task.points, formatClock(checked.at))}
+          </p>
+        {/if}
+      </div>
+      {#if checked && 'score' in checked}
+        <GoalList {task} score={checked.score} />
+        <details>
+          <summary>{words.explanation}</summary>
+          <div>{@render explanation()}</div>
+        </details>
+      {/if}
+      {#if result}<p class="quiet">{words.noEffect}</p>{/if}
+    {/if}
+  </div>
+{/key}
+<div class="foot">
+  {#if isShown}
+    {#if (task?.solutions.length ?? 0) > 1}
+      <button class="button" disabled={!isReady} onclick={showSolution}>
+        {messages.current.showAnother}
+      </button>
+    {/if}
+    <button class="button strong" onclick={() => void demonstration.end()}>
+      {words.endSolution}
+    </button>
+  {:else}
+    <button class="button" disabled={!isReady} onclick={() => void restart()}>
+      {words.restart}
+    </button>
+    <button class="button" disabled={!isReady} onclick={showSolution}>{words.solution}</button>
+    <button
+      class="button strong"
+      disabled={!isReady}
+      aria-busy={isChecking}
+      onclick={() => void check()}
+    >
+      {isChecking ? words.checking : words.check}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .body {
+    font-size: 14px;
+  }
+  [role='status']:empty {
+    position: absolute;
+  }
+  .quiet {
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  .warning {
+    color: var(--warning);
+  }
+  .checked {
+    padding-top: 10px;
+    border-top: 1px solid var(--hairline);
+    font-weight: 640;
+  }
+  summary {
+    padding: 3px 0;
+    font-weight: 600;
+    cursor: pointer;
+  }
+  details > div {
+    display: grid;
+    gap: 8px;
+  }
+  .strong {
+    min-width: 96px;
+    height: 32px;
+    margin-left: auto;
+  }
+</style>

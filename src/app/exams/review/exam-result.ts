@@ -1,0 +1,28 @@
+/** The result file of an exam, for a download and for a host page. */
+import type { ExamFile, ExamScore } from '../../../worker/for-lessons.ts';
+import { fileNameParts } from '../../learning/progress/result-file.ts';
+
+/** The fields of the embedded page's `exam` message. */
+export interface ExamResult
+  extends ExamScore, Pick<ExamFile, 'exam' | 'seed' | 'at' | 'isPractice' | 'seconds'> {
+  readonly fileName: string;
+  readonly text: string;
+}
+
+/** Called when a review has the final score. */
+export const examListeners = new Set<(result: ExamResult) => void>();
+
+export const fileNameOf = ({ exam, name, at }: ExamFile): string =>
+  `${[exam, ...fileNameParts(name), at.slice(0, 10)].join('-')}.json`;
+
+/** The format comes first, where the marks page looks for it. */
+export const textOf = ({ format, ...rest }: ExamFile): string =>
+  JSON.stringify({ format, ...rest });
+
+export function announceResult(file: ExamFile, score: ExamScore): void {
+  const { exam, seed, at, isPractice, seconds } = file;
+  for (const listener of examListeners) {
+    const saved = { fileName: fileNameOf(file), text: textOf(file) };
+    listener({ exam, seed, at, isPractice, seconds, ...score, ...saved });
+  }
+}

@@ -1,0 +1,34 @@
+/** Opens the review of an exam's file that was dropped or imported. */
+import { addressOfResult, getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
+import { examEntries } from '../practice/library.ts';
+import { isEmbedded, isReview } from '../../state/page-mode.ts';
+import { runTask } from '../../state/run-task.ts';
+import { world } from '../../state/world.svelte.ts';
+import { refusalText } from '../../words/refusals.ts';
+import { reviewMessages } from './messages.ts';
+
+const READ_LIMIT_MS = 60_000;
+
+/** Returns false if the text is not an exam's file. Any other problem gets a notice. */
+export async function openExamText(text: string): Promise<boolean> {
+  const bytes = new TextEncoder().encode(text);
+  const file = await runTask('readExam', [bytes], READ_LIMIT_MS).catch((problem: unknown) => ({
+    error: 'damaged' as const,
+    detail: String(problem),
+  }));
+  if (file === undefined) return false;
+  const words = reviewMessages.current;
+  if ('error' in file) {
+    const isOther = file.error !== 'damaged';
+    world.notify(isOther ? refusalText(file, 'file') : words.damaged(file.detail), 'bad');
+  } else if (!examEntries.some(({ id }) => id === file.exam))
+    world.notify(words.unknownExam(file.exam), 'bad');
+  // The host page would get its score as this learner's.
+  else if (isEmbedded() && !isReview()) world.notify(words.notInFrame, 'bad');
+  else {
+    // Its scores are only a claim, so the review judges it again.
+    if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, scores: {} });
+    location.hash = addressOfResult(file);
+  }
+  return true;
+}

@@ -1,0 +1,59 @@
+<script lang="ts">
+  /** The page `#attempt=ID`: loads the running attempt of an exam. It replaces the ordinary page. */
+  import { examEntries, loadExam } from '../practice/library.ts';
+  import { isGuest } from '../../state/page-mode.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import './exam.css';
+  import { messages } from './messages.ts';
+  import { readAttempt } from './running.ts';
+  import { Sitting } from './sitting.svelte.ts';
+  import SittingPage from './SittingPage.svelte';
+
+  const examInAddress = (): string | undefined => /^#attempt=(.*)/.exec(location.hash)?.[1];
+
+  let id = $state(examInAddress() ?? '');
+  const opening = $derived(open(id));
+
+  async function open(exam: string): Promise<Sitting | undefined> {
+    const isKnown = examEntries.some((each) => each.id === exam) && !isGuest();
+    const seed = isKnown ? readAttempt(exam)?.seed : undefined;
+    const loaded = seed === undefined ? undefined : await loadExam(exam, seed);
+    if (examInAddress() !== exam && location.hash !== '#attempt') return undefined;
+    const attempt = readAttempt(exam);
+    if (loaded === undefined || attempt?.seed !== loaded.seed) {
+      location.replace(isKnown ? `#exam=${exam}` : '#exams');
+      return undefined;
+    }
+    // The lesson panel leads back here when a task of this attempt is opened as a lesson.
+    settings.isReaderFolded = false;
+    return new Sitting(loaded, attempt);
+  }
+
+  /** A dropped file must not replace the task's cluster. */
+  function refuseDrop(event: DragEvent): void {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<svelte:window
+  onhashchange={() => (id = examInAddress() ?? id)}
+  ondragovercapture={refuseDrop}
+  ondropcapture={refuseDrop}
+/>
+
+<div class="exam-room">
+  {#await opening}
+    <main class="message"><h1>{messages.current.starting}</h1></main>
+  {:then sitting}
+    {#if sitting}{#key sitting}<SittingPage {sitting} />{/key}{/if}
+  {:catch}
+    <main class="message">
+      <h1>{messages.current.loadFailed}</h1>
+      <button class="button strong" onclick={() => location.reload()}>
+        {messages.current.retry}
+      </button>
+      <a href="#exams">{messages.current.allExams}</a>
+    </main>
+  {/await}
+</div>

@@ -1,0 +1,150 @@
+<script lang="ts">
+  /** A running exam: the bar with its clock, and below it the tasks or the questions. */
+  import { onMount } from 'svelte';
+  import { progress } from '../../learning/progress/progress.svelte.ts';
+  import { isEmbedded } from '../../state/page-mode.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import LookButtons from '../../ui/LookButtons.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { warningMinutes } from './clock.ts';
+  import HandIn from './HandIn.svelte';
+  import { messages } from './messages.ts';
+  import Questions from './Questions.svelte';
+  import type { Sitting } from './sitting.svelte.ts';
+  import Tasks from './Tasks.svelte';
+
+  let { sitting }: { sitting: Sitting } = $props();
+
+  const TICK_MS = 500;
+
+  let isHandingIn = $state(false);
+  const words = $derived(messages.current);
+  const title = $derived(sitting.exam.title[i18n.language]);
+  const isWorking = $derived(sitting.phase === 'working');
+  const isPaused = $derived(sitting.attempt.clock.isPaused);
+  const warning = $derived(isWorking ? warningMinutes(sitting.leftMs) : undefined);
+
+  onMount(() => {
+    // A prop can no longer be read once its block has been replaced.
+    const own = sitting;
+    const timer = setInterval(() => own.update(), TICK_MS);
+    return () => {
+      clearInterval(timer);
+      queueMicrotask(() => own.setOpen(false));
+    };
+  });
+  $effect(() => {
+    document.title = `${title} · ${i18n.current.appName}`;
+  });
+  $effect(() => {
+    if (sitting.phase === 'gone') location.replace(`#exam=${sitting.exam.id}`);
+  });
+</script>
+
+<svelte:window onpagehide={() => sitting.setOpen(false)} onpageshow={() => sitting.setOpen(true)} />
+
+<header>
+  <a class="button" href="#exam={sitting.exam.id}" aria-label={words.leave} title={words.leave}>
+    <Icon name="left" />
+  </a>
+  <h1>{title}</h1>
+  <span
+    class="clock number"
+    class:late={warning !== undefined}
+    role="timer"
+    aria-label={words.timeLeft}
+  >
+    {formatClock(sitting.leftMs + 999)}
+  </span>
+  {#if isWorking && sitting.attempt.isPractice && !isPaused}
+    <button class="button" onclick={() => sitting.setPaused(true)}>
+      <Icon name="pause" />{words.pause}
+    </button>
+  {/if}
+  <span class="space"></span>
+  {#if !isEmbedded()}<LookButtons />{/if}
+  <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}>
+    {words.handIn}
+  </button>
+</header>
+<div role="alert">
+  {#if warning !== undefined}<p class="warning">{words.warning(warning)}</p>{/if}
+</div>
+
+{#snippet message(text: string, action?: string, run?: () => void)}
+  <main class="message">
+    <h2>{text}</h2>
+    {#if action !== undefined}
+      <button class="button strong" onclick={run} {@attach (button) => button.focus()}>
+        {action}
+      </button>
+    {/if}
+  </main>
+{/snippet}
+
+{#if sitting.phase === 'elsewhere'}
+  {@render message(words.elsewhere, words.continueHere, () => sitting.takeOver())}
+{:else if sitting.phase === 'stuck'}
+  {@render message(words.handInFailed, words.retry, () => void sitting.finish(progress.name))}
+{:else if !isWorking}{@render message(words.handingIn)}
+{:else if isPaused}{@render message(words.paused, words.resume, () => sitting.setPaused(false))}
+{:else if sitting.exam.tasks.length > 0}<Tasks {sitting} />
+{:else}<Questions {sitting} />{/if}
+{#if isHandingIn && isWorking}<HandIn {sitting} onclose={() => (isHandingIn = false)} />{/if}
+
+<style>
+  header {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 4px;
+    height: 44px;
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--hairline);
+  }
+  h1 {
+    overflow: hidden;
+    font-size: var(--type-large);
+    font-weight: 660;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .clock {
+    margin: 0 4px 0 12px;
+    padding: 2px 10px;
+    border-radius: 7px;
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+    font-weight: 620;
+  }
+  .late {
+    color: var(--warning);
+  }
+  .space {
+    flex: 1;
+  }
+  header :global(.button) {
+    flex: none;
+  }
+  header .strong {
+    margin-left: 4px;
+    padding: 0 12px;
+  }
+  .warning {
+    padding: 3px var(--s4);
+    background: var(--warning);
+    color: var(--paper);
+    font-size: var(--type);
+    font-weight: 620;
+    text-align: center;
+  }
+  @media (max-width: 520px) {
+    h1 {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    .clock {
+      margin-left: 0;
+    }
+  }
+</style>

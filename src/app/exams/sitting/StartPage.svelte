@@ -1,0 +1,247 @@
+<script lang="ts">
+  /** An exam's start page: its rules, its mode, earlier attempts, and its tasks for practice. */
+  import { onMount } from 'svelte';
+  import { type ExamEntry, kubernetesVersion } from '../../../worker/for-lessons.ts';
+  import { loadExam } from '../practice/library.ts';
+  import { addressOfLesson } from '../../session/address.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { msLeft } from './clock.ts';
+  import Confirm from './Confirm.svelte';
+  import Facts from './Facts.svelte';
+  import { messages } from './messages.ts';
+  import Results from './Results.svelte';
+  import {
+    addressOfAttempt,
+    currentClock,
+    discardAttempt,
+    readAttempt,
+    startAttempt,
+  } from './running.ts';
+
+  let { entry, askedSeed }: { entry: ExamEntry; askedSeed: string | undefined } = $props();
+
+  const drawSeed = (): number => 1 + Math.floor(Math.random() * 999_999);
+  const randomSeed = drawSeed();
+  /** A task that is practised has other names and numbers than the attempt. */
+  const practiceSeed = drawSeed();
+
+  let main: HTMLElement | null;
+  let isPractice = $state(false);
+  let loading = $state<'idle' | 'busy' | 'failed'>('idle');
+  let isDiscarding = $state(false);
+  let hasTaskList = $state(false);
+  let readings = $state(0);
+  const words = $derived(messages.current);
+  const isSeedValid = $derived(askedSeed === undefined || /^\d{1,9}$/.test(askedSeed));
+  const seed = $derived(Number(askedSeed ?? randomSeed));
+  const attempt = $derived.by(() => {
+    void readings;
+    return readAttempt(entry.id);
+  });
+
+  onMount(() => {
+    main?.focus({ preventScroll: true });
+    const timer = setInterval(() => (readings += 1), 1_000);
+    return () => clearInterval(timer);
+  });
+
+  /** The clock starts only once the exam has loaded. */
+  async function start(): Promise<void> {
+    if (loading === 'busy') return;
+    loading = 'busy';
+    try {
+      await loadExam(entry.id, seed);
+      if (!main?.isConnected) return;
+      startAttempt(entry.id, seed, isPractice);
+      location.hash = addressOfAttempt(entry.id);
+    } catch {
+      loading = 'failed';
+    }
+  }
+
+  function discard(): void {
+    if (attempt !== undefined) void discardAttempt(attempt);
+    readings += 1;
+  }
+</script>
+
+{#snippet mode(value: boolean, name: string, about: string)}
+  <label>
+    <input
+      type="radio"
+      name="mode"
+      checked={isPractice === value}
+      onchange={() => (isPractice = value)}
+    />
+    <span><b>{name}</b> <small>{about}</small></span>
+  </label>
+{/snippet}
+
+<main tabindex="-1" bind:this={main}>
+  <div class="hero">
+    <div class="columns">
+      <h1>{entry.title[i18n.language]}</h1>
+      <p><Facts {entry} /></p>
+    </div>
+  </div>
+  <div class="columns">
+    <h2>{words.rules}</h2>
+    <ul>
+      {#each entry.questionCount > 0 ? words.questionRules : words.taskRules as rule (rule)}
+        <li>{rule}</li>
+      {/each}
+      <li>{words.savedRule}</li>
+    </ul>
+
+    <div class="start">
+      {#if attempt}
+        {@const left = msLeft(currentClock(attempt), entry.minutes)}
+        <p class="number">
+          <b>{left > 0 ? words.running(formatClock(left)) : words.timeIsUp}</b>
+          <small>{attempt.isPractice ? words.practiceModeAbout : words.examModeAbout}</small>
+          {#if askedSeed !== undefined && seed !== attempt.seed}<small>
+              {words.otherSeed}
+            </small>{/if}
+        </p>
+        <div class="row">
+          <a class="action primary" href={addressOfAttempt(entry.id)}>
+            {left > 0 ? words.resume : words.seeResult}
+          </a>
+          <button class="action" onclick={() => (isDiscarding = true)}>{words.discard}</button>
+        </div>
+      {:else if isSeedValid}
+        <div class="modes" role="radiogroup" aria-label={words.mode}>
+          {@render mode(false, words.examMode, words.examModeAbout)}
+          {@render mode(true, words.practiceMode, words.practiceModeAbout)}
+        </div>
+        <div class="row">
+          <button
+            class="action primary"
+            aria-busy={loading === 'busy'}
+            onclick={() => void start()}
+          >
+            {loading === 'busy' ? words.starting : words.start}
+          </button>
+          <small>
+            {words.seedIs(seed)}
+            <a href="#exam={entry.id}&seed={seed}">{words.seedLink}</a>{words.seedAbout}
+          </small>
+        </div>
+        {#if loading === 'failed'}<p role="alert">{words.loadFailed}</p>{/if}
+      {:else}<p role="alert">{words.badSeed}</p>{/if}
+    </div>
+
+    <Results {entry} />
+
+    {#if entry.taskIds.length > 0}
+      <details ontoggle={() => (hasTaskList = true)}>
+        <summary>{words.practise}</summary>
+        <small>{words.practiseAbout}</small>
+        {#if hasTaskList}
+          {#await loadExam(entry.id, practiceSeed)}<p role="status">{words.starting}</p>
+          {:then { tasks }}
+            <ol>
+              {#each tasks as { id, module, points } (id)}
+                <li>
+                  <a href={addressOfLesson(module.lesson.id)}>
+                    {module.words[i18n.language].title}
+                  </a>
+                  · {words.points(points)}
+                </li>
+              {/each}
+            </ol>
+          {:catch}<p role="alert">{words.loadFailed}</p>{/await}
+        {/if}
+      </details>
+    {/if}
+    <small class="unofficial">{words.unofficial(kubernetesVersion)}</small>
+  </div>
+</main>
+{#if isDiscarding}
+  <Confirm
+    title={words.discard}
+    action={words.discard}
+    onconfirm={discard}
+    onclose={() => (isDiscarding = false)}
+  >
+    <p>{words.discardAbout}</p>
+  </Confirm>
+{/if}
+
+<style>
+  .columns {
+    max-width: 860px;
+  }
+  h2,
+  details {
+    margin-top: 28px;
+  }
+  ul,
+  ol {
+    display: grid;
+    gap: 4px;
+    margin: 8px 0 0;
+    padding-left: 1.35em;
+  }
+  ol {
+    padding-left: 2em;
+    color: var(--quiet);
+  }
+  small {
+    display: block;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  b {
+    font-weight: 620;
+  }
+  a:not(.action) {
+    color: var(--accent);
+    text-underline-offset: 0.22em;
+  }
+  .start {
+    display: grid;
+    gap: 16px;
+    margin-top: 24px;
+    padding: 20px 24px;
+    border: 1px solid color-mix(in srgb, var(--accent) 55%, var(--hairline));
+    border-radius: 16px;
+    background: color-mix(in srgb, var(--accent) 6%, var(--raised));
+  }
+  .modes {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 260px), 1fr));
+    gap: 12px 24px;
+  }
+  label {
+    display: flex;
+    gap: 10px;
+    cursor: pointer;
+  }
+  input {
+    flex: none;
+    width: 16px;
+    height: calc(1em * var(--leading));
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 12px 16px;
+  }
+  .row small {
+    flex: 1 1 240px;
+  }
+  summary {
+    font-size: 19px;
+    font-weight: 680;
+    letter-spacing: -0.014em;
+    cursor: pointer;
+  }
+  .unofficial {
+    margin: 32px 0 48px;
+  }
+</style>

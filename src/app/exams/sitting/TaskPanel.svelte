@@ -1,0 +1,35 @@
+<script lang="ts">
+  /** Chooses the panel of a task that is open as a lesson. A running exam's task leads to that exam. */
+  import { drillSet, parseTaskName } from '../../../worker/for-lessons.ts';
+  import { route } from '../../learning/lesson/route.svelte.ts';
+  import { lessonInAddress } from '../../session/address.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { isGuest } from '../../state/page-mode.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { addressOfAttempt, readAttempt } from './running.ts';
+
+  let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
+
+  const name = $derived(parseTaskName(id));
+  /** Read again when the catalogue closes, since an attempt starts and ends there. */
+  const isRunning = $derived.by(() => {
+    void route.page;
+    return name !== undefined && !isGuest() && readAttempt(name.set)?.seed === name.seed;
+  });
+
+  $effect(() => {
+    // The address may already name the session that opens next.
+    const isShown = route.page === undefined && world.isOpen && lessonInAddress() === id;
+    if (isRunning && isShown && name) location.replace(addressOfAttempt(name.set));
+  });
+</script>
+
+{#if name?.set === drillSet}
+  {#await import('../../learning/daily/DrillPanel.svelte') then { default: DrillPanel }}
+    <DrillPanel {id} {onact} />
+  {/await}
+{:else if !isRunning}
+  {#await import('../review/TaskReview.svelte') then { default: TaskReview }}
+    <TaskReview {id} {onact} />
+  {/await}
+{/if}

@@ -1,0 +1,195 @@
+<script lang="ts">
+  /** The tasks of a running exam: the text of one, beside its console. */
+  import { onMount, untrack } from 'svelte';
+  import type { Task } from '../../../worker/for-lessons.ts';
+  import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import Confirm from './Confirm.svelte';
+  import Flag from './Flag.svelte';
+  import Grid from './Grid.svelte';
+  import { messages } from './messages.ts';
+  import type { Sitting } from './sitting.svelte.ts';
+  import Steps from './Steps.svelte';
+  import { TaskRunner } from './task-runner.svelte.ts';
+  import TaskText from './TaskText.svelte';
+  import Workspace from './Workspace.svelte';
+
+  let { sitting }: { sitting: Sitting } = $props();
+
+  const runner = new TaskRunner(untrack(() => sitting));
+  let isListed = $state(false);
+  let isResetting = $state(false);
+  let hasView = $state(false);
+  const words = $derived(messages.current);
+  const task = $derived(sitting.exam.tasks[sitting.index] as Task);
+  const titleOf = ({ module }: Task): string => module.words[i18n.language].title;
+
+  onMount(() => runner.start());
+  $effect(() => {
+    const shown = task;
+    isListed = false;
+    untrack(() => runner.show(shown));
+  });
+
+  function choose(index: number): void {
+    isListed = false;
+    sitting.show(index);
+  }
+</script>
+
+<main>
+  <section class="column" aria-labelledby="task-title">
+    <Grid {sitting} />
+    {#key task}
+      <div class="body">
+        <div>
+          <div class="position number">
+            <span aria-live="polite">
+              {words.position(words.task(sitting.index + 1), sitting.ids.length)} · {words.points(
+                task.points,
+              )}
+            </span>
+            <button class="button" aria-expanded={isListed} onclick={() => (isListed = !isListed)}>
+              {words.allTasks}
+            </button>
+          </div>
+          <h2 id="task-title" class:unseen={isListed}>{titleOf(task)}</h2>
+        </div>
+        {#if isListed}
+          <ol>
+            {#each sitting.exam.tasks as each, index (each.id)}
+              <li>
+                <button
+                  aria-current={each === task ? 'step' : undefined}
+                  onclick={() => choose(index)}
+                >
+                  <small class="number">{index + 1}</small>
+                  <span>{titleOf(each)}</span>
+                  {#if sitting.isFlagged(each.id)}<Flag /><span class="unseen">
+                      {words.flagged}
+                    </span>{/if}
+                  <small class="number">{words.points(each.points)}</small>
+                </button>
+              </li>
+            {/each}
+          </ol>
+        {:else}
+          <TaskText {task} />
+          <div class="tools">
+            <a href={words.documentationAddress} target="_blank" rel="noopener">
+              {words.documentation}
+            </a>
+            <button class="button danger" onclick={() => (isResetting = true)}>
+              {words.reset}
+            </button>
+          </div>
+        {/if}
+      </div>
+    {/key}
+    {#if runner.ready}<NotSimulated />{/if}
+    <Steps {sitting} />
+  </section>
+  {#if runner.ready}
+    {#key runner.ready}<Workspace canShowView={sitting.attempt.isPractice} bind:hasView />{/key}
+  {:else}
+    <div class="message">
+      <p role="status">{runner.hasFailed ? words.openFailed : words.openingCluster}</p>
+      {#if runner.hasFailed}
+        <button class="button strong" onclick={() => runner.show(task)}>{words.retry}</button>
+      {/if}
+    </div>
+  {/if}
+</main>
+{#if isResetting}
+  <Confirm
+    title={words.reset}
+    action={words.reset}
+    onconfirm={() => runner.show(task, true)}
+    onclose={() => (isResetting = false)}
+  >
+    <p>{words.resetAbout}</p>
+  </Confirm>
+{/if}
+
+<style>
+  main {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / clamp(340px, 32vw, 520px) minmax(0, 1fr);
+    min-height: 0;
+  }
+  .column {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    border-right: 1px solid var(--hairline);
+  }
+  .body {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: 12px;
+    padding: 6px 20px 8px;
+    overflow: auto;
+    border-top: 1px solid var(--hairline);
+    scrollbar-width: thin;
+  }
+  .position,
+  .tools {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-right: -8px;
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  .tools {
+    margin-top: auto;
+  }
+  ol {
+    margin: -8px -8px 0;
+    padding: 0;
+    list-style: none;
+  }
+  li button {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    width: 100%;
+    padding: 5px 8px;
+    border-radius: 7px;
+    font-size: 14px;
+    text-align: left;
+  }
+  li button:hover,
+  li [aria-current] {
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+  }
+  li span:not(.unseen) {
+    flex: 1;
+  }
+  small {
+    min-width: 18px;
+    color: var(--quiet);
+    font-size: var(--type);
+    white-space: nowrap;
+  }
+  .message {
+    background: var(--screen);
+    color: var(--quiet);
+  }
+  @media (max-width: 640px) {
+    main {
+      grid-template: minmax(0, 11fr) minmax(0, 9fr) / minmax(0, 1fr);
+    }
+    .column {
+      border-right: 0;
+      border-bottom: 1px solid var(--hairline);
+    }
+    .body {
+      padding-inline: 16px;
+    }
+  }
+</style>

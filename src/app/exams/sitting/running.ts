@@ -1,0 +1,133 @@
+/**
+ * The exams that are running, at most one attempt of each. An attempt is in local storage, which a
+ * closing page can still write to. The sessions of its tasks are in the database.
+ */
+import { isObject } from '../../../lib/json.ts';
+import type { ExamEntry, ExamFile } from '../../../worker/for-lessons.ts';
+import type { SessionFile } from '../../../worker/protocol.ts';
+import { storageKey } from '../../state/page-mode.ts';
+import { saveResult } from './attempts.ts';
+import { advanceClock, endOf, type ExamClock } from './clock.ts';
+import { Table } from './database.ts';
+
+export interface Attempt {
+  readonly version: 1;
+  readonly exam: string;
+  readonly seed: number;
+  readonly isPractice: boolean;
+  /** Real ms since 1970. It tells this attempt from others with the same seed. */
+  readonly startedAt: number;
+  readonly clock: ExamClock;
+  /** The index of the task or question that is shown. */
+  readonly current: number;
+  /** The ids of the flagged tasks or questions. */
+  readonly flagged: readonly string[];
+  /** The ids of the tasks that have a session. */
+  readonly opened: readonly string[];
+  /** The id of the chosen option, by question. */
+  readonly answers: Readonly<Record<string, number>>;
+  /** Identifies the one page that may change the attempt. */
+  readonly owner: string;
+  /** Whether that page still shows it. */
+  readonly isOpen: boolean;
+}
+
+const sessions = new Table<'sessions', SessionFile>('sessions');
+/** The attempts that could not be stored, by exam. */
+const unstored = new Map<string, Attempt>();
+
+const keyOf = (exam: string): string => storageKey(`kubarium.exam.${exam}`);
+const prefixOf = ({ exam, startedAt }: Attempt): string => `${exam}.${startedAt}/`;
+
+export const addressOfAttempt = (exam: string): string => `#attempt=${exam}`;
+
+/** Returns undefined for a damaged attempt, and for one of a later release. */
+export function parseAttempt(value: unknown): Attempt | undefined {
+  if (!isObject(value) || value['version'] !== 1 || !isObject(value['clock'])) return undefined;
+  const { seed, startedAt, current, clock, flagged, opened, answers } = value;
+  const numbers = [seed, startedAt, current, clock['usedMs'], clock['seenAt']];
+  const isValid =
+    numbers.every(Number.isFinite) && [flagged, opened].every(Array.isArray) && isObject(answers);
+  return isValid ? (value as unknown as Attempt) : undefined;
+}
+
+export function readAttempt(exam: string): Attempt | undefined {
+  try {
+    return unstored.get(exam) ?? parseAttempt(JSON.parse(localStorage.getItem(keyOf(exam)) ?? ''));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns false if the attempt could not be stored. It then lasts as long as the page. */
+export function writeAttempt(attempt: Attempt): boolean {
+  try {
+    localStorage.setItem(keyOf(attempt.exam), JSON.stringify(attempt));
+    unstored.delete(attempt.exam);
+    return true;
+  } catch {
+    unstored.set(attempt.exam, attempt);
+    return false;
+  }
+}
+
+/** Starts an attempt, unless another tab has just started one. */
+export function startAttempt(exam: string, seed: number, isPractice: boolean): void {
+  if (readAttempt(exam) !== undefined) return;
+  const startedAt = Date.now();
+  writeAttempt({
+    ...{ version: 1, exam, seed, isPractice, startedAt },
+    clock: { usedMs: 0, seenAt: startedAt, isPaused: false },
+    ...{ current: 0, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
+  });
+}
+
+/** Returns an attempt's clock as it is now. */
+export const currentClock = ({ clock, isPractice }: Attempt, openMs = 0): ExamClock =>
+  advanceClock(clock, { wallTime: Date.now(), openMs }, isPractice);
+
+export const loadTaskSession = async (
+  attempt: Attempt,
+  task: string,
+): Promise<SessionFile | undefined> => (await sessions.read(prefixOf(attempt) + task)).get('');
+
+export const saveTaskSession = (
+  attempt: Attempt,
+  task: string,
+  session: SessionFile,
+): Promise<boolean> => sessions.write(prefixOf(attempt) + task, session);
+
+export async function discardAttempt(attempt: Attempt): Promise<void> {
+  if (readAttempt(attempt.exam)?.startedAt === attempt.startedAt) {
+    unstored.delete(attempt.exam);
+    try {
+      localStorage.removeItem(keyOf(attempt.exam));
+    } catch {
+      // Without storage there is nothing to remove.
+    }
+  }
+  await sessions.deleteAll(prefixOf(attempt));
+}
+
+/**
+ * Turns an attempt into a result. The attempt stays if the result cannot be stored. Rejects if the
+ * database does not answer, since the result would lack the learner's work.
+ */
+export async function handIn(
+  attempt: Attempt,
+  { minutes }: ExamEntry,
+  name: string,
+): Promise<{ file: ExamFile; isStored: boolean }> {
+  const { exam, seed, isPractice, clock, opened, answers } = attempt;
+  const found = await sessions.read(prefixOf(attempt));
+  if (sessions.hasReadFailed && opened.some((task) => !found.has(task)))
+    throw new Error('the sessions cannot be read');
+  const file: ExamFile = {
+    ...{ format: 'kubarium-exam', version: 1, exam, seed, name, isPractice },
+    ...endOf(clock, minutes),
+    ...{ sessions: Object.fromEntries(found), answers, scores: {} },
+  };
+  const isStored = await saveResult(file);
+  if (isStored) await discardAttempt(attempt);
+  return { file, isStored };
+}

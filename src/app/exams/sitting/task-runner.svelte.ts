@@ -1,0 +1,148 @@
+/**
+ * Runs the cluster of the task that is shown. The attempt keeps its own copy of each session, because
+ * the store of lessons may drop one, and a review or another tab may change it.
+ */
+import type { Task } from '../../../worker/for-lessons.ts';
+import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
+import { shell } from '../../workspace/console/console.svelte.ts';
+import { inTurn } from '../../learning/lesson/route.svelte.ts';
+import { loadDrafts, saveDraft } from '../../session/store.ts';
+import { world } from '../../state/world.svelte.ts';
+import { loadTaskSession, saveTaskSession } from './running.ts';
+import type { Sitting } from './sitting.svelte.ts';
+import { typedLines } from './task-history.ts';
+
+/** An input is stored at once. The simulated time and the session's record are stored this often. */
+const SAVE_EVERY_MS = 5_000;
+/** A worker that has stalled must not delay the hand-in for longer. */
+const EXPORT_LIMIT_MS = 5_000;
+
+export class TaskRunner {
+  /** The task whose console takes input. */
+  ready = $state.raw<Task | undefined>();
+  hasFailed = $state(false);
+  readonly #sitting: Sitting;
+  /** The task whose session the world has. */
+  #open: Task | undefined;
+  #requests = 0;
+  /** The console's history outside the exam, while a task's own replaces it. */
+  #outerHistory: readonly string[] | undefined;
+  #before: { readonly pace: Pace; readonly breakpoints: readonly Breakpoint[] } | undefined;
+
+  constructor(sitting: Sitting) {
+    this.#sitting = sitting;
+  }
+
+  /** Starts storing the learner's work. Returns a function that gives the world back. */
+  start(): () => void {
+    const timer = setInterval(() => void this.#save(), SAVE_EVERY_MS);
+    this.#sitting.saveTask = () => this.#save();
+    return () => {
+      clearInterval(timer);
+      this.#sitting.saveTask = undefined;
+      this.#requests += 1;
+      void inTurn(async () => {
+        // The learner may have left for a lesson, which is already open.
+        if (this.#open && this.#open.module.lesson.id === world.lessonId) world.pause();
+        await this.#close();
+        if (this.#before === undefined) return;
+        world.setPace(this.#before.pace);
+        world.setBreakpoints(this.#before.breakpoints);
+      });
+    };
+  }
+
+  /** @param isReset whether to start from a new cluster. */
+  show(task: Task, isReset = false): void {
+    const request = (this.#requests += 1);
+    this.ready = undefined;
+    this.hasFailed = false;
+    void inTurn(async () => {
+      if (request !== this.#requests) return;
+      await this.#close();
+      const inputs = await this.#load(task, isReset).catch(() => undefined);
+      const isOpen = inputs !== undefined;
+      if (isOpen) {
+        this.#open = task;
+        this.#outerHistory = shell.editor.history;
+        shell.editor.history = typedLines(inputs);
+        world.onExamInput = () => void this.#save(true);
+        await this.#save();
+      }
+      if (request !== this.#requests) return;
+      this.hasFailed = !isOpen;
+      if (!isOpen) return;
+      shell.editor.set('');
+      world.play();
+      this.ready = task;
+    });
+  }
+
+  async #close(): Promise<void> {
+    await this.#save();
+    this.#open = undefined;
+    world.onExamInput = undefined;
+    if (this.#outerHistory) shell.editor.history = this.#outerHistory;
+    this.#outerHistory = undefined;
+  }
+
+  /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
+  async #load(task: Task, isReset: boolean): Promise<SessionFile['inputs'] | undefined> {
+    const { id } = task.module.lesson;
+    const { attempt } = this.#sitting;
+    await world.opened;
+    const { pace } = world.playback;
+    // After a reload the exam's own speed has been restored.
+    this.#before ??= { pace: pace === 1 ? 'explain' : pace, breakpoints: world.breakpoints };
+    world.setPace(1);
+    world.setBreakpoints([]);
+    const saved = isReset ? undefined : await loadTaskSession(attempt, task.id);
+    if (saved === undefined) {
+      if (!isReset && attempt.opened.includes(task.id)) return undefined;
+      await deleteDrafts(id);
+      await world.openLesson(id, true);
+    } else {
+      if (world.lessonId === id && isSameWork(await exportSession(true), saved))
+        return saved.inputs;
+      await world.openLesson(id, false, saved);
+      // A new cluster in its place must not overwrite the saved one.
+      if (world.isNew) return undefined;
+    }
+    return world.lessonId === id ? (saved?.inputs ?? []) : undefined;
+  }
+
+  async #save(isQuick = false): Promise<void> {
+    const task = this.#open;
+    const sitting = this.#sitting;
+    if (task === undefined) return;
+    const session = await exportSession(isQuick);
+    const isCurrent = this.#open === task && session?.lesson?.id === task.module.lesson.id;
+    // Nothing counts after the end, or after another tab has taken over.
+    if (!isCurrent || !sitting.update()) return;
+    const { at: _, ...present } = session;
+    if (!(await saveTaskSession(sitting.attempt, task.id, present))) sitting.reportUnstored();
+    sitting.update(({ opened }) => ({ opened: [...new Set([...opened, task.id])] }));
+  }
+}
+
+function exportSession(isQuick: boolean): Promise<SessionFile | undefined> {
+  const late = new Promise<undefined>((resolve) => {
+    setTimeout(() => resolve(undefined), EXPORT_LIMIT_MS);
+  });
+  return Promise.race([world.director?.export(isQuick).catch(() => undefined), late]);
+}
+
+/** Whether the open session is the saved one, and shows its present. */
+function isSameWork(open: SessionFile | undefined, saved: SessionFile): boolean {
+  if (open === undefined || (open.at ?? open.until) < open.until) return false;
+  return (
+    JSON.stringify([open.inputs, open.lesson]) === JSON.stringify([saved.inputs, saved.lesson])
+  );
+}
+
+/** Deletes the editor's unsaved texts from an earlier try of a task. */
+async function deleteDrafts(lessonId: string): Promise<void> {
+  const drafts = await loadDrafts().catch(() => new Map<string, string>());
+  const keys = [...drafts.keys()].filter((key) => key.includes(`:${lessonId}:`));
+  await Promise.all(keys.map((key) => saveDraft(key, undefined).catch(() => undefined)));
+}
