@@ -235,7 +235,7 @@
 {/if}
 
 {#if isPresenting}
-  {#await import('./present/Present.svelte') then { default: Present }}
+  {#await import('./teaching/present/Present.svelte') then { default: Present }}
     <Present onact={act} onleave={() => (isPresenting = false)} />
   {/await}
 {/if}
@@ -252,7 +252,9 @@
   {/await}
 {/if}
 {#if isEmbedded()}
-  {#await import('./embed/Embed.svelte') then { default: Embed }}<Embed onact={act} />{/await}
+  {#await import('./teaching/embed/Embed.svelte') then { default: Embed }}<Embed
+      onact={act}
+    />{/await}
 {/if}
 {#if isHelpOpen}
   {#await import('./workspace/layout/Help.svelte') then { default: Help }}<Help

@@ -25,16 +25,19 @@ const mixesColors = CSS.supports('color', 'color-mix(in srgb, red, red)');
 if (!mixesColors) void import('./older-browsers/color-mix.ts');
 // Load the language first, so that the first render is already translated.
 void setLanguage(settings.language).then(async () => {
-  if (isAudience()) mount((await import('./present/Audience.svelte')).default, { target });
-  else if (isHandout()) mount((await import('./handout/Handout.svelte')).default, { target });
+  if (isAudience()) mount((await import('./teaching/present/Audience.svelte')).default, { target });
+  else if (isHandout())
+    mount((await import('./teaching/handout/Handout.svelte')).default, { target });
   else if (!isBoard()) mount(App, { target });
-  if (isClassroom()) await (await import('./classroom/start.ts')).default(target);
+  if (isClassroom()) await (await import('./teaching/classroom/start.ts')).default(target);
 });
 
 function openPack(): void {
   const { hash, search } = location;
   if (/^(#pack=|\?(.*&)?pack=)/.test(hash || search))
-    void import('./packs/open-pack.ts').then(({ openPackInAddress }) => openPackInAddress(hash));
+    void import('./teaching/packs/open-pack.ts').then(({ openPackInAddress }) =>
+      openPackInAddress(hash),
+    );
 }
 openPack();
 addEventListener('hashchange', () => location.hash && openPack());

@@ -11,7 +11,7 @@ export const FILE_MAX = 32 * 1024 * 1024;
 /** Opens a session file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
 export async function readSessions(files: readonly File[]): Promise<void> {
   const [file] = files;
-  const { markFiles } = await import('../marks/mark-files.ts');
+  const { markFiles } = await import('../teaching/marks/mark-files.ts');
   if (file === undefined || (await markFiles(files, files.length > 1))) return;
   const text = await readFileText(file);
   if (text !== undefined) await openSessionText(text, file.name);
@@ -53,7 +53,7 @@ async function isBinary(file: File): Promise<boolean> {
 
 export async function openSessionText(text: string, file: string): Promise<void> {
   if (/"format"\s*:\s*"kubarium-lessons"/.test(text))
-    return (await import('../packs/open-pack.ts')).openPackText(text, file);
+    return (await import('../teaching/packs/open-pack.ts')).openPackText(text, file);
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) {
     const { openExamText } = await import('../exams/review/open-exam-file.ts');
     if (await openExamText(text)) return;

@@ -1,7 +1,7 @@
 /** The lessons. The list of courses is in this chunk; each lesson is loaded when it is opened. */
 import { byCourseOrder, type PackedLesson, parseTaskName } from '../../worker/for-lessons.ts';
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
-import type { library } from '../packs/library.svelte.ts';
+import type { library } from '../teaching/packs/library.svelte.ts';
 
 const files = import.meta.glob<Course>('../../../lessons/courses/*.yaml', {
   eager: true,
@@ -57,7 +57,7 @@ const loadOther = async (id: string): Promise<Pick<PackedLesson, 'module' | 'sol
 let packs: typeof library | undefined;
 
 async function loadFromPack(id: string): Promise<PackedLesson> {
-  packs = (await import('../packs/library.svelte.ts')).library;
+  packs = (await import('../teaching/packs/library.svelte.ts')).library;
   await packs.load();
   const found = packs.find(id);
   if (found === undefined) throw new Error(`there is no lesson "${id}"`);

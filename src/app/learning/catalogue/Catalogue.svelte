@@ -100,7 +100,7 @@
   {:else if page === 'review'}
     {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
   {:else if page === 'marks'}
-    {#await import('../../marks/Marks.svelte') then { default: Marks }}<Marks
+    {#await import('../../teaching/marks/Marks.svelte') then { default: Marks }}<Marks
         title={name}
       />{/await}
   {:else}<Lessons />{/if}

@@ -1,5 +1,5 @@
 /** Handles an address that names a lesson which this release does not have. */
-import { library } from '../../packs/library.svelte.ts';
+import { library } from '../../teaching/packs/library.svelte.ts';
 import { hasTask } from '../../exams/practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';

@@ -1,5 +1,5 @@
 /** Handles what is dropped on the page. */
-import { markFiles } from '../../marks/mark-files.ts';
+import { markFiles } from '../../teaching/marks/mark-files.ts';
 import { isOneTextFile, readDroppedFile } from '../../session/files.ts';
 import { isReview } from '../../state/page-mode.ts';
 

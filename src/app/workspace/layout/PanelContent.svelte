@@ -18,7 +18,7 @@
     {#if taskId !== undefined}{#key taskId}<TaskPanel id={taskId} {onact} />{/key}{/if}
   {/await}
 {:else if world.lessonId !== undefined && lesson.isDemo}
-  {#await import('../../present/Demo.svelte') then { default: Demo }}
+  {#await import('../../teaching/present/Demo.svelte') then { default: Demo }}
     {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
   {/await}
 {:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />

@@ -100,7 +100,7 @@
       <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
       <button
         class="item"
-        onclick={async () => (await import('../../assignment/open.ts')).openAssignment()}
+        onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
       >
         {i18n.current.makeAssignment}
       </button>

@@ -1,0 +1,134 @@
+<script lang="ts">
+  /** The end of the assignment dialog: the check, its result, and the ways to share. */
+  import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
+  import { goToLesson } from '../../learning/lesson/route.svelte.ts';
+  import { library } from '../packs/library.svelte.ts';
+  import { linkToPack, maxLinkLength } from '../packs/pack-link.ts';
+  import { fragmentOf } from '../../session/address.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { download } from '../../ui/download.ts';
+  import type { AssignmentDraft } from './draft.svelte.ts';
+  import { assignmentMessages } from './messages.ts';
+
+  let { draft, close }: { draft: AssignmentDraft; close: () => void } = $props();
+  const words = $derived(assignmentMessages.current);
+  const pack = $derived(draft.verdict?.pack ?? '');
+  const problems = $derived(draft.verdict?.problems ?? []);
+  /** The result of the last button, with its pack. */
+  let note = $state.raw<{ pack: string; text: string; link?: string } | undefined>();
+
+  const idOf = (text: string): string => (JSON.parse(text) as { lessons: [string] }).lessons[0];
+
+  function describe(problem: AssignmentProblem): string {
+    if (problem.type === 'invalid') return words.invalid(problem.detail);
+    if (!('action' in problem)) return words[problem.type];
+    const action = problem.action.slice(0, 120);
+    return problem.type === 'command-failed'
+      ? words[problem.type](action, problem.output)
+      : words[problem.type](action);
+  }
+
+  async function tryIt(): Promise<void> {
+    const id = idOf(pack);
+    draft.saved.tried = { id, from: fragmentOf(world.lessonId) };
+    const contents = await library.add(pack);
+    if ('problem' in contents) return void (note = { pack, text: words.invalid(contents.problem) });
+    close();
+    goToLesson(id);
+  }
+
+  // What is shared is also added to this browser's catalogue, so that results can be marked here.
+  function save(): void {
+    download(`${idOf(pack)}.json`, pack);
+    note = { pack, text: words.downloaded };
+    void library.add(pack);
+  }
+
+  async function copyLink(): Promise<void> {
+    const link = linkToPack(pack);
+    if (link === undefined) return void (note = { pack, text: words.tooLong(maxLinkLength) });
+    void library.add(pack);
+    try {
+      await navigator.clipboard.writeText(link);
+      note = { pack, text: words.copied(link.length) };
+    } catch {
+      note = { pack, text: words.copyByHand, link };
+    }
+  }
+</script>
+
+<footer>
+  <div role="status">
+    {#if draft.failure !== undefined}<p class="bad">{words.failure(draft.failure)}</p>
+    {:else if draft.isChecking}<p>{words.checking}</p>
+    {:else if note?.pack === pack}<p class="good">{note.text}</p>
+    {:else if pack !== ''}<p class="good">{words.passed}</p>
+    {:else if draft.proposed === undefined}<p>{words.proposing}</p>
+    {:else}
+      {#each problems.slice(0, 3) as problem, i (i)}<p class="bad">{describe(problem)}</p>
+      {:else}<p>{words[draft.missing ?? 'checkFirst']}</p>{/each}
+    {/if}
+  </div>
+  {#if note?.pack === pack && note.link !== undefined}
+    <input
+      readonly
+      value={note.link}
+      aria-label={note.text}
+      onfocus={(event) => event.currentTarget.select()}
+    />
+  {/if}
+  <div class="buttons">
+    <button
+      class="button"
+      class:strong={pack === ''}
+      disabled={draft.missing !== undefined}
+      onclick={() => draft.isChecking || void draft.check()}
+    >
+      {words.check}
+    </button>
+    <button class="button" class:strong={pack !== ''} disabled={pack === ''} onclick={tryIt}>
+      {words.tryIt}
+    </button>
+    <button class="button" disabled={pack === ''} onclick={save}>{words.download}</button>
+    <button class="button" disabled={pack === ''} onclick={copyLink}>{words.copyLink}</button>
+  </div>
+</footer>
+
+<style>
+  footer {
+    padding: var(--s3) var(--side) var(--s4);
+    border-top: 1px solid var(--hairline);
+  }
+  [role='status'] {
+    max-height: 25vh;
+    overflow-y: auto;
+  }
+  p {
+    margin: 0 0 var(--s2);
+    color: var(--quiet);
+    overflow-wrap: anywhere;
+  }
+  .good {
+    color: var(--ready);
+  }
+  .bad {
+    color: var(--failed);
+  }
+  input {
+    width: 100%;
+    margin-bottom: var(--s2);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+  }
+  .button {
+    height: 32px;
+    padding: 0 10px;
+  }
+  .button:not(.strong) {
+    border: 1px solid var(--hairline);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,189 @@
+<script lang="ts">
+  /** A read-only copy of a learner's cluster and console, with the timeline and the inspector. */
+  import { onMount } from 'svelte';
+  import type { LearnerDetails } from '../../../lib/classroom.ts';
+  import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
+  import LoadingProgress from '../../workspace/cluster-view/LoadingProgress.svelte';
+  import type { Action } from '../../state/actions.ts';
+  import { applySettings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Timeline from '../../workspace/timeline/Timeline.svelte';
+  import Notice from '../../ui/Notice.svelte';
+  import { goalTextOf, stepNumberOf, titleOf } from './lesson-texts.svelte.ts';
+  import LookButtons from '../../ui/LookButtons.svelte';
+  import { messages } from './messages.ts';
+  import { openCopy, refuseChange, startReadOnly } from './open-copy.ts';
+  import { askAsTeacher } from './teacher.ts';
+
+  let { id }: { id: string } = $props();
+
+  // oxlint-disable-next-line no-control-regex -- a terminal's escape sequences
+  const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
+
+  let clusterView: ClusterView;
+  let output: HTMLElement;
+  let learner = $state.raw<LearnerDetails>();
+  let problem = $state<'needsSecret' | 'failed' | 'noSession'>();
+  let isLoading = $state(true);
+  let transcript = $state('');
+
+  const words = $derived(messages.current);
+  const text = $derived(transcript.slice(-200_000).replaceAll(ESCAPES, ''));
+
+  $effect.pre(() => applySettings());
+  $effect(() => {
+    document.title = `${learner?.name ?? ''} · ${words.readOnly}`;
+  });
+  $effect(() => {
+    void text;
+    output.scrollTop = output.scrollHeight;
+  });
+  onMount(() => world.onTerminal(() => (transcript = world.transcript)));
+  onMount(() => void startReadOnly().then(load));
+
+  async function load(): Promise<void> {
+    isLoading = true;
+    const reply = await askAsTeacher<LearnerDetails>(`learners/${encodeURIComponent(id)}`);
+    if ('value' in reply) {
+      learner = reply.value;
+      problem = (await openCopy(reply.value).catch(() => false)) ? undefined : 'noSession';
+    } else problem = reply.problem === 'unknown' ? 'needsSecret' : 'failed';
+    isLoading = false;
+  }
+
+  const act = ({ look }: Action): void =>
+    look === undefined ? void refuseChange() : clusterView.lookAt(look);
+</script>
+
+<svelte:window onkeydown={({ key }) => key === 'Escape' && (world.selected = undefined)} />
+
+<div class="copy">
+  <header>
+    <a class="button" href="?board">← {words.back}</a>
+    <h1><bdi>{learner?.name}</bdi></h1>
+    <span class="badge">{words.readOnly}</span>
+    <div class="tools">
+      <button class="button" disabled={isLoading} onclick={load}>{words.refresh}</button>
+      <LookButtons />
+    </div>
+    {#if problem}<p class="problem" role="alert">{words[problem]}</p>
+    {:else if learner?.position}
+      {@const position = learner.position}
+      <p>
+        {words.step(stepNumberOf(position), position.steps)} · {titleOf(position.lesson)}
+        {#if position.goal !== undefined}· <b>{words.goal}{goalTextOf(position)}</b>{/if}
+      </p>
+    {/if}
+  </header>
+  <main class:failed={problem}>
+    <div class="sea">
+      <div class="views">
+        <ClusterView bind:this={clusterView} covered={0} onmenu={refuseChange} />
+      </div>
+      {#if !problem}<LoadingProgress />{/if}
+    </div>
+    <Timeline />
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <pre id="pane-console" tabindex="0" bind:this={output}>{text}</pre>
+  </main>
+  {#if world.selected !== undefined}
+    <div class="side">
+      {#await import('../../workspace/inspector/Inspector.svelte') then { default: Inspector }}
+        {#if world.selected !== undefined}
+          <Inspector
+            key={world.selected}
+            onact={act}
+            onzoom={(key) => clusterView.zoomTo(key)}
+            onedit={refuseChange}
+          />
+        {/if}
+      {/await}
+    </div>
+  {/if}
+</div>
+<Notice onopen={refuseChange} />
+
+<style>
+  .copy {
+    display: grid;
+    grid-template: 'head head' auto 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
+    height: 100dvh;
+  }
+  header {
+    grid-area: head;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s3);
+    padding: 6px var(--s2);
+    border-bottom: 1px solid var(--hairline);
+    background: var(--paper);
+    overflow-wrap: anywhere;
+  }
+  a {
+    text-decoration: none;
+  }
+  h1 {
+    margin: 0;
+    font-size: var(--type-large);
+  }
+  .badge {
+    padding: 1px 9px;
+    border: 1px solid var(--accent);
+    border-radius: 999px;
+    color: var(--accent);
+    font-size: var(--type-small);
+  }
+  .tools {
+    display: flex;
+    margin-left: auto;
+  }
+  p {
+    width: 100%;
+    margin: 0;
+    padding: 0 var(--s2);
+  }
+  .problem {
+    color: var(--warning);
+  }
+  main {
+    grid-area: main;
+    display: grid;
+    grid-template: minmax(0, 1fr) auto 34% / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .failed {
+    visibility: hidden;
+  }
+  .sea {
+    position: relative;
+    display: grid;
+    grid-template-rows: minmax(0, 1fr);
+  }
+  pre {
+    margin: 0;
+    padding: var(--s2) var(--s4);
+    overflow: auto;
+    background: var(--screen);
+    font-size: var(--type);
+  }
+  .side {
+    grid-area: side;
+    display: flex;
+    flex-direction: column;
+    width: min(372px, 100vw);
+    min-height: 0;
+    border-left: 1px solid var(--hairline);
+    background: var(--paper);
+  }
+  .side > :global(.inspector) {
+    flex: 1;
+  }
+  @media (max-width: 640px) {
+    .side {
+      grid-area: main;
+      justify-self: end;
+      z-index: 25;
+    }
+  }
+</style>

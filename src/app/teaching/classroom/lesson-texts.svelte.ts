@@ -1,0 +1,46 @@
+/** The texts for the ids in learners' reports. A lesson that the teacher does not have shows ids. */
+import type { Position } from '../../../lib/classroom.ts';
+import { plainText } from '../../../worker/for-lessons.ts';
+import type { LessonModule, Span, StepWords } from '../../../worker/protocol.ts';
+import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+import { i18n } from '../../words/index.svelte.ts';
+
+let modules = $state.raw<ReadonlyMap<string, LessonModule>>(new Map());
+const requested = new Set<string>();
+
+/** Returns a lesson once it has loaded. */
+export function moduleOf(id: string): LessonModule | undefined {
+  if (!requested.has(id)) {
+    requested.add(id);
+    void fetchLesson(id).then((module) => module && (modules = new Map(modules).set(id, module)));
+  }
+  return modules.get(id);
+}
+
+const own = <Value>(record: Readonly<Record<string, Value>> | undefined, key: string) =>
+  record !== undefined && Object.hasOwn(record, key) ? record[key] : undefined;
+
+export const titleOf = (id: string): string => moduleOf(id)?.words[i18n.language].title ?? id;
+
+export const stepWordsOf = (id: string, step: string): StepWords | undefined =>
+  own(moduleOf(id)?.words[i18n.language].steps, step);
+
+/** Returns a sentence as plain text. A `{name}` without a value becomes an ellipsis. */
+export function sentenceOf(id: string, spans: readonly Span[], names: Position['names'] = []) {
+  const known = moduleOf(id)?.lesson.names ?? {};
+  return plainText(spans).replaceAll(/\{([A-Za-z][\w-]*)\}/g, (braced, name: string) =>
+    Object.hasOwn(known, name) ? (new Map(names).get(name) ?? '…') : braced,
+  );
+}
+
+export function goalTextOf({ lesson, step, goal = '', names }: Position): string {
+  const words = stepWordsOf(lesson, step);
+  const spans = own(words?.goals, goal) ?? (own(words?.questions, goal) ?? words?.quiz)?.question;
+  return sentenceOf(lesson, spans ?? [goal], names);
+}
+
+/** Returns the number of the learner's step, from 1. */
+export function stepNumberOf({ lesson, step, solved, steps }: Position): number {
+  const index = moduleOf(lesson)?.lesson.steps.findIndex(({ id }) => id === step) ?? -1;
+  return index < 0 ? Math.min(solved + 1, steps) : index + 1;
+}

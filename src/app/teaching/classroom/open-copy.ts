@@ -1,0 +1,38 @@
+/** Replays a learner's session in this page, read-only. The page is a guest, so it stores nothing. */
+import { type LearnerDetails, sandboxKey } from '../../../lib/classroom.ts';
+import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
+import { world } from '../../state/world.svelte.ts';
+import { messages } from './messages.ts';
+import { askAsTeacher } from './teacher.ts';
+
+export async function refuseChange(): Promise<undefined> {
+  world.notify(messages.current.cannotChange, 'bad');
+  return undefined;
+}
+
+/** Starts the director, and takes away its methods that change a history. */
+export async function startReadOnly(): Promise<void> {
+  await world.start();
+  const { director } = world;
+  if (director === undefined) return;
+  const refused = { act: refuseChange, move: refuseChange, restartStep: refuseChange };
+  world.director = { ...director, ...refused, undo: refuseChange };
+}
+
+/** Opens the session that the learner is in, paused. Returns false if that is not possible. */
+export async function openCopy({ id, position }: LearnerDetails): Promise<boolean> {
+  const key = encodeURIComponent(position?.lesson ?? sandboxKey);
+  const reply = await askAsTeacher(`learners/${id}/${key}`);
+  const saved = checkSession('value' in reply ? reply.value : undefined);
+  if (isRefusal(saved)) return false;
+  const lessonId = lessonOf(saved);
+  const lesson = lessonId === undefined ? undefined : (await fetchLesson(lessonId))?.lesson;
+  if (lessonId !== undefined && !lesson) world.notify(messages.current.unknownLesson, 'bad');
+  const { lesson: _, ...withoutLesson } = saved;
+  const session = { ...(lesson ? saved : withoutLesson), at: saved.at ?? saved.until };
+  world.isNew = false;
+  world.isOpening = true;
+  const refusal = await world.director?.open({ session, ...(lesson && { lesson }) });
+  return refusal === undefined;
+}

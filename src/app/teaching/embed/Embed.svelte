@@ -1,0 +1,167 @@
+<script lang="ts">
+  /**
+   * Embedded mode, in another page's frame. It hides the top bar, since the host chooses language
+   * and theme, and exchanges messages with the parent window only. If the address names an origin
+   * (`?embed=https://school.example`), the parent must have that origin.
+   */
+  import { onMount } from 'svelte';
+  import type { Action } from '../../state/actions.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
+  import { fetchLesson, missingLesson } from '../../learning/lesson/fetch-lesson.ts';
+  import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import { addressOfLesson } from '../../session/address.ts';
+  import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
+  import {
+    createResult,
+    resultListeners,
+    type SavedResult,
+  } from '../../learning/progress/result-file.ts';
+  import { isReview, profile } from '../../state/page-mode.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { parseEmbedCommand, type EmbedCommand, hostOriginOf, progressOf } from './messages.ts';
+
+  let { onact }: { onact: (action: Action) => void } = $props();
+
+  const hostOrigin = hostOriginOf(new URLSearchParams(location.search).get('embed') ?? '');
+
+  function post(what: string, more: object = {}): void {
+    if (parent !== window) parent.postMessage({ kubarium: what, ...more }, hostOrigin);
+  }
+
+  const progress = $derived(progressOf(world.lessonId === undefined ? undefined : world.lesson));
+  const progressJson = $derived(JSON.stringify(progress));
+  let isReady = $state(false);
+  let wasFinished = false;
+  let reached: ReadonlySet<string> = new Set();
+
+  const noLesson = (id: string): string => `there is no lesson "${id.slice(0, 60)}"`;
+
+  void world.opened.then(async () => {
+    // Otherwise the host would get the progress of the lesson that was open last.
+    if (missingLesson !== undefined && world.lessonId !== undefined) await world.openSandbox();
+    post('ready', { language: settings.language, theme: settings.theme });
+    if (missingLesson !== undefined) post('refused', { why: noLesson(missingLesson) });
+    isReady = true;
+  });
+
+  $effect(() => {
+    if (!isReady) return;
+    const { lesson, step, goals, ...rest } = JSON.parse(progressJson) as typeof progress;
+    const here = goals.map((goal) => `${lesson}/${step}/${goal}`);
+    for (const [index, key] of here.entries()) {
+      if (!reached.has(key)) post('goal', { lesson, step, goal: goals[index] });
+    }
+    reached = new Set(here);
+    post('state', { lesson, step, goals, ...rest });
+    if (rest.isFinished && !wasFinished) post('finished', { lesson });
+    wasFinished = rest.isFinished;
+  });
+
+  async function onMessage({ source, origin, data }: MessageEvent): Promise<void> {
+    if (source !== parent || parent === window) return;
+    if (hostOrigin !== '*' && origin !== hostOrigin) return;
+    const asked = parseEmbedCommand(data);
+    if (asked === undefined) return;
+    const { id } = data as { readonly id?: unknown };
+    const why = 'why' in asked ? asked.why : await handleCommand(asked);
+    if (why === undefined) post('done', { id });
+    else post('refused', { id, why });
+  }
+
+  /** Runs a command from the host page. Returns the reason if it is refused. */
+  async function handleCommand(asked: EmbedCommand): Promise<string | undefined> {
+    await world.opened;
+    switch (asked.do) {
+      case 'open':
+        if (isReview() && asked.session !== undefined)
+          return openReviewed(asked.lesson, asked.session);
+        if ((await fetchLesson(asked.lesson)) === undefined) return noLesson(asked.lesson);
+        if (asked.session !== undefined) return openSaved(asked.lesson, asked.session);
+        await world.openLesson(asked.lesson, asked.isAnew);
+        closeCatalogue();
+        return undefined;
+      case 'run':
+        onact({ id: 'embed', text: asked.command, command: asked.command });
+        return undefined;
+      case 'look':
+        settings.language = asked.language ?? settings.language;
+        settings.theme = asked.theme ?? settings.theme;
+        return undefined;
+      case 'state':
+        post('state', JSON.parse(progressJson) as object);
+        return undefined;
+      case 'result': {
+        const result = await createResult(asked.name);
+        if (result === undefined) return 'no lesson is open';
+        postResult(result);
+      }
+    }
+    return undefined;
+  }
+
+  const postResult = (result: SavedResult): void => post('result', result);
+  const postExam = (result: ExamResult): void => post('exam', result);
+  onMount(() => {
+    resultListeners.add(postResult);
+    examListeners.add(postExam);
+    return () => {
+      resultListeners.delete(postResult);
+      examListeners.delete(postExam);
+    };
+  });
+
+  /** Opens the file of a lesson or an exam. The teacher sees the cluster as it was handed in. */
+  async function openReviewed(name: string, text: string): Promise<undefined> {
+    await (await import('../../session/files.ts')).openSessionText(text, name);
+    world.pause();
+  }
+
+  /** Continues a lesson from the text of a file. Returns the reason if it is refused. */
+  async function openSaved(lesson: string, text: string): Promise<string | undefined> {
+    const session = parseSession(text);
+    if (isRefusal(session)) return `the session cannot be opened: ${session.detail}`;
+    if (lessonOf(session) !== lesson) return 'the session is from another lesson';
+    await world.openLesson(lesson, false, session);
+    closeCatalogue();
+    return undefined;
+  }
+
+  const ownWindow = $derived(i18n.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
+  /** The address of the same lesson in a full window. */
+  const fullPageAddress = $derived.by(() => {
+    const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });
+    const page = `${location.pathname}?${asked.toString()}`;
+    return world.lessonId === undefined
+      ? page
+      : page + new URL(addressOfLesson(world.lessonId), location.href).hash;
+  });
+</script>
+
+<svelte:window onmessage={(event) => void onMessage(event)} />
+
+<!-- Another window would have neither this session nor a host that records the progress. -->
+{#if !isReview() && profile() === ''}
+  <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}>
+    <Icon name="fit" /><span class="unseen">{ownWindow}</span>
+  </a>
+{/if}
+
+<style>
+  :global(.page .head:has(.bar)) {
+    display: none;
+  }
+  /* Leaves room for this link in the corner of the large editor. */
+  :global(.page.covered .editor.large .row) {
+    padding-right: 40px;
+  }
+  a {
+    position: fixed;
+    top: 6px;
+    right: 6px;
+    color: var(--quiet);
+    z-index: 6;
+  }
+</style>

@@ -1,0 +1,197 @@
+<script lang="ts">
+  /** A printable version of any lesson. The browser's print dialog chooses the paper or PDF. */
+  import { onMount } from 'svelte';
+  import { courses } from '../../state/lessons.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { lessonInAddress } from '../../session/address.ts';
+  import { applySettings, settings } from '../../state/settings.svelte.ts';
+  import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { handoutPlayer } from './handout-player.svelte.ts';
+  import HandoutPage from './HandoutPage.svelte';
+  import { messages } from './messages.ts';
+
+  const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
+  let hasSolution = $state(true);
+  let hasFailed = $state(false);
+  let picture = $state('');
+  let stage = $state<HTMLElement>();
+
+  // Printing always uses the light theme.
+  settings.theme = 'chart';
+  $effect.pre(() => applySettings());
+  $effect(() => {
+    document.title = `${lesson.words?.title ?? messages.current.handout} · ${i18n.current.appName}`;
+  });
+
+  onMount(() => {
+    void world.start();
+    handoutPlayer.play(id).then(capturePicture, () => (hasFailed = true));
+  });
+
+  /** Copies the cluster view as SVG that scales to any paper width. */
+  function capturePicture(): void {
+    const drawn = stage?.querySelector('svg')?.cloneNode(true) as SVGElement | undefined;
+    if (drawn === undefined) return;
+    const [width, height] = [drawn.getAttribute('width'), drawn.getAttribute('height')];
+    drawn.setAttribute('viewBox', `0 0 ${width} ${height}`);
+    drawn.removeAttribute('width');
+    drawn.removeAttribute('height');
+    picture = drawn.outerHTML;
+  }
+
+  function choose(event: Event): void {
+    location.hash = `lesson=${(event.currentTarget as HTMLSelectElement).value}`;
+    location.reload();
+  }
+</script>
+
+<div class="desk">
+  <header>
+    <label>
+      {messages.current.lesson}
+      <select value={id} onchange={choose}>
+        {#each courses as course (course.id)}
+          <optgroup label={course.title[i18n.language]}>
+            {#each [...course.lessons, ...course.demos, ...course.sandboxes] as each (each.id)}
+              <option value={each.id}>{each.title[i18n.language]}</option>
+            {/each}
+          </optgroup>
+        {/each}
+      </select>
+    </label>
+    <label>
+      <input type="checkbox" bind:checked={hasSolution} />
+      {messages.current.withSolution}
+    </label>
+    <span></span>
+    <button
+      class="button"
+      lang={settings.language === 'en' ? 'zh' : 'en'}
+      onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
+    >
+      {i18n.current.language}
+    </button>
+    <button class="print" disabled={picture === ''} onclick={() => print()}>
+      {messages.current.print}
+    </button>
+  </header>
+  {#if picture === '' && !hasFailed}<p class="too-early">{messages.current.tooEarly}</p>{/if}
+  <main>
+    {#if hasFailed}<p role="alert">{messages.current.failed}</p>
+    {:else if lesson.words && lesson.module}
+      <HandoutPage
+        lesson={lesson.words}
+        ids={lesson.module.lesson.steps.map((step) => step.id)}
+        played={handoutPlayer.steps}
+        isDemo={lesson.module.lesson.kind === 'demo'}
+        isSandbox={lesson.isSandbox}
+        {picture}
+        hasSolution={hasSolution && !lesson.isSandbox}
+      />
+    {/if}
+    {#if picture === '' && !hasFailed}
+      <div class="making">
+        {#if lesson.module}
+          {@const { length } = lesson.module.lesson.steps}
+          <p role="status">{messages.current.preparing(handoutPlayer.steps.length, length)}</p>
+        {/if}
+        <div class="stage-of-paper" bind:this={stage}>
+          <ClusterView covered={0} onmenu={() => undefined} />
+        </div>
+      </div>
+    {/if}
+  </main>
+</div>
+
+<style>
+  :global(html, body) {
+    height: auto !important;
+    overflow: visible !important;
+  }
+  .desk {
+    min-height: 100dvh;
+    background: var(--sunken);
+  }
+  header {
+    position: sticky;
+    top: 0;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 20px;
+    padding: 8px 20px;
+    background: var(--paper);
+    border-bottom: 1px solid var(--hairline);
+    z-index: 1;
+  }
+  header span {
+    flex: 1;
+  }
+  .print {
+    padding: 8px 20px;
+    border-radius: 8px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 640;
+  }
+  .print:disabled {
+    opacity: 0.5;
+  }
+  main {
+    box-sizing: border-box;
+    max-width: 210mm;
+    margin: 24px auto;
+    padding: 16mm;
+    background: #fff;
+    box-shadow: 0 4px 24px var(--shade);
+  }
+  .making {
+    margin-top: 16px;
+    color: var(--quiet);
+  }
+  .stage-of-paper {
+    display: grid;
+    width: 960px;
+    height: 560px;
+    max-width: none;
+    zoom: 0.7;
+    pointer-events: none;
+  }
+  .stage-of-paper :global(.lens) {
+    display: none;
+  }
+  .too-early {
+    display: none;
+  }
+  @page {
+    margin: 15mm;
+  }
+  @media (max-width: 640px) {
+    main {
+      margin: 0;
+      padding: 20px;
+      overflow: hidden;
+    }
+  }
+  @media print {
+    header,
+    .too-early + main {
+      display: none;
+    }
+    .too-early {
+      display: block;
+    }
+    .desk {
+      background: none;
+    }
+    main {
+      max-width: none;
+      margin: 0;
+      padding: 0;
+      box-shadow: none;
+      print-color-adjust: exact;
+    }
+  }
+</style>

@@ -1,0 +1,267 @@
+<script lang="ts">
+  /**
+   * The handout's content: tasks and questions, then the solution and the final cluster on a new page.
+   */
+  import type { Block, LearnerAction, LessonWords, StepWords } from '../../../worker/protocol.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import type { PlayedStep } from './handout-player.svelte.ts';
+  import HandoutText from './HandoutText.svelte';
+  import { messages } from './messages.ts';
+
+  let {
+    lesson,
+    ids,
+    played,
+    picture,
+    isDemo,
+    isSandbox,
+    hasSolution,
+  }: {
+    lesson: LessonWords;
+    ids: readonly string[];
+    played: readonly PlayedStep[];
+    /** The final cluster view as SVG. Empty while the lesson is being played. */
+    picture: string;
+    isDemo: boolean;
+    isSandbox: boolean;
+    hasSolution: boolean;
+  } = $props();
+
+  const LETTERS = 'ABCDEFGH';
+  const steps = $derived(
+    ids.flatMap((id, index) => {
+      const said = lesson.steps[id];
+      return said === undefined ? [] : [{ id, said, done: played[index] }];
+    }),
+  );
+  const optionsOf = ({ predict }: StepWords) => Object.entries(predict?.options ?? {});
+  const lineOf = (action: LearnerAction): string => {
+    if ('command' in action) return action.command;
+    if ('fault' in action) return messages.current.byHand(action.fault);
+    if ('visit' in action)
+      return [messages.current.visit(action.visit), action.submit ?? []].flat().join(' → ');
+    if ('tell' in action)
+      return `→ ${typeof action.answer === 'string' ? action.answer : action.answer.name}`;
+    return 'write' in action ? `${action.write}:\n${action.text}` : '';
+  };
+</script>
+
+{#snippet blocks(all: readonly Block[], names: PlayedStep['names'])}
+  {#each all as block, index (index)}
+    {#if 'text' in block}<p><HandoutText spans={block.text} {names} /></p>
+    {:else if 'list' in block}
+      {#snippet items()}{#each block.list as spans, number (number)}<li>
+            <HandoutText {spans} {names} />
+          </li>{/each}{/snippet}
+      {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
+          {@render items()}
+        </ul>{/if}
+    {:else if 'listing' in block}<pre>{block.listing}</pre>
+    {:else}<pre><HandoutText spans={[lineOf(block)]} {names} /></pre>{/if}
+  {/each}
+{/snippet}
+
+{#snippet finalCluster()}
+  {#if picture !== ''}
+    <figure>
+      <!-- This SVG comes from the renderer, which writes lesson and learner text only as text
+             nodes. -->
+      <!-- eslint-disable-next-line svelte/no-at-html-tags -->
+      {@html picture}
+      <figcaption>{messages.current.inTheEnd}</figcaption>
+    </figure>
+  {/if}
+{/snippet}
+
+<article lang={i18n.language === 'zh' ? 'zh-CN' : 'en'}>
+  <section>
+    <header>
+      <h1>{lesson.title}</h1>
+      <span class="name">{messages.current.name}</span>
+    </header>
+    <p class="about">{lesson.about}</p>
+    <ol class="steps">
+      {#each steps as { id, said, done } (id)}
+        <li>
+          {@render blocks(said.task, done?.names ?? {})}
+          {#if said.predict}
+            <p><b><HandoutText spans={said.predict.question} names={done?.names ?? {}} /></b></p>
+            <ul>
+              {#each optionsOf(said) as [option, spans], index (option)}
+                <li>
+                  <i></i>{LETTERS[index]}&ensp;<HandoutText {spans} names={done?.names ?? {}} />
+                </li>
+              {/each}
+            </ul>
+          {/if}
+          {#each Object.entries(said.questions ?? {}) as [key, { question, options }] (key)}
+            <p><b><HandoutText spans={question} names={done?.names ?? {}} /></b></p>
+            <ul>
+              {#each Object.entries(options) as [option, spans], index (option)}
+                <li>
+                  <i></i>{LETTERS[index]}&ensp;<HandoutText {spans} names={done?.names ?? {}} />
+                </li>
+              {/each}
+            </ul>
+          {/each}
+          {#if !isDemo}
+            <ul class="goals">
+              {#each Object.entries(said.goals) as [goal, spans] (goal)}
+                <li><i></i><HandoutText {spans} names={done?.names ?? {}} /></li>
+              {/each}
+            </ul>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+    <!-- The picture would give away the answers of a lesson. -->
+    {#if isSandbox}{@render finalCluster()}{/if}
+  </section>
+  {#if hasSolution}
+    <section class="solution">
+      <h2>{messages.current.solution(lesson.title)}</h2>
+      <ol class="steps">
+        {#each steps as { id, said, done } (id)}
+          <li>
+            {#each done?.actions ?? [] as action, index (index)}
+              {@const line = lineOf(action)}
+              {#if line !== ''}<pre><HandoutText
+                    spans={[line]}
+                    names={done?.names ?? {}}
+                  /></pre>{/if}
+              {#if 'quiz' in action}
+                {@const options = said.questions?.[action.quiz]?.options ?? {}}
+                {#each action.choice as option, number (number)}
+                  <p>
+                    <b>{LETTERS[Object.keys(options).indexOf(option)]}</b>&ensp;<HandoutText
+                      spans={options[option] ?? []}
+                      names={done?.names ?? {}}
+                    />
+                  </p>
+                {/each}
+              {/if}
+            {/each}
+            {#each optionsOf(said) as [option, spans], index (option)}
+              {#if option === done?.outcome}
+                <p><b>{LETTERS[index]}</b>&ensp;<HandoutText {spans} names={done.names} /></p>
+              {/if}
+            {/each}
+            {@render blocks(said.done, done?.names ?? {})}
+          </li>
+        {/each}
+      </ol>
+      {@render finalCluster()}
+      {@render blocks([...lesson.end, ...(lesson.recap?.blocks ?? [])], {})}
+    </section>
+  {/if}
+</article>
+
+<style>
+  article {
+    color: #111;
+    font-size: 11pt;
+    line-height: 1.5;
+  }
+  header {
+    display: flex;
+    align-items: baseline;
+    gap: 2em;
+  }
+  h1,
+  h2 {
+    margin: 0;
+    font-size: 19pt;
+    letter-spacing: -0.014em;
+    line-height: 1.25;
+  }
+  h2 {
+    font-size: 15pt;
+  }
+  .name {
+    flex: 1 0 14em;
+    border-bottom: 1px solid #777;
+    color: #555;
+    font-size: 9.5pt;
+  }
+  .about {
+    color: #444;
+  }
+  p {
+    margin: 0.35em 0;
+  }
+  .steps {
+    margin: 1em 0;
+    padding-left: 1.5em;
+  }
+  .steps > li {
+    margin-bottom: 0.9em;
+    break-inside: avoid;
+  }
+  .steps > li::marker {
+    font-weight: 700;
+  }
+  ul {
+    display: grid;
+    gap: 0.15em;
+    margin: 0.3em 0;
+    padding: 0;
+    list-style: none;
+  }
+  .list {
+    display: block;
+    padding-left: 1.4em;
+    list-style: revert;
+  }
+  i {
+    display: inline-block;
+    width: 0.75em;
+    height: 0.75em;
+    margin-right: 0.6em;
+    border: 1px solid #444;
+    border-radius: 50%;
+  }
+  ul + .goals {
+    margin-top: 0.9em;
+  }
+  .goals i {
+    border-radius: 2px;
+  }
+  pre {
+    margin: 0.4em 0;
+    padding: 0.35em 0.7em;
+    border: 1px solid #bbb;
+    border-radius: 4px;
+    font: 9.5pt / 1.45 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  figure {
+    margin: 1em 0 0;
+    break-inside: avoid;
+  }
+  figure :global(svg) {
+    display: block;
+    position: static;
+    width: 100%;
+    height: auto;
+  }
+  figcaption {
+    color: #444;
+    font-size: 9.5pt;
+    text-align: center;
+  }
+  /* On a separate page, so that the teacher can keep it. */
+  .solution {
+    margin-top: 3em;
+    padding-top: 2em;
+    border-top: 1px dashed #999;
+  }
+  @media print {
+    .solution {
+      margin: 0;
+      padding: 0;
+      border: 0;
+      break-before: page;
+    }
+  }
+</style>

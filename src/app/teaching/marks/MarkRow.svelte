@@ -1,0 +1,174 @@
+<script lang="ts">
+  /** One file in the marks table. On a narrow screen it is a card. */
+  import {
+    domainsOf,
+    minutesUsed,
+    minuteOf,
+    oneLine,
+    sanitize,
+  } from '../../../worker/for-lessons.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import type { MarkEntry } from './mark-book.svelte.ts';
+  import { markMessages } from './messages.ts';
+
+  let { entry, onopen }: { entry: MarkEntry; onopen: () => void } = $props();
+
+  const words = $derived(markMessages.current);
+  const { row, module } = $derived(entry);
+  const { mark, exam, copyOf } = $derived(row);
+  const title = $derived(module?.words[i18n.language].title ?? entry.exam?.title[i18n.language]);
+  const name = $derived(sanitize(row.name ?? '') || words.noName);
+  const status = $derived(
+    { new: words.waiting, read: words.waiting, replaying: words.replaying, done: words.notMarked }[
+      entry.state
+    ],
+  );
+
+  /** A click anywhere in the row opens it, unless it selects text. */
+  function click(): void {
+    if (title !== undefined && getSelection()?.isCollapsed !== false) onopen();
+  }
+</script>
+
+<tr class:opens={title !== undefined} onclick={click}>
+  <th scope="row">
+    {#if title !== undefined}<button onclick={onopen}>{name}</button>{:else if row.name}{name}{/if}
+    <small>{oneLine(row.file)}</small>
+  </th>
+  <td class="lesson">{title ?? sanitize(row.lesson ?? '')}</td>
+  <td class="steps">
+    {#if mark}
+      {@const steps = mark.steps ?? 0}
+      <b>{words.count(mark.solved, steps)}</b>
+      <span class="bar"><i style:width="{(100 * mark.solved) / (steps || 1)}%"></i></span>
+    {:else if exam}
+      <b>{words.count(exam.points, exam.maxPoints)}</b>
+      <span class="bar"><i style:width="{exam.percent}%"></i></span>
+      <small>{exam.percent}% · {exam.isPassed ? words.passed : words.notPassed}</small>
+    {:else}<span class="quiet">{status}</span>{/if}
+  </td>
+  <td class="labelled" data-label={words.questions}>
+    {#if mark?.questions?.answered}{words.count(mark.questions.right, mark.questions.answered)}{/if}
+  </td>
+  <td class="labelled" data-label={words.handedIn}>{minuteOf(row)}</td>
+  <td class="notes">
+    {#if entry.explain}<p class="warning">{entry.explain()}</p>{/if}
+    {#if mark?.unproven.length}<p class="warning">
+        {words.unproven(mark.unproven.join(', '))}
+      </p>{/if}
+    {#each exam?.unproven ?? [] as { task, claimed, earned } (task)}
+      <p class="warning">{words.wrongPoints(task, claimed, earned)}</p>
+    {/each}
+    {#if copyOf}<p class="warning">{words.copyOf(oneLine(copyOf))}</p>{/if}
+    {#if mark?.missing.length}<p>{words.missing(mark.missing.join(', '))}</p>{/if}
+    {#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
+    {#if exam}
+      <p>{words.attempt(exam.isPractice, minutesUsed(exam), exam.seed)}</p>
+      <p>
+        {domainsOf(exam)
+          .map(
+            (domain) => `${domain.title[i18n.language]}\u00a0${domain.points}/${domain.maxPoints}`,
+          )
+          .join(' · ')}
+      </p>
+    {/if}
+  </td>
+</tr>
+
+<style>
+  tr {
+    border-bottom: 1px solid var(--hairline);
+  }
+  .opens {
+    cursor: pointer;
+  }
+  .opens:hover {
+    background: color-mix(in srgb, var(--ink) 5%, transparent);
+  }
+  th,
+  td {
+    padding: 8px 10px;
+    font-weight: inherit;
+    text-align: left;
+    vertical-align: baseline;
+    overflow-wrap: anywhere;
+  }
+  th {
+    width: 22%;
+  }
+  .lesson {
+    width: 19%;
+  }
+  .notes {
+    width: 29%;
+    font-size: var(--type);
+  }
+  button {
+    min-height: 24px;
+    padding: 0;
+    color: var(--accent);
+    font-weight: 620;
+    text-align: left;
+  }
+  .opens:hover button {
+    text-decoration: underline;
+  }
+  small {
+    display: block;
+    font-size: var(--type-small);
+  }
+  small,
+  .quiet,
+  .notes {
+    color: var(--quiet);
+  }
+  .warning {
+    color: var(--warning);
+  }
+  .steps,
+  .labelled {
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .bar {
+    display: flex;
+    width: 72px;
+    height: 4px;
+    margin-top: 5px;
+    border-radius: 2px;
+    background: var(--hairline);
+    overflow: hidden;
+  }
+  i {
+    background: var(--ready);
+  }
+  @media (max-width: 860px) {
+    tr {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto;
+      gap: 0 12px;
+      padding: 10px 0;
+    }
+    tr > :is(th, td) {
+      width: auto;
+      padding: 0;
+    }
+    .steps {
+      grid-area: 1 / 2;
+    }
+    .lesson,
+    .labelled,
+    .notes {
+      grid-column: 1 / -1;
+      width: auto;
+    }
+    .labelled {
+      color: var(--quiet);
+      font-size: var(--type);
+    }
+    .labelled:not(:empty)::before {
+      content: attr(data-label);
+      margin-right: 8px;
+    }
+  }
+</style>

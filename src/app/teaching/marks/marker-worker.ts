@@ -1,0 +1,60 @@
+/**
+ * A worker that marks files. It serves many files, because later replays in it are faster. When a call
+ * fails or takes too long, it is ended and replaced.
+ */
+import { type Remote, wrap } from 'comlink';
+import { type Marker, maxReplaySeconds } from '../../../worker/for-lessons.ts';
+import { startTaskWorker } from '../../state/run-task.ts';
+
+export class TimeLimitError extends Error {}
+
+interface StartedWorker {
+  readonly worker: Worker;
+  /** Resolves when the worker's script has loaded. */
+  readonly loaded: Promise<unknown>;
+  readonly failed: Promise<never>;
+  readonly remote: Remote<Marker>;
+}
+
+export class MarkerWorker {
+  #started: StartedWorker | undefined;
+  #cancel: () => void = () => undefined;
+
+  /** Runs one call at a time. */
+  async call<Result>(run: (marker: Remote<Marker>) => Promise<Result>): Promise<Result> {
+    const { loaded, failed, remote } = (this.#started ??= start());
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stopped = new Promise<never>((_, reject) => {
+      timer = setTimeout(() => reject(new TimeLimitError()), maxReplaySeconds * 1000);
+      this.#cancel = () => reject(new Error('cancelled'));
+    });
+    try {
+      return await Promise.race([loaded.then(() => run(remote)), failed, stopped]);
+    } catch (problem) {
+      this.stop();
+      throw problem;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  stop(): void {
+    this.#cancel();
+    this.#started?.worker.terminate();
+    this.#started = undefined;
+  }
+}
+
+function start(): StartedWorker {
+  const worker = startTaskWorker();
+  return {
+    worker,
+    loaded: new Promise((resolve) => worker.addEventListener('message', resolve, { once: true })),
+    failed: new Promise((_, reject) =>
+      worker.addEventListener('error', ({ message }) =>
+        reject(new Error(message || 'the worker could not be loaded')),
+      ),
+    ),
+    remote: wrap<Marker>(worker),
+  };
+}

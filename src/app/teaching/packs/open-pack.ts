@@ -1,0 +1,51 @@
+/** Opens a lesson pack that was dropped on the page, or that the address names. */
+import { goToLesson } from '../../learning/lesson/route.svelte.ts';
+import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+import { showInAddress } from '../../session/address.ts';
+import { hasLesson } from '../../state/lessons.ts';
+import { world } from '../../state/world.svelte.ts';
+import { library } from './library.svelte.ts';
+import { packMessages } from './messages.ts';
+import { packInFragment } from './pack-link.ts';
+import { packInAddress } from './published.ts';
+
+/** Adds a pack to the catalogue, and opens its first lesson. */
+export async function openPackText(text: string, file: string): Promise<void> {
+  const words = packMessages.current;
+  const contents = await library.add(text);
+  if ('problem' in contents)
+    return world.notify(words.unreadable(file, contents.problem.slice(0, 300)), 'bad');
+  const ids = contents.lessons.map(({ entry }) => entry.id);
+  const [first = ''] = ids;
+  const { lessonId } = world;
+  if (lessonId === first) {
+    // The pack may have a new version of the open lesson.
+    await world.openLesson(first);
+    await lesson.fetch(first);
+  }
+  goToLesson(first);
+  const taken = ids.find(hasLesson);
+  if (taken === undefined) world.notify(words.added(ids.length), 'good');
+  else world.notify(words.builtInId(taken), 'bad');
+}
+
+/** Opens the pack that a link contains. It is stored, so the lesson's own address replaces the link. */
+async function openPackLink(fragment: string): Promise<void> {
+  await world.opened;
+  showInAddress(world.lessonId);
+  const text = packInFragment(fragment);
+  const words = packMessages.current;
+  if (text === undefined) world.notify(words.damagedLink, 'bad');
+  else await openPackText(text, words.link);
+}
+
+/** Opens the first lesson of the pack in `#pack=` or `?pack=`, unless one of its lessons is open. */
+export async function openPackInAddress(fragment: string): Promise<void> {
+  if (fragment !== '') return await openPackLink(fragment);
+  await Promise.all([library.load(), world.opened]);
+  const pack = library.packs.find(({ file }) => file === packInAddress());
+  const ids = pack?.lessons.map(({ entry }) => entry.id) ?? [];
+  const problem = library.problems.at(-1);
+  if (pack === undefined && problem !== undefined) world.notify(problem, 'bad');
+  else if (ids.length > 0 && !ids.includes(world.lessonId ?? '')) goToLesson(ids[0]);
+}

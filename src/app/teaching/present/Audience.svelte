@@ -1,0 +1,155 @@
+<script lang="ts">
+  /**
+   * The audience window for a projector, in large text: the caption, the cluster view and the last
+   * lines of the console. It has no controls; a remote's keys are forwarded to the presenter's
+   * window.
+   */
+  import { onMount } from 'svelte';
+  import type { Action } from '../../state/actions.ts';
+  import { shell } from '../../workspace/console/console.svelte.ts';
+  import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { applySettings, settings } from '../../state/settings.svelte.ts';
+  import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Caption from './Caption.svelte';
+  import { consoleRowsFor } from './console-rows.ts';
+  import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
+  import type { PresenterState } from './channel.ts';
+  import { remoteCommandOf } from './remote.ts';
+  import { messages } from './messages.ts';
+
+  let clusterView: ClusterView;
+  let isFull = $state(false);
+  /** The state of the presenter's page. */
+  let presenter = $state.raw<PresenterState | undefined>();
+  onPresenterState((now) => (presenter = now));
+
+  $effect.pre(() => applySettings());
+  $effect(() => {
+    document.title = i18n.current.appName;
+  });
+  onMount(() => void world.start(followPresenter()));
+
+  let rows = $state(consoleRowsFor(''));
+  onMount(() => world.onTerminal(() => (rows = consoleRowsFor(world.transcript))));
+
+  const id = $derived(world.lesson?.id);
+  $effect(() => {
+    world.lessonId = id;
+    if (id !== undefined) void lesson.fetch(id);
+  });
+  $effect(() => {
+    if (presenter === undefined) return;
+    settings.language = presenter.language;
+    settings.theme = presenter.theme;
+    world.hovered = presenter.hovered;
+  });
+  $effect(() => {
+    // Loading a lesson resets `isAtEnd`, so set it again afterwards.
+    void lesson.module;
+    lesson.isAtEnd = presenter?.isAtEnd === true;
+  });
+  $effect(() => {
+    const { text = '', cursor = 0 } = presenter?.line ?? {};
+    shell.editor.set(text, cursor);
+    shell.view?.redraw();
+  });
+
+  function act({ look }: Action): void {
+    if (look !== undefined) clusterView.lookAt(look);
+  }
+
+  function toggleFullScreen(): void {
+    if (document.fullscreenElement !== null) void document.exitFullscreen();
+    else void document.documentElement.requestFullscreen?.().catch(() => undefined);
+  }
+
+  function onKey(event: KeyboardEvent): void {
+    const press = remoteCommandOf(event, { hasText: false, hasBorrowedFocus: true });
+    const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
+    // Block typing here, but keep the browser's own shortcuts.
+    if (isPlain && [...event.key].length === 1) event.preventDefault();
+    if (isPlain) event.stopPropagation();
+    if (event.repeat) return;
+    if (press === 'start' || (isPlain && event.key.toLowerCase() === 'f')) toggleFullScreen();
+    else if (press !== undefined) forwardPress(press);
+    else return;
+    event.preventDefault();
+  }
+</script>
+
+<svelte:window onkeydowncapture={onKey} />
+<svelte:document onfullscreenchange={() => (isFull = document.fullscreenElement !== null)} />
+
+<div class="class" style:--rows={rows}>
+  {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
+  <div class="views">
+    <ClusterView bind:this={clusterView} covered={0} onmenu={() => undefined} />
+    {#if presenter?.diagram}
+      {#await import('../../workspace/diagrams/Frame.svelte') then { default: Frame }}{#if presenter?.diagram}<Frame
+            {...presenter.diagram}
+          />{/if}{/await}
+    {/if}
+  </div>
+  <div class="typed" id="pane-console">
+    <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
+  </div>
+</div>
+{#if !world.isOpen}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
+{#if !isFull && document.fullscreenEnabled}
+  <button class="button full" onclick={toggleFullScreen}>
+    {messages.current.fullScreen} <kbd>F</kbd>
+  </button>
+{/if}
+{#if presenter?.isBlack}<div class="black"></div>{/if}
+
+<style>
+  .class {
+    --letter: max(12px, min(1.25vw, 2.2223vh));
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) calc(var(--rows) * 1.74 * var(--letter) + 14px);
+    height: 100dvh;
+    font-size: var(--letter);
+  }
+  .class :global(:is(.stage, .screen)) {
+    font-size: var(--letter);
+  }
+  .class :global(.stage),
+  .typed {
+    pointer-events: none;
+  }
+  .class :global(.lens) {
+    display: none;
+  }
+  .typed {
+    position: relative;
+    background: var(--screen);
+    border-top: 1px solid var(--hairline);
+  }
+  .waiting {
+    position: fixed;
+    inset: 0;
+    display: grid;
+    place-items: center;
+    margin: 0;
+    background: var(--backdrop);
+    color: var(--quiet);
+    font-size: 24px;
+  }
+  .full {
+    position: fixed;
+    right: 8px;
+    bottom: 8px;
+    background: var(--raised);
+    opacity: 0.7;
+  }
+  .black {
+    position: fixed;
+    inset: 0;
+    background: #000;
+    cursor: none;
+    z-index: 100;
+  }
+</style>

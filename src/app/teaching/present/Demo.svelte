@@ -1,0 +1,242 @@
+<script lang="ts">
+  /**
+   * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
+   * it.
+   */
+  import type { Action } from '../../state/actions.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import CommandText from '../../learning/lesson/CommandText.svelte';
+  import Cue from '../../learning/lesson/Cue.svelte';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import NextButton from '../../learning/lesson/NextButton.svelte';
+  import { showCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import RichText from '../../learning/lesson/RichText.svelte';
+  import StepProgress from '../../learning/lesson/StepProgress.svelte';
+  import { addressOfHandout } from '../../session/address.ts';
+  import { i18n } from '../../words/index.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { audience } from './audience.svelte.ts';
+  import Clock from './Clock.svelte';
+  import { demo } from './demo.svelte.ts';
+  import Remote from './Remote.svelte';
+  import type { RemoteCommand } from './remote.ts';
+  import { messages } from './messages.ts';
+
+  let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
+
+  $effect(() => void demo.load(id));
+
+  const step = $derived(lesson.step);
+  const { phase } = $derived(demo);
+  const cue = $derived(world.lesson?.cue);
+  const following = $derived(lesson.words?.steps[lesson.steps[lesson.stepIndex + 1]?.id ?? '']);
+  /** The speaker notes of the step, followed by those of its current cue. */
+  const notes = $derived(
+    [world.lesson?.step, cue?.id].flatMap((key) => step?.notes[key ?? ''] ?? []),
+  );
+  const forwardLabel = $derived(
+    {
+      'set-up': messages.current.preparing,
+      past: messages.current.toNow,
+      question: messages.current.play,
+      playing: messages.current.faster,
+      over: messages.current.next,
+      end: messages.current.fromStart,
+    }[phase],
+  );
+
+  const present = (): void => onact({ id: 'present', text: '', startsPresenting: true });
+
+  function press(what: RemoteCommand): void {
+    if (what === 'forward') void demo.forward(onact);
+    else if (what === 'back') void demo.back();
+    else if (what === 'black') demo.isBlack = !demo.isBlack;
+    else if (audience.windows.size === 0) present();
+  }
+
+  $effect(() => {
+    audience.onpress = press;
+    audience.resume();
+  });
+</script>
+
+<Remote onpress={press} />
+
+<header class="head">
+  <div class="row">
+    <button class="course" onclick={() => showCatalogue('demos')}>{messages.current.demo}</button>
+    <a href={addressOfHandout(id, i18n.language)} target="_blank" rel="noopener">
+      {messages.current.handout}
+    </a>
+    <Clock startedAt={demo.startedAt} />
+  </div>
+  <h2>{lesson.words?.title ?? '…'}</h2>
+  <StepProgress />
+</header>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="body" tabindex="0">
+  {#if demo.isBlack}<p class="black" role="status">{messages.current.isBlack}</p>{/if}
+  {#if step === undefined}
+    <p>{lesson.words?.about}</p>
+    <p class="quiet" role="status">{messages.current.preparing}</p>
+  {:else}
+    {#if phase !== 'end'}
+      <h3>{messages.current.say}</h3>
+      <div class="notes"><Blocks blocks={notes} {onact} /></div>
+    {/if}
+    {#if cue && phase !== 'end' && !lesson.isInPast}
+      {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+    {/if}
+  {/if}
+</div>
+
+{#if step}
+  <section class="then">
+    <h3>{messages.current.press}</h3>
+    {#if phase === 'question'}
+      {#each demo.actions as action, index (index)}
+        {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
+        {:else if 'fault' in action}<code>{lesson.fillNames(action.fault)}</code>
+        {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
+        {:else if 'write' in action}<code>{action.write}</code>{/if}
+      {/each}
+    {:else if phase === 'playing'}<p>{messages.current.thenWait}</p>
+    {:else if phase === 'over' && following}
+      <p>
+        <RichText
+          spans={following.predict?.question ??
+            following.task.flatMap((block) => ('text' in block ? block.text : []))}
+        />
+      </p>
+    {:else if phase === 'over'}<p>{messages.current.thenEnd}</p>{/if}
+  </section>
+{/if}
+<div class="windows">
+  {#if audience.windows.size > 0}
+    <p role="status"><strong>{messages.current.isOpen}</strong> {messages.current.openAbout}</p>
+    <button class="button quiet" onclick={() => audience.open()}>{messages.current.another}</button>
+  {:else}
+    {#if audience.isBlocked}
+      <p role="alert">
+        {messages.current.blocked}
+        <a href={audience.address} target="_blank" rel="noopener">{messages.current.open}</a>
+      </p>
+    {:else}
+      <button class="button" onclick={() => audience.open()}>
+        <Icon name="present" />{messages.current.open}
+      </button>
+    {/if}
+    <button class="button quiet" onclick={present}>{messages.current.here}</button>
+  {/if}
+</div>
+<div class="foot">
+  <button
+    class="button"
+    aria-label={messages.current.back}
+    title={messages.current.back}
+    onclick={() => press('back')}
+  >
+    <Icon name="left" />
+  </button>
+  <NextButton
+    text={forwardLabel}
+    onclick={() => (phase === 'end' ? void demo.restart() : press('forward'))}
+  />
+  <button
+    class="button"
+    aria-pressed={demo.isBlack}
+    aria-label={messages.current.black}
+    title={messages.current.black}
+    onclick={() => press('black')}
+  >
+    <Icon name="moon" />
+  </button>
+</div>
+
+<style>
+  .row {
+    display: flex;
+    gap: 12px;
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  .row .course {
+    margin-right: auto;
+  }
+  .row .course:hover {
+    color: var(--ink);
+    text-decoration: underline;
+  }
+  .row a {
+    color: inherit;
+  }
+  .notes {
+    display: grid;
+    gap: 12px;
+    font-size: 17px;
+  }
+  .then {
+    display: grid;
+    flex: none;
+    gap: 8px;
+    padding: 10px 20px 12px;
+    border-top: 1px solid var(--hairline);
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  .typed {
+    border-radius: 8px;
+    overflow: hidden;
+  }
+  .quiet {
+    color: var(--quiet);
+  }
+  .black {
+    padding: 8px 12px;
+    border-radius: 8px;
+    background: #000;
+    color: #fff;
+  }
+  .then p,
+  .then h3 {
+    margin: 0;
+  }
+  .windows p {
+    margin: 0;
+    padding: 4px 8px;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  .windows {
+    flex: none;
+    display: grid;
+    justify-items: start;
+    padding: 6px 12px;
+    border-top: 1px solid var(--hairline);
+  }
+  /* On a small screen the speaker notes get all the room. */
+  @media (max-width: 899px), (max-height: 500px) {
+    .then,
+    .windows p[role='status'] {
+      display: none;
+    }
+    .windows {
+      display: flex;
+      padding: 2px 8px;
+    }
+    .notes {
+      gap: 8px;
+      font-size: var(--type-large);
+    }
+    .body h3 {
+      display: none;
+    }
+  }
+  @media (max-width: 640px) {
+    .windows {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,138 @@
+/** The presenter's end of the channel to the audience windows. */
+import type { UpdateMessage } from '../../../worker/protocol.ts';
+import { shell } from '../../workspace/console/console.svelte.ts';
+import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+import { viewSnapshotOf } from '../../session/view-snapshot.ts';
+import { settings } from '../../state/settings.svelte.ts';
+import { i18n } from '../../words/index.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { demo } from './demo.svelte.ts';
+import {
+  channelOf,
+  newName,
+  type PresenterState,
+  type ToAudience,
+  type ToPresenter,
+} from './channel.ts';
+import type { RemoteCommand } from './remote.ts';
+
+/** The storage key for this tab's channel name, so that its windows reconnect after a reload. */
+const KEY = 'kubarium.class';
+/** Real ms between two polls of the typed line, since the console has no change event. */
+const POLL_MS = 50;
+
+class Audience {
+  /** The ids of the connected audience windows. */
+  windows = $state.raw<ReadonlySet<string>>(new Set());
+  /** Whether the browser blocked the pop-up. */
+  isBlocked = $state(false);
+  /** Handles a remote's key that was pressed in an audience window. */
+  onpress: (press: RemoteCommand) => void = () => undefined;
+  #channel: BroadcastChannel | undefined;
+  #name = '';
+  #line = $state.raw<PresenterState['line']>({ text: '', cursor: 0 });
+
+  /** The address of an audience window for this page. */
+  get address(): string {
+    const asked = new URLSearchParams({
+      audience: this.#name,
+      lang: settings.language,
+      theme: settings.theme,
+    });
+    return `${location.pathname}?${asked.toString()}`;
+  }
+
+  /** Reconnects to windows that were open before this page was reloaded. */
+  resume(): void {
+    if (readChannelName() !== undefined) this.#start();
+  }
+
+  open(): void {
+    this.#start();
+    // The size of a typical projector.
+    const made = window.open(this.address, '_blank', 'popup,width=1280,height=720');
+    this.isBlocked = made === null;
+    made?.focus();
+  }
+
+  #start(): void {
+    if (this.#channel !== undefined) return;
+    this.#name = readChannelName() ?? newName();
+    saveChannelName(this.#name);
+    const channel = channelOf(this.#name);
+    this.#channel = channel;
+    channel.addEventListener('message', ({ data }) => this.#onMessage(data as ToPresenter));
+    setInterval(() => {
+      const { text, cursor } = shell.editor.line;
+      if (text !== this.#line.text || cursor !== this.#line.cursor) this.#line = { text, cursor };
+    }, POLL_MS);
+    // A root effect, so that the audience is still updated when the presenter's panel is hidden.
+    $effect.root(() => {
+      $effect(() => this.#post({ seen: this.#state }));
+    });
+    this.#post({ who: true });
+  }
+
+  get #state(): PresenterState {
+    const { isBlack } = demo;
+    const { isAtEnd } = lesson;
+    const { hovered } = world;
+    return {
+      ...{ language: i18n.language, theme: settings.theme },
+      ...{
+        isBlack,
+        isAtEnd,
+        hovered,
+        line: this.#line,
+        diagram: shownDiagram.enlarged ?? shownDiagram.current,
+      },
+    };
+  }
+
+  #post(message: ToAudience): void {
+    if (this.windows.size > 0 || 'who' in message) this.#channel?.postMessage(message);
+  }
+
+  #onMessage(message: ToPresenter): void {
+    if ('press' in message) return this.onpress(message.press);
+    const { windows } = this;
+    if ('bye' in message) {
+      this.windows = new Set([...windows].filter((each) => each !== message.bye));
+      if (this.windows.size === 0) world.mirror = undefined;
+      return;
+    }
+    this.windows = new Set([...windows, message.hello]);
+    world.mirror = (report) => this.#post({ report });
+    this.isBlocked = false;
+    this.#post({ report: fullUpdate(), to: message.hello });
+    this.#post({ seen: this.#state });
+  }
+}
+
+/** Returns the whole state as one update, for a window that has just connected. */
+function fullUpdate(): UpdateMessage {
+  const { model, playback, terminal, transcript, isAtPrompt } = world;
+  const text = { terminal, text: transcript, isAtPrompt };
+  const { update } = viewSnapshotOf(model, playback, text, world.lesson);
+  const { flights, cards } = model;
+  return { update: { ...update, flights, cards: [...cards.values()] }, playback };
+}
+
+function readChannelName(): string | undefined {
+  try {
+    return sessionStorage.getItem(KEY) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function saveChannelName(name: string): void {
+  try {
+    sessionStorage.setItem(KEY, name);
+  } catch {
+    // Without storage, reloading this page needs a new audience window.
+  }
+}
+
+export const audience = new Audience();

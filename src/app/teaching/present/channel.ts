@@ -1,0 +1,46 @@
+/**
+ * The channel between the presenter's window and audience windows. The presenter's window runs the
+ * world and forwards its updates; audience windows only show them. They meet on a named
+ * BroadcastChannel, so each can be closed, reloaded or opened by hand, and there can be several
+ * projectors.
+ */
+import type { UpdateMessage } from '../../../worker/protocol.ts';
+import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+import type { Theme } from '../../state/settings.svelte.ts';
+import type { Language } from '../../words/index.svelte.ts';
+import type { RemoteCommand } from './remote.ts';
+
+/** The state of the presenter's page that is not part of the session. */
+export interface PresenterState {
+  readonly language: Language;
+  readonly theme: Theme;
+  readonly isBlack: boolean;
+  readonly isAtEnd: boolean;
+  /** The key that the presenter's pointer is over. */
+  readonly hovered: string | undefined;
+  readonly diagram: OpenDiagram | undefined;
+  /** The line being typed. */
+  readonly line: { readonly text: string; readonly cursor: number };
+}
+
+export type ToAudience =
+  /** An update. `to` addresses a full update to the one window that requested it. */
+  | { readonly report: UpdateMessage; readonly to?: string }
+  | { readonly seen: PresenterState }
+  /**
+   * The presenter's window has (re)started and asks the audience windows to announce themselves.
+   */
+  | { readonly who: true };
+
+export type ToPresenter =
+  | { readonly hello: string }
+  | { readonly bye: string }
+  /** A remote's key, which goes to whichever window was clicked last. */
+  | { readonly press: RemoteCommand };
+
+export const channelOf = (name: string): BroadcastChannel =>
+  new BroadcastChannel(`kubarium/class/${name}`);
+
+/** Returns a unique name. */
+export const newName = (): string =>
+  Date.now().toString(36) + Math.random().toString(36).slice(2, 8);
