@@ -2,8 +2,8 @@
 import type { ApiObject } from '../api/object.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import type { ObjectName } from './lesson.ts';
-import { namespace, objectsIn, resolveKindName } from './resources.ts';
-import type { GoalContext } from './goal-context.ts';
+import { namespace, objectsIn, resolveKindName } from './goals/resources.ts';
+import type { GoalContext } from './goals/goal-context.ts';
 
 /** Returns the target, or undefined while it does not exist. */
 export function resolveCueTarget(

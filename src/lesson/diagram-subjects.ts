@@ -1,6 +1,6 @@
 import { controllerByKind } from './chart-subjects.ts';
 import type { DiagramKind, ObjectName } from './lesson.ts';
-import { resolveKindName } from './resources.ts';
+import { resolveKindName } from './goals/resources.ts';
 
 const podOrOwner = [
   'Pod',

@@ -40,7 +40,7 @@ export {
 export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
-export { isReadOnlyCommand } from '../lesson/read-only-commands.ts';
+export { isReadOnlyCommand } from '../lesson/goals/read-only-commands.ts';
 export { resultOf, solvedStepsOf } from '../lesson/result.ts';
 export {
   domainsOf,

@@ -5,7 +5,7 @@ import { readLesson } from '../../src/lesson/read/index.ts';
 import { linkTerms } from '../../src/lesson/read/link-terms.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
 import { readWordsFile } from '../../src/lesson/read/words-file.ts';
-import { answerValue } from '../../src/lesson/answer.ts';
+import { answerValue } from '../../src/lesson/goals/answer.ts';
 import { readSample, sample } from './fixture.ts';
 
 function wordsOf(markdown) {

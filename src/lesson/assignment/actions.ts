@@ -10,7 +10,7 @@ import { recordOf } from '../../trace/records.ts';
 import { describeInput, type Fault, type Input } from '../../world/inputs/input.ts';
 import { faultForms } from '../../world/inputs/parse-fault.ts';
 import { isHeartbeat } from '../check/settled.ts';
-import { isReadOnlyCommand } from '../read-only-commands.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import { quote, withInput, writeCommand } from './shell-text.ts';
 
 export type Repetition =

@@ -1,6 +1,6 @@
 /** Proposes goals from the changes on machines between two points in time. */
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import { machineValue } from '../machine-value.ts';
+import { machineValue } from '../goals/machine-value.ts';
 
 interface MachineFact {
   readonly cel: string;

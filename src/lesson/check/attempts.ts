@@ -1,7 +1,7 @@
 /** An attempt at a step: a reject, a mutant, or clicking the step's buttons. */
 import { actionText } from '../course.ts';
 import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
-import { isReadOnlyCommand } from '../read-only-commands.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { StepSnapshot } from './lesson-evaluator.ts';
 

@@ -1,11 +1,11 @@
 /** Validates a lesson's expressions, each in the context where it is used. */
-import { commandProblem } from '../command-goal.ts';
+import { commandProblem } from '../goals/command-goal.ts';
 import {
   cueExpressions,
   faultExpressions,
   goalExpressions,
   stepExpressions,
-} from '../expressions.ts';
+} from '../goals/expressions.ts';
 import type { Expression, Lesson } from '../lesson.ts';
 import {
   type LessonSource,
@@ -13,8 +13,8 @@ import {
   type SourceLocation,
   type Problems,
 } from '../read/index.ts';
-import { resourceTypes } from '../resources.ts';
-import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../scope.ts';
+import { resourceTypes } from '../goals/resources.ts';
+import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../goals/scope.ts';
 import { clusterNamesOf, suggestWorldNames, worldByName } from '../../world/definition.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
 import { FieldChecker } from './fields.ts';

@@ -6,15 +6,15 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
-import { addLessonFunctions } from '../functions.ts';
+import { addLessonFunctions } from '../goals/functions.ts';
 import type { Expression, Lesson } from '../lesson.ts';
-import { emptyPage, emptyWrite } from '../step-history.ts';
-import { buildValue } from '../build-value.ts';
-import { machineValue } from '../machine-value.ts';
+import { emptyPage, emptyWrite } from '../goals/step-history.ts';
+import { buildValue } from '../goals/build-value.ts';
+import { machineValue } from '../goals/machine-value.ts';
 import { suggestName } from '../read/index.ts';
-import { emptyRequest } from '../requests.ts';
-import { kindOfVariable, resourceTypes } from '../resources.ts';
-import { hideableTypes } from '../scope.ts';
+import { emptyRequest } from '../goals/requests.ts';
+import { kindOfVariable, resourceTypes } from '../goals/resources.ts';
+import { hideableTypes } from '../goals/scope.ts';
 
 const exampleContainer = {
   name: '',

@@ -3,9 +3,9 @@
  * that the goals do not check something that the text asks for.
  */
 import type { PlacedAction, LessonSource, SourceLocation } from '../read/index.ts';
-import { compileLesson } from '../compiled.ts';
-import { isReadOnlyCommand } from '../read-only-commands.ts';
-import { machineKind } from '../scope.ts';
+import { compileLesson } from '../goals/compiled.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { machineKind } from '../goals/scope.ts';
 import { formatAction, type Attempt } from './attempts.ts';
 
 export interface Mutant {

@@ -1,7 +1,7 @@
 /**
  * Plays all tests of a lesson: each solution in its own world, the attempts in as few as possible.
  */
-import { compileLesson } from '../compiled.ts';
+import { compileLesson } from '../goals/compiled.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonSource } from '../read/index.ts';
 import { digest, type PlayCache } from './play-cache.ts';

@@ -7,7 +7,7 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import type { World } from '../../world/without-kubectl.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress.ts';
-import { LessonScope } from '../scope.ts';
+import { LessonScope } from '../goals/scope.ts';
 import { type CommandTest, type Task, type TaskGoal, taskStep } from './exam.ts';
 import { examine } from './finding/examine.ts';
 import type { Finding } from './finding/finding.ts';

@@ -1,6 +1,6 @@
 /** Finds the command that most likely changed the cluster before a given time. */
 import type { TimedInput } from '../../world/inputs/input.ts';
-import { isReadOnlyCommand } from '../read-only-commands.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { Moment } from './score.ts';
 
 type Command = NonNullable<Moment['line']>;

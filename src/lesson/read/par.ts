@@ -2,7 +2,7 @@
  * Derives the par of each step from the solutions: the fewest actions that solve it. `lesson check`
  * compares it with the changes that the solutions really make.
  */
-import { isReadOnlyCommand } from '../read-only-commands.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { PlacedAction, Proofs } from './proofs.ts';
 
 /** The par of each step, by id. */

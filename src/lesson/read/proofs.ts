@@ -2,7 +2,7 @@
 import { faultForms, parseFault } from '../../world/inputs/parse-fault.ts';
 import type { LearnerAction } from '../course.ts';
 import type { Step } from '../lesson.ts';
-import { resolveKindName, namespace } from '../resources.ts';
+import { resolveKindName, namespace } from '../goals/resources.ts';
 import type { SourceLocation } from './problems.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';

@@ -10,7 +10,7 @@ import {
   type ReadFile,
   readLesson,
 } from '../../read/index.ts';
-import { splitArguments } from '../../used-commands.ts';
+import { splitArguments } from '../../goals/used-commands.ts';
 import type { Block, LessonWords, StepWords } from '../../words.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { findCommand } from '../../../programs/kubectl/find-command.ts';

@@ -1,5 +1,5 @@
 /** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
-import { isReadOnlyCommand } from '../../read-only-commands.ts';
+import { isReadOnlyCommand } from '../../goals/read-only-commands.ts';
 import { sentencesIn } from '../../plain-text.ts';
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { type Click, clicksIn } from '../click.ts';

@@ -1,5 +1,5 @@
 /** Checks that no solution (G3), wrong attempt (G5) or button (G11) uses a forbidden command. */
-import { commandProblem, findForbiddenCommand, ruleOf } from '../../command-goal.ts';
+import { commandProblem, findForbiddenCommand, ruleOf } from '../../goals/command-goal.ts';
 import type { LessonSource, SourceLocation, PlacedAction } from '../../read/index.ts';
 import { clicksIn } from '../click.ts';
 import type { Findings, Gate } from '../findings.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LessonScope } from '../../scope.ts';
+import { LessonScope } from '../../goals/scope.ts';
 import { examine } from './examine.ts';
 
 const pod = (name, image, paths) => ({

@@ -1,6 +1,6 @@
 /** Tells from the form of an expression which object, file or field it reads. */
 import { type ASTNode, serialize } from '@marcbachmann/cel-js';
-import { kindOfVariable } from '../../resources.ts';
+import { kindOfVariable } from '../../goals/resources.ts';
 import type { Subject } from './finding.ts';
 
 export interface Source extends Subject {

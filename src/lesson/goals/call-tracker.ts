@@ -2,12 +2,12 @@
  * Tracks requests over the simulated network from the hops of their packets: which address was
  * called, and whether a response came. Unanswered requests time out.
  */
-import { type Ms, second, type TraceEntry } from '../kernel/index.ts';
+import { type Ms, second, type TraceEntry } from '../../kernel/index.ts';
 import {
   type WatchedRequest,
   type WatchedResponse,
   watchRecordOf,
-} from '../trace/watch-records.ts';
+} from '../../trace/watch-records.ts';
 
 /** A request without a response fails after this long. */
 const timeoutMs: Ms = 10 * second;

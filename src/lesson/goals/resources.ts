@@ -3,10 +3,10 @@
  * (`pods`), and as a map by name under kubectl's short name (`po["web"]`). They contain only the
  * `default` namespace; `allPods` contains every namespace.
  */
-import type { Kind } from '../api/kind.ts';
-import { kinds } from '../api/kinds/index.ts';
-import type { ApiObject } from '../api/object.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
+import type { Kind } from '../../api/kind.ts';
+import { kinds } from '../../api/kinds/index.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { toCelObject } from './values.ts';
 
 /** The namespace in which lessons take place. */

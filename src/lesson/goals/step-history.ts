@@ -1,8 +1,8 @@
 /** The variables `pages` and `writes`; lessons/FORMAT.md describes each field. */
-import { formatReason } from '../k8s/client/reason.ts';
-import type { TraceEntry } from '../kernel/index.ts';
-import { visitOf } from '../programs/browser/record.ts';
-import { recordOf } from '../trace/records.ts';
+import { formatReason } from '../../k8s/client/reason.ts';
+import type { TraceEntry } from '../../kernel/index.ts';
+import { visitOf } from '../../programs/browser/record.ts';
+import { recordOf } from '../../trace/records.ts';
 
 export const emptyPage = { url: '', status: 0n, body: '', problem: '' };
 export const emptyWrite = { user: '', verb: '', kind: '', namespace: '', name: '', reason: '' };

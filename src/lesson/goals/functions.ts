@@ -1,12 +1,12 @@
 /** The functions that lesson expressions can use in addition to those of Kubernetes' CEL. */
 import type { Environment } from '@marcbachmann/cel-js';
-import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
-import { toCel } from '../api/cel/index.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { toCel } from '../../api/cel/index.ts';
 import { shortenImages } from './image-names.ts';
 import type { PermissionQuery } from './permissions.ts';
-import type { Json } from '../lib/json.ts';
-import { readYaml, YamlError } from '../lib/yaml/index.ts';
-import { splitDocuments } from '../programs/kubectl/manifest/documents.ts';
+import type { Json } from '../../lib/json.ts';
+import { readYaml, YamlError } from '../../lib/yaml/index.ts';
+import { splitDocuments } from '../../programs/kubectl/manifest/documents.ts';
 
 /** Returns the documents that are not empty; none if the text is not valid YAML. */
 function yamlDocuments(text: string): Json[] {

@@ -1,7 +1,7 @@
 /** The requests that have ended since a step began, with the names of the objects that took part. */
-import type { Node, Pod, Service } from '../api/types.gen.ts';
-import type { Ms, TraceEntry } from '../kernel/index.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
+import type { Node, Pod, Service } from '../../api/types.gen.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { matchIngress } from './ingress-match.ts';
 import { type NetworkCall, CallTracker } from './call-tracker.ts';
 

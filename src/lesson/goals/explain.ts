@@ -1,5 +1,5 @@
 /** Explains why an expression has the wrong value, by finding the first subexpression at fault. */
-import type { UnmetReason } from './lesson.ts';
+import type { UnmetReason } from '../lesson.ts';
 import type { CompiledExpression, LookUp } from './scope.ts';
 import { noValue, formatValue } from './format-value.ts';
 

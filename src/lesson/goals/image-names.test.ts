@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ApiObject } from '../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
 import { differencesOf, matches } from './match.ts';
 import { LessonScope } from './scope.ts';
 import { toCelObject } from './values.ts';

@@ -1,9 +1,9 @@
 /** Tests goals and snapshots in a world whose clusters have objects with the same names. */
 import { describe, expect, test } from 'vitest';
-import { Learner } from './check/learner.ts';
-import { replayRecording } from './check/recording.ts';
-import { restoreSnapshot, takeSnapshot } from './check/snapshot.ts';
-import type { Goal, Lesson } from './lesson.ts';
+import { Learner } from '../check/learner.ts';
+import { replayRecording } from '../check/recording.ts';
+import { restoreSnapshot, takeSnapshot } from '../check/snapshot.ts';
+import type { Goal, Lesson } from '../lesson.ts';
 
 const web = { kind: 'Deployment', metadata: { name: 'web' } };
 const served = {

@@ -1,6 +1,6 @@
 /** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
-import type { AnswerRule, Goal, PartialObject, Traffic } from './lesson.ts';
+import type { AnswerRule, Goal, PartialObject, Traffic } from '../lesson.ts';
 import { callKind, type CompiledExpression, type LessonScope, lineKind } from './scope.ts';
 
 export interface CompiledGoal {

@@ -1,6 +1,6 @@
 /** Expressions see an image by its short name, so `docker.io/library/nginx:1.27` is `nginx:1.27`. */
-import { familiarName } from '../host/runtime/reference.ts';
-import { isObject, type Json } from '../lib/json.ts';
+import { familiarName } from '../../host/runtime/reference.ts';
+import { isObject, type Json } from '../../lib/json.ts';
 
 /** Returns a field's value, shortened if the field is `image`. */
 export const shortenImage = (key: string, value: Json): Json =>

@@ -1,5 +1,5 @@
 /** Lists the expressions in each part of a step. */
-import type { Cue, Expression, Goal, ScriptedFault, Step } from './lesson.ts';
+import type { Cue, Expression, Goal, ScriptedFault, Step } from '../lesson.ts';
 
 const defined = (expressions: readonly (Expression | undefined)[]): Expression[] =>
   expressions.filter((expression) => expression !== undefined);

@@ -1,10 +1,10 @@
 /** Tests each kind of goal: when it is met, and the reason given when it is not. */
 import { describe, expect, test } from 'vitest';
-import { ClusterState } from '../trace/cluster-state.ts';
-import { Player } from '../session/player.ts';
-import type { ClickedObject } from '../session/session-file.ts';
-import type { Goal, GoalView, Lesson, Quiz, Step } from './lesson.ts';
-import { Progress } from './progress.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
+import { Player } from '../../session/player.ts';
+import type { ClickedObject } from '../../session/session-file.ts';
+import type { Goal, GoalView, Lesson, Quiz, Step } from '../lesson.ts';
+import { Progress } from '../progress.ts';
 
 const setup = { apply: [] };
 const world = { name: 'nodes-1', seed: 1 };

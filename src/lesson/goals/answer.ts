@@ -1,7 +1,7 @@
 /** Converts what a learner typed or clicked to the `answer` variable of expressions. */
-import type { ApiObject } from '../api/object.ts';
-import type { ClickedObject } from '../session/session-file.ts';
-import type { AnswerRule } from './lesson.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { ClickedObject } from '../../session/session-file.ts';
+import type { AnswerRule } from '../lesson.ts';
 import { toCelObject } from './values.ts';
 
 export type Answer = string | ClickedObject;

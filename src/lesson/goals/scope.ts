@@ -1,9 +1,9 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
-import { CelScope } from '../api/cel/index.ts';
+import { CelScope } from '../../api/cel/index.ts';
 import { rbacKinds } from './permissions.ts';
 import { addLessonFunctions, type PermissionCheck } from './functions.ts';
 import { shortenComparedImages } from './image-names.ts';
-import type { Expression } from './lesson.ts';
+import type { Expression } from '../lesson.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
 
 /** Variables other than the cluster's objects and the lesson's names. */

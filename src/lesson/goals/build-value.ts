@@ -1,5 +1,5 @@
 /** A finished build as expressions see it. */
-import type { ImageBuildReport } from '../host/runtime/build-report.ts';
+import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
 
 /** One item of `builds`; lessons/FORMAT.md describes each field. */
 export function buildValue({ names, layers }: Pick<ImageBuildReport, 'names' | 'layers'>) {

@@ -1,6 +1,6 @@
 /** Checks the commands used in a step against the rule of a `history` goal. */
 import { type CommandMeaning, normalizeCommand } from './command-meaning.ts';
-import type { CommandRule, Permissions, UnmetReason } from './lesson.ts';
+import type { CommandRule, Permissions, UnmetReason } from '../lesson.ts';
 import type { GoalContext } from './goal-context.ts';
 import { noValue } from './format-value.ts';
 import { UsedCommands, splitArguments } from './used-commands.ts';

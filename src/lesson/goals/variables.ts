@@ -1,8 +1,8 @@
 /** The current values of the variables that a lesson's expressions can read. */
-import type { ImageBuildReport } from '../host/runtime/build-report.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
+import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { isPermitted } from './permissions.ts';
-import type { WatchedMachine } from '../trace/watch-records.ts';
+import type { WatchedMachine } from '../../trace/watch-records.ts';
 import { buildValue } from './build-value.ts';
 import type { CompiledLesson } from './compiled.ts';
 import type { PermissionCheck } from './functions.ts';

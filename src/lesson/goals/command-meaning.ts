@@ -2,11 +2,11 @@
  * Normalizes commands, so that `kubectl delete --force po/web` equals `kubectl delete pods web
  * --force=true`.
  */
-import { kinds } from '../api/kinds/index.ts';
-import { CommandError } from '../lib/command-error.ts';
-import { findCommand } from '../programs/kubectl/find-command.ts';
-import { parseFlags } from '../lib/flags.ts';
-import { globalFlags } from '../programs/kubectl/help/flags.gen.ts';
+import { kinds } from '../../api/kinds/index.ts';
+import { CommandError } from '../../lib/command-error.ts';
+import { findCommand } from '../../programs/kubectl/find-command.ts';
+import { parseFlags } from '../../lib/flags.ts';
+import { globalFlags } from '../../programs/kubectl/help/flags.gen.ts';
 
 export interface CommandMeaning {
   /** The program, subcommand and arguments: `kubectl`, `scale`, `deployments`, `web`. */

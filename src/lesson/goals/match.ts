@@ -1,9 +1,9 @@
 /** Matches objects against a partial object, and lists the differences. */
-import type { ApiObject } from '../api/object.ts';
-import { compareQuantities, parseQuantity, quantityProblem } from '../api/quantity.ts';
-import { normalizeReference } from '../host/runtime/reference.ts';
-import { type Json, type JsonObject, isObject } from '../lib/json.ts';
-import type { PartialObject } from './lesson.ts';
+import type { ApiObject } from '../../api/object.ts';
+import { compareQuantities, parseQuantity, quantityProblem } from '../../api/quantity.ts';
+import { normalizeReference } from '../../host/runtime/reference.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
+import type { PartialObject } from '../lesson.ts';
 import { namespace } from './resources.ts';
 
 /** A field with an unexpected value. */

@@ -1,5 +1,5 @@
 /** Compiles the expressions of a step's camera cues and scripted faults. */
-import type { Cue, ScriptedFault, Step, StepDiagram } from './lesson.ts';
+import type { Cue, ScriptedFault, Step, StepDiagram } from '../lesson.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledScene {

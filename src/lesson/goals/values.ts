@@ -2,11 +2,11 @@
  * Converts API objects to CEL values with Go's semantics. An omitted field has its zero value, so
  * expressions need no guards. Only fields that are pointers in Go can be absent.
  */
-import { toCel } from '../api/cel/index.ts';
-import { kindByGvk } from '../api/kinds/index.ts';
-import type { ApiObject } from '../api/object.ts';
-import type { Json, JsonObject } from '../lib/json.ts';
-import { type Schema, fieldsOf, schemaOf } from '../api/schema.ts';
+import { toCel } from '../../api/cel/index.ts';
+import { kindByGvk } from '../../api/kinds/index.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Schema, fieldsOf, schemaOf } from '../../api/schema.ts';
 import { shortenImage, shortenImages } from './image-names.ts';
 
 type Value = unknown;

@@ -1,14 +1,14 @@
 /** Finds the Ingress whose rule a request matched, from a cluster's state. */
-import type { Ingress, IngressClass, Pod } from '../api/types.gen.ts';
-import { annotationsOf } from '../addons/ingress-nginx/annotations.ts';
+import type { Ingress, IngressClass, Pod } from '../../api/types.gen.ts';
+import { annotationsOf } from '../../addons/ingress-nginx/annotations.ts';
 import {
   type NginxLocation,
   RouteBuilder,
   compareAge,
   usesRegex,
-} from '../addons/ingress-nginx/routes.ts';
-import { linearRegExp } from '../kernel/regexp/linear.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
+} from '../../addons/ingress-nginx/routes.ts';
+import { linearRegExp } from '../../kernel/regexp/linear.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** The Ingresses and IngressClasses of a cluster. */
 type IngressSource = Pick<ClusterState, 'of' | 'find'>;

@@ -1,6 +1,6 @@
 /** Tracks the commands used since a step started, by their meaning. */
 import { type CommandMeaning, normalizeCommand, matchesCommand } from './command-meaning.ts';
-import type { EndedProgram, HistoryRecord } from '../trace/records.ts';
+import type { EndedProgram, HistoryRecord } from '../../trace/records.ts';
 import { isReadOnlyCommand } from './read-only-commands.ts';
 
 /** Exit code 130 counts as success: Ctrl-C is the normal end of commands such as `watch`. */

@@ -1,9 +1,9 @@
 /** Compiles a lesson's expressions. The result is cached and shared by all engines. */
-import type { Watch } from '../trace/watch-records.ts';
-import { clusterNamesOf, worldByName } from '../world/definition.ts';
+import type { Watch } from '../../trace/watch-records.ts';
+import { clusterNamesOf, worldByName } from '../../world/definition.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
-import type { Hint, Lesson, Prediction, Quiz, Step } from './lesson.ts';
+import type { Hint, Lesson, Prediction, Quiz, Step } from '../lesson.ts';
 import {
   callKind,
   containerKind,

@@ -1,8 +1,8 @@
 /** A machine as expressions see it. As in objects, unknown fields have their zero value. */
-import type { MachineState } from '../trace/cluster-state.ts';
-import type { MachineFacts } from '../trace/machine-facts.ts';
-import type { InventoryRecord } from '../trace/setup-records.ts';
-import type { WatchedFiles } from '../trace/watch-records.ts';
+import type { MachineState } from '../../trace/cluster-state.ts';
+import type { MachineFacts } from '../../trace/machine-facts.ts';
+import type { InventoryRecord } from '../../trace/setup-records.ts';
+import type { WatchedFiles } from '../../trace/watch-records.ts';
 
 /** The value of `machines["worker-1"]`; lessons/FORMAT.md describes each field. */
 export function machineValue(

@@ -1,6 +1,6 @@
 /** Counts the requests to a Service, a Pod or an Ingress since a step started, and the failures. */
-import type { ApiObject } from '../api/object.ts';
-import type { Comparison, Traffic } from './lesson.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Comparison, Traffic } from '../lesson.ts';
 import type { EndedRequest, RequestLog } from './requests.ts';
 
 /** The fields of the target that hold its addresses. */

@@ -1,9 +1,9 @@
 /** Answers `kubectl auth can-i` from the roles and bindings of a cluster's state, without a request. */
-import { kinds } from '../api/kinds/index.ts';
-import type { Role, RoleBinding } from '../api/types.gen.ts';
-import { isAllowedByRule, isBound } from '../k8s/apiserver/rbac.ts';
-import type { User } from '../k8s/apiserver/request-context.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
+import { kinds } from '../../api/kinds/index.ts';
+import type { Role, RoleBinding } from '../../api/types.gen.ts';
+import { isAllowedByRule, isBound } from '../../k8s/apiserver/rbac.ts';
+import type { User } from '../../k8s/apiserver/request-context.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 
 export const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
 
