@@ -1,6 +1,6 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 export type { LessonMove } from '../session/session-file.ts';
-export type * from './lesson-view.ts';
+export type * from './progress/lesson-view.ts';
 
 /** A boolean over the cluster in the Common Expression Language: see `scope.ts`. */
 export type Expression = string;

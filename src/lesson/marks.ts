@@ -2,7 +2,7 @@
 import type { SessionFile } from '../session/session-file.ts';
 import { editionOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from './lesson.ts';
-import { QuizProgress } from './quiz-progress.ts';
+import { QuizProgress } from './progress/quiz-progress.ts';
 import { resultOf } from './result.ts';
 
 export interface Mark {

@@ -1,6 +1,6 @@
 /** Turns the setup of a lesson or a step into inputs for its world. */
 import { type Ms, minute } from '../kernel/index.ts';
-import { setupRun } from './progress.ts';
+import { setupRun } from './progress/progress.ts';
 import { nextInputTime } from '../session/timeline-entry.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
 import type { TimedInput } from '../world/inputs/input.ts';

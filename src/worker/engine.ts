@@ -5,7 +5,7 @@
 import type { Descriptions } from '../api/open-api.ts';
 import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
-import { type Progress, createProgress } from '../lesson/progress.ts';
+import { type Progress, createProgress } from '../lesson/progress/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type ApiResponder, World, type WorldDefinition } from '../world/without-kubectl.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';

@@ -5,7 +5,7 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { diagramSubjects } from '../diagram-subjects.ts';
 import type { StepCost, Lesson, LessonMove, LessonView } from '../lesson.ts';
-import { Progress } from '../progress.ts';
+import { Progress } from '../progress/progress.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** The state of the current step at one point in time. */

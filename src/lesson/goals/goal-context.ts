@@ -1,7 +1,7 @@
 /** The state against which a step's goals are evaluated. */
 import type { ApiObject } from '../../api/object.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { EffortMeter } from '../effort-meter.ts';
+import type { EffortMeter } from '../progress/effort-meter.ts';
 import type { RequestLog } from './requests.ts';
 import type { LookUp } from './scope.ts';
 import type { UsedCommands } from './used-commands.ts';

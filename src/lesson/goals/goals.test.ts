@@ -4,7 +4,7 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import { Player } from '../../session/player.ts';
 import type { ClickedObject } from '../../session/session-file.ts';
 import type { Goal, GoalView, Lesson, Quiz, Step } from '../lesson.ts';
-import { Progress } from '../progress.ts';
+import { Progress } from '../progress/progress.ts';
 
 const setup = { apply: [] };
 const world = { name: 'nodes-1', seed: 1 };

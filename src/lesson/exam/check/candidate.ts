@@ -5,7 +5,7 @@ import { openingOf } from '../../../session/session-clock.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import { defaultEpoch } from '../../../world/definition.ts';
 import { mainTerminal } from '../../../world/index.ts';
-import { setupRun } from '../../progress.ts';
+import { setupRun } from '../../progress/progress.ts';
 import { setupInputs } from '../../setup-inputs.ts';
 import { endsInPrompt, type Task, taskStep } from '../exam.ts';
 import { TaskJudge } from '../judge.ts';

@@ -2,19 +2,19 @@
  * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
-import type { ImageBuildReport } from '../host/runtime/build-report.ts';
-import type { Ms, TraceEntry } from '../kernel/index.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
-import type { MachineFacts } from '../trace/machine-facts.ts';
-import { type HistoryRecord, recordOf } from '../trace/records.ts';
-import { type Watch, watchRecordOf } from '../trace/watch-records.ts';
-import { findForbiddenCommand } from './goals/command-goal.ts';
-import { type CompiledLesson, compileLesson } from './goals/compiled.ts';
+import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import type { MachineFacts } from '../../trace/machine-facts.ts';
+import { type HistoryRecord, recordOf } from '../../trace/records.ts';
+import { type Watch, watchRecordOf } from '../../trace/watch-records.ts';
+import { findForbiddenCommand } from '../goals/command-goal.ts';
+import { type CompiledLesson, compileLesson } from '../goals/compiled.ts';
 import { EffortMeter } from './effort-meter.ts';
-import type { Lesson, LessonMove, LessonView, Permissions } from './lesson.ts';
-import { namesIn, withNames } from './read/names.ts';
-import { RequestLog } from './goals/requests.ts';
-import { objectsIn } from './goals/resources.ts';
+import type { Lesson, LessonMove, LessonView, Permissions } from '../lesson.ts';
+import { namesIn, withNames } from '../read/names.ts';
+import { RequestLog } from '../goals/requests.ts';
+import { objectsIn } from '../goals/resources.ts';
 import {
   callKind,
   clockKind,
@@ -23,10 +23,10 @@ import {
   lineKind,
   type LookUp,
   machineKind,
-} from './goals/scope.ts';
+} from '../goals/scope.ts';
 import { StepProgress } from './step-progress.ts';
-import { UsedCommands } from './goals/used-commands.ts';
-import { Variables } from './goals/variables.ts';
+import { UsedCommands } from '../goals/used-commands.ts';
+import { Variables } from '../goals/variables.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;

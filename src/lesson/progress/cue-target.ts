@@ -1,9 +1,9 @@
 /** Resolves a cue's target (`deploy/web`, `machine/{home}`, `{stray}`) in the cluster view. */
-import type { ApiObject } from '../api/object.ts';
-import type { Pod, Service } from '../api/types.gen.ts';
-import type { ObjectName } from './lesson.ts';
-import { namespace, objectsIn, resolveKindName } from './goals/resources.ts';
-import type { GoalContext } from './goals/goal-context.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Pod, Service } from '../../api/types.gen.ts';
+import type { ObjectName } from '../lesson.ts';
+import { namespace, objectsIn, resolveKindName } from '../goals/resources.ts';
+import type { GoalContext } from '../goals/goal-context.ts';
 
 /** Returns the target, or undefined while it does not exist. */
 export function resolveCueTarget(

@@ -2,12 +2,12 @@
  * Measures what a step cost: actions that changed something, simulated time, and how long a
  * workload or node was not ready.
  */
-import type { ApiObject } from '../api/object.ts';
-import type { Ms, TraceEntry } from '../kernel/index.ts';
-import { isLearnerUser } from '../lib/learner-user.ts';
-import type { ClusterState } from '../trace/cluster-state.ts';
-import type { WriteRecord } from '../trace/records.ts';
-import type { StepCost } from './lesson.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import { isLearnerUser } from '../../lib/learner-user.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import type { WriteRecord } from '../../trace/records.ts';
+import type { StepCost } from '../lesson.ts';
 
 /** Matches commands that act on another machine or inside a container. */
 const remoteCommand =

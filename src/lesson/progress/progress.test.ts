@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ClusterState } from '../trace/cluster-state.ts';
-import { Player } from '../session/player.ts';
-import type { Goal, Lesson } from './lesson.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
+import { Player } from '../../session/player.ts';
+import type { Goal, Lesson } from '../lesson.ts';
 import { Progress } from './progress.ts';
 
 const lesson: Lesson = {

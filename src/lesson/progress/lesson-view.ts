@@ -1,5 +1,5 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
-import type { DiagramKind, StepCost, Quiz } from './lesson.ts';
+import type { DiagramKind, StepCost, Quiz } from '../lesson.ts';
 
 export interface LessonView {
   readonly id: string;

@@ -1,15 +1,15 @@
 /** Tracks one step of a lesson, from the time when the learner started it. */
-import type { Ms, TraceEntry } from '../kernel/index.ts';
-import { recordOf } from '../trace/records.ts';
-import { watchRecordOf } from '../trace/watch-records.ts';
-import type { CompiledStep } from './goals/compiled.ts';
-import type { GoalView, StepCost, PredictionView, QuizView } from './lesson.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import { recordOf } from '../../trace/records.ts';
+import { watchRecordOf } from '../../trace/watch-records.ts';
+import type { CompiledStep } from '../goals/compiled.ts';
+import type { GoalView, StepCost, PredictionView, QuizView } from '../lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';
-import { callKind, clockKind, type CompiledExpression } from './goals/scope.ts';
-import type { GoalContext } from './goals/goal-context.ts';
+import { callKind, clockKind, type CompiledExpression } from '../goals/scope.ts';
+import type { GoalContext } from '../goals/goal-context.ts';
 import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
-import type { Answer } from './goals/answer.ts';
+import type { Answer } from '../goals/answer.ts';
 
 /** A hint appears once its condition has lasted a while, and stays long enough to be read. */
 const hintDelayMs: Ms = 2_000;

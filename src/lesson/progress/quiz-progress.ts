@@ -1,6 +1,6 @@
 /** Tracks the answers to a quiz, and grades them. */
-import { fnv1a } from '../kernel/fnv.ts';
-import type { Quiz, QuizView } from './lesson.ts';
+import { fnv1a } from '../../kernel/fnv.ts';
+import type { Quiz, QuizView } from '../lesson.ts';
 
 export class QuizProgress {
   private readonly quiz: Quiz;

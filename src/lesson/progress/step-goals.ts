@@ -1,11 +1,11 @@
 /** Tracks which goals of a step are active, and when all are met at the same time. */
-import type { Ms } from '../kernel/index.ts';
-import type { CompiledGoal } from './goals/compiled-goal.ts';
+import type { Ms } from '../../kernel/index.ts';
+import type { CompiledGoal } from '../goals/compiled-goal.ts';
 import { GoalProgress } from './goal-progress.ts';
-import type { GoalView } from './lesson.ts';
-import { noValue } from './goals/format-value.ts';
-import type { GoalContext } from './goals/goal-context.ts';
-import type { Answer } from './goals/answer.ts';
+import type { GoalView } from '../lesson.ts';
+import { noValue } from '../goals/format-value.ts';
+import type { GoalContext } from '../goals/goal-context.ts';
+import type { Answer } from '../goals/answer.ts';
 
 export class StepGoals {
   solvedAt: Ms | undefined;

@@ -1,16 +1,16 @@
 /** Tracks one goal of a step, from the time when it becomes active. */
-import type { Ms } from '../kernel/index.ts';
-import { explainCommandRule } from './goals/command-goal.ts';
-import type { CompiledGoal } from './goals/compiled-goal.ts';
-import { explain } from './goals/explain.ts';
-import type { GoalView, PartialObject, UnmetReason } from './lesson.ts';
-import { matches, findClosest } from './goals/match.ts';
-import { objectsIn, type ObjectsOf } from './goals/resources.ts';
-import type { CompiledExpression, LookUp } from './goals/scope.ts';
-import { noValue, formatValue } from './goals/format-value.ts';
-import type { GoalContext } from './goals/goal-context.ts';
-import { isAnswer, type Answer, answerValue } from './goals/answer.ts';
-import { TrafficCount } from './goals/traffic-count.ts';
+import type { Ms } from '../../kernel/index.ts';
+import { explainCommandRule } from '../goals/command-goal.ts';
+import type { CompiledGoal } from '../goals/compiled-goal.ts';
+import { explain } from '../goals/explain.ts';
+import type { GoalView, PartialObject, UnmetReason } from '../lesson.ts';
+import { matches, findClosest } from '../goals/match.ts';
+import { objectsIn, type ObjectsOf } from '../goals/resources.ts';
+import type { CompiledExpression, LookUp } from '../goals/scope.ts';
+import { noValue, formatValue } from '../goals/format-value.ts';
+import type { GoalContext } from '../goals/goal-context.ts';
+import { isAnswer, type Answer, answerValue } from '../goals/answer.ts';
+import { TrafficCount } from '../goals/traffic-count.ts';
 
 export class GoalProgress {
   readonly goal: CompiledGoal;

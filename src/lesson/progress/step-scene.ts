@@ -1,10 +1,10 @@
 /** Tracks the automatic events of a step: camera cues and scripted faults. */
-import type { Ms } from '../kernel/index.ts';
-import type { CompiledScene } from './goals/compiled-scene.ts';
-import { parseSubject, type ResolvedDiagram } from './diagram-subjects.ts';
-import type { CueView } from './lesson.ts';
-import type { CompiledExpression } from './goals/scope.ts';
-import type { GoalContext } from './goals/goal-context.ts';
+import type { Ms } from '../../kernel/index.ts';
+import type { CompiledScene } from '../goals/compiled-scene.ts';
+import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
+import type { CueView } from '../lesson.ts';
+import type { CompiledExpression } from '../goals/scope.ts';
+import type { GoalContext } from '../goals/goal-context.ts';
 import { podsOfTarget, resolveCueTarget } from './cue-target.ts';
 
 export class StepScene {
