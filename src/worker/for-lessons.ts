@@ -7,8 +7,8 @@ export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
 export { actionText, byCourseOrder } from '../lesson/course.ts';
-export { isCopy, type TypedLines } from '../lesson/copied-sessions.ts';
-export { editionOf, stepsOfEdition } from '../lesson/editions.ts';
+export { isCopy, type TypedLines } from '../lesson/results/copied-sessions.ts';
+export { editionOf, stepsOfEdition } from '../lesson/results/editions.ts';
 export {
   type DrillEntry,
   drillSet,
@@ -41,7 +41,7 @@ export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyCommand } from '../lesson/goals/read-only-commands.ts';
-export { resultOf, solvedStepsOf } from '../lesson/result.ts';
+export { resultOf, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   domainsOf,
   marksCsv,
@@ -52,7 +52,7 @@ export {
   type ResultRow,
   sanitize,
   withProblem,
-} from '../lesson/result-row.ts';
+} from '../lesson/results/result-row.ts';
 export { parseInterruption } from '../session/interruption.ts';
 export { parseFault } from '../world/inputs/parse-fault.ts';
 export type { Tasks } from './tasks.ts';

@@ -37,7 +37,7 @@ export type * from './inspection.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export * from './machine-views.ts';
 export type * from '../lesson/lesson.ts';
-export type { ResultFile } from '../lesson/result.ts';
+export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
 export type * from '../lesson/exams-data.ts';
 

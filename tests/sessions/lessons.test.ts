@@ -11,7 +11,7 @@ import { verifySolvedSteps } from '../../src/worker/sessions/verify-result.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
-import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
+import { solvedStepsOf, type ResultFile } from '../../src/lesson/results/result.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 

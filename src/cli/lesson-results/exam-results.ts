@@ -4,7 +4,7 @@ import type { Exam } from '../../lesson/exam/exam.ts';
 import { parseExamFile } from '../../lesson/exam/read-exam-file.ts';
 import { readExam } from '../../lesson/exam/read/read-exam.ts';
 import type { TaskScore } from '../../lesson/exam/score.ts';
-import { oneLine } from '../../lesson/result-row.ts';
+import { oneLine } from '../../lesson/results/result-row.ts';
 import { describeSessionProblem } from '../../session/session-file.ts';
 import { judgeSession } from '../../worker/sessions/judge-session.ts';
 import { UsageError } from '../command.ts';

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { readPack } from '../../lesson/pack.ts';
 import { UsageError } from '../command.ts';
-import { oneLine } from '../../lesson/result-row.ts';
+import { oneLine } from '../../lesson/results/result-row.ts';
 
 const maxPackBytes = 16 * 2 ** 20;
 

@@ -1,12 +1,12 @@
 /** `kubarium lesson results`: lists each learner's solved steps or exam points, from the files they handed in. */
 import { writeFile } from 'node:fs/promises';
-import { isCopy, type TypedLines, typedLinesOf } from '../../lesson/copied-sessions.ts';
+import { isCopy, type TypedLines, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import { examMarkOf, typedLinesOfExam, unjudgedTasks } from '../../lesson/exam/exam-mark.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { markOf } from '../../lesson/marks.ts';
+import { markOf } from '../../lesson/results/marks.ts';
 import { readLesson } from '../../lesson/read/index.ts';
-import { resultOf } from '../../lesson/result.ts';
+import { resultOf } from '../../lesson/results/result.ts';
 import {
   describeWrongClaims,
   marksCsv,
@@ -14,7 +14,7 @@ import {
   type ResultRow,
   sanitize,
   withProblem,
-} from '../../lesson/result-row.ts';
+} from '../../lesson/results/result-row.ts';
 import { verifySolvedSteps } from '../../worker/sessions/verify-result.ts';
 import { UsageError } from '../command.ts';
 import { descriptions } from '../descriptions.ts';

@@ -8,7 +8,7 @@ import {
   oneLine,
   type ResultRow,
   sanitize,
-} from '../../lesson/result-row.ts';
+} from '../../lesson/results/result-row.ts';
 
 export const tableHeader = ['NAME', 'LESSON', 'REACHED', 'WHEN (UTC)', 'FILE', 'NOTE'];
 

@@ -1,6 +1,6 @@
 /** Limits the time that the replay of one of several result files may take. */
 import { runInNewContext } from 'node:vm';
-import { maxReplaySeconds } from '../../lesson/result-row.ts';
+import { maxReplaySeconds } from '../../lesson/results/result-row.ts';
 import { UsageError } from '../command.ts';
 
 /** Runs a verification. Throws a UsageError if it takes too long, even inside one event. */

@@ -1,5 +1,5 @@
 /** A learner's mark for an exam, computed from the file that they handed in. */
-import { type TypedLines, typedLinesOf } from '../copied-sessions.ts';
+import { type TypedLines, typedLinesOf } from '../results/copied-sessions.ts';
 import type { ExamName } from '../exams-data.ts';
 import type { ExamFile } from './exam-file.ts';
 import type { Exam, Task } from './exam.ts';

@@ -1,15 +1,15 @@
 /** Marks handed-in files for the page, in a worker that the page ends if a file takes too long. */
 import type { Descriptions } from '../../api/open-api.ts';
 import { decodeTextFile } from '../../api/text-file.ts';
-import { type TypedLines, typedLinesOf } from '../../lesson/copied-sessions.ts';
+import { type TypedLines, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import { typedLinesOfExam } from '../../lesson/exam/exam-mark.ts';
 import type { Task } from '../../lesson/exam/exam.ts';
 import { parseExamFile } from '../../lesson/exam/read-exam-file.ts';
 import type { TaskScore } from '../../lesson/exam/score.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { type Mark, markOf } from '../../lesson/marks.ts';
-import { resultOf } from '../../lesson/result.ts';
+import { type Mark, markOf } from '../../lesson/results/marks.ts';
+import { resultOf } from '../../lesson/results/result.ts';
 import {
   describeSessionProblem,
   isSessionProblem,

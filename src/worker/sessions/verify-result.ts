@@ -1,7 +1,7 @@
 /** Verifies a result by replaying its session against the current version of the lesson. */
 import type { Descriptions } from '../../api/open-api.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { solvedStepsOf } from '../../lesson/result.ts';
+import { solvedStepsOf } from '../../lesson/results/result.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/without-kubectl.ts';

@@ -2,7 +2,7 @@
  * Recognizes a session that is a copy of another. Two learners may type the same commands, but not
  * at the same times.
  */
-import type { SessionFile } from '../session/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 
 /** The times at which a learner entered each command line. */
 export type TypedLines = ReadonlyMap<string, readonly number[]>;

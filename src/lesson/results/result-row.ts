@@ -1,7 +1,7 @@
 /** One handed-in file, as a row of the marks table and of its CSV file, in the terminal and on the page. */
-import { type CsvCell, formatCsv } from '../lib/csv.ts';
-import type { ExamMark } from './exam/exam-mark.ts';
-import { exams } from './exams-data.ts';
+import { type CsvCell, formatCsv } from '../../lib/csv.ts';
+import type { ExamMark } from '../exam/exam-mark.ts';
+import { exams } from '../exams-data.ts';
 import type { Mark } from './marks.ts';
 
 /** The real seconds that the replay of one session may take. An ordinary one takes a few. */

@@ -1,5 +1,5 @@
 /** Editions of a lesson: a later one adds steps at the end, and what was finished stays finished. */
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from '../lesson.ts';
 
 export const editionOf = ({ steps }: Lesson): number =>
   Math.max(1, ...steps.map(({ edition = 1 }) => edition));

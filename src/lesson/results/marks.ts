@@ -1,8 +1,8 @@
 /** A learner's mark for a lesson, computed from the file that they handed in. */
-import type { SessionFile } from '../session/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { editionOf, stepsOfEdition } from './editions.ts';
-import type { Lesson } from './lesson.ts';
-import { QuizProgress } from './progress/quiz-progress.ts';
+import type { Lesson } from '../lesson.ts';
+import { QuizProgress } from '../progress/quiz-progress.ts';
 import { resultOf } from './result.ts';
 
 export interface Mark {

@@ -2,7 +2,7 @@
  * The result that a learner hands in: the session and the learner's name. The steps that it lists
  * are only a claim, which a replay verifies.
  */
-import type { SessionFile } from '../session/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
