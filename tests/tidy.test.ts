@@ -23,7 +23,7 @@ const simulation = [
   'lesson',
 ];
 /** All folders of src/, lowest first. A folder never imports a later one. */
-const layers = [...simulation, 'worker', 'scene', 'app', 'cli'];
+const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli'];
 const base = ['kernel', 'lib', 'api', 'host'];
 /** Folders that may import only some of the lower ones. */
 const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
@@ -43,7 +43,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/saved',
     'scene',
   ],
-  cli: [...simulation, 'worker'],
+  cli: [...simulation, 'views', 'worker'],
 };
 /** Banned in the simulation, each with what to use instead. */
 const nondeterministic: readonly (readonly [RegExp, string])[] = [

@@ -5,7 +5,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Machine } from '../host/index.ts';
 import type { Completion } from '../lib/tab-completion.ts';
-import { completeInPod } from '../worker/queries/complete.ts';
+import { completeInPod } from '../views/queries/complete.ts';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
 import { timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';

@@ -16,8 +16,9 @@ import {
   type MachineDetails,
   type MachineQuery,
   runMachineQuery,
-} from './queries/machine-query.ts';
-import { Observer } from './observer/observer.ts';
+} from '../views/queries/machine-query.ts';
+import { Observer } from '../views/observer/observer.ts';
+import type { ObservedWorld } from '../views/observed-world.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
 import type { HistoryMark, TimedMove } from './protocol.ts';
 
@@ -35,23 +36,14 @@ export const inputMonitor: { beforeInput?: (at: Ms) => void } = {};
 /** Limits that never stop an advance. */
 export const unlimited: AdvanceLimits = { stopsAtInterest: false, isOver: () => false };
 
-export interface Engine {
-  readonly definition: WorldDefinition;
-  readonly epoch: number;
-  readonly observer: Observer;
-  /** The learner's progress, if a lesson is running. */
-  readonly lesson: Progress | undefined;
+export interface Engine extends ObservedWorld {
   readonly outcomes: CommandOutcomes;
-  /** The simulated time that is shown. */
-  readonly now: Ms;
   /** The furthest time that any machine has reached. New inputs must come after it. */
   readonly reached: Ms;
   /** Whether an entry that starts a new sentence is held back until the next advance. */
   readonly isBeforeSentence: boolean;
   /** How long the last event stays interesting, in simulated ms. Undefined if none was. */
   readonly interestMs: number | undefined;
-  /** The machines in this thread, by name. Always includes the control plane and the laptop. */
-  readonly machines: ReadonlyMap<string, Machine>;
   readonly stats: Readonly<Record<string, number>>;
   /** Called with each trace entry as it is shown. */
   onEntry: ((entry: TraceEntry) => void) | undefined;
@@ -64,7 +56,6 @@ export interface Engine {
   halt(): void;
   /** Replaces the list of inputs. Those already entered must be unchanged. */
   setInputs(inputs: readonly TimelineEntry[]): void;
-  queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
   /** Returns the time and hash of the trace, or undefined if events at this time are pending. */
   mark(): Promise<HistoryMark | undefined>;
 }

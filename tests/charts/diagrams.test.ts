@@ -11,7 +11,7 @@ import { placements } from '../../src/app/workspace/statecharts/placements.ts';
 import type { Box } from '../../src/scene/geometry.ts';
 import { dictionaryOf, wordsByChart } from '../../src/app/workspace/statecharts/words/index.ts';
 import { chartsByComponent, chartsOfSubject } from '../../src/lesson/chart-subjects.ts';
-import { shapeOf } from '../../src/worker/diagrams/statechart/shape.ts';
+import { shapeOf } from '../../src/views/diagrams/statechart/shape.ts';
 import { charts } from '../../src/world/chart-list.ts';
 
 const shapes = charts.map(({ machine }) => shapeOf(machine));

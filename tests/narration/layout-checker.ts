@@ -14,7 +14,7 @@ import { type Box, overlaps } from '../../src/scene/geometry.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import { createOverlay } from '../../src/scene/overlay/overlay.ts';
 import { widthOf } from '../../src/scene/overlay/shapes.ts';
-import type { Observer } from '../../src/worker/observer/observer.ts';
+import type { Observer } from '../../src/views/observer/observer.ts';
 
 /**
  * The view's size on a desktop, a small laptop, a tablet and a phone (both orientations), and a

@@ -13,7 +13,7 @@ import { reasonInChinese } from '../../src/app/words/reasons.zh.ts';
 import { createSentences as english } from '../../src/app/words/narration.en.ts';
 import { type Sentence, plain } from '../../src/app/words/narration.ts';
 import { createSentences as chinese } from '../../src/app/words/narration.zh.ts';
-import { Observer } from '../../src/worker/observer/observer.ts';
+import { Observer } from '../../src/views/observer/observer.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { Player, durationMs } from '../../src/session/player.ts';
 import { LayoutChecker } from './layout-checker.ts';

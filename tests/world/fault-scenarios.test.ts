@@ -6,7 +6,7 @@ import { cleanUpOutages } from '../../src/verify/chaos/outages.ts';
 import { ScriptTracker } from '../../src/verify/chaos/script-tracker.ts';
 import { type Input, World, worldByName } from '../../src/world/index.ts';
 import { invariants, Watchdog } from '../../src/verify/invariants/index.ts';
-import { Observer } from '../../src/worker/observer/observer.ts';
+import { Observer } from '../../src/views/observer/observer.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('three-nodes')!;

@@ -4,7 +4,7 @@ import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
-import { homeFilesOf } from '../../worker/queries/console-queries.ts';
+import { homeFilesOf } from '../../views/queries/console-queries.ts';
 import type { Input, TimedInput } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';

@@ -3,24 +3,24 @@
  * world, at its speed. Each page has its own past, which a private director replays from the
  * history.
  */
-import { findStuckObject } from '../../worker/queries/stuck.ts';
+import { findStuckObject } from '../../views/queries/stuck.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
-import { queryDiagram } from '../../worker/diagrams/query.ts';
-import type { DiagramRequest, DiagramView } from '../../worker/diagrams/types.ts';
-import { inspect } from '../../worker/queries/inspect.ts';
+import { queryDiagram } from '../../views/diagrams/query.ts';
+import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts';
+import { inspect } from '../../views/queries/inspect.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import {
   completeAt,
   filesAt,
   homeFilesOf,
   readFileAt,
-} from '../../worker/queries/console-queries.ts';
-import { diffOf } from '../../worker/queries/diff.ts';
+} from '../../views/queries/console-queries.ts';
+import { diffOf } from '../../worker/manifest-diff.ts';
 import { Breakpoints } from '../../worker/playback/breakpoints.ts';
 import { SentViews } from '../../worker/playback/sent-views.ts';
 import { SessionDirector } from '../../worker/director.ts';
-import { editorSchema } from '../../worker/queries/editor-schema.ts';
+import { editorSchema } from '../../views/queries/editor-schema.ts';
 import { descriptions } from '../descriptions.ts';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import type {

@@ -2,7 +2,7 @@
  * A served world that several pages watch. It keeps its history up to a limit, so that a page can
  * look back.
  */
-import { followContext } from '../../worker/queries/current-context.ts';
+import { followContext } from '../../views/queries/current-context.ts';
 import type { Playback, SessionFile, ViewUpdate, TimedInput } from '../../worker/protocol.ts';
 import type { Machine } from '../../host/index.ts';
 import type { TraceEntry } from '../../kernel/index.ts';

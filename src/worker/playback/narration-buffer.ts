@@ -3,7 +3,7 @@
  * has been read.
  */
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { Narrator } from '../observer/narrator.ts';
+import type { Narrator } from '../../views/observer/narrator.ts';
 
 export class NarrationBuffer {
   /** Whether the next entry that starts a sentence is held back. */

@@ -1,7 +1,7 @@
 /** Steps through the narration one sentence at a time. */
 import type { Engine } from '../engine.ts';
 import type { AdvanceOptions } from './advance-in-slices.ts';
-import { mergeWindowMs } from '../observer/narrator.ts';
+import { mergeWindowMs } from '../../views/observer/narrator.ts';
 
 /** How far ahead to search for the next sentence, in simulated ms. */
 const searchLimitMs = 600_000;

@@ -1,6 +1,6 @@
 /** Previews another time by advancing a spare engine. The shown engine does not move. */
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
-import { clusterPreviewOf } from '../observer/cluster-preview.ts';
+import { clusterPreviewOf } from '../../views/observer/cluster-preview.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { ClusterPreview } from '../protocol.ts';
 import type { ReplayCheckpoints } from './replay-checkpoints.ts';

@@ -1,7 +1,7 @@
 /** Watches the transitions of statecharts for the states on which the learner wants to pause. */
 import type { ChartTransition, TraceEntry } from '../../kernel/index.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
-import { describeInstance, isInScope } from '../diagrams/statechart/scope.ts';
+import { describeInstance, isInScope } from '../../views/diagrams/statechart/scope.ts';
 import type { StateBreakpoint, StateHit } from '../protocol.ts';
 
 /** How many of the latest transitions are kept, to show the path of an instance that is forgotten at once. */

@@ -1,7 +1,7 @@
 /** Sends changes to the page, one update at a time, so a busy page gets fewer, larger updates. */
 import type { Engine } from '../engine.ts';
 import type { LessonView, UpdateListener, Playback, ViewUpdate } from '../protocol.ts';
-import { followContext } from '../queries/current-context.ts';
+import { followContext } from '../../views/queries/current-context.ts';
 import { SentViews } from './sent-views.ts';
 
 /**

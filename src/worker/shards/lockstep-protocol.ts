@@ -4,7 +4,7 @@
  */
 import type { RecordedChoices, ShardMessage, TraceEntry } from '../../kernel/index.ts';
 import type { Watch } from '../../trace/watch-records.ts';
-import type { MachineQuery, MachineDetails } from '../queries/machine-query.ts';
+import type { MachineQuery, MachineDetails } from '../../views/queries/machine-query.ts';
 import type { SessionFile, TimedInput } from '../protocol.ts';
 
 export type ToShard =

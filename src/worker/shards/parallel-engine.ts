@@ -17,8 +17,8 @@ import {
   type MachineQuery,
   type MachineDetails,
   runMachineQuery,
-} from '../queries/machine-query.ts';
-import type { Observer } from '../observer/observer.ts';
+} from '../../views/queries/machine-query.ts';
+import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { HistoryMark, TimedMove } from '../protocol.ts';
 

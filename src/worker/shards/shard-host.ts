@@ -10,7 +10,7 @@ import {
   type MachineQuery,
   type MachineDetails,
   runMachineQuery,
-} from '../queries/machine-query.ts';
+} from '../../views/queries/machine-query.ts';
 
 /** Limits that never stop an advance. */
 const unlimited = { stopsAtInterest: false, isOver: () => false };

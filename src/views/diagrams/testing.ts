@@ -1,0 +1,74 @@
+/** A test harness for diagrams: one world that runs commands and answers the page's query. */
+import '../../worker/install-kubectl.ts';
+import type { DiagramKind } from '../../lesson/lesson.ts';
+import type { TimelineEntry } from '../../session/timeline-entry.ts';
+import type { Input } from '../../world/inputs/input.ts';
+import { type WorldDefinition, worldByName } from '../../world/without-kubectl.ts';
+import { InlineEngine, unlimited } from '../../worker/engine.ts';
+import { builders } from './index.ts';
+import { queryDiagram } from './query.ts';
+
+export class DiagramHarness {
+  readonly engine: InlineEngine;
+  private readonly inputs: TimelineEntry[] = [];
+  private prompts = 0;
+
+  constructor(world = 'three-nodes') {
+    const definition = worldByName(world) as WorldDefinition;
+    const { inputs } = this;
+    this.engine = new InlineEngine({ definition, seed: 1, epoch: Date.UTC(2026, 0, 5), inputs });
+    this.engine.onEntry = ({ record }) => {
+      if (record.type === 'prompt' && record['isAtPrompt'] === true) this.prompts += 1;
+    };
+    this.advance(definition.openAt);
+  }
+
+  advance(ms: number): void {
+    this.engine.advance(this.engine.now + ms, unlimited);
+  }
+
+  /** Types command lines on the console, and waits for the prompt after each. */
+  run(...lines: readonly string[]): void {
+    for (const line of lines) {
+      const { prompts, engine } = this;
+      const end = engine.now + 300_000;
+      this.inputs.push({
+        at: engine.now + 1,
+        input: { type: 'line', terminal: 'console', text: line },
+      });
+      while (this.prompts === prompts) {
+        if (engine.now > end) throw new Error(`"${line}" did not finish`);
+        this.advance(250);
+      }
+    }
+  }
+
+  /** Gives the world an input, such as a fault or a visit in the browser. */
+  give(input: Input): void {
+    this.inputs.push({ at: this.engine.now + 1, input });
+    this.advance(1_000);
+  }
+
+  /** Returns the latest diagram of a kind, as a step without a subject shows it. */
+  async latest<Data>(kind: DiagramKind): Promise<Data | undefined> {
+    return (await builders[kind]?.build(undefined, this.engine)) as Data | undefined;
+  }
+
+  /** Applies a manifest that is written on one line, without single quotes. */
+  apply(manifest: string): void {
+    this.run(`echo '${manifest.replaceAll(/\s+/g, ' ')}' | kubectl apply -f -`);
+  }
+
+  /** Returns the key in the cluster view of `Pod/web` or `machine/worker-1`. */
+  keyOf(target: string): string {
+    const [kind = '', name] = target.split('/');
+    const all = [...this.engine.observer.cluster.of(kind).values()];
+    return all.find(({ metadata }) => metadata.name === name)?.metadata.uid ?? target;
+  }
+
+  /** Returns a diagram's data for a selection, or undefined if that diagram does not apply. */
+  async dataOf<Data>(kind: DiagramKind, target: string): Promise<Data | undefined> {
+    const view = await queryDiagram(this.engine, { selected: this.keyOf(target), preferred: kind });
+    return view?.kind === kind ? (view.data as Data | undefined) : undefined;
+  }
+}

@@ -1,0 +1,20 @@
+import type { Machine } from '../host/index.ts';
+import type { Ms } from '../kernel/index.ts';
+import type { Progress } from '../lesson/progress/progress.ts';
+import type { WorldDefinition } from '../world/without-kubectl.ts';
+import type { Observer } from './observer/observer.ts';
+import type { MachineDetails, MachineQuery } from './queries/machine-query.ts';
+
+/** The parts of a running world that queries and diagrams read. */
+export interface ObservedWorld {
+  readonly definition: WorldDefinition;
+  readonly epoch: number;
+  readonly observer: Observer;
+  /** The learner's progress, if a lesson is running. */
+  readonly lesson: Progress | undefined;
+  /** The simulated time that is shown. */
+  readonly now: Ms;
+  /** The machines in this thread, by name. Always includes the control plane and the laptop. */
+  readonly machines: ReadonlyMap<string, Machine>;
+  queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
+}

@@ -1,0 +1,79 @@
+/** Narrates writes to workloads, Services and all other kinds without their own file. */
+import type { ApiObject } from '../../../api/object.ts';
+import type { Deployment, ReplicaSet, Service } from '../../../api/types.gen.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { Activity } from '../../views.ts';
+import {
+  type ActivityDraft,
+  type ObservedWrite,
+  controllerOf,
+  draft,
+  learner,
+  lifecycleActivity,
+  narratedObjectOf,
+} from './draft.ts';
+
+export function objectActivity(write: ObservedWrite): ActivityDraft | undefined {
+  const { at, user, object, previous, because } = write;
+  // Each object that the learner creates gets its own sentence, with details from its spec.
+  const about = user === learner && previous === undefined ? object.metadata.uid : '';
+  const life = lifecycleActivity(write, () => ({ facts: factsOf(object), about }));
+  if (life !== undefined || previous === undefined) return life;
+  if (object.metadata.deletionTimestamp !== undefined) return undefined;
+  const options = { because, things: [narratedObjectOf(object)], about: object.metadata.uid };
+  const [before, after] = [factsOf(previous), factsOf(object)];
+  if (before['wanted'] !== after['wanted']) {
+    const change = { ...after, had: before['wanted'] ?? 0 };
+    const facts = hasActiveSibling(object, write.cluster) ? { ...change, isExchange: 1 } : change;
+    return draft(at, user, 'scaled', { ...options, facts });
+  }
+  if (before['images'] !== after['images']) {
+    const facts = { ...after, before: before['images'] ?? '' };
+    return draft(at, user, 'renewed', { ...options, facts });
+  }
+  if (isComplete(object) && !isComplete(previous)) {
+    return draft(at, user, 'complete', { ...options, facts: after });
+  }
+  const { generation } = object.metadata;
+  const isSame = generation === previous.metadata.generation;
+  return isSame && (generation !== undefined || user !== learner)
+    ? undefined
+    : draft(at, user, 'changed', options);
+}
+
+/** Returns the parts of an object's spec that a sentence can mention. */
+function factsOf(object: ApiObject): Activity['facts'] {
+  if (object.kind === 'Service') {
+    const [label] = Object.entries((object as Service).spec?.selector ?? {});
+    return label === undefined ? {} : { label: label.join('=') };
+  }
+  const owner = controllerOf(object)?.name;
+  const { spec } = object as Deployment | ReplicaSet;
+  const images = spec?.template?.spec?.containers?.map(({ image }) => image).join(', ');
+  return {
+    ...(owner === undefined ? {} : { owner }),
+    ...(spec?.replicas === undefined ? {} : { wanted: spec.replicas }),
+    ...(images === undefined ? {} : { images }),
+  };
+}
+
+/** Whether another ReplicaSet of the same Deployment also has replicas, as in a rolling update. */
+function hasActiveSibling(object: ApiObject, cluster: ClusterState): boolean {
+  const owner = controllerOf(object)?.uid;
+  if (owner === undefined) return false;
+  return [...cluster.of<ReplicaSet>('ReplicaSet').values()].some(
+    (each) =>
+      each.metadata.uid !== object.metadata.uid &&
+      controllerOf(each)?.uid === owner &&
+      (each.spec?.replicas ?? 0) > 0,
+  );
+}
+
+/** Whether all Pods of a Deployment are up to date and ready. */
+function isComplete(object: ApiObject): boolean {
+  if (object.kind !== 'Deployment') return false;
+  const { spec, status = {} } = object as Deployment;
+  const wanted = spec?.replicas ?? 1;
+  const { replicas, updatedReplicas, readyReplicas } = status;
+  return wanted > 0 && [replicas, updatedReplicas, readyReplicas].every((each) => each === wanted);
+}

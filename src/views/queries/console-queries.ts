@@ -1,0 +1,48 @@
+/**
+ * Queries from the console and the editor about the shown time, in whichever thread machines run.
+ */
+import type { HomeFile } from '../../lib/file-import.ts';
+import { readHomeFiles } from '../../world/inputs/home-files.ts';
+import { machineOfTerminal, namesObjects } from './complete.ts';
+import { observerOfContext } from './current-context.ts';
+import type { ObservedWorld } from '../observed-world.ts';
+import type { Completion } from '../../lib/tab-completion.ts';
+
+export async function completeAt(
+  world: ObservedWorld | undefined,
+  terminal: string,
+  line: string,
+  cursor: number,
+): Promise<Completion> {
+  if (world === undefined) return { from: cursor, candidates: [] };
+  const machine = machineOfTerminal(world.definition.machines, terminal);
+  const context = /\s--context[= ](\S+)/.exec(line)?.[1];
+  const objects = namesObjects(line) ? [...observerOfContext(world, context).objects.values()] : [];
+  const request = { type: 'complete', line, cursor, objects } as const;
+  const details = await world.queryMachine(machine, request);
+  return details?.completion ?? { from: cursor, candidates: [] };
+}
+
+/** Returns the files below the home directory that the editor offers. Hidden folders are left out. */
+export const filesAt = (world: ObservedWorld | undefined): readonly string[] =>
+  homeFilesOf(world)
+    .map(({ path }) => path)
+    .filter((path) => editable.test(path) && !/(^|\/)\.[^/]*\//.test(path));
+
+/** Manifests, and the other files of an image or a chart. */
+const editable =
+  /\.(ya?ml|json|html?|css|tpl|conf|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i;
+
+export function homeFilesOf(world: Pick<ObservedWorld, 'machines'> | undefined): HomeFile[] {
+  const files = laptop(world)?.files;
+  return files === undefined ? [] : readHomeFiles(files, '/home/learner');
+}
+
+export function readFileAt(world: ObservedWorld | undefined, path: string): string | undefined {
+  return laptop(world)?.files.read(path.startsWith('/') ? path : `/home/learner/${path}`);
+}
+
+function laptop(world: Pick<ObservedWorld, 'machines'> | undefined) {
+  const machines = [...(world?.machines.values() ?? [])];
+  return machines.find(({ description }) => description.role === 'workstation');
+}

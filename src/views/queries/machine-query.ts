@@ -1,0 +1,105 @@
+/**
+ * Queries that need the machine itself: live statecharts, processes, routes, files. They run in the
+ * machine's thread (the director's or a shard's) and return plain data.
+ */
+import type { Pod } from '../../api/types.gen.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Machine } from '../../host/index.ts';
+import type { ConfigBinding } from '../diagrams/config-bindings.ts';
+import {
+  type ConfigValue,
+  readConfigValues,
+  readDirectory,
+  readLayers,
+} from '../diagrams/machine-readers.ts';
+import type { ChartScope, DirectoryListing, MachineData } from '../diagrams/types.ts';
+import { type ChartReading, readChart, readQueueActivity } from '../diagrams/statechart/reader.ts';
+import {
+  type EngineName,
+  readImageStore,
+  type StoreContents,
+} from '../diagrams/image-store-reader.ts';
+import { completeOn } from './complete.ts';
+import { reflectorTable } from './inspect/component.ts';
+import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
+import { sampleUsage, type UsageSample } from '../diagrams/node-usage.ts';
+import type { DecisionFacts } from '../observer/observer.ts';
+import type { Completion } from '../../lib/tab-completion.ts';
+
+export type MachineQuery =
+  | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
+  | { readonly type: 'machine' }
+  | { readonly type: 'usage' }
+  | { readonly type: 'component'; readonly name: string }
+  | {
+      readonly type: 'config-values';
+      readonly uid: string;
+      readonly bindings: readonly ConfigBinding[];
+    }
+  | { readonly type: 'directory'; readonly path: string; readonly hasText: boolean }
+  | { readonly type: 'layers' }
+  | { readonly type: 'chart'; readonly scope: ChartScope; readonly instance: string | undefined }
+  | { readonly type: 'queues'; readonly since: number }
+  | { readonly type: 'image-store'; readonly engine?: EngineName }
+  /** Tab completion. `objects` are the objects that a command may name. */
+  | {
+      readonly type: 'complete';
+      readonly line: string;
+      readonly cursor: number;
+      readonly objects: readonly ApiObject[];
+    };
+
+export interface MachineDetails {
+  readonly tables: readonly Table[];
+  readonly usage?: UsageSample;
+  readonly completion?: Completion;
+  readonly configValues?: readonly ConfigValue[];
+  readonly directory?: DirectoryListing | undefined;
+  readonly layers?: MachineData;
+  readonly chart?: ChartReading;
+  readonly queues?: ReturnType<typeof readQueueActivity>;
+  readonly imageStore?: StoreContents;
+}
+
+const noDetails: MachineDetails = { tables: [] };
+
+export function runMachineQuery(machine: Machine, request: MachineQuery): MachineDetails {
+  switch (request.type) {
+    case 'pod':
+      return { tables: podTables(request.pod, machine, request.decision) };
+    case 'machine':
+      return { tables: machine.isOn ? machineTables(machine) : [] };
+    case 'usage':
+      return { ...noDetails, usage: sampleUsage(machine) };
+    case 'component':
+      return component(machine, request.name);
+    case 'config-values':
+      return {
+        ...noDetails,
+        configValues: readConfigValues(machine, request.uid, request.bindings),
+      };
+    case 'directory':
+      return { ...noDetails, directory: readDirectory(machine, request.path, request.hasText) };
+    case 'layers':
+      return { ...noDetails, layers: readLayers(machine) };
+    case 'chart':
+      return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
+    case 'queues':
+      return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
+    case 'image-store':
+      return { ...noDetails, imageStore: readImageStore(machine, request.engine) };
+    case 'complete': {
+      const { line, cursor, objects } = request;
+      return { ...noDetails, completion: completeOn(machine, objects, line, cursor) };
+    }
+  }
+}
+
+function component(machine: Machine, name: string): MachineDetails {
+  const processes = [...machine.processes.values()].filter(({ program }) => program.name === name);
+  return {
+    tables: [processTable(processes), reflectorTable(machine, name)].filter(
+      ({ rows }) => rows.length > 0,
+    ),
+  };
+}
