@@ -6,7 +6,7 @@ import { completeAt } from './console-queries.ts';
 import { simpleCommand } from './complete.ts';
 import { diffOf } from '../../worker/manifest-diff.ts';
 import { inspect } from './inspect.ts';
-import type { SessionFile, TimedInput } from '../views.ts';
+import type { SessionFile, TimedInput } from '../../worker/protocol.ts';
 
 // Replaying a world is slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
