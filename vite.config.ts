@@ -5,7 +5,6 @@ import { CSP, csp } from './build/csp.ts';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { offline } from './build/offline.ts';
-import { compactClasses } from './build/compact-classes.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
 const monacoAlias = {
@@ -19,34 +18,16 @@ const prettierAlias = {
   replacement: fileURLToPath(new URL('./src/app/workspace/editor/no-prettier.ts', import.meta.url)),
 };
 
-/** d3-zoom imports d3-transition, about 10 kB that the camera never calls. */
-const transitionAlias = {
-  find: /^d3-transition$/,
-  replacement: fileURLToPath(
-    new URL('./src/app/workspace/cluster-view/no-transition.ts', import.meta.url),
-  ),
-};
-
 const visit = firstVisit('src/app/state/opening.ts');
 
-/** Profiling the worker takes most of a build. The bundler need not warn about it. */
+/** Bundling the worker takes much of a build. The bundler need not warn about it. */
 const checks = { bundlerTimings: false };
 
 export default defineConfig({
   base: './',
-  resolve: { alias: [monacoAlias, prettierAlias, transitionAlias] },
+  resolve: { alias: [monacoAlias, prettierAlias] },
   plugins: [svelte(), lessons(), csp(), visit.page, offline('src/app/sw.js')],
-  worker: {
-    format: 'es',
-    plugins: () => [compactClasses(), visit.worker],
-    rolldownOptions: {
-      checks,
-      // Marks which module each part of a bundle comes from.
-      experimental: { attachDebugInfo: 'simple' },
-      // Workers are not bundled again, so annotation comments would only add size.
-      output: { minify: true, comments: { annotation: false } },
-    },
-  },
+  worker: { format: 'es', plugins: () => [visit.worker], rolldownOptions: { checks } },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the
   // development server reloads the page when the editor is first opened.
   optimizeDeps: {
@@ -57,7 +38,7 @@ export default defineConfig({
     // Polyfills for these are in src/worker/builtins.ts and src/app/older-browsers. Older browsers
     // get a message from public/browser-check.js.
     target: ['chrome109', 'firefox115', 'safari16.4'],
-    sourcemap: false,
+    sourcemap: true,
     chunkSizeWarningLimit: 4000,
     rolldownOptions: {
       checks,

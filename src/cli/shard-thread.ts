@@ -1,5 +1,4 @@
 /** A thread that runs one shard of a world, for `replay --workers`. */
-import '../worker/install-kubectl.ts';
 import { parentPort } from 'node:worker_threads';
 import { expose } from 'comlink';
 import nodeEndpoint from 'comlink/dist/esm/node-adapter.mjs';

@@ -49,7 +49,7 @@ export class Machine {
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
   /** Returns the content at a URL on the simulated internet. */
-  web: (url: string) => string | undefined = () => undefined;
+  web: (url: string, choices?: Site['choices']) => string | undefined = () => undefined;
   /**
    * Returns whether a server on the simulated internet is reachable from here. The world sets this.
    */

@@ -11,7 +11,7 @@ import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
 import { karmadaControllerManager, karmadactl, karmadaScheduler } from './karmada/index.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
-import { kubectl } from './kubectl/lazy.ts';
+import { kubectl } from './kubectl/kubectl.ts';
 import { minikube } from './minikube/index.ts';
 import { standin } from './standin/index.ts';
 import { yq } from './yq/index.ts';

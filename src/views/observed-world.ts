@@ -1,7 +1,7 @@
 import type { Machine } from '../host/index.ts';
 import type { Ms } from '../kernel/index.ts';
 import type { Progress } from '../lesson/progress/progress.ts';
-import type { WorldDefinition } from '../world/without-kubectl.ts';
+import type { WorldDefinition } from '../world/index.ts';
 import type { Observer } from './observer/observer.ts';
 import type { MachineDetails, MachineQuery } from './queries/machine-query.ts';
 

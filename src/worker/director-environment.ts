@@ -19,6 +19,4 @@ export interface DirectorEnvironment {
   readonly startShard?: StartShard;
   /** Returns the descriptions of the API's fields, which `kubectl explain` and the editor show. */
   readonly descriptions: () => Descriptions;
-  /** Fetches every missing chunk, and retries until all are loaded. Absent where there are none. */
-  loadAllChunks?(): Promise<void>;
 }

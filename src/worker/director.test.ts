@@ -16,6 +16,21 @@ const podsOf = ({ pods }: { pods: readonly { name: string }[] }) =>
   pods.map(({ name }) => name).filter((name) => name.startsWith('nginx'));
 
 describe('the director', () => {
+  it('runs a line that is typed while a lesson opens after its setup', async () => {
+    const { director } = new DirectorHarness();
+    const isCreated = '"shop" in cm';
+    const lesson = {
+      ...{ id: 'shop', minutes: 1, world: { name: 'three-nodes', seed: 1 }, names: {} },
+      setup: { apply: [], run: [{ command: 'kubectl create configmap shop' }], until: isCreated },
+      steps: [{ id: 'first', goals: [{ id: 'shop', cel: isCreated }], hints: [] }],
+    };
+    await Promise.all([director.open({ lesson }), director.act(line('echo hello'))]);
+    const session = await director.export();
+    expect(session.branches).toBeUndefined();
+    expect(session.inputs.at(-1)?.input).toEqual(line('echo hello'));
+    expect(session.inputs.at(-1)?.at).toBeGreaterThan(session.lesson?.moves[0]?.at);
+  });
+
   it('opens a world at its opening time, plays, pauses and acts', async () => {
     const harness = await opened(10);
     expect(harness.updates[0]).toMatchObject({ reset: true });

@@ -1,6 +1,6 @@
 /** Runs a session (play, pause, seek, undo, fork) and publishes updates. It decides only pacing. */
 import { timeResolution } from '../kernel/index.ts';
-import { defaultWorld } from '../world/without-kubectl.ts';
+import { defaultWorld } from '../world/index.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
 import { Queries } from './director-queries.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
@@ -40,18 +40,15 @@ import type {
 import { ParallelEngine } from './shards/parallel-engine.ts';
 import { replayTimeLimit } from './playback/replay-time-limit.ts';
 import { isReading } from './playback/reading.ts';
-import { chunkLoad, throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { updateRecord } from './sessions/update-record.ts';
 import { BranchMigration } from './sessions/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
 import { maxPlayedMs } from '../session/session-limits.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
-import { movesOf, type TimelineEntry } from '../session/timeline-entry.ts';
+import type { TimelineEntry } from '../session/timeline-entry.ts';
 import { frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
-
-type Task = () => Promise<void>;
 
 export class SessionDirector extends Queries implements Director {
   readonly environment: DirectorEnvironment;
@@ -62,6 +59,7 @@ export class SessionDirector extends Queries implements Director {
   checkpoints = new ReplayCheckpoints(0, this.engineOptions);
   private engine: Engine | undefined;
   private crashed: ((crash: CrashReport) => void) | undefined;
+  private opening: Promise<unknown> | undefined;
   private isPlaying = true;
   private advancing: Promise<void> | undefined;
   private readonly handover = new Handover();
@@ -84,7 +82,13 @@ export class SessionDirector extends Queries implements Director {
     environment.every(frameMs, () => this.tick());
   }
 
-  async open(opening: OpenRequest): Promise<SessionProblem | undefined> {
+  open(request: OpenRequest): Promise<SessionProblem | undefined> {
+    const opened = this.openSession(request);
+    this.opening = opened.catch(() => undefined);
+    return opened;
+  }
+
+  private async openSession(opening: OpenRequest): Promise<SessionProblem | undefined> {
     const requested = requestedTimeline(opening);
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
@@ -121,7 +125,9 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async act(input: Input): Promise<void> {
-    await this.recover();
+    // An input before a lesson's setup would start a branch without it.
+    await this.opening;
+    await this.seeking.whenIdle();
     // Wait for the shards, which could otherwise run past the input's time.
     await this.advancing;
     const { engine } = this;
@@ -188,15 +194,7 @@ export class SessionDirector extends Queries implements Director {
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.restartStep(true);
     // A move takes effect at once, even while paused.
-    const { timeline } = this;
-    const retry = async (): Promise<void> => {
-      const isRecorded = movesOf(timeline.current.inputs).some((entry) => entry.move === move);
-      if ((await this.replayBranch()) && !isRecorded) await this.move(move);
-    };
-    await this.runSeek(
-      (isWanted) => playMove(engine, timeline, move, this.slices(isWanted)),
-      retry,
-    );
+    await this.runSeek((isWanted) => playMove(engine, this.timeline, move, this.slices(isWanted)));
     this.afterAdvance();
     if (move.do === 'begin') this.play();
   }
@@ -262,9 +260,7 @@ export class SessionDirector extends Queries implements Director {
     const { engine } = this;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
-    const retry = async () =>
-      void ((await this.replayBranch()) && (await this.beginLesson(lesson)));
-    await this.runSeek((isWanted) => setUpLesson(engine, this.slices(isWanted)), retry);
+    await this.runSeek((isWanted) => setUpLesson(engine, this.slices(isWanted)));
     this.afterAdvance();
     if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
@@ -288,8 +284,6 @@ export class SessionDirector extends Queries implements Director {
     const replay = async (isCurrent: () => boolean): Promise<void> => {
       const { inputs } = this.timeline.current;
       this.releaseEngine();
-      if (chunkLoad.hasFailed) await this.loadAllChunks();
-      if (!isCurrent()) return;
       const until = await this.migration.migrate(this, wanted, this.slices(isCurrent));
       if (until === undefined) return;
       const engine = this.checkpoints.take(until, inputs);
@@ -309,40 +303,14 @@ export class SessionDirector extends Queries implements Director {
       this.install(engine);
       this.lastSeek = this.environment.now() - began;
     };
-    await this.runSeek(replay, () => this.goTo(wanted, isFar));
-  }
-
-  /** Waits for any seek. After a chunk failed to load, fetches all chunks and replays the history. */
-  async recover(): Promise<void> {
-    const { engine, isPlaying } = this;
-    if (chunkLoad.hasFailed && !this.seeking.isRunning) {
-      await (engine === undefined ? this.loadAllChunks() : this.goTo(this.lastGood));
-      if (isPlaying) this.play();
-    }
-    await this.seeking.whenIdle();
-    if (chunkLoad.hasFailed) await this.recover();
-  }
-
-  /** Replays the current branch to its end. Returns false if another one was opened meanwhile. */
-  private async replayBranch(): Promise<boolean> {
-    const { current } = this.timeline;
-    await this.goTo(current.until);
-    return this.timeline.current === current;
-  }
-
-  private async loadAllChunks(): Promise<void> {
-    await this.environment.loadAllChunks?.();
-    chunkLoad.hasFailed = false;
+    await this.runSeek(replay);
   }
 
   /** Releases the current engine, and keeps it as a checkpoint if it is still usable. */
   private releaseEngine(): void {
     const { engine } = this;
     if (engine instanceof ParallelEngine) engine.close();
-    if (chunkLoad.hasFailed) {
-      if (engine instanceof ParallelEngine) this.shardWorkers.terminate();
-      this.engine = undefined;
-    } else if (engine instanceof InlineEngine) this.checkpoints.keep(engine);
+    else if (engine instanceof InlineEngine) this.checkpoints.keep(engine);
   }
 
   private install(engine: Engine): void {
@@ -359,8 +327,8 @@ export class SessionDirector extends Queries implements Director {
   }
 
   /** Runs a long task as a seek, so that a later seek cancels it. */
-  private async runSeek(task: (isCurrent: () => boolean) => Promise<void>, retry?: Task) {
-    const pending = this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent), retry));
+  private async runSeek(task: (isCurrent: () => boolean) => Promise<void>) {
+    const pending = this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent)));
     this.publisher.markDirty();
     await pending;
     this.publisher.markDirty();
@@ -376,7 +344,7 @@ export class SessionDirector extends Queries implements Director {
   }
 
   protected async loadedEngine(): Promise<Engine | undefined> {
-    await this.recover();
+    await this.seeking.whenIdle();
     return this.engine;
   }
 
@@ -385,14 +353,13 @@ export class SessionDirector extends Queries implements Director {
     const real = this.environment.now();
     const passed = Math.min(150, real - this.lastReal);
     this.lastReal = real;
-    if (chunkLoad.hasFailed && this.engine && !this.seeking.isRunning) void this.recover();
     if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
       if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
       void this.considerShards(passed);
       if (this.environment.now() - real < quietMs) this.workOnCheckpoints(real);
     }
     void this.guarded(async () => {
-      if (this.engine === undefined || chunkLoad.hasFailed) return;
+      if (this.engine === undefined) return;
       this.publisher.publish(this.engine, () => this.playback, real);
     });
     return this.publisher.isQuiet(real) && !this.checkpoints.isBusy && !this.seeking.isRunning;
@@ -436,7 +403,6 @@ export class SessionDirector extends Queries implements Director {
       const pending = engine.advance(until, limits);
       const hasArrived = typeof pending === 'boolean' ? pending : await pending;
       if (this.engine !== engine) return;
-      throwIfChunkLoadFailed();
       pacer.read(engine.observer.narrator.newest, real);
       if (hasArrived || !this.isPlaying || limits.isOver() || isWaiting()) break;
       if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
@@ -478,12 +444,10 @@ export class SessionDirector extends Queries implements Director {
     };
   }
 
-  /** @param retry runs if a chunk failed to load. Without it, the next tick recovers. */
-  private async guarded(run: Task, retry?: Task): Promise<void> {
+  private async guarded(run: () => Promise<void>): Promise<void> {
     try {
       await run();
     } catch (error) {
-      if (chunkLoad.hasFailed) return retry?.();
       this.fail(error);
     }
   }

@@ -3,16 +3,12 @@
  * loads it only once. In the worker code, only this file uses Comlink.
  */
 import './builtins.ts';
-import { chunks, loadChunksWhenCached } from './deferred/worker-chunks.ts';
 import { expose, transfer, wrap } from 'comlink';
 import type { Descriptions } from '../api/open-api.ts';
 import descriptionsJson from '../api/schema/descriptions.json';
-import './install-kubectl.ts';
 import { SessionDirector } from './director.ts';
 import { inputMonitor } from './engine.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
-import { retryWithBackoff } from './deferred/retry.ts';
-import { withChunkLoading } from './deferred/with-chunk-loading.ts';
 import { restMs } from './playback/time-budgets.ts';
 import type { Director } from './protocol.ts';
 import { tasks } from './tasks.ts';
@@ -23,9 +19,6 @@ import { ShardHost } from './shards/shard-host.ts';
 const shardName = 'shard';
 
 const descriptions = (): Descriptions => descriptionsJson as Descriptions;
-
-/** Tells the page whether the program's files can be loaded. Comlink ignores this message. */
-const reportLoading = (isLoaded: boolean): void => postMessage(isLoaded);
 
 /** Yields through a MessageChannel, because a timer would wait 4 ms or more. */
 const channel = new MessageChannel();
@@ -40,8 +33,7 @@ function yieldToEvents(): Promise<void> {
 }
 
 async function startShard(): Promise<ShardHandle> {
-  const type = import.meta.env.DEV ? 'module' : 'classic';
-  const worker = new Worker(self.location.href, { type, name: shardName });
+  const worker = new Worker(self.location.href, { type: 'module', name: shardName });
   // A worker that cannot start never responds.
   const failed = new Promise<Error>((resolve) => {
     worker.onerror = ({ message }) => resolve(new Error(message || 'a worker could not start'));
@@ -73,8 +65,7 @@ function every(ms: number, callback: () => unknown): () => void {
     clearInterval(timer);
     timer = setInterval(tick, (interval = wanted));
   };
-  // The world waits for a prefetch. Otherwise it would request the same chunks again.
-  const tick = (): void => useInterval(!chunks.isPrefetching && callback() ? restMs : ms);
+  const tick = (): void => useInterval(callback() ? restMs : ms);
   const wake = ({ data }: MessageEvent): void => {
     if (!/^(stats|stuck)$/.test(data.path)) useInterval(ms);
   };
@@ -89,19 +80,17 @@ function every(ms: number, callback: () => unknown): () => void {
 function startDirector(): Director {
   // If this worker stops answering, the page knows how far it came. Comlink ignores a number.
   inputMonitor.beforeInput = (at) => postMessage(at);
-  const director = new SessionDirector({
+  return new SessionDirector({
     now: () => performance.now(),
     every,
     yieldToEvents,
     cores: navigator.hardwareConcurrency,
     startShard,
     descriptions,
-    loadAllChunks: () => retryWithBackoff(() => chunks.loadAll(), reportLoading),
   });
-  return withChunkLoading(director, (text) => chunks.prefetch(text));
 }
 
 if (self.name === 'tasks') expose({ ...tasks, ...createMarker(descriptions) });
 else expose(self.name === shardName ? new ShardHost(descriptions) : startDirector());
-loadChunksWhenCached();
-reportLoading(true);
+// Tells the page that the script has loaded. Comlink ignores this message.
+postMessage(true);

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import './install-kubectl.ts';
 import { worldByName } from '../world/index.ts';
 import { InlineEngine, unlimited } from './engine.ts';
 

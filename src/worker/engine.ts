@@ -7,9 +7,8 @@ import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { type Progress, createProgress } from '../lesson/progress/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
-import { type ApiResponder, World, type WorldDefinition } from '../world/without-kubectl.ts';
+import { type ApiResponder, World, type WorldDefinition } from '../world/index.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
-import { throwIfChunkLoadFailed } from './deferred/chunk-failure.ts';
 import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
 import {
@@ -213,9 +212,7 @@ export class InlineEngine implements Engine {
     const { shard } = this.world;
     recorder.startAdvance(stopsAtInterest);
     for (let steps = 1; !recorder.isStopped(stopsAtInterest); steps++) {
-      const hasStepped = this.step(until);
-      throwIfChunkLoadFailed();
-      if (!hasStepped) {
+      if (!this.step(until)) {
         shard.now = Math.max(shard.now, until);
         // Bare machines can be idle for long, and a goal or a hint may become due meanwhile.
         recorder.lesson?.advanceTo(shard.now);

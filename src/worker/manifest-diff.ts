@@ -6,7 +6,7 @@ import type { ApiObject } from '../api/object.ts';
 import type { Json, JsonObject } from '../lib/json.ts';
 import { minute } from '../kernel/index.ts';
 import { yamlText } from '../lib/yaml/print.ts';
-import { worldByName } from '../world/without-kubectl.ts';
+import { worldByName } from '../world/index.ts';
 import type { SessionFile } from '../session/session-file.ts';
 import { InlineEngine } from './engine.ts';
 import { nextInputTime, type TimelineEntry } from '../session/timeline-entry.ts';

@@ -1,5 +1,4 @@
 /** A test harness: a director with a manual clock. */
-import './install-kubectl.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protocol.ts';
@@ -17,7 +16,7 @@ export class DirectorHarness {
   readonly director: SessionDirector;
   private frame: () => void = () => undefined;
 
-  constructor(shards = 0, loadAllChunks = async (): Promise<void> => undefined) {
+  constructor(shards = 0) {
     this.director = new SessionDirector({
       now: () => (this.real += this.costMs),
       every: (_ms, callback) => {
@@ -26,7 +25,6 @@ export class DirectorHarness {
       },
       yieldToEvents: () => Promise.resolve(),
       descriptions: () => ({}),
-      loadAllChunks,
       cores: 2 + shards,
       ...(shards === 0 ? {} : { startShard: async () => inlineShard() }),
     });

@@ -1,5 +1,4 @@
 /** The simulation for the tests in this folder. It is served as one file (vitest.browser.config.ts). */
-import '../../src/worker/install-kubectl.ts';
 
 export { replay } from '../../src/session/replay.ts';
 export { InlineEngine } from '../../src/worker/engine.ts';

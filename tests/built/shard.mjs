@@ -1,6 +1,6 @@
 /** Runs the built worker as a shard in a Node thread. */
+import { readdirSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
-import { loadWorker } from './load-worker.mjs';
 
 Object.assign(globalThis, {
   self: globalThis,
@@ -8,4 +8,6 @@ Object.assign(globalThis, {
   postMessage: parentPort.postMessage.bind(parentPort),
   addEventListener: parentPort.addEventListener.bind(parentPort),
 });
-loadWorker();
+const assets = new URL('../../dist/assets/', import.meta.url);
+const script = readdirSync(assets).find((name) => /^director\.worker.*\.js$/.test(name));
+await import(new URL(script, assets).href);

@@ -1,13 +1,11 @@
 /**
- * The page runs a worker that the build has split into chunks and minified; all other tests run its
- * source. Both must produce the same histories. This needs a fresh build: `npm test` sets BUILT=some,
- * and BUILT=all plays every transcript.
+ * The page runs a minified worker, and most tests run its source. Both must produce the same
+ * histories. This needs a fresh build. BUILT=all plays every transcript.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { timeResolution } from '../../src/kernel/index.ts';
-import { chunkLoad } from '../../src/worker/deferred/chunk-failure.ts';
 import {
   LockstepCoordinator,
   RemoteShardRunner,
@@ -20,7 +18,7 @@ const folder = 'tests/transcripts/cases';
 const some = /^(reference|newcomer|custom-resources|docs-install-kubeadm)\.txt$/;
 const transcripts = readdirSync(folder).filter((name) => BUILT === 'all' || some.test(name));
 
-describe.skipIf(BUILT === undefined)('the built worker', () => {
+describe('the built worker', () => {
   let shard: ShardHandle;
   beforeAll(async () => {
     shard = await threadsOf('./tests/built/shard.mjs')();
@@ -52,27 +50,5 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     return expectSameHistory(
       lines.map((line) => `write it\n| ${line}\n$ bash it </dev/null\n`).join(''),
     );
-  });
-
-  it('tells the director when a chunk fails to load in a shard', async () => {
-    const offline = await threadsOf('./tests/built/offline-shard.mjs')();
-    onTestFinished(() => {
-      offline.stop();
-      chunkLoad.hasFailed = false;
-    });
-    const { definition, plan, now } = playerOf('').world;
-    await offline.replay({ ...plan, world: definition.name, inputs: [] }, now);
-    const { port, nextAt } = await offline.narrow(plan.sites);
-    const member = new RemoteShardRunner(port, nextAt, () => undefined);
-    const coordinator = new LockstepCoordinator(
-      [member],
-      plan.sites.map(() => 0),
-      plan.lookahead,
-    );
-    const input = { type: 'line', terminal: 'console', text: `awk 'BEGIN { print 1 }'` } as const;
-    await coordinator.enter({ at: now + timeResolution, input });
-    expect(chunkLoad.hasFailed).toBe(false);
-    await expect(coordinator.runUntil(now + 1_000)).rejects.toThrow('could not be loaded');
-    expect(chunkLoad.hasFailed).toBe(true);
   });
 });

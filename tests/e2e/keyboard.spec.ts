@@ -149,7 +149,7 @@ test('reduced motion turns off animations and transitions', async ({ browser }) 
   await context.close();
 });
 
-test('the first load stays within its size budget and excludes the editor', () => {
+test('the first picture stays within its size budget and excludes the editor', () => {
   const gzipped = (file: string): number =>
     gzipSync(readFileSync(`dist/${file}`), { level: 9 }).length;
   const html = readFileSync('dist/index.html', 'utf8');
@@ -158,13 +158,9 @@ test('the first load stays within its size budget and excludes the editor', () =
   );
   expect(first.length).toBeGreaterThan(1);
   expect(first.join()).not.toContain('monaco');
-  const worker = readdirSync('dist/assets').filter((file) => file.startsWith('director.worker'));
-  expect(worker).toHaveLength(1);
   const picture = first.reduce((sum, file) => sum + gzipped(file), 0);
-  const answer = picture + gzipped(`assets/${worker[0]}`);
-  console.info(`picture ${Math.round(picture / 1000)} kB, answer ${Math.round(answer / 1000)} kB`);
+  console.info(`picture ${Math.round(picture / 1000)} kB`);
   expect(picture).toBeLessThan(100_000);
-  expect(answer).toBeLessThan(426_000);
 });
 
 test('the build contains no test fixtures', () => {

@@ -11,7 +11,7 @@ import { strategicMerge } from '../../src/api/patch/index.ts';
 import type { ApiObject } from '../../src/api/object.ts';
 import type { Json, JsonObject } from '../../src/lib/json.ts';
 import { type Kind, apiVersionOf } from '../../src/api/kind.ts';
-import { Inbox, type Process, type Program } from '../../src/host/index.ts';
+import { Inbox, type Process } from '../../src/host/index.ts';
 import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
 import { ApiClientRig as ClientRig } from '../../src/k8s/client/testing.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
@@ -42,8 +42,6 @@ export class KubectlRig {
   readonly requests: ApiRequest[] = [];
   home = '/root';
   cwd = '/root';
-  /** The kubectl program to run, with or without internet access. */
-  program: Program = kubectl;
   /** Environment variables in addition to HOME. */
   env: Readonly<Record<string, string>> = {};
   /** Overrides the server's response, unless it returns undefined. */
@@ -77,7 +75,7 @@ export class KubectlRig {
     if (stdin !== undefined) input.push(stdin);
     input.close();
     const process = this.rig.machine.spawn({
-      program: this.program,
+      program: kubectl,
       args: ['kubectl', ...args],
       cwd: this.cwd,
       env: { HOME: this.home, ...this.env },

@@ -6,7 +6,7 @@ import { Learner } from '../../src/lesson/check/learner.ts';
 import { replayRecording } from '../../src/lesson/check/recording.ts';
 import { readLessonFile } from '../../src/lesson/read/lesson-file.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
-import { mainTerminal } from '../../src/world/without-kubectl.ts';
+import { mainTerminal } from '../../src/world/index.ts';
 
 function lessonOf(steps, setup = {}) {
   const problems = new Problems();

@@ -23,7 +23,7 @@ import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { ScriptRunner } from '../../src/cli/script-runner.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
 import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
-import { kubectl } from '../../src/programs/kubectl/lazy.ts';
+import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 import { type ApiResponder, type Input, World, worldByName } from '../../src/world/index.ts';
 
 export interface CommandOutput {

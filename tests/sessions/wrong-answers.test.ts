@@ -8,7 +8,6 @@ import { expect, test } from 'vitest';
 import { describeDifference, englishDifferences } from '../../src/lib/session-difference.ts';
 import { nameOf } from '../../src/session/migration/session-record.ts';
 import { parseSession, type SessionFile } from '../../src/session/session-file.ts';
-import '../../src/worker/install-kubectl.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 
 test('a session that relied on wrong answers keeps its objects and files, and says what differs', async () => {

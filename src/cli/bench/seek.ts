@@ -4,7 +4,6 @@ import type { TimedInput } from '../../world/index.ts';
 import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
-import '../../worker/install-kubectl.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
 import { deployment, deployments } from './manifests.ts';

@@ -4,7 +4,6 @@ import { isDirectorCall } from '../../worker/director-calls.ts';
 import type { PageMessage, ServedMessage } from '../../worker/protocol.ts';
 import { LiveDirector } from './live-director.ts';
 import type { LivePlayback } from './live-playback.ts';
-import '../../worker/install-kubectl.ts';
 import { performance } from 'node:perf_hooks';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import { descriptions } from '../descriptions.ts';

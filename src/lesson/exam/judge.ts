@@ -4,7 +4,7 @@
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
-import type { World } from '../../world/without-kubectl.ts';
+import type { World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import { LessonScope } from '../goals/scope.ts';

@@ -8,7 +8,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { type NameSource, serverNames } from './completion-names.ts';
-import { Context, type FetchUrl } from './context.ts';
+import { Context } from './context.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { byLetter, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
@@ -37,10 +37,9 @@ const listed = (words: readonly string[]): Candidates => ({ words, directive: di
 export function* complete(
   process: Process,
   words: readonly string[],
-  fetchUrl: FetchUrl,
   isBare: boolean,
 ): Coroutine<number> {
-  const found = yield* completionCandidates(process, words, fetchUrl);
+  const found = yield* completionCandidates(process, words);
   for (const word of found.words) {
     const [line = ''] = word.split('\n');
     process.print(`${isBare ? line.split('\t')[0] : line}\n`);
@@ -54,7 +53,6 @@ export function* complete(
 export function* completionCandidates(
   process: Process,
   words: readonly string[],
-  fetchUrl: FetchUrl,
   sourceOf: (context: Context) => NameSource = serverNames,
 ): Coroutine<Candidates> {
   const begun = words.at(-1) ?? '';
@@ -77,7 +75,7 @@ export function* completionCandidates(
     if (!(error instanceof CommandError)) throw error;
     return noCandidates;
   }
-  const context = new Context(process, parsed.flags as never, fetchUrl);
+  const context = new Context(process, parsed.flags as never);
   const request: CompletionRequest = {
     context,
     source: sourceOf(context),

@@ -29,7 +29,7 @@ import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
-export type FetchUrl = (url: string, choices?: Process['site']['choices']) => string | undefined;
+export type FetchUrl = (url: string) => string | undefined;
 
 type Query = Readonly<Record<string, string | readonly string[] | undefined>>;
 
@@ -78,10 +78,10 @@ export class Context {
   private hasMatchedVersion = false;
   private readonly warned = new Set<string>();
 
-  constructor(process: Process, flags: GlobalFlags, fetchUrl: FetchUrl) {
+  constructor(process: Process, flags: GlobalFlags) {
     this.process = process;
     this.flags = flags;
-    this.fetchUrl = (url) => fetchUrl(url, process.site.choices);
+    this.fetchUrl = (url) => process.machine.web(url, process.site.choices);
     this.commandLine = process.args.map(shellQuote).join(' ');
   }
 

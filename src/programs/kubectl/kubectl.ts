@@ -9,7 +9,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import type { Command, GlobalFlags } from './command.ts';
 import { commands } from './commands/index.ts';
 import { complete } from './complete.ts';
-import { Context, type FetchUrl } from './context.ts';
+import { Context } from './context.ts';
 import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
@@ -21,17 +21,11 @@ import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 
-/** Creates kubectl with a function that fetches manifests from URLs. */
-export const kubectlWith = (fetchUrl: FetchUrl): Program => ({
-  name: 'kubectl',
-  main: (process) => main(process, fetchUrl),
-});
+export const kubectl: Program = { name: 'kubectl', startMs: 60, main };
 
-export const kubectl: Program = kubectlWith(() => undefined);
-
-function* main(process: Process, fetchUrl: FetchUrl): Coroutine<number> {
+function* main(process: Process): Coroutine<number> {
   try {
-    return yield* dispatch(process, process.args.slice(1), fetchUrl);
+    return yield* dispatch(process, process.args.slice(1));
   } catch (problem) {
     const isInputError = problem instanceof PatchError || problem instanceof ParseError;
     const error = isInputError ? cmdError(problem.message) : problem;
@@ -44,14 +38,10 @@ function* main(process: Process, fetchUrl: FetchUrl): Coroutine<number> {
 }
 
 /** Handles completion requests, `alpha` and plugins, and otherwise runs a subcommand. */
-function* dispatch(
-  process: Process,
-  words: readonly string[],
-  fetchUrl: FetchUrl,
-): Coroutine<number> {
+function* dispatch(process: Process, words: readonly string[]): Coroutine<number> {
   const [first = ''] = words;
   if (first === '__complete' || first === '__completeNoDesc') {
-    return yield* complete(process, words.slice(1), fetchUrl, first === '__completeNoDesc');
+    return yield* complete(process, words.slice(1), first === '__completeNoDesc');
   }
   if (first === 'alpha') {
     process.printError('No alpha commands are available in this version of kubectl\n');
@@ -61,12 +51,12 @@ function* dispatch(
     word === 'help' || commands.some(({ help: { name } }) => name === word);
   const isOwn = first.startsWith('-') ? words.some(isOwnWord) : isOwnWord(first);
   const code = isOwn || first === '' ? undefined : yield* runPlugin(process, words);
-  return code ?? (yield* run(process, words, fetchUrl));
+  return code ?? (yield* run(process, words));
 }
 
-function* run(process: Process, words: readonly string[], fetchUrl: FetchUrl): Coroutine<number> {
+function* run(process: Process, words: readonly string[]): Coroutine<number> {
   // `kubectl help scale` is `kubectl scale --help`.
-  if (words[0] === 'help') return yield* help(process, words.slice(1), fetchUrl);
+  if (words[0] === 'help') return yield* help(process, words.slice(1));
   const found = findCommand(words);
   const { command, path, rest } = found;
   if (command === undefined) {
@@ -88,7 +78,7 @@ function* run(process: Process, words: readonly string[], fetchUrl: FetchUrl): C
     }
     return groupHelp(process, command, path);
   }
-  const context = new Context(process, globalValues(parsed.flags, command), fetchUrl);
+  const context = new Context(process, globalValues(parsed.flags, command));
   refuseNotSimulated('kubectl', context.flags);
   refuseNotSimulated(path, parsed.flags);
   if (parsed.flags.changed.has('record')) process.printError(recordWarning);
@@ -102,10 +92,10 @@ function* run(process: Process, words: readonly string[], fetchUrl: FetchUrl): C
   return 0;
 }
 
-function* help(process: Process, words: readonly string[], fetchUrl: FetchUrl): Coroutine<number> {
+function* help(process: Process, words: readonly string[]): Coroutine<number> {
   const [topic = ''] = words.filter((word) => !word.startsWith('-'));
   const isKnown = topic === '' || commands.some(({ help: { name } }) => name === topic);
-  if (isKnown) return yield* run(process, [...words, '--help'], fetchUrl);
+  if (isKnown) return yield* run(process, [...words, '--help']);
   const shown = words.map((word) => `\`${word}\``).join(' ');
   process.printError(`Unknown help topic [${shown}]\n\n\n${rootUsage(commands)}`);
   return 0;

@@ -2,7 +2,7 @@
 import type { Machine } from '../../host/index.ts';
 import type { Ms, RecordedChoices, TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { World, WorldDefinition } from '../../world/without-kubectl.ts';
+import type { World, WorldDefinition } from '../../world/index.ts';
 import type { TimelineEntry } from '../timeline-entry.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 

@@ -1,9 +1,8 @@
 /** A test harness for diagrams: one world that runs commands and answers the page's query. */
-import '../../worker/install-kubectl.ts';
 import type { DiagramKind } from '../../lesson/lesson.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Input } from '../../world/inputs/input.ts';
-import { type WorldDefinition, worldByName } from '../../world/without-kubectl.ts';
+import { type WorldDefinition, worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import { builders } from './index.ts';
 import { queryDiagram } from './query.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { worldByName } from '../../world/without-kubectl.ts';
+import { worldByName } from '../../world/index.ts';
 import { Observer } from './observer.ts';
 
 it('shows a container without a Pod while it runs, and none after a power cut', () => {

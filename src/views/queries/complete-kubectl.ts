@@ -18,11 +18,8 @@ export function completeKubectl(
   words: readonly string[],
 ): readonly string[] | 'paths' {
   const word = words.at(-1) ?? '';
-  const coroutine = completionCandidates(
-    shell,
-    words,
-    () => undefined,
-    (context) => namesAmong([...objects], () => context.namespace, word),
+  const coroutine = completionCandidates(shell, words, (context) =>
+    namesAmong([...objects], () => context.namespace, word),
   );
   // All names are available locally, so the coroutine finishes without yielding.
   const { done, value } = coroutine.next();

@@ -7,15 +7,8 @@ import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { builtins } from '../../shell/builtins.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
 import type { ApiObject } from '../../api/object.ts';
-import type { completeKubectl } from './complete-kubectl.ts';
+import { completeKubectl } from './complete-kubectl.ts';
 import type { Completion } from '../../lib/tab-completion.ts';
-
-let kubectlCompleter: typeof completeKubectl | undefined;
-
-/** Registers kubectl's completer, which is installed together with kubectl. */
-export function registerKubectlCompleter(completer: typeof completeKubectl): void {
-  kubectlCompleter = completer;
-}
 
 /** The maximum number of candidates returned. */
 const maxCandidates = 200;
@@ -81,7 +74,7 @@ function choices(
     return word.includes('/') ? paths(shell, word) : [...commandNames(shell), ...aliases];
   }
   if (command === 'kubectl' || command === 'k') {
-    const offer = kubectlCompleter?.(shell, objects, words.slice(1)) ?? [];
+    const offer = completeKubectl(shell, objects, words.slice(1));
     return offer === 'paths' ? paths(shell, word) : offer;
   }
   if (command === 'docker' || command === 'podman')

@@ -1,4 +1,3 @@
-import '../../worker/install-kubectl.ts';
 import { describe, expect, it, vi } from 'vitest';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';

@@ -1,6 +1,5 @@
 /** Advances a world to a distant time in slices, and lets other events run between them. */
 import type { Ms } from '../../kernel/index.ts';
-import { throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
 import type { Engine, AdvanceLimits } from '../engine.ts';
 
 export interface AdvanceOptions {
@@ -18,10 +17,8 @@ export async function advanceInSlices(
   { limits, yieldToEvents, isWanted }: AdvanceOptions,
 ): Promise<boolean> {
   while (!(await engine.advance(until, limits()))) {
-    throwIfChunkLoadFailed();
     await yieldToEvents();
     if (!isWanted()) return false;
   }
-  throwIfChunkLoadFailed();
   return true;
 }

@@ -1,5 +1,5 @@
 import { isSessionProblem, readSession, unknownWorld } from '../../session/session-file.ts';
-import { defaultWorld, type WorldDefinition, worldByName } from '../../world/without-kubectl.ts';
+import { defaultWorld, type WorldDefinition, worldByName } from '../../world/index.ts';
 import type { OpenRequest, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
 

@@ -1,6 +1,6 @@
 /** The branches of a session: every history that was played. */
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
-import { worldByName } from '../../world/without-kubectl.ts';
+import { worldByName } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
 import { branchViews, isPrefixOf, divergenceTime } from './branches.ts';
 import { describeInput } from '../../world/inputs/input.ts';

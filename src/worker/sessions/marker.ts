@@ -19,8 +19,7 @@ import {
   type SessionProblem,
   unknownWorld,
 } from '../../session/session-file.ts';
-import { worldByName } from '../../world/without-kubectl.ts';
-import { throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
+import { worldByName } from '../../world/index.ts';
 import { judgeSession } from './judge-session.ts';
 import { verifySolvedSteps } from './verify-result.ts';
 
@@ -64,16 +63,13 @@ export function createMarker(descriptions: () => Descriptions): Marker {
       const session = sessionIn(bytes);
       if (isSessionProblem(session)) throw new Error(session.detail);
       const solved = verifySolvedSteps(session, lesson, descriptions);
-      throwIfChunkLoadFailed();
       return markOf(session, lesson, solved);
     },
     judge(stored, task) {
       // The session may be from an earlier release, whose world opened at another time.
       const session = readSession(stored);
       if (isSessionProblem(session)) throw new Error(session.detail);
-      const score = judgeSession(session, task, descriptions);
-      throwIfChunkLoadFailed();
-      return score;
+      return judgeSession(session, task, descriptions);
     },
   };
 }

@@ -1,6 +1,5 @@
 /** Migrates a saved branch to this release, the first time that it is shown. */
 import type { Ms } from '../../kernel/index.ts';
-import { throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
 import type { InlineEngine, EngineOptions } from '../engine.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { BranchState } from '../playback/timeline.ts';
@@ -23,12 +22,10 @@ export async function migrateBranch(
   const migration = migrateHistory(driver, record);
   let step = migration.next();
   for (; step.done !== true; step = migration.next()) {
-    throwIfChunkLoadFailed();
     onProgress(step.value);
     await options.yieldToEvents();
     if (!options.isWanted()) return undefined;
   }
-  throwIfChunkLoadFailed();
   const migrated = step.value;
   const { engine } = migrated;
   const mark = await engine.mark();

@@ -2,7 +2,7 @@
  * Migrates a saved session synchronously, for the command line. The caller chooses the engine, and
  * continues with the one that played the history, so that it need not play it again.
  */
-import { worldByName } from '../../world/without-kubectl.ts';
+import { worldByName } from '../../world/index.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { SessionFile } from '../../session/session-file.ts';

@@ -1,4 +1,3 @@
-import '../install-kubectl.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../kernel/index.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';

@@ -4,7 +4,7 @@ import type { Lesson } from '../../lesson/lesson.ts';
 import { solvedStepsOf } from '../../lesson/results/result.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
-import { worldByName } from '../../world/without-kubectl.ts';
+import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { migrateSession } from './migrate-session.ts';
 

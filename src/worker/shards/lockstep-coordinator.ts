@@ -12,7 +12,6 @@ import {
   historyHash,
   shardRunLimits,
 } from '../../kernel/index.ts';
-import { chunkLoad } from '../deferred/chunk-failure.ts';
 import type { FromShard, Port, ToShard } from './lockstep-protocol.ts';
 import type { TimedInput } from '../protocol.ts';
 
@@ -100,7 +99,6 @@ export class RemoteShardRunner implements ShardRunner {
     port.onmessage = ({ data }) => {
       const answer = data as FromShard;
       const next = this.waiting.shift();
-      if (answer.type === 'crash' && answer.isChunkMissing === true) chunkLoad.hasFailed = true;
       if (answer.type === 'crash') next?.reject(new Error(answer.message));
       else next?.resolve(answer);
     };

@@ -35,7 +35,7 @@ export type FromShard =
     }
   | { readonly type: 'input'; readonly nextAt: number }
   | { readonly type: 'hashes'; readonly hashes: Readonly<Record<string, string>> }
-  | { readonly type: 'crash'; readonly message: string; readonly isChunkMissing?: boolean };
+  | { readonly type: 'crash'; readonly message: string };
 
 /** The part of a MessagePort, a worker or their Node equivalents that is used here. */
 export interface Port {

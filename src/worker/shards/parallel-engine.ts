@@ -4,7 +4,7 @@
  */
 import type { Machine } from '../../host/index.ts';
 import { type Ms, type TraceEntry, timeResolution } from '../../kernel/index.ts';
-import type { WorldDefinition } from '../../world/without-kubectl.ts';
+import type { WorldDefinition } from '../../world/index.ts';
 import {
   LockstepCoordinator,
   LocalShardRunner,

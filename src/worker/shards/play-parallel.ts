@@ -1,5 +1,5 @@
 /** Plays a session with its shards in several workers. */
-import { worldByName } from '../../world/without-kubectl.ts';
+import { worldByName } from '../../world/index.ts';
 import { LockstepCoordinator, RemoteShardRunner, assignShards } from './lockstep-coordinator.ts';
 import type { SessionFile } from '../protocol.ts';
 import type { StartShard } from './shard-workers.ts';

@@ -1,8 +1,7 @@
 /** One shard of a world in a worker. It runs the time windows that the coordinator requests. */
 import type { Descriptions } from '../../api/open-api.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import { type World, worldByName } from '../../world/without-kubectl.ts';
-import { chunkLoad, throwIfChunkLoadFailed } from '../deferred/chunk-failure.ts';
+import { type World, worldByName } from '../../world/index.ts';
 import { InlineEngine } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
 import type { FromShard, Port, ShardApi, ShardSession, ToShard } from './lockstep-protocol.ts';
@@ -99,13 +98,10 @@ function serveWindows(
   };
   port.onmessage = ({ data }) => {
     try {
-      const reply = answer(data as ToShard);
-      throwIfChunkLoadFailed();
-      port.postMessage(reply);
+      port.postMessage(answer(data as ToShard));
     } catch (error) {
       const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      const isChunkMissing = chunkLoad.hasFailed;
-      port.postMessage({ type: 'crash', message, isChunkMissing } satisfies FromShard);
+      port.postMessage({ type: 'crash', message } satisfies FromShard);
     }
   };
   return shard.queue.nextAt;

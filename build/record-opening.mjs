@@ -1,0 +1,26 @@
+/** A Node thread that runs the built worker, opens the default world, and posts the first update. */
+import { runInThisContext } from 'node:vm';
+import { parentPort, workerData } from 'node:worker_threads';
+import { proxy, wrap } from 'comlink';
+
+const { port1: page, port2: worker } = new MessageChannel();
+let playFrame;
+Object.assign(globalThis, {
+  self: globalThis,
+  name: '',
+  postMessage: worker.postMessage.bind(worker),
+  addEventListener: worker.addEventListener.bind(worker),
+  setInterval: (callback) => void (playFrame = callback),
+});
+// The clock stands still, so that the first update shows the exact moment of the opening.
+Object.defineProperty(globalThis, 'performance', { value: { now: () => 0 } });
+Object.defineProperty(globalThis, 'navigator', { value: { hardwareConcurrency: 1 } });
+runInThisContext(`'use strict'; {${workerData}\n}`, { filename: 'director.worker.js' });
+
+const director = wrap(page);
+await director.subscribe(
+  proxy((update, playback) => parentPort.postMessage({ update, playback })),
+  proxy((crash) => parentPort.postMessage({ crash })),
+);
+await director.open({});
+playFrame();
