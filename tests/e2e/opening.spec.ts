@@ -1,12 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import {
-  advanceToCount,
-  consoleText,
-  inClusterView,
-  readyPods,
-  setSpeed,
-  startCommand,
-} from './page.ts';
+import { sendFile } from '../../src/cli/bridge/static-files.ts';
+import { advanceToCount, consoleText, inClusterView, readyPods, startCommand } from './page.ts';
 
 /** Delays requests for some files until the returned function is called. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
@@ -38,43 +36,51 @@ test('shows the cluster before the worker has loaded, and runs what was typed me
   expect(await page.getByRole('treeitem').allInnerTexts()).toEqual(recorded);
 });
 
-test('a first command needs no chunk, and a later one waits for its chunks', async ({ page }) => {
-  const release = await hold(page, /chunk-/);
-  await page.goto('./?lang=en');
-  await startCommand(page, 'kubectl get nodes');
-  await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
-  await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
-  await startCommand(page, 'echo typed meanwhile');
-  release();
-  await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
-  await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
-  const text = await consoleText(page);
-  expect(text.match(/deployment.apps\/nginx-deployment created/g)).toHaveLength(1);
-  expect(text).not.toContain('could not be loaded');
+test('shows the progress of the download, and repeats one that is cut off', async ({ page }) => {
+  // Playwright's routes cannot send half a file, and turn the browser's cache off.
+  const downloads: ServerResponse[] = [];
+  const server = createServer(({ url = '/' }, out) => {
+    if (!url.includes('director.worker') || downloads.push(out) > 1)
+      return void sendFile(resolve('dist'), url, out);
+    const script = readFileSync(`dist${url}`);
+    out.writeHead(200, { 'content-type': 'text/javascript', 'content-length': script.length });
+    out.write(script.subarray(0, script.length * 0.405));
+  });
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+  try {
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?lang=en`);
+    const progress = page.getByRole('progressbar', { name: 'Downloading the simulation' });
+    await expect(progress).toHaveAttribute('aria-valuenow', '40');
+    await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
+    await startCommand(page, 'echo typed meanwhile');
+    downloads[0]?.destroy();
+    await expect.poll(() => consoleText(page)).toContain('nginx-deployment created');
+    await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
+    await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
+    expect((await consoleText(page)).match(/nginx-deployment created/g)).toHaveLength(1);
+    await expect(progress).toHaveCount(0);
+    // The worker itself started from the cache.
+    expect(downloads).toHaveLength(2);
+  } finally {
+    server.close().closeAllConnections();
+  }
 });
 
-test('a file that fails to load is requested again, and the page offers a reload', async ({
-  page,
-}) => {
-  const missing = /director\.worker|chunk-/;
-  const requested: string[] = [];
-  await page.context().route(missing, async (route) => {
-    requested.push(new URL(route.request().url()).pathname);
-    await route.abort();
-  });
+test('keeps trying to download the worker, and offers a reload meanwhile', async ({ page }) => {
+  const worker = /director\.worker/;
+  await page.context().route(worker, (route) => route.abort());
   await page.goto('./?lang=en');
   const reload = page.getByRole('button', { name: 'Reload the page' });
   await expect(reload).toBeVisible();
-  expect(requested).toHaveLength(2);
 
-  await page.context().unroute(missing);
-  await page.context().route(/chunk-/, (route) => route.abort());
+  // A hotel's network answers with its login page.
+  await page.context().route(worker, (route) => route.fulfill({ body: '<h1>Log in</h1>' }));
   // The old page has the same controls.
   await Promise.all([page.waitForEvent('load'), reload.click()]);
-  await setSpeed(page, '10');
-  await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
+  await startCommand(page, 'kubectl get nodes');
   await expect(reload).toBeVisible();
-  await page.context().unroute(/chunk-/);
-  await expect.poll(() => consoleText(page)).toContain('nginx-deployment created');
+  await expect(page.getByText('The download failed')).toBeVisible();
+  await page.context().unroute(worker);
+  await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
   await expect(reload).toHaveCount(0);
 });

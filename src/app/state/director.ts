@@ -10,44 +10,46 @@ import { newWorker } from './new-worker.ts';
 import { isServed } from './page-mode.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
+import { workerDownload } from './worker-download.svelte.ts';
 
 /** Starts a worker. Calls wait until its script has loaded; to one that failed, they would hang. */
-function startWorker(onChunk: ConnectionListener, onInput: (at: number) => void): WorkerHandle {
-  let worker: Worker;
-  const load = (isRetry: boolean) =>
+function startWorker(onInput: (at: number) => void): WorkerHandle {
+  let worker: Worker | undefined;
+  let isTerminated = false;
+  const start = () =>
     // Wrapped in an object, because a promise would mistake Comlink's proxy for a thenable.
-    new Promise<{ remote: Director }>((resolve) => {
+    new Promise<{ remote: Director }>((resolve, reject) => {
+      if (isTerminated) return;
+      worker?.terminate();
       worker = newWorker();
       const remote = wrap<Director>(worker) as unknown as Director;
-      worker.onerror = () => (isRetry ? onChunk(false) : resolve(load(true)));
+      worker.onerror = reject;
       worker.onmessage = ({ data }) => {
-        // Comlink's messages are objects; the worker's load status is a boolean.
+        // Comlink's messages are objects.
         if (typeof data === 'number') onInput(data);
-        if (typeof data !== 'boolean') return;
-        worker.onerror = null;
-        resolve({ remote });
-        onChunk(data);
+        if (data === true) resolve({ remote });
       };
     });
-  const loaded = load(false);
+  const loaded = workerDownload.run(start);
   return {
     async call(method, args) {
       const ask = (await loaded).remote[method] as (...given: unknown[]) => Promise<unknown>;
       return ask(...args);
     },
-    terminate: () => worker.terminate(),
+    terminate() {
+      isTerminated = true;
+      worker?.terminate();
+    },
   };
 }
 
 /**
  * Connects to the director.
  * @param onConnection called when the connection to a served world is lost or restored.
- * @param onChunk called when part of the program fails to load, and when it has loaded.
  * @param onWatchdog receives the worker's watchdog, if the simulation runs in this page.
  */
 export async function connect(
   onConnection: ConnectionListener,
-  onChunk: ConnectionListener,
   onWatchdog: (watchdog: Watchdog) => void,
 ): Promise<Director> {
   if (isServed()) return (await import('./served.ts')).connectServed(onConnection);
@@ -58,7 +60,7 @@ export async function connect(
       return fixtureDirector(name);
     }
   }
-  const watchdog = new Watchdog((onInput) => startWorker(onChunk, onInput));
+  const watchdog = new Watchdog(startWorker);
   onWatchdog(watchdog);
   return {
     ...remoteDirector((method, args) => watchdog.call(method, args)),

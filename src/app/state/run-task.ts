@@ -5,25 +5,22 @@ import { newWorker } from './new-worker.ts';
 
 type Tasks = FileTasks & Marker;
 
-/** Starts a worker for tasks. Its first message says that it has loaded. */
-export const startTaskWorker = (): Worker => newWorker('tasks');
-
-/** Rejects if the task fails, or takes longer than `timeoutMs`, which includes the worker's download. */
+/** Rejects if the task fails, or takes longer than `timeoutMs` after the worker has loaded. */
 export async function runTask<Name extends keyof Tasks>(
   name: Name,
   args: Parameters<Tasks[Name]>,
   timeoutMs: number,
 ): Promise<ReturnType<Tasks[Name]>> {
-  const worker = startTaskWorker();
+  const worker = newWorker('tasks');
   let timer: ReturnType<typeof setTimeout> | undefined;
   try {
     return await new Promise((resolve, reject) => {
-      timer = setTimeout(
-        () => reject(new Error(`stopped after ${timeoutMs / 1_000} s`)),
-        timeoutMs,
-      );
       worker.addEventListener('error', () => reject(new Error('the worker could not be loaded')));
       const start = (): void => {
+        timer = setTimeout(
+          () => reject(new Error(`stopped after ${timeoutMs / 1_000} s`)),
+          timeoutMs,
+        );
         const task = wrap<Tasks>(worker)[name] as unknown as (
           ...given: unknown[]
         ) => Promise<never>;

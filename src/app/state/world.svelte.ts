@@ -25,7 +25,7 @@ import { connect } from './director.ts';
 import { download } from '../ui/download.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
 import { opening } from './opening.ts';
-import { noticeAfterLoad, type Notice } from '../ui/notice.ts';
+import type { Notice } from '../ui/notice.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from '../session/address.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
@@ -122,12 +122,11 @@ class World {
 
   /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
-    const onChunk = (isUp: boolean) => (this.notice = noticeAfterLoad(isUp, this.notice));
     const onConnection = (isUp: boolean) =>
       isUp
         ? this.notify(i18n.current.servedBack, 'good')
         : this.notify(i18n.current.servedLost, 'bad');
-    this.director = director ?? (await connect(onConnection, onChunk, this.stall.attach));
+    this.director = director ?? (await connect(onConnection, this.stall.attach));
     // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
       (update, playback) => beforeNextDraw(update.reset, () => this.#onUpdate(update, playback)),

@@ -16,11 +16,3 @@ export const missingFileNotice = (): Notice => ({
   kind: 'bad',
   action: { text: i18n.current.reload, run: () => location.reload() },
 });
-
-/**
- * Returns the notice to show after a chunk loaded or failed. Success clears only its own notice.
- */
-export function noticeAfterLoad(isLoaded: boolean, shown: Notice | undefined): Notice | undefined {
-  if (!isLoaded) return missingFileNotice();
-  return shown?.text === i18n.current.fileMissing ? undefined : shown;
-}

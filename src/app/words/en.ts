@@ -5,6 +5,8 @@ export const en = {
   appName: 'Kubarium',
   loading: 'Loading…',
   starting: 'Starting the cluster…',
+  downloading: 'Downloading the simulation…',
+  downloadFailed: 'The download failed. Check your network connection. Trying again…',
   startingType: 'You can start typing. Your command runs when the cluster is ready.',
   // Lesson panel
   reader: 'Lesson',

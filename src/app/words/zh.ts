@@ -31,6 +31,8 @@ export const zh: PageMessages = {
   appName: 'Kubarium',
   loading: '正在加载……',
   starting: '正在启动集群……',
+  downloading: '正在下载模拟器…',
+  downloadFailed: '下载失败，请检查网络连接。正在重试…',
   startingType: '现在就可以输入：命令会等集群启动后执行。',
   reader: '课程',
   readerFold: '收起课程面板',

@@ -4,7 +4,7 @@
  */
 import { type Remote, wrap } from 'comlink';
 import { type Marker, maxReplaySeconds } from '../../../worker/for-lessons.ts';
-import { startTaskWorker } from '../../state/run-task.ts';
+import { newWorker } from '../../state/new-worker.ts';
 
 export class TimeLimitError extends Error {}
 
@@ -25,7 +25,10 @@ export class MarkerWorker {
     const { loaded, failed, remote } = (this.#started ??= start());
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new TimeLimitError()), maxReplaySeconds * 1000);
+      // The worker's download does not count.
+      void loaded.then(() => {
+        timer = setTimeout(() => reject(new TimeLimitError()), maxReplaySeconds * 1000);
+      });
       this.#cancel = () => reject(new Error('cancelled'));
     });
     try {
@@ -46,7 +49,7 @@ export class MarkerWorker {
 }
 
 function start(): StartedWorker {
-  const worker = startTaskWorker();
+  const worker = newWorker('tasks');
   return {
     worker,
     loaded: new Promise((resolve) => worker.addEventListener('message', resolve, { once: true })),

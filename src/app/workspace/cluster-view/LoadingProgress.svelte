@@ -1,11 +1,12 @@
 <script lang="ts">
   /**
-   * Shows that the world is starting, or the progress of a long replay. The user can already type
-   * in the console, and no input is lost.
+   * Shows the progress of the simulation's download, its start, or a long replay. The user can
+   * already type in the console, and no input is lost.
    */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../words/index.svelte.ts';
+  import { workerDownload } from '../../state/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   /** Real ms before anything is shown, and between two polls of the progress. */
@@ -16,8 +17,11 @@
   let progress = $state.raw<ReplayProgress | undefined>();
   const isLoading = $derived(!world.isOpen || world.isOpening);
   const isBusy = $derived(isLoading || world.playback.isSeeking);
+  const isDownloading = $derived(
+    workerDownload.percent !== undefined || workerDownload.failures > 0,
+  );
   /** A new session has nothing to replay, so it shows only that it is starting. */
-  const isStarting = $derived(isLong && isLoading && world.isNew);
+  const isStarting = $derived(isLong && isLoading && (world.isNew || isDownloading));
 
   $effect(() => {
     if (!isBusy) return;
@@ -45,8 +49,27 @@
 <div class="said" role="status" data-open={!isLoading}>
   {#if isStarting}
     <div class="way">
-      {i18n.current.starting}
+      {#if workerDownload.percent !== undefined}
+        {i18n.current.downloading}
+        <span class="number" aria-hidden="true">{workerDownload.percent}%</span>
+        <div
+          class="rail"
+          role="progressbar"
+          aria-label={i18n.current.downloading}
+          aria-valuenow={workerDownload.percent}
+        >
+          <div style:width="{workerDownload.percent}%"></div>
+        </div>
+      {:else if workerDownload.failures > 0}
+        {i18n.current.downloadFailed}
+      {:else}
+        {i18n.current.starting}
+      {/if}
       <p>{i18n.current.startingType}</p>
+      <!-- The server may have a newer release by now, with other file names. -->
+      {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
+        <button class="button" onclick={() => location.reload()}>{i18n.current.reload}</button>
+      {/if}
     </div>
   {:else if isLong && isLoading}
     <span class="unseen">{i18n.current.seeking} {i18n.current.startingType}</span>
@@ -113,6 +136,7 @@
     font-size: var(--type-small);
   }
   button {
+    pointer-events: auto;
     margin-top: 8px;
   }
   .rail {
