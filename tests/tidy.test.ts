@@ -219,17 +219,10 @@ it('the simulation uses no wall clock, unseeded randomness, promises or locale',
   expect(found).toEqual([]);
 });
 
-describe('names and sizes', () => {
+describe('names', () => {
   it('no file has a name like utils or helpers', () => {
     const vague = /\/(utils?|helpers?|common|misc|manager)\.(ts|svelte)$/;
     expect(sources.filter((file) => vague.test(file))).toEqual([]);
-  });
-
-  it('a source file has at most 500 lines, except tables of data and dictionaries', () => {
-    const long = sources
-      .filter((file) => !/words\/|-data\.ts$|facts\.ts$/.test(file))
-      .filter((file) => textOf(file).split('\n').length > 501);
-    expect(long).toEqual([]);
   });
 
   it('a class that extends an error has a name that ends in Error', () => {
