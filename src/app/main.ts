@@ -3,6 +3,7 @@ import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { watchPageErrors } from './session/bug-report.ts';
 import { missingFileNotice } from './ui/notice.ts';
 import { isAudience, isBoard, isClassroom, isEmbedded, isHandout } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
@@ -10,6 +11,7 @@ import { setLanguage } from './words/index.svelte.ts';
 import { world } from './state/world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));
+watchPageErrors(world);
 
 // Browser tests wait for commands and advance simulated time through this (tests/e2e/clock.ts).
 if (navigator.webdriver) {

@@ -1,4 +1,5 @@
 /** Runs scripts in a world from outside, and collects their output. */
+import { panicDetails } from '../host/panic-record.ts';
 import type { TraceEntry } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 
@@ -35,8 +36,12 @@ export class ScriptRunner {
     };
   }
 
-  /** Passes a trace entry's output or exit code to its script's listener. */
+  /** Passes a trace entry's output or exit code to its script's listener, and a panic to all. */
   handleEntry({ record }: TraceEntry): void {
+    if (record.type === 'panic') {
+      for (const listener of this.listeners.values())
+        listener.printed('stderr', `kubarium: internal error in ${panicDetails(record)}\n`);
+    }
     if (record.type !== 'output' && record.type !== 'ran') return;
     const run = record['run'] as number;
     const listener = this.listeners.get(run);

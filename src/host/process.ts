@@ -8,6 +8,7 @@ import {
   blocked,
 } from '../kernel/index.ts';
 import { isPanic, describePanic, isOverflow } from '../kernel/panic.ts';
+import { tracePanic } from './panic-record.ts';
 import type { Files } from './files.ts';
 import { type Identity, identityOf, isCapable } from './identity.ts';
 import { Inbox, type Source } from './inbox.ts';
@@ -380,6 +381,6 @@ function* catchPanic<Result>(
 function printPanic(process: Process, problem: Error): void {
   const program = process.program.name;
   const name = isOverflow(problem) ? 'RangeError' : problem.name;
-  if (!(problem instanceof LimitError)) process.site.trace({ type: 'panic', program, name });
+  tracePanic(process.site, program, name, problem);
   process.printError(`${program}: ${describePanic(problem)}\n`);
 }

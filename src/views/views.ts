@@ -190,6 +190,8 @@ export interface ViewUpdate {
   readonly openFiles?: readonly OpenFile[];
   /** Absent when unchanged; with `reset`, also when there are none. */
   readonly notSimulated?: readonly NotSimulatedView[];
+  /** The details of an internal error that ended a program or a request since the last update. */
+  readonly panic?: string;
   /** The laptop's web browser. Absent when unchanged. */
   readonly browser?: BrowserView;
   /** Absent when it has not changed; with `reset`, also when there is no lesson. */

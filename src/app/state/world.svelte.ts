@@ -20,6 +20,7 @@ import type {
   ViewUpdate,
   TerminalText,
 } from '../../worker/protocol.ts';
+import { errorDetails } from '../../lib/error-details.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { connect } from './director.ts';
 import { download } from '../ui/download.ts';
@@ -28,8 +29,9 @@ import { opening } from './opening.ts';
 import type { Notice } from '../ui/notice.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from '../session/address.ts';
+import { offerBugReport } from '../session/bug-report.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
-import { isEmbedded, isGuest } from './page-mode.ts';
+import { isEmbedded, isGuest, isServed } from './page-mode.ts';
 import {
   type EarlierSession,
   type ResumedSession,
@@ -157,9 +159,10 @@ class World {
     });
   }
 
-  /** Shows a notice if a call fails, as when a served world refuses it or disconnects. */
+  /** Shows a notice if a call fails. Only a served world has a reason to: it may refuse, or disconnect. */
   #report(request: Promise<unknown> | undefined): void {
     request?.catch((problem: unknown) => {
+      if (!isServed()) return offerBugReport(this, errorDetails(problem));
       this.notify(problem instanceof Error ? problem.message : String(problem), 'bad');
     });
   }
@@ -333,6 +336,7 @@ class World {
     if (!update.reset && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
       this.browserOpenings += 1;
     if (update.reset || update.browser !== undefined) this.browser = update.browser;
+    if (update.panic !== undefined) offerBugReport(this, update.panic);
     for (const text of update.terminals) this.#onTerminalText(text, update.reset);
   }
 

@@ -234,6 +234,9 @@ export const en = {
   unwatched: 'The cluster was paused while you were away.',
   saveDamaged:
     'The saved session could not be opened, so a new one was started. The old one is kept.',
+  internalError: (message: string) =>
+    `Kubarium had an internal error. A bug report contains its details, and your commands and files.\n${message}`,
+  saveBugReport: 'Save a bug report',
   fileMissing: 'Part of the page could not be loaded. Check your network connection.',
   reload: 'Reload the page',
   saveFailed:

@@ -241,6 +241,9 @@ export const zh: PageMessages = {
   fileVersion: '这个文件出自另一个版本的 Kubarium。没有做任何更改。',
   unwatched: '你离开期间，集群暂停了运行。',
   saveDamaged: '保存的会话无法打开，已新建一个会话。原来的会话仍然保留着。',
+  internalError: (message) =>
+    `Kubarium 发生了内部错误。错误报告包含错误详情，以及你的命令和文件。\n${message}`,
+  saveBugReport: '保存错误报告',
   fileMissing: '页面有一部分加载失败，请检查网络连接。',
   reload: '重新加载页面',
   saveFailed: '这个浏览器不允许页面保存数据。要保留会话，请导出为文件。',

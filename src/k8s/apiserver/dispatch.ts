@@ -2,7 +2,7 @@
  * The path of every authenticated request: impersonation, authorization, then its handler. Follows
  * the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
  */
-import { LimitError } from '../../kernel/limits.ts';
+import { tracePanic } from '../../host/panic-record.ts';
 import {
   internalError,
   methodNotAllowed,
@@ -67,8 +67,7 @@ export function* handleRequest(context: RequestContext): Coroutine<ApiResponse |
 
 function failureResponse(context: RequestContext, problem: Error): ApiResponse {
   if (problem instanceof StatusError) return statusResponse(context, problem.status);
-  if (!(problem instanceof LimitError))
-    context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
+  tracePanic(context.server.site, 'kube-apiserver', problem.name, problem);
   return statusResponse(context, internalError(describePanic(problem)));
 }
 

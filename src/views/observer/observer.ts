@@ -2,6 +2,7 @@
  * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
  * affect the simulation, and everything it shows really happened.
  */
+import { panicDetails } from '../../host/panic-record.ts';
 import { podRequests } from '../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod, Service } from '../../api/types.gen.ts';
@@ -89,6 +90,7 @@ export class Observer {
   private readonly ticks = new TickLog();
   private readonly terminals = new Terminals();
   private readonly notSimulated = new NotSimulatedSettings();
+  private panic: string | undefined;
   private readonly openFiles = new OpenFiles();
   /** Created on the first page visit. */
   private browser: BrowserObserver | undefined;
@@ -199,6 +201,9 @@ export class Observer {
         return this.openFiles.take(fields);
       case 'not-simulated':
         return this.notSimulated.take(fields as unknown as NotSimulatedRecord);
+      case 'panic':
+        this.panic = panicDetails(entry.record);
+        return;
       case 'flight':
         return this.flight(entry);
       case 'visit':
@@ -266,7 +271,9 @@ export class Observer {
       ...this.openFiles.update(reset),
       ...this.notSimulated.update(reset),
       ...this.browser?.update(reset),
+      ...(this.panic === undefined ? {} : { panic: this.panic }),
     };
+    this.panic = undefined;
     this.changedMachines.clear();
     this.removed.clear();
     return update;

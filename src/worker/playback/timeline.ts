@@ -1,4 +1,5 @@
 /** The branches of a session: every history that was played. */
+import { errorDetails } from '../../lib/error-details.ts';
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
@@ -228,9 +229,7 @@ export class Timeline {
 
   /** Returns the crash report for an error that the simulation threw. */
   crashReport(error: unknown, lastGood: number): CrashReport {
-    const message =
-      error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error);
-    return { message, lastGood, session: this.session(lastGood) };
+    return { message: errorDetails(error), lastGood, session: this.session(lastGood) };
   }
 
   /** The views of all branches, relative to the current one. */

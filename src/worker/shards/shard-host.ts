@@ -1,6 +1,7 @@
 /** One shard of a world in a worker. It runs the time windows that the coordinator requests. */
 import type { Descriptions } from '../../api/open-api.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
+import { errorDetails } from '../../lib/error-details.ts';
 import { type World, worldByName } from '../../world/index.ts';
 import { InlineEngine } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
@@ -100,7 +101,7 @@ function serveWindows(
     try {
       port.postMessage(answer(data as ToShard));
     } catch (error) {
-      const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
+      const message = errorDetails(error);
       port.postMessage({ type: 'crash', message } satisfies FromShard);
     }
   };

@@ -1,13 +1,14 @@
 <script lang="ts">
   /**
-   * Shown when the simulation throws. Offers the session file, and recovery from the last good
+   * Shown when the simulation throws. Offers a bug report, and recovery from the last good
    * time.
    */
   import { formatClock } from '../../ui/format-time.ts';
   import { shell } from '../console/console.svelte.ts';
-  import { download } from '../../ui/download.ts';
+  import { saveBugReport } from '../../session/bug-report.ts';
   import { type RecoveryOption, recoveryOf } from '../../session/recovery.ts';
   import { crashMessages } from '../../words/crash.ts';
+  import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let dialog: HTMLDialogElement;
@@ -36,15 +37,8 @@
     <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>
     <div class="row">
-      <button
-        class="button"
-        onclick={() =>
-          download(
-            'kubarium-crash.json',
-            JSON.stringify({ ...crash.session, crash: crash.message }),
-          )}
-      >
-        {crashMessages.current.crashDownload}
+      <button class="button" onclick={() => saveBugReport(crash.message, crash.session)}>
+        {i18n.current.saveBugReport}
       </button>
       <button class="button strong" onclick={() => recover(option)}>
         {option.without === undefined
@@ -82,6 +76,7 @@
   }
   .row {
     display: flex;
+    flex-wrap: wrap;
     justify-content: flex-end;
     gap: var(--s2);
   }
