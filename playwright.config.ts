@@ -1,12 +1,28 @@
-import { defineConfig } from '@playwright/test';
-import { pageV8Options } from './build/test-v8-options.ts';
+import { defineConfig, firefox } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
+import { findBrowser } from './tools/browsers.mjs';
 
-/** These flags save about a tenth of the CPU time. */
-const economy = ['--in-process-gpu', `--js-flags=${pageV8Options.join(' ')}`];
+/** The files that `npm test` runs. `npm run test:full` runs the others. */
+const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
+const inFirefox = /firefox\.spec/;
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
+
+const withChromium = {
+  permissions: ['clipboard-read', 'clipboard-write'],
+  launchOptions: {
+    executablePath: CHROMIUM_PATH,
+    args: [...CHROMIUM_ARGUMENTS, ...insecureLoopback],
+  },
+};
+
+/** Playwright drives its own download of Firefox directly, and any other through WebDriver BiDi. */
+const executablePath = findBrowser('firefox') ?? firefox.executablePath();
+const withFirefox =
+  executablePath === firefox.executablePath()
+    ? {}
+    : { channel: 'moz-firefox', launchOptions: { executablePath } };
 
 /** Tests the built page in a real browser. Build it first. */
 export default defineConfig({
@@ -32,10 +48,10 @@ export default defineConfig({
     // The service worker downloads the whole app for each page. Tests of it enable it.
     serviceWorkers: 'block',
     locale: 'en-US',
-    permissions: ['clipboard-read', 'clipboard-write'],
-    launchOptions: {
-      executablePath: CHROMIUM_PATH,
-      args: [...CHROMIUM_ARGUMENTS, ...economy, ...insecureLoopback],
-    },
   },
+  projects: [
+    { name: 'main', testMatch: mainPaths, use: withChromium },
+    { name: 'features', testIgnore: [mainPaths, inFirefox], use: withChromium },
+    { name: 'firefox', testMatch: inFirefox, use: { browserName: 'firefox', ...withFirefox } },
+  ],
 });

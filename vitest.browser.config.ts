@@ -4,8 +4,6 @@ import { normalizePath } from 'vite';
 import { defineConfig, mergeConfig } from 'vitest/config';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 import { prebundle } from './build/prebundle.ts';
-import { panelHash } from './tests/browser/lesson-layout/panel-hash.ts';
-import { isRewriting } from './tests/rewriting.ts';
 import page from './vite.config.ts';
 
 const simulation = fileURLToPath(new URL('tests/browser/simulation.ts', import.meta.url));
@@ -19,7 +17,6 @@ export default mergeConfig(
       name: 'browser',
       include: ['tests/browser/**/*.test.ts'],
       expect: { requireAssertions: true },
-      provide: { panelHash: panelHash(), isRewriting: isRewriting() },
       browser: {
         enabled: true,
         headless: true,

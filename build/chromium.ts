@@ -1,14 +1,10 @@
-import { existsSync } from 'node:fs';
+import { findBrowser } from '../tools/browsers.mjs';
 
-const SHELL = '/usr/bin/chromium-headless-shell';
-
-/** The Chromium that the tests use: `$CHROMIUM`, or else Debian's. */
-export const CHROMIUM_PATH =
-  process.env['CHROMIUM'] ?? (existsSync(SHELL) ? SHELL : '/usr/bin/chromium');
+/** If there is no Chromium yet, Playwright's error shows this text as the missing path. */
+export const CHROMIUM_PATH = findBrowser('chromium') ?? '(`npm test` downloads Chromium)';
 
 /** Flags that let Chromium run in a container, without background network requests. */
 export const CHROMIUM_ARGUMENTS = [
-  '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',

@@ -2,11 +2,9 @@
  * Runs a module in Chromium. Learners run the simulation there, and it needs about 40% less CPU time
  * than in Node 20.
  */
-import { existsSync } from 'node:fs';
 import { chromium } from 'playwright';
 import { build, type Rolldown } from 'vite';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../build/chromium.ts';
-import { chromiumV8Options } from '../build/test-v8-options.ts';
 
 export interface ChromiumModule<Exports extends Record<string, (...args: never[]) => unknown>> {
   /** Calls an exported function. Its arguments and its result travel as JSON. */
@@ -34,8 +32,8 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
     },
   })) as [Rolldown.RolldownOutput];
   const browser = await chromium.launch({
-    executablePath: existsSync(CHROMIUM_PATH) ? CHROMIUM_PATH : chromium.executablePath(),
-    args: [...CHROMIUM_ARGUMENTS, `--js-flags=${chromiumV8Options.join(' ')}`],
+    executablePath: CHROMIUM_PATH,
+    args: [...CHROMIUM_ARGUMENTS],
   });
   const page = await browser.newPage();
   await page.addScriptTag({ content: output[0].code });

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import { transformWithOxc } from 'vite';
 import { expect, it } from 'vitest';
 
-const path = new URL('builtins.ts', import.meta.url).pathname;
+const path = fileURLToPath(new URL('builtins.ts', import.meta.url));
 const { code } = await transformWithOxc(readFileSync(path, 'utf8'), path);
 
 /** Removes the array methods that Chrome 109 lacks, then loads the polyfills. */

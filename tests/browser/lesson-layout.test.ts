@@ -13,7 +13,6 @@ import { settings } from '../../src/app/state/settings.svelte.ts';
 import { type Language, setLanguage } from '../../src/app/words/index.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
-import { recordFullCheck, unchangedLessons } from './lesson-layout/record.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
@@ -144,13 +143,6 @@ async function use(language: Language, width: number, height: number): Promise<v
 }
 
 const LANGUAGES = ['en', 'zh'] as const;
-const contents = new Map(modules.map((each) => [each.lesson.id, [each, prerequisitesOf(each)]]));
-const unchanged = await unchangedLessons(contents);
-let passed = 0;
-
-afterAll(async () => {
-  if (passed === LANGUAGES.length * SIZES.length) await recordFullCheck(contents);
-});
 
 describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
   it.each(SIZES)(
@@ -159,15 +151,9 @@ describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
     async (width, height) => {
       await use(language, width, height);
       const faults: string[] = [];
-      // The smallest size always runs, because the browser and its fonts are in no record.
-      const isSmallest = width === SIZES.at(-1)?.[0];
-      for (const module of modules) {
-        if (!isSmallest && unchanged.has(module.lesson.id)) continue;
-        faults.push(...(await faultsIn(module, language)));
-      }
+      for (const module of modules) faults.push(...(await faultsIn(module, language)));
       expect(modules.length).toBeGreaterThan(30);
       expect(faults).toEqual([]);
-      passed += 1;
     },
   );
 });

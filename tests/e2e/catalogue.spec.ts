@@ -27,7 +27,7 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   await lessons.press('Enter');
   await expect(page).toHaveTitle('Catalogue · Kubarium');
   await expect(field).toBeVisible();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('/');
   await page.keyboard.type('zzz');
   await expect(page.getByText('Nothing matches')).toBeVisible();

@@ -217,7 +217,7 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
   await waitForOutput('events');
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.evaluate(() => navigator.clipboard.writeText('echo pasted\n'));
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   await waitForOutput('pasted');
   // The console has the focus before an input method's first character.
   await machine.click();

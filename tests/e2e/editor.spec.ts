@@ -16,6 +16,12 @@ import {
   waitUntilStored,
 } from './page.ts';
 
+/** Monaco has other keys for these on macOS. */
+const keys =
+  process.platform === 'darwin'
+    ? { start: 'Meta+ArrowUp', end: 'Meta+ArrowDown', replace: 'Meta+Alt+f' }
+    : { start: 'Control+Home', end: 'Control+End', replace: 'Control+h' };
+
 test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
   page,
 }) => {
@@ -28,7 +34,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
 
   // Fields of the schema are suggested, and unknown fields are underlined.
   await lines.click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(keys.end);
   await page.keyboard.type('\n  minRead');
   await page.keyboard.press('Control+Space');
   await expect(page.locator('.suggest-widget.visible')).toContainText('minReadySeconds');
@@ -44,7 +50,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(lines).toContainText('Deployment');
   await lines.click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(keys.end);
   await expect(lines).toContainText('minReadx');
   await expect(page.getByRole('status').filter({ hasText: 'Not saved' })).toBeVisible();
 
@@ -92,8 +98,8 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   await advanceUntil(page, waiting);
   await expect(lines).toContainText('Please edit the object below');
   await lines.click();
-  await page.keyboard.press('Control+Home');
-  await page.keyboard.press('Control+h');
+  await page.keyboard.press(keys.start);
+  await page.keyboard.press(keys.replace);
   await expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused();
   await page.keyboard.insertText('  replicas: 1');
   const matches = page.locator('.find-widget .matchesCount');
@@ -101,7 +107,7 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   await page.keyboard.press('Tab');
   await expect(page.getByRole('textbox', { name: 'Replace' })).toBeFocused();
   await page.keyboard.insertText('  replicas: 2');
-  await page.keyboard.press('Control+Alt+Enter');
+  await page.keyboard.press('ControlOrMeta+Alt+Enter');
   await expect(matches).toHaveText('No results');
   await page.keyboard.press('Escape');
   await saveAndClose();
@@ -188,7 +194,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await editorShows(page, 'web.yaml');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await lines.click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(keys.end);
   await page.keyboard.insertText('mine: 1');
 
   await askForHints(page);
@@ -215,7 +221,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await page.getByRole('button', { name: 'Revert' }).click();
   await expect(lines).not.toContainText('mine');
   await lines.click();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(lines).toContainText('mine');
 
   // A command that is typed by hand applies what the editor shows.

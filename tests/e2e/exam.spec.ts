@@ -38,7 +38,7 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expectConsole('\nsecond task');
   expect(await consoleText(page)).not.toContain('ssh control-plane');
   await button('All tasks').focus();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('Shift+F8');
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);

@@ -1,16 +1,15 @@
-/** The working tree as an installed package. It uses the build under test, and no network. */
+/** The working tree as an installed package. An install from git takes its tools from npm's cache. */
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { commandV8Options } from '../../build/test-v8-options.ts';
 import { consoleText } from './page.ts';
 
 const root = process.cwd();
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
-const { dependencies, ...manifest } = readJson('package.json');
+const { dependencies } = readJson('package.json');
 
 let folder = '';
 test.beforeEach(() => {
@@ -26,13 +25,16 @@ function write(file: string, text: string): void {
 }
 
 function npm(cwd: string, args: readonly string[]): string {
-  const options = { offline: 'true', audit: 'false', fund: 'false', cache: join(folder, 'cache') };
+  const options = { prefer_offline: 'true', audit: 'false', fund: 'false' };
   // Through the environment, they also apply to the npm that prepares a git dependency.
   const settings = Object.entries(options).map(([key, value]) => [`npm_config_${key}`, value]);
   // tests/node/cli.test.ts uses the same startup snapshot.
   const cacheHome = { XDG_CACHE_HOME: join(root, 'node_modules/.kubarium/cache') };
   const env = { ...process.env, ...cacheHome, ...Object.fromEntries(settings) };
-  return execFileSync('npm', args, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+  // On Windows, npm is a batch file.
+  const shell = process.platform === 'win32';
+  const words = shell ? args.map((word) => `"${word}"`) : args;
+  return execFileSync('npm', words, { cwd, env, shell, encoding: 'utf8', stdio: 'pipe' });
 }
 
 /** Returns a new project that already has the run-time dependencies, copied from this checkout. */
@@ -52,28 +54,18 @@ function pack(): string {
   return join(folder, npm(folder, args).trim().split('\n').at(-1) ?? '');
 }
 
-/**
- * Returns the URL of a repository without a build, so that npm has to run `prepare`. Its only
- * dependency is a fake Vite that copies the existing build.
- */
+/** Returns the URL of a new repository with the working tree's source, which npm has to build. */
 function commit(): string {
   const repository = join(folder, 'repository');
-  for (const path of ['.gitignore', 'bin', 'lessons', 'tools']) {
-    cpSync(path, join(repository, path), { recursive: true });
-  }
-  const devDependencies = { vite: 'file:vite' };
-  write(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies }));
-  write(join(repository, 'vite/package.json'), '{"name": "vite", "version": "0.0.0"}');
-  write(
-    join(repository, 'vite/bin/vite.js'),
-    `const out = process.argv.includes('vite.node.config.ts') ? 'dist-node' : 'dist';
-    require('node:fs').cpSync(${JSON.stringify(`${root}/`)} + out, out, { recursive: true });`,
-  );
+  execFileSync('git', ['init', repository], { stdio: 'pipe' });
   const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'];
-  for (const args of [['init'], ['add', '.'], ['commit', '-m', 'test']]) {
-    const all = [...settings.flatMap((setting) => ['-c', setting]), ...args];
-    execFileSync('git', all, { cwd: repository, stdio: 'pipe' });
-  }
+  const options = [
+    `--git-dir=${join(repository, '.git')}`,
+    `--work-tree=${root}`,
+    ...settings.flatMap((setting) => ['-c', setting]),
+  ];
+  execFileSync('git', [...options, 'add', '.']);
+  execFileSync('git', [...options, 'commit', '--quiet', '-m', 'test']);
   return `git+${pathToFileURL(repository).href}`;
 }
 
@@ -82,6 +74,7 @@ for (const [name, source] of [
   ['a git address', commit],
 ] as const) {
   test(`the command runs in another project when installed from ${name}`, async ({ page }) => {
+    test.slow();
     const cwd = createProject();
     npm(cwd, ['install', source()]);
     writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
@@ -89,12 +82,12 @@ for (const [name, source] of [
     expect(npm(cwd, run)).toContain('node/worker-2\n');
 
     // From here on, run it directly: npm is slow to start, and would not forward a signal.
-    const program = [...commandV8Options(), join(cwd, 'node_modules/.bin/kubarium')];
-    const replay = [...program, 'replay', 'saved.json'];
+    const program = join(cwd, 'node_modules/kubarium/bin/kubarium.js');
+    const replay = [program, 'replay', 'saved.json'];
     const replayed = execFileSync(process.execPath, replay, { cwd, encoding: 'utf8' });
     expect(replayed).toMatch(/\n[0-9a-f]{16}\n$/);
 
-    const args = [...program, 'serve', '--http', '--port', '0', '--api-port', '0'];
+    const args = [program, 'serve', '--http', '--port', '0', '--api-port', '0'];
     const serving = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       let printed = '';

@@ -119,11 +119,11 @@ test('Ctrl+Z undoes the last action and names it, and Redo restores it', async (
   const deployment = inClusterView(page, /^Deployment nginx-deployment/);
   await expect(deployment).toBeAttached();
   await expect.poll(() => consoleText(page)).toMatch(/\$ u\s*$/);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('Backspace');
   await expect(deployment).toBeAttached();
   await page.locator('[data-key="machine/worker-2"]').first().click();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(page.locator('.notice')).toContainText(
     'Undone: kubectl apply -f nginx-deployment.yaml',
   );

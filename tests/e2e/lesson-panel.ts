@@ -84,7 +84,7 @@ export async function editorShows(page: Page, path: string): Promise<void> {
 /** Replaces the editor's text by typing it, and corrects the automatic indentation of each line. */
 export async function typeManifest(page: Page, text: string): Promise<void> {
   await page.locator('.monaco-editor').first().click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   for (const line of text.trimEnd().split('\n')) {
     await page.keyboard.insertText(line);
     await page.keyboard.press('Enter');
@@ -96,8 +96,8 @@ export async function typeManifest(page: Page, text: string): Promise<void> {
 export async function pasteManifest(page: Page, text: string): Promise<void> {
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   await page.locator('.monaco-editor').first().click();
-  await page.keyboard.press('Control+a');
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
   await expect(page.locator('.editor select option:checked').first()).toContainText('•');
 }
 

@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { commandV8Options } from '../../build/test-v8-options.ts';
 import { advanceUntil, collectErrors, consoleText, holdClock, inClusterView, run } from './page.ts';
 
 let serving: ChildProcess | undefined;
@@ -9,7 +8,7 @@ test.afterEach(() => serving?.kill('SIGINT'));
 /** Starts `kubarium serve`, and returns its output lines by their first word. */
 function serve(): Promise<Map<string, string>> {
   const args = ['bin/kubarium.js', 'serve', '--http', '--port', '0', '--api-port', '0'];
-  const child = spawn(process.execPath, [...commandV8Options(), ...args], {
+  const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   serving = child;

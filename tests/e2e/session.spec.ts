@@ -37,7 +37,7 @@ test('a shared link opens the same session in another browser', async ({ page, b
   const numbers = Array.from({ length: 900 }, (_, i) => ((i * 7919) % 65521).toString(36)).join('');
   await page.evaluate((text) => navigator.clipboard.writeText(text), `echo ${numbers}`);
   await consoleField(page).focus();
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   await untilFinished(page, () => page.keyboard.press('Enter'));
   await expect.poll(() => consoleText(page)).toContain(numbers.slice(-20));
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, normalize } from 'node:path';
+import { extname, join, posix } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { CSP } from '../../build/csp.ts';
 import {
@@ -36,7 +36,7 @@ const host = (): Server =>
   createServer(({ url = '/' }, out) => {
     if (isUnreachable) return void out.destroy();
     const { pathname } = new URL(url, 'http://localhost');
-    const file = normalize(pathname.slice(folder.length) || 'index.html');
+    const file = posix.normalize(pathname.slice(folder.length) || 'index.html');
     try {
       if (!pathname.startsWith(folder)) throw new Error('outside');
       const text = newer.get(file) ?? readFileSync(join('dist', file));
@@ -51,7 +51,7 @@ const host = (): Server =>
 
 let server: Server;
 test.beforeAll(async () => {
-  // Playwright would record each of the service worker's thousands of requests. No test reads them.
+  // Playwright would record each of the service worker's hundreds of requests. No test reads them.
   process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
   server = host();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
@@ -89,6 +89,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
     const page = await context.newPage();
     await openHeld(page);
     await waitForServiceWorker(page);
+    expect(readFileSync('dist/sw.js', 'utf8')).not.toContain('.map"');
 
     await test.step('the page works offline after the first visit', async () => {
       // Only the service worker may answer, and not the HTTP cache.

@@ -3,6 +3,7 @@
  * Each line of client-side.txt was run with the real kubectl (record-goldens.mjs).
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { KubectlRig } from './rig.ts';
 
@@ -13,7 +14,7 @@ interface Golden {
   readonly code: number;
 }
 
-const here = new URL('.', import.meta.url).pathname;
+const here = fileURLToPath(new URL('.', import.meta.url));
 const goldens = JSON.parse(
   readFileSync(`${here}goldens/client-side.json`, 'utf8'),
 ) as readonly Golden[];

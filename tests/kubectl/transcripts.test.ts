@@ -4,6 +4,7 @@
  * before you commit it.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { Inbox } from '../../src/host/index.ts';
 import { writeKubeconfig } from '../../src/k8s/client/index.ts';
@@ -11,8 +12,8 @@ import { type Rig, startRig } from '../../src/k8s/apiserver/testing.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 import { isRewriting } from '../rewriting.ts';
 
-const here = new URL('transcripts/', import.meta.url).pathname;
-const files = new URL('files/', import.meta.url).pathname;
+const here = fileURLToPath(new URL('transcripts/', import.meta.url));
+const files = fileURLToPath(new URL('files/', import.meta.url));
 
 function world(): Rig {
   const rig = startRig();

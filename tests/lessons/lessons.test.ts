@@ -1,13 +1,13 @@
-/** One test for each lesson, challenge, exam, task and drill: it passes `kubarium lesson check` (lessons/FORMAT.md). */
-import { existsSync } from 'node:fs';
+/**
+ * Plays every lesson, challenge, exam, task and drill through the gates of lessons/FORMAT.md. Except
+ * for challenges and exams, the slow gates are left to `kubarium lesson check`.
+ */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
 import { practiceIn } from '../../src/cli/lesson/practice.ts';
 import { formatProblem } from '../../src/lesson/read/index.ts';
 import { reused } from '../reused.ts';
-import { isRewriting } from '../rewriting.ts';
-import { isUnchangedSinceFullCheck, recordFullCheck } from './checked-lessons.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
 
 /**
@@ -25,23 +25,18 @@ for (let number = 0; number < groupCount; number++) {
     const withCache = reused(startWithCache);
 
     it.for(ids.filter((_, index) => index % groupCount === number))(
-      '%s has no problems',
+      '%s passes the quick gates',
       { timeout: 600_000, concurrent: false },
       async (id, context) => {
-        const isRecorded = !broken.includes(id) && !id.startsWith('exams/');
-        const hasMutants = !isRecorded || isRewriting() || !isUnchangedSinceFullCheck(id);
+        const hasMutants = broken.includes(id) || id.startsWith('exams/');
         // All plays together are a gigabyte of JSON. One challenge is enough to try writing them.
-        const usesCache =
-          id === broken[0] || existsSync(`node_modules/.kubarium/lessons/${id}.json.gz`);
-
-        const use = usesCache ? withCache : inChromium;
+        const use = id === broken[0] ? withCache : inChromium;
         const { problems } = await use(context, (checker) => checker.check(id, hasMutants));
 
         const lines = problems.map(
           (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
         );
         context.expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
-        if (isRecorded && isRewriting()) recordFullCheck(id);
       },
     );
   });

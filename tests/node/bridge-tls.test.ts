@@ -342,7 +342,8 @@ describe('on a non-loopback address', () => {
   });
 });
 
-describe('saved files', () => {
+// Windows has no file modes.
+describe.skipIf(process.platform === 'win32')('saved files', () => {
   test('a saved CA is reused, and only its owner can read the key', async () => {
     const certs = path.join(folder, 'certs');
     const first = await openAuthority(certs);

@@ -7,7 +7,6 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { commandV8Options } from '../../build/test-v8-options.ts';
 import { cachedSnapshot } from '../../src/cli/snapshot/cache.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
 import { World, type WorldDefinition, defaultWorld, worldByName } from '../../src/world/index.ts';
@@ -25,11 +24,11 @@ interface ProcessResult {
   readonly stderr: string;
 }
 
-const v8Options = commandV8Options();
+/** Windows has no /dev/fd, and `kill` ends a process there without running its handlers. */
+const isWindows = process.platform === 'win32';
 
-// Options would keep `run` from deciding whether to use the startup snapshot.
 const start = (args: readonly string[]) =>
-  spawn(process.execPath, [...(args[0] === 'run' ? [] : v8Options), bin, ...args], {
+  spawn(process.execPath, [bin, ...args], {
     cwd: folder,
     env: { ...process.env, TMPDIR: folder, XDG_CACHE_HOME: cacheHome, NODE_OPTIONS: '' },
     stdio: ['pipe', 'pipe', 'pipe'],
@@ -125,7 +124,7 @@ describe('run', { timeout: 180_000 }, () => {
     expect(await kubarium(['run', '-'], 'echo $((6 * 7))')).toMatchObject({ stdout: '42\n' });
   });
 
-  test('reads a script from an inherited file descriptor', () => {
+  test.skipIf(isWindows)('reads a script from an inherited file descriptor', () => {
     writeFileSync(inFolder('hello.sh'), 'echo hello');
     const words = ['-c', '"$@" 5< hello.sh', 'sh', process.execPath, bin, 'run', '/dev/fd/5'];
     const env = { ...process.env, XDG_CACHE_HOME: cacheHome };
@@ -175,13 +174,16 @@ describe('run', { timeout: 180_000 }, () => {
     expect(hash).toBe(`${world.hash}\n`);
   });
 
-  test('a signal ends the script, and no process keeps its output open', async () => {
-    const child = start(['run']);
-    child.stdin.end('echo started; while true; do sleep 1; done');
-    await once(child.stdout, 'data');
-    child.kill('SIGTERM');
-    expect(await once(child, 'close')).toEqual([null, 'SIGTERM']);
-  });
+  test.skipIf(isWindows)(
+    'a signal ends the script, and no process keeps its output open',
+    async () => {
+      const child = start(['run']);
+      child.stdin.end('echo started; while true; do sleep 1; done');
+      await once(child.stdout, 'data');
+      child.kill('SIGTERM');
+      expect(await once(child, 'close')).toEqual([null, 'SIGTERM']);
+    },
+  );
 });
 
 describe('errors have a readable message and no stack trace', { timeout: 180_000 }, () => {
@@ -276,7 +278,7 @@ async function stop(served: ChildProcess): Promise<void> {
   await ended;
 }
 
-describe('serve and exec', { timeout: 180_000 }, () => {
+describe.skipIf(isWindows)('serve and exec', { timeout: 180_000 }, () => {
   let served: ChildProcess;
   let config = '';
   let printed = '';

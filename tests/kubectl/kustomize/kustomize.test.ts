@@ -1,5 +1,6 @@
 /** Compares `kubectl kustomize` with recorded output of the real one (record.mjs). */
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { KubectlRig } from '../rig.ts';
 import { readCases } from './cases.mjs';
@@ -10,7 +11,7 @@ interface Golden {
   readonly code: number;
 }
 
-const here = new URL('.', import.meta.url).pathname;
+const here = fileURLToPath(new URL('.', import.meta.url));
 const goldens = JSON.parse(readFileSync(`${here}golden.json`, 'utf8')) as Readonly<
   Record<string, Golden>
 >;
