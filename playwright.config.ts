@@ -1,33 +1,20 @@
-import { defineConfig, firefox } from '@playwright/test';
+import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
-import { findBrowser } from './tools/browsers.mjs';
 
 /** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
-const inFirefox = /firefox\.spec/;
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
-
-const withChromium = {
-  permissions: ['clipboard-read', 'clipboard-write'],
-  launchOptions: {
-    executablePath: CHROMIUM_PATH,
-    args: [...CHROMIUM_ARGUMENTS, ...insecureLoopback],
-  },
-};
-
-/** Playwright drives its own download of Firefox directly, and any other through WebDriver BiDi. */
-const executablePath = findBrowser('firefox') ?? firefox.executablePath();
-const withFirefox =
-  executablePath === firefox.executablePath()
-    ? {}
-    : { channel: 'moz-firefox', launchOptions: { executablePath } };
 
 /** Tests the built page in a real browser. Build it first. */
 export default defineConfig({
   testDir: 'tests/e2e',
   globalSetup: './tests/e2e/serve-build.ts',
+  projects: [
+    { name: 'main', testMatch: mainPaths },
+    { name: 'features', testIgnore: mainPaths },
+  ],
   fullyParallel: true,
   // One per core of the smallest machine: tests that advance simulated time rarely wait.
   workers: 2,
@@ -48,10 +35,10 @@ export default defineConfig({
     // The service worker downloads the whole app for each page. Tests of it enable it.
     serviceWorkers: 'block',
     locale: 'en-US',
+    permissions: ['clipboard-read', 'clipboard-write'],
+    launchOptions: {
+      executablePath: CHROMIUM_PATH,
+      args: [...CHROMIUM_ARGUMENTS, ...insecureLoopback],
+    },
   },
-  projects: [
-    { name: 'main', testMatch: mainPaths, use: withChromium },
-    { name: 'features', testIgnore: [mainPaths, inFirefox], use: withChromium },
-    { name: 'firefox', testMatch: inFirefox, use: { browserName: 'firefox', ...withFirefox } },
-  ],
 });

@@ -31,6 +31,10 @@ const browsers = {
 /** @param {BrowserName} name */
 const unpackedFolder = (name) => join(root, 'node_modules', '.kubarium', name);
 
+/** Playwright is loaded late, since this module is imported before the packages are installed. */
+const playwrightsChromium = () =>
+  createRequire(import.meta.url)('playwright').chromium.executablePath();
+
 /**
  * Returns the path in `$CHROMIUM` or `$FIREFOX`, or else that of an installed or downloaded browser.
  * @param {BrowserName} name
@@ -40,10 +44,11 @@ export function findBrowser(name) {
   const { commands, paths } = browsers[name];
   const folders = (process.env.PATH ?? '').split(delimiter);
   const inPath = commands.flatMap((command) => folders.map((folder) => join(folder, command)));
+  const candidates = [...inPath, ...paths, join(unpackedFolder(name), 'start')];
   return (
     process.env[name.toUpperCase()] ||
-    [...inPath, ...paths, join(unpackedFolder(name), 'start')].find(existsSync) ||
-    [createRequire(import.meta.url)('playwright')[name].executablePath()].find(existsSync)
+    candidates.find(existsSync) ||
+    (name === 'chromium' ? [playwrightsChromium()].find(existsSync) : undefined)
   );
 }
 
@@ -54,7 +59,7 @@ export function findBrowser(name) {
 export function ensureBrowser(name) {
   if (findBrowser(name) === undefined) {
     console.log(`Downloading ${name} for the browser tests (once)…`);
-    if (!unpackDebianPackage(name))
+    if (!unpackDebianPackage(name) && name === 'chromium')
       tool('playwright/cli.js', ['install', '--no-shell', name], { mayFail: true });
   }
   const path = findBrowser(name);

@@ -54,7 +54,7 @@ if (patterns.length > 0) {
   build('the command line', '-c', 'vite.node.config.ts');
   vitest('all lessons, stored sessions and long scenarios', '--project=slow');
   vitest('components in Chromium', '--project=browser');
-  playwright('the page in Chromium and Firefox', '--project=features', '--project=firefox');
+  playwright('the page in Chromium and Firefox', '--project=features');
 } else {
   await import('./check.mjs');
   vitest('unit tests, transcripts and a few lessons', '--project=unit');

@@ -20,20 +20,34 @@ import {
   collectErrors,
   holdClock,
   readyPods,
+  reloadHeld,
   run,
   untilFinished,
+  waitForServiceWorker,
 } from './page.ts';
 
 const solution = (name: string): string =>
   readFileSync(`lessons/your-first-manifest/solutions/${name}`, 'utf8');
 
-for (const language of ['en', 'zh']) {
-  test(`a learner gets from Begin to a website from their own manifest (${language})`, async ({
+test.use({ serviceWorkers: 'allow' });
+
+for (const [language, network] of [
+  ['en', 'online'],
+  ['zh', 'offline'],
+]) {
+  test(`a learner gets from Begin to a website from their own manifest (${language}, ${network})`, async ({
     page,
+    context,
   }) => {
     const errors = collectErrors(page);
     await page.goto(`./?lang=${language}`);
     await holdClock(page);
+    if (network === 'offline') {
+      await waitForServiceWorker(page);
+      await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+      await context.setOffline(true);
+      await reloadHeld(page);
+    }
     await inPanel(page, '.welcome .big').click();
 
     await atStep(page, 0);

@@ -1,0 +1,10 @@
+/** A sample of tests/lessons/lessons.test.ts for `npm test`: the first lessons, and one drill. */
+import { expect, it } from 'vitest';
+import { timedCheck } from '../../src/cli/lesson/timed-check.ts';
+
+const ids = ['what-is-kubernetes', 'your-first-manifest', 'your-first-pod', 'drills/taint-a-node'];
+
+it.each(ids)('%s passes the quick gates', (id) => {
+  const options = { seeds: 0, hasMutants: false, usesCache: false };
+  expect(timedCheck('lessons', id, options).problems).toEqual([]);
+});
