@@ -104,7 +104,7 @@ export class HelmContext {
       'tls-server-name': settings.KUBETLS_SERVER_NAME,
       token: settings.KUBETOKEN,
     };
-    return (this.knownKube = new KubeClient(this.process, flags, () => undefined));
+    return (this.knownKube = new KubeClient(this.process, flags));
   }
 
   /** Returns the release namespace. A broken kubeconfig is an error only for a request. */

@@ -17,7 +17,7 @@ export class ClusterClient extends Context {
   /** @param settings the address and credentials, if they do not come from a kubeconfig. */
   constructor(process: Process, flags: Partial<GlobalFlags>, settings?: ClientSettings) {
     const defaults = parseFlags([], globalFlags, '').flags as unknown as GlobalFlags;
-    super(process, { ...defaults, 'request-timeout': '32s', ...flags }, () => undefined);
+    super(process, { ...defaults, 'request-timeout': '32s', ...flags });
     this.given = settings;
   }
 
