@@ -2,27 +2,32 @@
  * Lessons that were played with an earlier release still count against today's lessons. In a release's
  * folder, `finished/` has a certificate for each lesson of its courses, `LESSON.result.json` is one
  * that the page issued, and `LESSON.midway.json` is a lesson that was left in the middle.
+ * `formats/` also has exams, packs and a class. `tests/e2e` opens the files that need the page.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { verifySolvedSteps } from '../../src/worker/sessions/verify-result.ts';
+import { examFileIn, examOf, judgeExam } from '../../src/cli/lesson-results/exam-results.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/results/result.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
+import { printedOutcomeOf } from './printed-outcome.ts';
+import { migrated } from './recorded.ts';
 
-const folder = join(import.meta.dirname, 'cd656bc');
-const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8')) as T;
+const pathOf = (file: string): string => join(import.meta.dirname, file);
+const read = <T>(file: string): T => JSON.parse(readFileSync(pathOf(file), 'utf8')) as T;
+const formats = '63f09cf5/formats';
 const lessonOf = (session: SessionFile): Lesson =>
   loadLesson('lessons', session.lesson?.id ?? '').lesson;
 
 describe('a lesson that was finished with cd656bc still has all its steps solved', () => {
-  test.each(readdirSync(join(folder, 'finished')))('%s', (file) => {
-    const session = read<ResultFile>(join('finished', file));
+  test.each(readdirSync(pathOf('cd656bc/finished')))('%s', (file) => {
+    const session = read<ResultFile>(`cd656bc/finished/${file}`);
     const lesson = lessonOf(session);
     expect(lesson.world).toMatchObject({ name: session.world, seed: session.seed });
     const reached = verifySolvedSteps(session, lesson, descriptions);
@@ -30,28 +35,71 @@ describe('a lesson that was finished with cd656bc still has all its steps solved
   });
 });
 
-test('a certificate of cd656bc passes `lesson results --verify`', async () => {
+/** Returns the table that `lesson results --verify` prints, and expects that it succeeds. */
+async function verifiedResults(...files: string[]): Promise<string> {
   let printed = '';
   const out = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     printed += String(text);
     return true;
   });
   onTestFinished(() => out.mockRestore());
-  expect(
-    await printResults([join(folder, 'your-first-pod.result.json')], {
-      folders: ['lessons'],
-      isVerified: true,
-    }),
-  ).toBe(0);
-  expect(printed).toMatch(/^Learner 甲 +your-first-pod +4 of \d+ /m);
+  expect(await printResults(files.map(pathOf), { folders: ['lessons'], isVerified: true })).toBe(0);
+  return printed;
+}
+
+describe('`lesson results --verify` gives the same mark', () => {
+  const pack = `${formats}/pack.json`;
+  const inClass = `${formats}/classroom/learners/4e68ac6fbbce/sessions`;
+  test.each([
+    [['cd656bc/your-first-pod.result.json'], /^Learner 甲 +your-first-pod +4 of \d+ /m],
+    [[`${formats}/helm-lesson.result.json`], /^Learner 甲 +helm +5 of 5 /m],
+    [[`${formats}/scale-web.result.json`, pack], /^Learner 甲 +scale-web +1 of 1 /m],
+    [
+      [`${formats}/assignment.result.json`, `${formats}/assignment.pack.json`],
+      / assignment-74dab0926dfc +1 of 1 /,
+    ],
+    [[`${formats}/ckad-1.exam.json`], /^Learner 甲 +ckad-1 +18 of 100 /m],
+    [[`${formats}/kcna.exam.json`], /^Learner 甲 +kcna +4 of 60 /m],
+    [[`${inClass}/helm.json`], / helm +5 of \d+ /],
+    [[`${inClass}/scale-web.json`, pack], / scale-web +1 of 1 /],
+  ])('%j', async (files, row) => {
+    expect(await verifiedResults(...files)).toMatch(row);
+  });
 });
 
-test('a lesson that was left midway with cd656bc opens at its step', async () => {
-  const session = read<SessionFile>('your-first-pod.midway.json');
-  const bench = new DirectorHarness();
-  expect(await bench.director.open({ session, lesson: lessonOf(session) })).toBeUndefined();
-  expect(await bench.director.differences()).toEqual([]);
-  const { lesson: view } = await bench.snapshot();
-  expect(view?.step).toBe('kill-the-program');
-  expect(solvedStepsOf(view!)).toEqual(['ask-for-one', 'kill-the-program']);
+describe('an exam that was handed in with 63f09cf5', () => {
+  function openExam(id: string) {
+    const file = pathOf(`${formats}/${id}.exam.json`);
+    const handedIn = examFileIn(file, readFileSync(file, 'utf8'))!;
+    return { file, handedIn, exam: examOf(file, handedIn, ['lessons']) };
+  }
+
+  test('earns the same points for each task', () => {
+    const { file, handedIn, exam } = openExam('ckad-1');
+    const scores = judgeExam(file, handedIn, exam, false);
+    const points = exam.tasks.map(({ id }, index) => [index + 1, scores[id]?.points]);
+    expect(Object.fromEntries(points)).toEqual({ 1: 6, 7: 7, 9: 5 });
+  });
+
+  test('still has every question that was answered', () => {
+    const { handedIn, exam } = openExam('kcna');
+    expect(exam.questions.filter(({ id }) => id in handedIn.answers)).toHaveLength(12);
+  });
+});
+
+describe('a lesson that was left midway opens at its step, with its ready Pods', () => {
+  test.each([
+    ['cd656bc/your-first-pod.midway.json', ['ask-for-one', 'kill-the-program'], 1],
+    [`${formats}/helm-lesson.midway.json`, ['install-a-chart', 'set-values'], 3],
+  ])('%s', async (file, solved, pods) => {
+    const session = read<SessionFile>(file);
+    const bench = new DirectorHarness();
+    expect(await bench.director.open({ session, lesson: lessonOf(session) })).toBeUndefined();
+    expect(await bench.director.differences()).toEqual([]);
+    const { lesson: view } = await bench.snapshot();
+    expect(view?.step).toBe(solved.at(-1));
+    expect(solvedStepsOf(view!)).toEqual(solved);
+    const { lines } = printedOutcomeOf(migrated(session), 'kubectl get pods');
+    expect(lines.filter((line) => /^web\S* +1\/1 +Running /.test(line))).toHaveLength(pods);
+  });
 });

@@ -1,5 +1,5 @@
 /** Reads recorded sessions and their expected outcomes. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import {
@@ -8,7 +8,10 @@ import {
   type SessionFile,
 } from '../../src/session/session-file.ts';
 import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
-import { type SessionOutcome, readState } from '../../tools/sessions/outcome.ts';
+import { outcomeOf, type SessionOutcome, readState } from '../../tools/sessions/outcome.ts';
+import { type PrintedOutcome, printedOutcomeOf, readPrinted } from './printed-outcome.ts';
+
+type Outcome = SessionOutcome | PrintedOutcome;
 
 /** The release folders. */
 export const releases: readonly string[] = readdirSync(import.meta.dirname, { withFileTypes: true })
@@ -23,26 +26,29 @@ export const sessionsOf = (release: string): string[] =>
 
 export interface RecordedSession {
   readonly session: SessionFile;
-  readonly outcome: SessionOutcome;
+  readonly outcome: Outcome;
+  /** Replays a session, and returns its outcome in the form of the recorded one. */
+  readonly play: (session: SessionFile) => Outcome;
 }
 
 export function readRecorded(release: string, name: string): RecordedSession {
-  const read = (end: string) =>
-    readFileSync(join(import.meta.dirname, release, `${name}.${end}`), 'utf8');
+  const stem = join(import.meta.dirname, release, name);
+  const read = (end: string) => readFileSync(`${stem}.${end}`, 'utf8');
   const session = parseSession(read('json'));
   if (isSessionProblem(session)) throw new Error(session.detail);
   const commands = read('commands.txt').trimEnd().split('\n');
-  return { session, outcome: { commands, ...readState(read('state.txt')) } };
+  if (!existsSync(`${stem}.after.sh`))
+    return { session, outcome: { commands, ...readState(read('state.txt')) }, play: outcomeOf };
+  const script = readFileSync(join(import.meta.dirname, 'state.sh'), 'utf8') + read('after.sh');
+  const outcome = { commands, ...readPrinted(read('state.txt') + read('after.txt')) };
+  return { session, outcome, play: (played) => printedOutcomeOf(played, script) };
 }
 
 export const migrated = (session: SessionFile): SessionFile =>
   migrateSession(session, (history) => new HeadlessEngine(history)).session;
 
 /** Removes the details of an outcome that may differ between releases. */
-export function comparable(
-  { commands, objects, ...rest }: SessionOutcome,
-  typedIn: SessionFile,
-): SessionOutcome {
+export function comparable({ commands, objects, ...rest }: Outcome, typedIn: SessionFile): Outcome {
   const typed = JSON.stringify(typedIn.inputs);
   return {
     ...rest,

@@ -3,23 +3,25 @@
  * recorded with that commit (`tools/record-sessions.mjs`), and is never recorded again. `NAME.json`
  * is the session, `NAME.commands.txt` lists its commands and exit codes, and `NAME.state.txt` lists
  * the user's objects and files one simulated minute after its end.
+ *
+ * If there is a `NAME.after.sh`, the state is what `state.sh` printed in the simulated shell, for the
+ * current context. `NAME.after.sh` then looked at the rest, and printed `NAME.after.txt`.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { outcomeOf } from '../../tools/sessions/outcome.ts';
 import { comparable, migrated, readRecorded, releases, sessionsOf } from './recorded.ts';
 
 describe.each(releases)('sessions of %s', (release) => {
   test.each(sessionsOf(release))(
     '%s replays to its recorded exit codes, objects and files',
     (name) => {
-      const { session, outcome } = readRecorded(release, name);
+      const { session, outcome, play } = readRecorded(release, name);
       const before = comparable(outcome, session);
-      const now = comparable(outcomeOf(session), session);
+      const now = comparable(play(session), session);
       // A replay that draws other random values than the recorded release did needs the migration.
       const opened = isDeepStrictEqual(now, before)
         ? now
-        : comparable(outcomeOf(migrated(session)), session);
+        : comparable(play(migrated(session)), session);
       expect(opened).toEqual(before);
     },
   );
