@@ -1,7 +1,9 @@
 /** A live class, on an address that is no secure context, as on a local network. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { cpSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import { atStep, guess } from './lesson-panel.ts';
 import { holdClock, inClusterView, run, storeText } from './page.ts';
 
@@ -13,9 +15,9 @@ let server: ChildProcess | undefined;
 test.afterEach(() => server?.kill('SIGINT'));
 
 /** Starts `kubarium classroom`, and returns the board's address. */
-async function start(port: string): Promise<URL> {
+async function start(port: string, pack = 'tests/fixtures/pack-version-1.json'): Promise<URL> {
   const data = test.info().outputPath('class');
-  const words = ['classroom', 'tests/fixtures/pack-version-1.json', '--port', port, '--data', data];
+  const words = ['classroom', pack, '--port', port, '--data', data];
   const child = spawn(process.execPath, ['bin/kubarium.js', ...words], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -75,4 +77,26 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   expect(keys.join()).not.toMatch(/progress|finished|moment/);
   await teacher.close();
   expect(errors).toEqual([]);
+});
+
+test('a class of 63f09cf5 keeps its learner, with their answer and sessions', async ({ page }) => {
+  const formats = 'tests/sessions/63f09cf5/formats';
+  cpSync(`${formats}/classroom`, test.info().outputPath('class'), { recursive: true });
+  await page.goto((await start('0', `${formats}/pack.json`)).href);
+  await expect(page.locator('.board li a strong')).toHaveText(['Learner 甲']);
+  await expect(page.locator('article')).toContainText('What happens to the two existing Pods?');
+  await expect(page.locator('article b', { hasText: '1' })).toHaveCount(1);
+
+  // tests/sessions/lessons.test.ts replays these sessions to the end of their lessons.
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download' }).click();
+  const files = Object.values(unzipSync(readFileSync(await (await download).path())));
+  const sessions = files.map((bytes) => JSON.parse(strFromU8(bytes)));
+  for (const id of ['helm', 'scale-web']) {
+    const stored = readFileSync(
+      `${formats}/classroom/learners/4e68ac6fbbce/sessions/${id}.json`,
+      'utf8',
+    );
+    expect(sessions.find(({ lesson }) => lesson?.id === id)).toMatchObject(JSON.parse(stored));
+  }
 });

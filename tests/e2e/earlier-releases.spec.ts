@@ -1,13 +1,14 @@
-/** Browser storage and shared links from earlier releases still open. */
+/** Browser storage, progress files and shared links from earlier releases still open. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 import type { BrowserStore } from '../../tools/sessions/browser-store.ts';
 import {
   advanceToCount,
+  collectErrors,
   consoleField,
   consoleText,
   holdClock,
@@ -16,7 +17,12 @@ import {
 } from './page.ts';
 
 const all = 'tests/sessions';
-const releases = readdirSync(all).filter((name) => existsSync(join(all, name, 'links.txt')));
+const releasesWith = (file: string): string[] =>
+  readdirSync(all).filter((name) => existsSync(join(all, name, file)));
+const read = (...path: string[]): string => readFileSync(join(all, ...path), 'utf8');
+
+const catalogueEntry = (page: Page, status: string, id: string): Locator =>
+  page.locator(`li.entry.${status}:has(a.title[href$="=${id}"])`).first();
 
 /** Expects the Deployments and Pod counts that were recorded for a session. */
 async function expectRecordedState(page: Page, recording: string): Promise<void> {
@@ -34,27 +40,24 @@ async function expectRecordedState(page: Page, recording: string): Promise<void>
   for (const [stem, count] of pods) await advanceToCount(page, readyPods(page, stem), count);
 }
 
-for (const release of releases) {
-  const folder = join(all, release);
-  const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-
+for (const release of releasesWith('links.txt')) {
   test.describe(`a link from release ${release} opens with its recorded objects`, () => {
-    for (const line of read('links.txt').trim().split('\n')) {
+    for (const line of read(release, 'links.txt').trim().split('\n')) {
       const [name = '', hash = ''] = line.split(' ');
       test(name, async ({ page }) => {
         await page.goto(`./?lang=en${hash}`);
-        await expectRecordedState(page, join(folder, name));
+        await expectRecordedState(page, join(all, release, name));
       });
     }
   });
+}
 
+for (const release of releasesWith('browser-store.json')) {
   test(`browser storage from release ${release} restores the session, command history and settings`, async ({
     page,
   }) => {
-    const store = JSON.parse(read('browser-store.json')) as BrowserStore;
-    await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-    await page.goto('./before');
-    await page.evaluate(restoreStorage, store);
+    const store = JSON.parse(read(release, 'browser-store.json')) as BrowserStore;
+    await restoreStorage(page, { databases: { kubarium: store }, local: store.local });
     await page.goto('./');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
     await expect(inClusterView(page, 'Deployment two')).toBeAttached();
@@ -71,28 +74,91 @@ for (const release of releases) {
 test('lessons of cd656bc stay finished, and one left midway opens at its step', async ({
   page,
 }) => {
-  const read = (file: string) => JSON.parse(readFileSync(join(all, 'cd656bc', file), 'utf8'));
-  const local = read('local-storage.json') as BrowserStore['local'];
-  const midway = { savedAt: 1, session: read('your-first-pod.midway.json') };
+  const local = JSON.parse(read('cd656bc/local-storage.json')) as BrowserStore['local'];
+  const midway = { savedAt: 1, session: JSON.parse(read('cd656bc/your-first-pod.midway.json')) };
   const stores = {
     drafts: { keys: [], values: [] },
     sessions: { keys: ['lesson/your-first-pod'], values: [midway] },
   };
-  await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-  await page.goto('./before');
-  await page.evaluate(restoreStorage, { version: 1, stores, local });
+  await restoreStorage(page, { databases: { kubarium: { version: 1, stores } }, local });
   await page.goto('./#lesson=your-first-pod');
   await holdClock(page);
   await expect(page.locator('.reader .head li').nth(1)).toHaveAttribute('aria-current', 'step');
   await expect(readyPods(page, 'web')).toHaveCount(1);
 
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
-  const entry = (status: string, id: string) =>
-    page.locator(`li.entry.${status}:has(a.title[href$="=${id}"])`).first();
   for (const id of ['your-first-pod', 'a-pod-drifts-away', 'pull-the-plug']) {
-    await expect(entry('finished', id)).toBeVisible();
+    await expect(catalogueEntry(page, 'finished', id)).toBeVisible();
   }
-  await expect(entry('started', 'not-ready')).toContainText(/1 of \d/);
+  await expect(catalogueEntry(page, 'started', 'not-ready')).toContainText(/1 of \d/);
+});
+
+test.describe('stored by 63f09cf5', () => {
+  const progressFile = '63f09cf5/formats/progress.json';
+
+  /** Expects that the open catalogue has the progress of `progressFile`, and exports all of it. */
+  async function expectProgress(page: Page): Promise<void> {
+    await expect(catalogueEntry(page, 'finished', 'helm')).toBeVisible();
+    await expect(catalogueEntry(page, 'finished', 'scale-web')).toBeVisible();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Export progress' }).click();
+    const exported = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+    const { name, steps, finished, drills } = JSON.parse(read(progressFile));
+    expect(exported).toMatchObject({ name, steps, finished, drills });
+
+    // The skipped drill is due on the next day.
+    await page.clock.setFixedTime('2026-12-28T12:00:00');
+    await page.getByRole('link', { name: 'Daily review' }).first().click();
+    await expect(page.locator('.daily .card li', { hasText: /Review/ })).toHaveText([
+      /Roll back a Helm release/,
+    ]);
+  }
+
+  test('a progress file restores the finished lessons and the scheduled drill', async ({
+    page,
+  }) => {
+    await page.route('**/pack.json', (route) =>
+      route.fulfill({ body: read('63f09cf5/formats/pack.json') }),
+    );
+    await page.goto('./?pack=pack.json');
+    await expect(page).toHaveURL(/#lesson=scale-web$/);
+    await holdClock(page);
+    await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+    await page.getByLabel('Import progress').setInputFiles(join(all, progressFile));
+    await expectProgress(page);
+  });
+
+  test('browser storage restores settings, lessons, a pack, exams and progress', async ({
+    page,
+  }) => {
+    const errors = collectErrors(page);
+    await restoreStorage(page, JSON.parse(read('63f09cf5/formats/browser-stores.json')));
+    await page.goto('./#lesson=helm');
+    await holdClock(page);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
+    await expect(page.locator('.reader li.solved')).toHaveCount(5);
+    await expect.poll(() => consoleText(page)).toContain('release "demo" uninstalled');
+    await consoleField(page).press('ArrowUp');
+    await expect.poll(() => consoleText(page)).toMatch(/\$ helm uninstall demo -n playground\s*$/);
+
+    await page.goto('./#lesson=scale-web');
+    await expect.poll(() => consoleText(page)).toContain('deployment.apps/web scaled');
+    await holdClock(page);
+    await expect(readyPods(page, 'web-')).toHaveCount(3);
+
+    for (const [exam, score] of Object.entries({
+      kcna: /\b4 of 60\b/,
+      'ckad-1': /\b18 of 100\b/,
+    })) {
+      await page.goto(`./#exam=${exam}`);
+      await page.locator('[aria-labelledby=exam-results] a').click();
+      await expect(page.locator('.exam-review .total')).toContainText(score);
+    }
+
+    await page.goto('./#lessons');
+    await expectProgress(page);
+    expect(errors).toEqual([]);
+  });
 });
 
 test('a session that now replays differently shows a notice and can be downloaded unchanged', async ({
@@ -120,16 +186,34 @@ test('a session that now replays differently shows a notice and can be downloade
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(session);
 });
 
-/** Writes recorded data to localStorage and IndexedDB. Runs in the page. */
-async function restoreStorage({ version, stores, local }: BrowserStore): Promise<void> {
-  for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
-  const request = indexedDB.open('kubarium', version);
-  request.addEventListener('upgradeneeded', () => {
-    for (const [name, { keys, values }] of Object.entries(stores)) {
-      const store = request.result.createObjectStore(name);
-      for (const [i, key] of keys.entries()) store.put(values[i], key as string);
+interface RecordedDatabase {
+  readonly version: number;
+  readonly stores: Readonly<
+    Record<string, BrowserStore['stores'][string] & IDBObjectStoreParameters>
+  >;
+}
+
+interface RecordedStorage extends Pick<BrowserStore, 'local'> {
+  readonly databases: Readonly<Record<string, RecordedDatabase>>;
+}
+
+/** Writes recorded data to localStorage and IndexedDB, from an empty page. */
+async function restoreStorage(page: Page, storage: RecordedStorage): Promise<void> {
+  await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto('./before');
+  await page.evaluate(async ({ databases, local }) => {
+    for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
+    for (const [database, { version, stores }] of Object.entries(databases)) {
+      const request = indexedDB.open(database, version);
+      request.addEventListener('upgradeneeded', () => {
+        for (const [name, { keyPath, keys, values }] of Object.entries(stores)) {
+          const store = request.result.createObjectStore(name, { keyPath });
+          for (const [i, key] of keys.entries())
+            store.put(values[i], keyPath ? undefined : (key as string));
+        }
+      });
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+      request.result.close();
     }
-  });
-  await new Promise((resolve) => request.addEventListener('success', resolve));
-  request.result.close();
+  }, storage);
 }

@@ -39,19 +39,17 @@ async function leave(page: Page) {
   return cmiOf(page);
 }
 
-test('a SCORM package reports the score, resumes, and keeps learners apart', async ({ page }) => {
+/** Serves the launch pages of a package, and opens the platform. Returns the page's errors. */
+async function openPlatform(page: Page, ids: string[]): Promise<string[]> {
   const errors = collectErrors(page);
   // The runtime logs each call that it refuses.
   page.on('console', (message) => /LMS/.test(message.text()) && errors.push(message.text()));
   const options = { built: 'dist', bundled: 'lessons', folder: 'lessons' };
-  const files = scormFiles(['what-is-kubernetes', 'kcna'], options);
-  for (const item of [launchPage, examPage]) {
+  const files = scormFiles(ids, options);
+  for (const item of ids.map((id) => `launch-${id}.html`)) {
     const body = Buffer.from(files[item]);
     await page.route(`**/${item}`, (route) => route.fulfill({ contentType: 'text/html', body }));
   }
-  await page.goto(launchPage);
-  await expect(page.getByRole('status')).toContainText('found no learning platform');
-
   await page.route('**/lms', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<body>' }),
   );
@@ -59,6 +57,11 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   await page.addScriptTag({
     content: readFileSync('node_modules/scorm-again/dist/scorm12.js', 'utf8'),
   });
+  return errors;
+}
+
+test('a SCORM package reports the score, resumes, and keeps learners apart', async ({ page }) => {
+  const errors = await openPlatform(page, ['what-is-kubernetes', 'kcna']);
   const first = await launch(page, 'ada');
   await first.locator('.xterm').click();
   await page.keyboard.type('kubectl get nodes\n');
@@ -102,5 +105,23 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   await expect(exam.locator('.exam-review')).toContainText('Not passed');
   const raw = String(parseInt(await exam.locator('.result b').innerText()));
   expect((await leave(page)).core).toMatchObject({ lesson_status: 'failed', score: { raw } });
+
+  await page.goto(launchPage);
+  await expect(page.getByRole('status')).toContainText('found no learning platform');
+  expect(errors).toEqual([]);
+});
+
+test('a lesson continues from the data that a platform stored for 63f09cf5', async ({ page }) => {
+  const { core, suspend_data } = JSON.parse(
+    readFileSync('tests/sessions/63f09cf5/formats/scorm.json', 'utf8'),
+  );
+  const errors = await openPlatform(page, ['helm']);
+  const lesson = await launchItem(page, 'launch-helm.html', 'ada', { core, suspend_data });
+  await expect(lesson.locator('.reader li.here')).toContainText('Step 3');
+  await expect(lesson.locator('.reader li.solved')).toHaveCount(2);
+  await expect(
+    lesson.locator('[data-tree]', { hasText: /^\s*Pod web-nginx.*1\/1 Running/ }),
+  ).toHaveCount(3);
+  expect((await leave(page)).core).toMatchObject({ ...core, score: { raw: '40' } });
   expect(errors).toEqual([]);
 });
