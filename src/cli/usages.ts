@@ -27,7 +27,7 @@ export const usages = {
   run: {
     usage: 'run [FILE|-] [--files DIR] [--world W] [--seed N] [--save FILE]',
     about:
-      'Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/using.md.',
+      'Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/worlds.md.',
     flags: { files: 'a folder', world: 'a world name', seed: 'a whole number', save: 'a file' },
   },
   replay: {
