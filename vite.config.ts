@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import { CSP, csp } from './build/csp.ts';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
+import { licences } from './build/licences.ts';
 import { offline } from './build/offline.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
@@ -19,6 +20,7 @@ const prettierAlias = {
 };
 
 const visit = firstVisit('src/app/state/opening.ts');
+const credits = licences();
 
 /** Bundling the worker takes much of a build. The bundler need not warn about it. */
 const checks = { bundlerTimings: false };
@@ -26,8 +28,12 @@ const checks = { bundlerTimings: false };
 export default defineConfig({
   base: './',
   resolve: { alias: [monacoAlias, prettierAlias] },
-  plugins: [svelte(), lessons(), csp(), visit.page, offline('src/app/sw.js')],
-  worker: { format: 'es', plugins: () => [visit.worker], rolldownOptions: { checks } },
+  plugins: [svelte(), lessons(), csp(), visit.page, credits.main, offline('src/app/sw.js')],
+  worker: {
+    format: 'es',
+    plugins: () => [visit.worker, credits.worker],
+    rolldownOptions: { checks },
+  },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the
   // development server reloads the page when the editor is first opened.
   optimizeDeps: {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { build, defineConfig, type Plugin } from 'vite';
+import { licences } from './build/licences.ts';
 
 /**
  * Returns a hash of everything that can change what a lesson's play records: the simulation, the
@@ -50,7 +51,7 @@ const snapshotScript = (): Plugin => ({
 
 /** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
-  plugins: [snapshotScript()],
+  plugins: [licences().main, snapshotScript()],
   define: { SIMULATION_HASH: JSON.stringify(simulationHash()) },
   build: {
     ssr: true,

@@ -77,6 +77,11 @@ for (const [name, source] of [
     test.slow();
     const cwd = createProject();
     npm(cwd, ['install', source()]);
+    const readInstalled = (file: string): string =>
+      readFileSync(join(cwd, 'node_modules/kubarium', file), 'utf8');
+    for (const file of ['LICENSE', 'NOTICE'])
+      expect(readInstalled(file)).toBe(readFileSync(file, 'utf8'));
+    expect(readInstalled('dist-node/licences.txt')).toMatch(/^xstate \S+ \(MIT\)$/m);
     writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
     const run = ['exec', '--', 'kubarium', 'run', 'script.sh', '--save', 'saved.json'];
     expect(npm(cwd, run)).toContain('node/worker-2\n');
@@ -95,6 +100,8 @@ for (const [name, source] of [
       await expect.poll(() => printed).toContain('Ctrl-C');
       await page.goto(/^app +(.*)$/m.exec(printed)?.[1] ?? '');
       await expect.poll(() => consoleText(page)).toContain('$');
+      await page.goto(new URL('licences.txt', page.url()).href);
+      await expect(page.locator('body')).toContainText('SIL OPEN FONT LICENSE');
     } finally {
       serving.kill('SIGINT');
     }

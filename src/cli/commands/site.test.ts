@@ -21,6 +21,8 @@ const built = folderWith('built', {
   'sw.js': 'new',
   'packs.json': '[]',
   'assets/new.js': 'new',
+  'assets/new.js.map': 'a map',
+  'licences.txt': 'credits',
 });
 
 it("updates a site, and keeps the teacher's files and the earlier assets", () => {
@@ -38,6 +40,13 @@ it("updates a site, and keeps the teacher's files and the earlier assets", () =>
   ];
   const texts = files.map((file) => readFileSync(join(site, file), 'utf8'));
   expect(texts).toEqual(['new', 'new', 'old', 'mine', 'one', '["week%201.json","two.json"]\n']);
+});
+
+it('copies the licences and the source maps', () => {
+  const site = join(root, 'whole');
+  writeSite(built, site);
+  expect(readFileSync(join(site, 'licences.txt'), 'utf8')).toBe('credits');
+  expect(readFileSync(join(site, 'assets/new.js.map'), 'utf8')).toBe('a map');
 });
 
 it('refuses to overwrite another page', () => {
