@@ -21,6 +21,8 @@ export class PageFiles {
   constructor(root: string, packs: ReadonlyMap<string, string>) {
     this.root = root;
     this.assets = readdirSync(join(root, 'assets'))
+      // Only a debugger asks for a source map.
+      .filter((name) => !name.endsWith('.map'))
       .map((name) => ({ name: `assets/${name}`, size: statSync(join(root, 'assets', name)).size }))
       .toSorted((a, b) => a.size - b.size)
       .map(({ name }) => name);

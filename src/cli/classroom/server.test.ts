@@ -34,6 +34,8 @@ beforeEach(async () => {
   mkdirSync(join(root, 'page/assets'), { recursive: true });
   writeFileSync(join(root, 'page/index.html'), 'the page');
   writeFileSync(join(root, 'page/assets/a-12345678.js'), 'a script');
+  writeFileSync(join(root, 'page/assets/a-12345678.js.map'), '{}');
+  writeFileSync(join(root, 'page/licences.txt'), '©');
   await start();
 });
 afterEach(async () => {
@@ -200,4 +202,16 @@ it("serves the page as a learner's, with its packs and compressed files", async 
   const { bytes, headers } = await send(`GET /${asset}`, '', '', { 'accept-encoding': 'gzip' });
   expect(String(gunzipSync(bytes))).toBe('a script');
   expect(headers['cache-control']).toContain('immutable');
+});
+
+it('serves the licences and source maps, which a learner does not download ahead', async () => {
+  expect((await send('GET /class/assets')).json()).toEqual(['assets/a-12345678.js']);
+  expect(await send('GET /assets/a-12345678.js.map')).toMatchObject({
+    text: '{}',
+    headers: { 'content-type': 'application/json' },
+  });
+  expect(await send('GET /licences.txt')).toMatchObject({
+    text: '©',
+    headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-cache' },
+  });
 });

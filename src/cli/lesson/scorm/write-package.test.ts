@@ -11,6 +11,9 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 const options = { built: join(root, 'built'), bundled: 'lessons', folder: join(root, 'own') };
 cpSync('public', options.built, { recursive: true });
+mkdirSync(join(options.built, 'assets'));
+const builtFiles = ['licences.txt', 'assets/a.js', 'assets/a.js.map'];
+for (const path of builtFiles) writeFileSync(join(options.built, path), path);
 const pack = JSON.parse(readFileSync('tests/fixtures/pack-version-1.json', 'utf8'));
 for (const [path, text] of Object.entries(pack.files)) {
   if (!path.startsWith('scale-web/')) continue;
@@ -32,6 +35,11 @@ it("lists every file in the manifest, and packs only the teacher's own lessons",
   ]);
   const [packFile] = JSON.parse(strFromU8(files['packs.json']));
   expect(JSON.parse(strFromU8(files[packFile])).lessons).toEqual(['scale-web']);
+});
+
+it('packs the licences, and leaves out the source maps', () => {
+  const files = scormFiles(['your-first-pod'], options);
+  expect(builtFiles.filter((path) => path in files)).toEqual(['licences.txt', 'assets/a.js']);
 });
 
 it('keeps a title as text', () => {

@@ -84,9 +84,10 @@ export function scormFiles(
   return { [manifestFile]: manifest, ...Object.fromEntries(launchPages), ...page };
 }
 
+/** Returns the page's files without its source maps, because platforms limit an upload's size. */
 function pageFiles(built: string): Record<string, Uint8Array> {
   const paths = readdirSync(built, { recursive: true, encoding: 'utf8' })
-    .filter((path) => statSync(join(built, path)).isFile())
+    .filter((path) => !path.endsWith('.map') && statSync(join(built, path)).isFile())
     .map((path) => path.replaceAll(sep, '/'));
   if (!paths.includes(launchScript))
     throw new UsageError('the built page is out of date: run `npm run build` first', 1);
