@@ -19,6 +19,7 @@ const types: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
+  '.txt': 'text/plain',
   '.json': 'application/json',
   '.webmanifest': 'application/manifest+json',
   '.svg': 'image/svg+xml',
@@ -107,9 +108,28 @@ test.describe('hosted in a subfolder of a static web server', () => {
       await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
       await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
       await expect(page.locator('.reader .option').first()).toBeAttached();
-      isUnreachable = false;
-      await context.setOffline(false);
     });
+
+    await test.step('the help opens the licences as UTF-8 text, also offline', async () => {
+      await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+      const opened = context.waitForEvent('page');
+      await page.getByRole('link', { name: 'Licences and credits' }).click();
+      const licences = await opened;
+      await licences.waitForLoadState();
+      expect(await licences.evaluate(() => document.characterSet)).toBe('UTF-8');
+      const text = await licences.locator('pre').textContent();
+      for (const file of ['NOTICE', 'LICENSE'])
+        expect(text).toContain(readFileSync(file, 'utf8').trim());
+      // From the page, the simulation's worker, the editor's worker, and a style sheet.
+      for (const name of ['svelte', 'xstate', 'jsonc-parser', '@fontsource-variable/inter'])
+        expect(text).toContain(`=\n${name} `);
+      for (const inMonaco of ['Codicons', 'DOMPurify', 'markedjs'])
+        expect(text).toContain(inMonaco);
+      await licences.close();
+      await page.keyboard.press('Escape');
+    });
+    isUnreachable = false;
+    await context.setOffline(false);
 
     newer.set('week1/notes.html', '<h1>Week 1</h1>');
     const notes = await context.newPage();

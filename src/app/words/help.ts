@@ -2,6 +2,7 @@
 
 const en = {
   helpTitle: 'Help',
+  licences: 'Licences and credits',
   helpIntro:
     'A simulated Kubernetes cluster runs in this tab. Type kubectl commands in the console, ' +
     'and the cluster view shows what the cluster does.',
@@ -47,6 +48,7 @@ const en = {
 
 const zh: typeof en = {
   helpTitle: '帮助',
+  licences: '许可证与致谢',
   helpIntro:
     '这个标签页里运行着一个模拟的 Kubernetes 集群。在控制台输入 kubectl 命令，集群视图就会显示集群的变化。',
   shortcuts: '快捷键',

@@ -113,7 +113,9 @@
 <dialog bind:this={dialog} aria-labelledby="help-title" onclose={() => (isOpen = false)}>
   <div class="head">
     <h2 id="help-title">{messages.helpTitle}</h2>
-    <button class="button" aria-label={messages.close} onclick={() => dialog.close()}>
+    <a class="small" href="licences.txt" target="_blank" rel="noopener">{messages.licences}</a>
+    <!-- svelte-ignore a11y_autofocus (the dialog would focus the link otherwise) -->
+    <button class="button" autofocus aria-label={messages.close} onclick={() => dialog.close()}>
       <Icon name="close" />
     </button>
   </div>
@@ -168,11 +170,11 @@
   }
   .head {
     display: flex;
-    justify-content: space-between;
+    gap: 16px;
     align-items: center;
   }
   h2 {
-    margin: 0;
+    margin: 0 auto 0 0;
     font-size: 20px;
     font-weight: 640;
   }
