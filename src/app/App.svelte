@@ -19,7 +19,7 @@
     isNarrow,
   } from './workspace/layout/breakpoints.ts';
   import { isEmbedded } from './state/page-mode.ts';
-  import { applySettings, settings } from './state/settings.svelte.ts';
+  import { applySettings, settings, switchLanguage } from './state/settings.svelte.ts';
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import ClusterView from './workspace/cluster-view/ClusterView.svelte';
   import type { Tab } from './workspace/layout/Tabs.svelte';
@@ -107,7 +107,7 @@
     editor: () => dock.show('editor'),
     present: () => (isPresenting = !isPresenting),
     theme: () => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss'),
-    language: () => (settings.language = settings.language === 'en' ? 'zh' : 'en'),
+    language: switchLanguage,
     help: () => (isHelpOpen = true),
     fit: () => clusterView.showAll(),
     break: () => {

@@ -1,5 +1,6 @@
 /** The names, usage texts and flags of the commands. It does not import their code. */
 import type { Usage } from './command.ts';
+import { languageCodes } from '../lib/languages.ts';
 
 const benchDetails = `Without --only, all benchmarks run, which takes an hour or more. These print the median of --runs (3):
   start-up *    run of one command
@@ -77,7 +78,7 @@ export const usages = {
       'lesson new ID',
       'lesson preview ID [--port P]',
       'lesson pack ID... [--out FILE]',
-      'lesson scorm ID... [--out FILE] [--lang en|zh]',
+      `lesson scorm ID... [--out FILE] [--lang ${languageCodes.join('|')}]`,
       'lesson record SESSION',
       'lesson sync [ID...] [--accept]',
       'lesson results FILE... [--verify] [--csv [NAME.csv]]',
@@ -92,7 +93,7 @@ export const usages = {
       verify: true,
       csv: true,
       out: 'a file to write',
-      lang: 'en or zh',
+      lang: languageCodes.join(' or '),
       port: 'a port',
       seeds: 'the number of seeds to run each solution with',
       seed: 'the seed of an exam task or a drill',

@@ -2,12 +2,13 @@
 import type { ClickedObject } from '../session/session-file.ts';
 import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
 import type { LessonWords, Recap, Span, Term } from './words.ts';
+import type { LessonLanguage } from '../lib/languages.ts';
 
 export interface Course {
   readonly id: string;
   /** Its place in the recommended path. Courses without one come last. */
   readonly order?: number;
-  readonly title: { readonly en: string; readonly zh: string };
+  readonly title: Bilingual;
   readonly lessons: readonly CourseEntry[];
   /** Demos that a teacher presents to a class. */
   readonly demos: readonly CourseEntry[];
@@ -22,8 +23,8 @@ export const byCourseOrder = (a: Course, b: Course): number =>
 export interface CourseEntry {
   readonly id: string;
   readonly minutes: number;
-  readonly title: { readonly en: string; readonly zh: string };
-  readonly about: { readonly en: string; readonly zh: string };
+  readonly title: Bilingual;
+  readonly about: Bilingual;
 }
 
 /** An action of a learner. Object names appear in braces. */
@@ -64,15 +65,12 @@ export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[
 /** A lesson with its texts. The page fetches this when the lesson is opened. */
 export interface LessonModule {
   readonly lesson: Lesson;
-  readonly words: { readonly en: LessonWords; readonly zh: LessonWords };
+  readonly words: Bilingual<LessonWords>;
   /** The fewest actions that solve each step. */
   readonly par: Readonly<Record<string, number>>;
 }
 
-export interface Bilingual<Text = string> {
-  readonly en: Text;
-  readonly zh: Text;
-}
+export type Bilingual<Text = string> = Readonly<Record<LessonLanguage, Text>>;
 
 /** The catalogue's data on a lesson, a challenge, a demo or a sandbox. */
 export interface CatalogueEntry extends CourseEntry {

@@ -10,10 +10,11 @@ import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/learning/lesson/lesson.svelte.ts';
 import { settings } from '../../src/app/state/settings.svelte.ts';
-import { type Language, setLanguage } from '../../src/app/words/index.svelte.ts';
+import { setLanguage } from '../../src/app/words/index.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';
+import type { LessonLanguage } from '../../src/lib/languages.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
 vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
@@ -116,7 +117,7 @@ async function faultsOf({ view, press: first, options, goals }: Screen): Promise
   return [...faults];
 }
 
-async function faultsIn(module: LessonModule, language: Language): Promise<string[]> {
+async function faultsIn(module: LessonModule, language: LessonLanguage): Promise<string[]> {
   const { id, steps } = module.lesson;
   world.lesson = undefined;
   await settle();
@@ -134,7 +135,7 @@ async function faultsIn(module: LessonModule, language: Language): Promise<strin
   return faults;
 }
 
-async function use(language: Language, width: number, height: number): Promise<void> {
+async function use(language: LessonLanguage, width: number, height: number): Promise<void> {
   await page.viewport(width, height);
   await setLanguage(language);
   settings.language = language;

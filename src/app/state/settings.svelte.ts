@@ -1,9 +1,9 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
 import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
-import type { Language } from '../words/index.svelte.ts';
 import { migrateStorage } from '../session/storage-format.ts';
-import { languageOfBrowser, setLanguage } from '../words/index.svelte.ts';
+import { setLanguage } from '../words/index.svelte.ts';
+import { isLanguage, type Language, nextLanguage, preferredLanguage } from '../../lib/languages.ts';
 
 export type Theme = 'abyss' | 'chart';
 
@@ -27,7 +27,7 @@ function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
   const defaults: Settings = {
     theme: isLight ? 'chart' : 'abyss',
-    language: languageOfBrowser(),
+    language: preferredLanguage(navigator.languages),
     hasSingleKeys: true,
     isMotionReduced: matchMedia('(prefers-reduced-motion: reduce)').matches,
     isPlainConsole: matchMedia(NARROW).matches,
@@ -43,7 +43,11 @@ function initial(): Settings {
 function read(): Partial<Settings> {
   try {
     migrateStorage(localStorage);
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Settings>;
+    const { language, ...others } = JSON.parse(
+      localStorage.getItem(KEY) ?? '{}',
+    ) as Partial<Settings>;
+    // Another release may have stored a language that this one lacks.
+    return { ...others, ...(isLanguage(language) && { language }) };
   } catch {
     // Without storage, or with a corrupt value, use the defaults.
     return {};
@@ -56,11 +60,15 @@ function settingsInAddress(asked: URLSearchParams): Partial<Settings> {
   const language = asked.get('lang');
   return {
     ...(theme === 'abyss' || theme === 'chart' ? { theme } : {}),
-    ...(language === 'en' || language === 'zh' ? { language } : {}),
+    ...(isLanguage(language) ? { language } : {}),
   };
 }
 
 export const settings = $state<Settings>(initial());
+
+export function switchLanguage(): void {
+  settings.language = nextLanguage(settings.language);
+}
 
 export function applySettings(): void {
   const root = document.documentElement;

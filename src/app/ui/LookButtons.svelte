@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The buttons for the language and the theme, where the top bar is out of reach. */
-  import { settings } from '../state/settings.svelte.ts';
+  import { settings, switchLanguage } from '../state/settings.svelte.ts';
   import Icon from './Icon.svelte';
   import { i18n } from '../words/index.svelte.ts';
 
@@ -10,11 +10,11 @@
 <button
   type="button"
   class="button"
-  lang={settings.language === 'en' ? 'zh' : 'en'}
-  aria-label={i18n.current.languageLabel}
-  onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
+  lang={i18n.next.tag}
+  aria-label={i18n.next.buttonLabel}
+  onclick={switchLanguage}
 >
-  {i18n.current.language}
+  {i18n.next.button}
 </button>
 <button
   type="button"

@@ -71,8 +71,6 @@ export const en = {
     }),
   present: 'Present',
   presentLeave: 'Leave presentation',
-  language: '中文',
-  languageLabel: '切换到简体中文',
   theme: 'Theme',
   themeToChart: 'Switch to the light theme',
   themeToAbyss: 'Switch to the dark theme',

@@ -1,14 +1,20 @@
 /** The page's messages in the chosen language. Switching the language keeps all other state. */
 import type { PageMessages } from './en.ts';
 import { en } from './en.ts';
+import {
+  fallbackLanguage,
+  type Language,
+  languages,
+  type LessonLanguage,
+  lessonLanguageFor,
+  nextLanguage,
+} from '../../lib/languages.ts';
 
-export type Language = 'en' | 'zh';
-
-const chosen = $state<{ language: Language }>({ language: 'en' });
+const chosen = $state<{ language: Language }>({ language: fallbackLanguage });
 
 /** The Chinese texts, loaded on first use so that English readers do not download them. */
 let chinese = $state.raw<typeof import('./chinese.ts') | undefined>();
-let wanted: Language = 'en';
+let wanted: Language = fallbackLanguage;
 
 /** The English definitions, loaded when the first one is asked for. */
 let meanings = $state.raw<Readonly<Record<string, string>> | undefined>();
@@ -26,6 +32,18 @@ export const i18n = {
   },
   get language(): Language {
     return chosen.language;
+  },
+  /** The language in which to show the texts of lessons, challenges and exams. */
+  get lessonLanguage(): LessonLanguage {
+    return lessonLanguageFor(chosen.language);
+  },
+  /** The language's tag, for HTML and for dates. */
+  get tag(): string {
+    return languages[chosen.language].tag;
+  },
+  /** The language that the language button offers. */
+  get next(): (typeof languages)[Language] {
+    return languages[nextLanguage(chosen.language)];
   },
   /** The whole Chinese chunk while Chinese is chosen, for components with their own messages. */
   get chinese(): typeof chinese {
@@ -45,8 +63,5 @@ export async function setLanguage(language: Language): Promise<void> {
   if (language === 'zh') chinese ??= await import('./chinese.ts');
   if (wanted !== language) return;
   chosen.language = language;
-  document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
+  document.documentElement.lang = i18n.tag;
 }
-
-export const languageOfBrowser = (): Language =>
-  navigator.languages.some((each) => each.toLowerCase().startsWith('zh')) ? 'zh' : 'en';

@@ -95,8 +95,6 @@ export const zh: PageMessages = {
     }),
   present: '演示',
   presentLeave: '退出演示',
-  language: 'EN',
-  languageLabel: 'EN: switch to English',
   theme: '主题',
   themeToChart: '切换到浅色主题',
   themeToAbyss: '切换到深色主题',

@@ -4,19 +4,20 @@ import { bytesOf } from '../../kernel/bytes.ts';
 import type { Ms } from '../../kernel/index.ts';
 import { hexDigest } from '../../lib/sha256.ts';
 import type { LessonPack } from '../pack.ts';
-import { type Language, wordsFiles } from '../read/languages.ts';
+import { wordsFiles } from '../read/languages.ts';
 import { namesIn } from '../read/names.ts';
 import type { RecordedAction, Repetition } from './actions.ts';
 import { type ProposedGoal, settleMs } from './goals.ts';
 import { blocksOf, escapeText, oneLine, sentenceOf } from './markdown.ts';
 import { printCommand, quote, survivesReading, writeCommand } from './shell-text.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 export interface Assignment {
   readonly world: string;
   readonly seed: number;
   readonly start: readonly RecordedAction[];
   readonly solution: readonly RecordedAction[];
-  readonly language: Language;
+  readonly language: LessonLanguage;
   readonly title: string;
   readonly task: string;
   readonly hints: readonly string[];

@@ -5,14 +5,21 @@ import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { languagesOf } from '../read/languages.ts';
 import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 /** The maximum text before the first action. */
 const maxTextBeforeAction = { en: 120, zh: 200 } as const;
 
+/** The unit in which the length of a text is counted. */
+const textUnits = {
+  en: { name: 'words', pattern: /\S*\w\S*/g },
+  zh: { name: 'characters', pattern: /\p{Script=Han}|[\w.=/-]+/gu },
+} as const;
+
 /** Returns the amount of text before the first action, in English words or Chinese characters. */
 export const textBeforeFirstAction = (
   { lesson, words }: LessonSource,
-  language: 'en' | 'zh',
+  language: LessonLanguage,
 ): number => countWords(beforeFirst(words[language], lesson.steps[0]?.id ?? ''), language);
 
 export function checkWords(source: LessonSource, findings: Findings): void {
@@ -41,7 +48,7 @@ export function checkWords(source: LessonSource, findings: Findings): void {
   for (const language of languagesOf(source.onlyLanguage)) {
     const count = textBeforeFirstAction(source, language);
     if (count <= maxTextBeforeAction[language]) continue;
-    const unit = language === 'en' ? 'words' : 'characters';
+    const unit = textUnits[language].name;
     const place = files[language].places.get(first?.id ?? '') as SourceLocation;
     findings.report(
       'G12',
@@ -92,5 +99,5 @@ function beforeFirst({ title, about, steps }: LessonWords, first: string): strin
 }
 
 /** Counts English words, or Chinese characters with each Latin word as one. */
-const countWords = (text: string, language: 'en' | 'zh'): number =>
-  (text.match(language === 'en' ? /\S*\w\S*/g : /\p{Script=Han}|[\w.=/-]+/gu) ?? []).length;
+const countWords = (text: string, language: LessonLanguage): number =>
+  (text.match(textUnits[language].pattern) ?? []).length;

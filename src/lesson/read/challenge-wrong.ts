@@ -4,10 +4,11 @@
  */
 import type { Expression } from '../lesson.ts';
 import type { SharedTemplates } from './challenge-shared.ts';
-import { bilingualFields, type Language } from './languages.ts';
+import { bilingualFields } from './languages.ts';
 import type { SourceLocation } from './problems.ts';
 import { type PlacedAction, readActions } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 export interface WrongRepair {
   readonly name: string;
@@ -31,7 +32,7 @@ export function readWrongRepair(
   [name, part]: readonly [string, YamlPart],
   goals: readonly string[],
   { advice }: SharedTemplates,
-  onlyLanguage: Language | undefined,
+  onlyLanguage: LessonLanguage | undefined,
 ): WrongRepair {
   const own = part.isList() ? undefined : part.fields(['run'], ['misses', 'when', 'en', 'zh']);
   const misses = own?.misses?.items().map((goal) => goal.id()) ?? goals;

@@ -11,7 +11,7 @@ import { expandManifest } from './challenge-manifest.ts';
 import { SharedTemplates } from './challenge-shared.ts';
 import { readWrongRepair } from './challenge-wrong.ts';
 import { readGoal } from './goal-part.ts';
-import { bilingualFields, type Language, onlyLanguageOf } from './languages.ts';
+import { bilingualFields, onlyLanguageOf } from './languages.ts';
 import { readNames } from './lesson-file.ts';
 import { parOf } from './par.ts';
 import { type SourceLocation, Problems } from './problems.ts';
@@ -21,6 +21,7 @@ import { readSetupRun } from './setup-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 /** The id of the only step. */
 const step = 'mend';
@@ -48,7 +49,7 @@ class ChallengeParser {
   private readonly shared: SharedTemplates;
   private readonly problems: Problems;
   private readonly places = new Map<string, SourceLocation>();
-  private onlyLanguage: Language | undefined;
+  private onlyLanguage: LessonLanguage | undefined;
 
   constructor(shared: SharedTemplates, problems: Problems) {
     this.shared = shared;
@@ -109,7 +110,7 @@ class ChallengeParser {
     };
     const [title, complaint] = [this.both(fields.title), this.both(fields.complaint)];
     const doneText = this.both(fields.mended);
-    const words = (language: 'en' | 'zh'): LessonWords => {
+    const words = (language: LessonLanguage): LessonWords => {
       const stepWords: StepWords = {
         task: complaint[language],
         goals: Object.fromEntries(goals.map(({ goal, said: all }) => [goal.id, all[language]])),

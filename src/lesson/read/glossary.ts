@@ -3,6 +3,7 @@ import type { Term } from '../words.ts';
 import type { Problems } from './problems.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 export interface TermMatch {
   readonly id: string;
@@ -63,7 +64,7 @@ function patternOf(spelling: string): string {
   return `${spelling.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')}${after}`;
 }
 
-export type Glossaries = Readonly<Record<'en' | 'zh', Glossary>>;
+export type Glossaries = Readonly<Record<LessonLanguage, Glossary>>;
 
 const file = 'glossary.yaml';
 /** Keys of the earlier glossary, a list of translations without definitions. */

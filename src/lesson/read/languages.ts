@@ -1,21 +1,20 @@
 /** A text in both languages. A lesson that has only one shows it to everyone. */
 import type { Bilingual } from '../course.ts';
 import type { YamlPart } from './yaml-part.ts';
-
-export type Language = keyof Bilingual;
+import { languages, type LessonLanguage, lessonLanguages } from '../../lib/languages.ts';
 
 /** The name of each language's file in a lesson's folder. */
-export const wordsFiles: Bilingual = { en: 'en.md', zh: 'zh-CN.md' };
+export const wordsFiles: Bilingual = { en: `${languages.en.tag}.md`, zh: `${languages.zh.tag}.md` };
 
 /** Returns the languages that a lesson is written in. */
-export const languagesOf = (onlyLanguage: Language | undefined): readonly Language[] =>
-  onlyLanguage === undefined ? ['en', 'zh'] : [onlyLanguage];
+export const languagesOf = (onlyLanguage: LessonLanguage | undefined): readonly LessonLanguage[] =>
+  onlyLanguage === undefined ? lessonLanguages : [onlyLanguage];
 
 /** Returns the language of a mapping that has either `en` or `zh`. */
-export function onlyLanguageOf(part: YamlPart): Language | undefined {
+export function onlyLanguageOf(part: YamlPart): LessonLanguage | undefined {
   const keys = new Set(part.entries().map(([key]) => key));
-  if (keys.has('en') === keys.has('zh')) return undefined;
-  return keys.has('en') ? 'en' : 'zh';
+  const found = lessonLanguages.filter((language) => keys.has(language));
+  return found.length === 1 ? found[0] : undefined;
 }
 
 /**
@@ -24,7 +23,7 @@ export function onlyLanguageOf(part: YamlPart): Language | undefined {
  */
 export function bilingualFields<Key extends string>(
   part: YamlPart,
-  onlyLanguage: Language | undefined,
+  onlyLanguage: LessonLanguage | undefined,
   optional: readonly Key[] = [],
 ): Bilingual<YamlPart> & Partial<Record<Key, YamlPart>> {
   const required = languagesOf(onlyLanguage);

@@ -3,7 +3,7 @@ import type { LessonModule } from '../course.ts';
 import type { LessonWords } from '../words.ts';
 import { challengeFile, readChallenge } from './challenge.ts';
 import { readGlossary } from './glossary.ts';
-import { type Language, wordsFiles } from './languages.ts';
+import { wordsFiles } from './languages.ts';
 import { type LessonFile, readLessonFile } from './lesson-file.ts';
 import { linkTerms } from './link-terms.ts';
 import { checkTextsComplete } from './check-texts.ts';
@@ -13,6 +13,7 @@ import { ReadCache } from './read-cache.ts';
 import { checkNames, checkReferences } from './references.ts';
 import { openText, type ReadFile } from './text.ts';
 import { readWordsFile, type WordsFile } from './words-file.ts';
+import type { LessonLanguage } from '../../lib/languages.ts';
 
 /** The result of parsing. `value` is set only if there are no problems. */
 export interface ParseResult<Value> {
@@ -24,7 +25,7 @@ export interface ParseResult<Value> {
 export interface LessonSource extends LessonModule, LessonFile {
   readonly files: { readonly en: WordsFile; readonly zh: WordsFile };
   /** Set if it is written in one language. `words` and `files` then have that text twice. */
-  readonly onlyLanguage?: Language | undefined;
+  readonly onlyLanguage?: LessonLanguage | undefined;
 }
 
 /** The build, the courses and the checker all read the same lessons. */
@@ -51,7 +52,7 @@ function parseLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
   }
   const glossaries = readGlossary(read, problems);
   if (problems.found.length > 0) return { problems: problems.found };
-  const linked = (language: Language): LessonWords =>
+  const linked = (language: LessonLanguage): LessonWords =>
     linkTerms(source.words[language], glossaries[source.onlyLanguage ?? language]);
   const words = { en: linked('en'), zh: linked('zh') };
   return { value: { ...source, words }, problems: [] };
@@ -75,7 +76,8 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   if (problems.found.length === 0) checkReferences(source, problems);
   // Check each file only if the earlier ones are valid: the lesson, then English, then Chinese.
   const whole = (): LessonFile | undefined => (problems.found.length === 0 ? source : undefined);
-  const has = (language: Language): boolean => read(`${id}/${wordsFiles[language]}`) !== undefined;
+  const has = (language: LessonLanguage): boolean =>
+    read(`${id}/${wordsFiles[language]}`) !== undefined;
   const onlyLanguage = has('zh') ? (has('en') ? undefined : 'zh') : 'en';
   const en = readWords(read, `${id}/${wordsFiles[onlyLanguage ?? 'en']}`, whole(), problems);
   const zh = onlyLanguage ? en : readWords(read, `${id}/${wordsFiles.zh}`, whole(), problems);

@@ -23,7 +23,7 @@
   const entry = $derived(examEntries.find(({ id }) => id === file.exam));
   const facts = $derived([
     sanitize(file.name),
-    new Date(file.at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }),
+    new Date(file.at).toLocaleString(i18n.tag, { dateStyle: 'medium', timeStyle: 'short' }),
     entry && words.timeUsed(minutesUsed(file), entry.minutes),
     file.isPractice && words.practiceMode,
     words.seed(file.seed),
@@ -35,7 +35,7 @@
 <main class="exam-review" tabindex="-1" bind:this={main}>
   <div class="hero">
     <div class="columns">
-      <h1>{words.heading(entry?.title[i18n.language] ?? file.exam)}</h1>
+      <h1>{words.heading(entry?.title[i18n.lessonLanguage] ?? file.exam)}</h1>
       <p>{facts.filter((fact) => fact).join(' · ')}</p>
     </div>
   </div>

@@ -31,7 +31,7 @@
 
   const words = $derived(goalMessages[i18n.language]);
   const textOf = (id: string): readonly Span[] =>
-    task.module.words[i18n.language].steps[taskStep]?.goals[id] ?? [id];
+    task.module.words[i18n.lessonLanguage].steps[taskStep]?.goals[id] ?? [id];
 </script>
 
 <ul class="goal-list">

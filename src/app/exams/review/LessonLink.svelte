@@ -14,8 +14,8 @@
 <span>
   {label}
   <a href={addressOfLesson(id)} target={linkTarget()}>
-    {#if entry}{entry.title[i18n.language]}
-    {:else}{#await fetchLesson(id)}{id}{:then found}{found?.words[i18n.language].title ??
+    {#if entry}{entry.title[i18n.lessonLanguage]}
+    {:else}{#await fetchLesson(id)}{id}{:then found}{found?.words[i18n.lessonLanguage].title ??
           id}{/await}{/if}
   </a>
 </span>

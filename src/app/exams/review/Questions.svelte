@@ -15,7 +15,7 @@
   let { exam, answers }: { exam: Exam; answers: ExamFile['answers'] } = $props();
 
   const words = $derived(reviewMessages.current);
-  const { language } = $derived(i18n);
+  const language = $derived(i18n.lessonLanguage);
   const missed = $derived(exam.questions.filter(({ id }) => answers[id] !== rightOption));
   const shown = $derived(onlyMissed ? missed : exam.questions);
 </script>

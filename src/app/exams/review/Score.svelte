@@ -72,7 +72,7 @@
     <tbody>
       {#each domains as { id, title, points, maxPoints } (id)}
         <tr>
-          <th scope="row">{title[i18n.language]}</th>
+          <th scope="row">{title[i18n.lessonLanguage]}</th>
           <td class="share">
             <span class="bar">
               <i

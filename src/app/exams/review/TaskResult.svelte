@@ -27,7 +27,7 @@
     $props();
 
   const words = $derived(reviewMessages.current);
-  const texts = $derived(task.module.words[i18n.language]);
+  const texts = $derived(task.module.words[i18n.lessonLanguage]);
   const step = $derived(texts.steps[taskStep]);
   const isStarted = $derived(review.file.sessions[task.id] !== undefined);
   const score = $derived(isStarted ? review.file.scores[task.id] : notStarted);
@@ -76,7 +76,7 @@
     <span class="quiet number">{number}</span>
     <span class="title">
       {texts.title}
-      <small>{domainOf(exam.exam, task.bullets[0])?.title[i18n.language]}</small>
+      <small>{domainOf(exam.exam, task.bullets[0])?.title[i18n.lessonLanguage]}</small>
     </span>
     {#if score}
       <b class="number" class:full={score.points === task.points} class:none={score.points === 0}>

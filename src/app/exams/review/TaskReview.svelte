@@ -42,7 +42,7 @@
 
   const words = $derived(reviewMessages.current);
   const task = $derived(exam?.tasks.find((each) => each.id === name.id));
-  const texts = $derived(task?.module.words[i18n.language]);
+  const texts = $derived(task?.module.words[i18n.lessonLanguage]);
   const step = $derived(texts?.steps[taskStep]);
   const hasBegun = $derived(world.lesson?.id === id && world.lesson.step !== undefined);
   const isReady = $derived(hasBegun && !world.isOpening && !world.playback.isSeeking);

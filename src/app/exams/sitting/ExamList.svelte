@@ -55,7 +55,7 @@
             {@const status = statusOf(entry)}
             <li>
               <a href="#exam={entry.id}">
-                <b>{entry.title[i18n.language]}</b>
+                <b>{entry.title[i18n.lessonLanguage]}</b>
                 <small><Facts {entry} /></small>
                 {#if status !== undefined}<small class="status number">{status}</small>{/if}
               </a>

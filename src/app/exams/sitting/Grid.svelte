@@ -14,7 +14,11 @@
   function labelOf(id: string, index: number): string {
     const task = sitting.exam.tasks[index];
     const parts = task
-      ? [words.task(index + 1), task.module.words[i18n.language].title, words.points(task.points)]
+      ? [
+          words.task(index + 1),
+          task.module.words[i18n.lessonLanguage].title,
+          words.points(task.points),
+        ]
       : [words.question(index + 1)];
     if (sitting.isStarted(id)) parts.push(task ? words.opened : words.answered);
     if (sitting.isFlagged(id)) parts.push(words.flagged);

@@ -24,7 +24,7 @@
             {words.position(words.question(sitting.index + 1), sitting.ids.length)}
           </p>
           <h2 id="question" tabindex="-1" {@attach (heading) => heading.focus()}>
-            <Spans spans={text[i18n.language]} />
+            <Spans spans={text[i18n.lessonLanguage]} />
           </h2>
           <div class="options" role="radiogroup" aria-labelledby="question">
             {#each options as option (option.id)}
@@ -35,7 +35,7 @@
                   checked={sitting.attempt.answers[id] === option.id}
                   onchange={() => sitting.answer(id, option.id)}
                 />
-                <span><Spans spans={option.text[i18n.language]} /></span>
+                <span><Spans spans={option.text[i18n.lessonLanguage]} /></span>
               </label>
             {/each}
           </div>

@@ -20,7 +20,7 @@
 
   let isHandingIn = $state(false);
   const words = $derived(messages.current);
-  const title = $derived(sitting.exam.title[i18n.language]);
+  const title = $derived(sitting.exam.title[i18n.lessonLanguage]);
   const isWorking = $derived(sitting.phase === 'working');
   const isPaused = $derived(sitting.attempt.clock.isPaused);
   const warning = $derived(isWorking ? warningMinutes(sitting.leftMs) : undefined);

@@ -81,7 +81,7 @@
 <main tabindex="-1" bind:this={main}>
   <div class="hero">
     <div class="columns">
-      <h1>{entry.title[i18n.language]}</h1>
+      <h1>{entry.title[i18n.lessonLanguage]}</h1>
       <p><Facts {entry} /></p>
     </div>
   </div>
@@ -145,7 +145,7 @@
               {#each tasks as { id, module, points } (id)}
                 <li>
                   <a href={addressOfLesson(module.lesson.id)}>
-                    {module.words[i18n.language].title}
+                    {module.words[i18n.lessonLanguage].title}
                   </a>
                   · {words.points(points)}
                 </li>

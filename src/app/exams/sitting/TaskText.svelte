@@ -9,7 +9,7 @@
 
   let { task }: { task: Task } = $props();
 
-  const blocks = $derived(task.module.words[i18n.language].steps[taskStep]?.task ?? []);
+  const blocks = $derived(task.module.words[i18n.lessonLanguage].steps[taskStep]?.task ?? []);
 
   async function copy(text: string): Promise<void> {
     try {

@@ -22,7 +22,7 @@
   let hasView = $state(false);
   const words = $derived(messages.current);
   const task = $derived(sitting.exam.tasks[sitting.index] as Task);
-  const titleOf = ({ module }: Task): string => module.words[i18n.language].title;
+  const titleOf = ({ module }: Task): string => module.words[i18n.lessonLanguage].title;
 
   onMount(() => runner.start());
   $effect(() => {

@@ -38,7 +38,11 @@
 
 {#each courses as { id, title, lessons }, at (id)}
   {@const ticks = lessons.map((lesson) => learner.isFinished(lesson.id))}
-  <Section id="course-{id}" title={title[i18n.language]} overline={messages.current.course(at + 1)}>
+  <Section
+    id="course-{id}"
+    title={title[i18n.lessonLanguage]}
+    overline={messages.current.course(at + 1)}
+  >
     {#snippet aside()}
       <span class="ticks" aria-hidden="true">
         {#each ticks as isDone, tick (tick)}<i class:done={isDone}></i>{/each}

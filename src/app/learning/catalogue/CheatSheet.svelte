@@ -21,7 +21,7 @@
 
   const earned = $derived(all.filter(({ id }) => learner.isFinished(id)));
   const query = $derived(parseQuery(typed));
-  const sections = $derived(assembleSheet(earned, query, i18n.language));
+  const sections = $derived(assembleSheet(earned, query, i18n.lessonLanguage));
 
   async function searchCatalogue(): Promise<void> {
     const asked = typed;

@@ -29,7 +29,7 @@
 <nav aria-label={messages.current.contents} bind:this={nav}>
   <p>{messages.current.path}</p>
   {#each contents.courses as { id, title, lessons } (id)}
-    {@render item(`course-${id}`, title[i18n.language], lessons)}
+    {@render item(`course-${id}`, title[i18n.lessonLanguage], lessons)}
   {/each}
   <hr />
   {@render item('exams', messages.current.exams)}

@@ -16,7 +16,7 @@
     const course = contents.courses.find(({ lessons }) => lessons.some((one) => one.id === id));
     const ids = course?.lessons.map((one) => one.id) ?? [];
     const parts = [
-      course?.title[i18n.language],
+      course?.title[i18n.lessonLanguage],
       messages.current.lessonOf(ids.indexOf(id) + 1, ids.length),
     ];
     if (status.is === 'finished') parts.push(messages.current.newSteps(status.newSteps));

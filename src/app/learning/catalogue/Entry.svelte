@@ -37,7 +37,7 @@
 
   const status = $derived(statusOf(entry, learner));
   const newSteps = $derived(newStepsOf(status));
-  const title = $derived(entry.title[i18n.language]);
+  const title = $derived(entry.title[i18n.lessonLanguage]);
 </script>
 
 <li class={['entry', entry.kind, status.is, { next: isNext }]}>
@@ -72,7 +72,7 @@
       {/if}
     </div>
     <p class="about" class:short={entry.kind === 'challenge' && query.length === 0}>
-      <Highlighted text={entry.about[i18n.language]} {query} />
+      <Highlighted text={entry.about[i18n.lessonLanguage]} {query} />
     </p>
     {#if matches.length > 0}<Matches {matches} {query} />{/if}
     <div class="facts">

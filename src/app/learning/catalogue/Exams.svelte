@@ -37,14 +37,14 @@
     {#if isOpen[name]}
       {#each domains as domain (domain.id)}
         <h3>
-          {domain.title[i18n.language]}
+          {domain.title[i18n.lessonLanguage]}
           <small>{messages.current.examWeight(domain.weight)}</small>
         </h3>
         <ul>
           {#each domain.topics as { id, title, lessons, state } (id)}
             <li>
               <span>
-                {title[i18n.language]}
+                {title[i18n.lessonLanguage]}
                 {#if state === 'covered'}<small class="done">{messages.current.covered}</small>{/if}
               </span>
               {#if state === 'no-lesson'}<small>{messages.current.noLessonYet}</small>

@@ -21,8 +21,8 @@
     <p class="label">
       <b>{label}</b>{#if note}<span>{note}</span>{/if}
     </p>
-    <p class="title">{entry.title[i18n.language]}</p>
-    <p class="about">{entry.about[i18n.language]}</p>
+    <p class="title">{entry.title[i18n.lessonLanguage]}</p>
+    <p class="about">{entry.about[i18n.lessonLanguage]}</p>
     <p class="badges"><Badges {entry} /></p>
   </div>
   {@render children()}

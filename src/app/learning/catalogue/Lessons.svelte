@@ -33,7 +33,9 @@
   const query = $derived(parseQuery(filters.query));
   const isFiltered = $derived(query.length > 0 || Boolean(filters.topic ?? filters.difficulty));
   const found = $derived(
-    isFiltered ? search((index ??= indexEntries(entries, topicNames)), query, i18n.language) : [],
+    isFiltered
+      ? search((index ??= indexEntries(entries, topicNames)), query, i18n.lessonLanguage)
+      : [],
   );
   const results = $derived(
     found.filter(

@@ -4,6 +4,7 @@
   import type { QueryWord } from './match.ts';
   import type { Match } from './search.ts';
   import { messages } from './messages.ts';
+  import { languages } from '../../../lib/languages.ts';
 
   let { matches, query }: { matches: readonly Match[]; query: readonly QueryWord[] } = $props();
 </script>
@@ -11,7 +12,7 @@
 <dl>
   {#each matches as match, at (at)}
     <dt>{messages.current.matchedIn[match.in]}</dt>
-    <dd lang={match.language === 'zh' ? 'zh-CN' : 'en'}>
+    <dd lang={languages[match.language].tag}>
       {#if match.in === 'command'}<code><Highlighted text={match.text} {query} isCommand /></code>
       {:else}<Highlighted text={match.text} {query} />{/if}
       {#if match.note}<span><Highlighted text={match.note} {query} /></span>{/if}

@@ -19,7 +19,7 @@
     {#if isLabelled}<span class="label">{messages.current.requires}</span>{/if}
     {#each required as { id, title } (id)}
       {@const isDone = learner.isFinished(id)}
-      {@const name = `${title[i18n.language]} (${isDone ? messages.current.finished : messages.current.notFinished})`}
+      {@const name = `${title[i18n.lessonLanguage]} (${isDone ? messages.current.finished : messages.current.notFinished})`}
       <a
         href={addressOfLesson(id)}
         target={linkTarget()}
@@ -29,7 +29,7 @@
       >
         {#if isDone}<Icon name="tick" />{:else}<CatalogueIcon name="ring" />{/if}
         <!-- The subject is enough here: "Services" for "Services: one stable address". -->
-        <span>{title[i18n.language].split(/: |：/)[0]}</span>
+        <span>{title[i18n.lessonLanguage].split(/: |：/)[0]}</span>
       </a>
     {/each}
   </span>

@@ -40,7 +40,7 @@
 <article>
   <h2>
     <a href={addressOfLesson(section.id)} target={linkTarget()}>
-      {contents.byId.get(section.id)?.title[i18n.language]}
+      {contents.byId.get(section.id)?.title[i18n.lessonLanguage]}
     </a>
   </h2>
   <div class="parts">

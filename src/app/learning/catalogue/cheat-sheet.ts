@@ -1,9 +1,8 @@
 /** Assembles the cheat sheet from the recaps of finished lessons, and filters it. */
 import { plainText } from '../../../worker/for-lessons.ts';
-import type { Bilingual, CheatSheetEntry, CheatSheetPart } from '../../../worker/protocol.ts';
+import type { CheatSheetEntry, CheatSheetPart } from '../../../worker/protocol.ts';
 import { type QueryWord, SearchText } from './match.ts';
-
-type Language = keyof Bilingual;
+import { type LessonLanguage, otherLessonLanguage } from '../../../lib/languages.ts';
 
 export interface SheetSection extends CheatSheetPart {
   /** The id of its lesson. */
@@ -17,7 +16,7 @@ export interface SheetSection extends CheatSheetPart {
 export function assembleSheet(
   recaps: readonly CheatSheetEntry[],
   query: readonly QueryWord[],
-  language: Language,
+  language: LessonLanguage,
 ): SheetSection[] {
   const seen = new Set<string>();
   const isFirst = (key: string): boolean => !seen.has(key) && Boolean(seen.add(key));
@@ -28,7 +27,7 @@ export function assembleSheet(
   };
   return recaps.flatMap((recap) => {
     const own = recap[language];
-    const other = recap[language === 'en' ? 'zh' : 'en'];
+    const other = recap[otherLessonLanguage(language)];
     const terms = own.terms.filter(
       ({ name, definition }, at) =>
         isFirst(`term ${name}`) && matches([name, definition, other.terms[at]?.name]),

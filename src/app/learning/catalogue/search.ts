@@ -1,9 +1,11 @@
 /** Searches the catalogue in both languages at once, and ranks the results. */
 import type { Bilingual, CatalogueEntry } from '../../../worker/protocol.ts';
 import { type QueryWord, SearchText } from './match.ts';
-
-type Language = keyof Bilingual;
-const LANGUAGES: readonly Language[] = ['en', 'zh'];
+import {
+  type LessonLanguage,
+  lessonLanguages,
+  otherLessonLanguage,
+} from '../../../lib/languages.ts';
 
 /** How much a match counts in each part of an entry. */
 const WEIGHTS = { title: 10, term: 7, command: 5, about: 4, topic: 2 } as const;
@@ -11,7 +13,7 @@ const WEIGHTS = { title: 10, term: 7, command: 5, about: 4, topic: 2 } as const;
 /** A part of an entry that matched. */
 export interface Match {
   readonly in: keyof typeof WEIGHTS;
-  readonly language: Language;
+  readonly language: LessonLanguage;
   readonly text: string;
   /** A command's comment, or a term's name in the other language. */
   readonly note?: string;
@@ -38,7 +40,7 @@ export function indexEntries(
   entries: readonly CatalogueEntry[],
   topicNames: Bilingual<Readonly<Record<string, string>>>,
 ): SearchIndex {
-  const fieldsOf = (entry: CatalogueEntry, language: Language): Field[] => {
+  const fieldsOf = (entry: CatalogueEntry, language: LessonLanguage): Field[] => {
     const field = (part: Match['in'], text: string, at = 0): Field => {
       const texts = [new SearchText(text, part === 'command')];
       return { in: part, language, text, key: `${part} ${at}`, texts };
@@ -48,7 +50,7 @@ export function indexEntries(
       field('about', entry.about[language]),
       field('topic', topicNames[language][entry.topic ?? ''] ?? ''),
       ...entry.terms.map((term, at): Field => {
-        const other = term[language === 'en' ? 'zh' : 'en'];
+        const other = term[otherLessonLanguage(language)];
         return {
           ...field('term', term[language], at),
           ...(other !== term[language] && { note: other }),
@@ -61,14 +63,16 @@ export function indexEntries(
       }),
     ];
   };
-  return new Map(entries.map((entry) => [entry, LANGUAGES.flatMap((one) => fieldsOf(entry, one))]));
+  return new Map(
+    entries.map((entry) => [entry, lessonLanguages.flatMap((one) => fieldsOf(entry, one))]),
+  );
 }
 
 /** Returns the entries that have every word of the query, best first; equal ones stay in the index's order. */
 export function search(
   index: SearchIndex,
   query: readonly QueryWord[],
-  language: Language,
+  language: LessonLanguage,
 ): Result[] {
   if (query.length === 0) return [...index.keys()].map((entry) => ({ entry, matches: [] }));
   return [...index]
@@ -103,7 +107,7 @@ interface Row {
 }
 
 /** Chooses the terms and commands with the whole query, and whatever else explains one of its words. */
-function matchesToShow(rows: readonly Row[], language: Language): Match[] {
+function matchesToShow(rows: readonly Row[], language: LessonLanguage): Match[] {
   const isDetail = ({ field }: Row): boolean => field.in === 'term' || field.in === 'command';
   const isOwn = ({ field }: Row): number => Number(field.language === language);
   const wordsOf = ({ scores }: Row): number[] => scores.flatMap((one, at) => (one > 0 ? at : []));

@@ -35,7 +35,7 @@
     words.amount(drills.length, minutesOf(drills));
   const whenIs = (day: Day): string => words.when(daysBetween(today, day));
   const dateOf = (day: Day): string =>
-    new Date(day).toLocaleDateString(i18n.language, {
+    new Date(day).toLocaleDateString(i18n.tag, {
       ...({ weekday: 'long', month: 'long', day: 'numeric' } as const),
       timeZone: 'UTC',
     });
@@ -79,7 +79,7 @@
         <p>{words.emptyHelp}</p>
         {#if lesson}
           <a class="action primary" href={addressOfLesson(lesson.id)} target={linkTarget()}>
-            {words.nextLesson(lesson.title[i18n.language])}
+            {words.nextLesson(lesson.title[i18n.lessonLanguage])}
           </a>
         {/if}
       </div>

@@ -18,8 +18,10 @@
     {@const [note, detail] = notesOn(drill)}
     <li>
       <p>
-        <b>{drill.title[i18n.language]}</b>
-        <small>{contents.path.find(({ id }) => id === drill.lessonId)?.title[i18n.language]}</small>
+        <b>{drill.title[i18n.lessonLanguage]}</b>
+        <small>
+          {contents.path.find(({ id }) => id === drill.lessonId)?.title[i18n.lessonLanguage]}
+        </small>
       </p>
       <p class="notes"><span>{note}</span> <small>{detail}</small></p>
     </li>

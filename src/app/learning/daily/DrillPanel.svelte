@@ -33,7 +33,7 @@
 
   const words = $derived(dailyMessages.current);
   const { task, score, attempt, isReady, isRight, isChecking, problem } = $derived(drill);
-  const texts = $derived(task?.module.words[i18n.language]);
+  const texts = $derived(task?.module.words[i18n.lessonLanguage]);
   const step = $derived(texts?.steps[taskStep]);
   const attempts = $derived(reviews.round?.attempts ?? []);
   const taught = $derived(
@@ -121,7 +121,10 @@
         <Blocks blocks={step.done} {onact} />
       {/if}
       {#if taught && (isOver || score)}
-        <p>{words.lesson} <a href={addressOfLesson(taught.id)}>{taught.title[i18n.language]}</a></p>
+        <p>
+          {words.lesson}
+          <a href={addressOfLesson(taught.id)}>{taught.title[i18n.lessonLanguage]}</a>
+        </p>
       {/if}
     </div>
   </div>

@@ -60,7 +60,7 @@
           next.minutes,
         )}
       </small>
-      <b>{next.title[i18n.language]}</b>
+      <b>{next.title[i18n.lessonLanguage]}</b>
     </button>
   {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}
 </div>

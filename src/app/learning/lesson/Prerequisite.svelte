@@ -12,7 +12,7 @@
 
 {#if missed}
   <p>
-    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[i18n.language]}</a>
+    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[i18n.lessonLanguage]}</a>
   </p>
 {/if}
 

@@ -96,7 +96,7 @@ class OpenLesson {
   }
 
   get words(): LessonWords | undefined {
-    return this.module?.words[i18n.language];
+    return this.module?.words[i18n.lessonLanguage];
   }
 
   /** The lesson's number in its course, from 1. */

@@ -16,11 +16,9 @@
   const { module, steps, reached, date } = $derived(certificate);
   const isOwn = $derived(certificate.name === undefined);
   const name = $derived((certificate.name ?? progress.name).trim());
-  const text = $derived(module.words[i18n.language]);
+  const text = $derived(module.words[i18n.lessonLanguage]);
   const day = $derived(
-    Number.isNaN(date.getTime())
-      ? ''
-      : date.toLocaleDateString(i18n.language === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'long' }),
+    Number.isNaN(date.getTime()) ? '' : date.toLocaleDateString(i18n.tag, { dateStyle: 'long' }),
   );
 
   /** Steps have no titles, so each is named by its last goal about the cluster. */

@@ -7,6 +7,7 @@
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
   import Sharing from './Sharing.svelte';
+  import { languages, lessonLanguages } from '../../../lib/languages.ts';
 
   let { draft, onclose }: { draft: AssignmentDraft; onclose: () => void } = $props();
   let dialog: HTMLDialogElement;
@@ -73,8 +74,9 @@
         <label>
           {words.language}
           <select bind:value={saved.language}>
-            <option value="en" lang="en">English</option>
-            <option value="zh" lang="zh">中文</option>
+            {#each lessonLanguages as code (code)}
+              <option value={code} lang={languages[code].tag}>{languages[code].name}</option>
+            {/each}
           </select>
         </label>
       </div>

@@ -4,9 +4,10 @@ import type { SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../words/index.svelte.ts';
+import type { LessonLanguage } from '../../../lib/languages.ts';
 
 interface Saved {
-  language: 'en' | 'zh';
+  language: LessonLanguage;
   title: string;
   task: string;
   hints: string[];
@@ -24,7 +25,7 @@ const timeoutMs = 180_000;
 
 function readSaved(): Saved {
   const empty = {
-    language: i18n.language,
+    language: i18n.lessonLanguage,
     title: '',
     task: '',
     hints: [],

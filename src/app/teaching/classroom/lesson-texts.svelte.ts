@@ -20,10 +20,10 @@ export function moduleOf(id: string): LessonModule | undefined {
 const own = <Value>(record: Readonly<Record<string, Value>> | undefined, key: string) =>
   record !== undefined && Object.hasOwn(record, key) ? record[key] : undefined;
 
-export const titleOf = (id: string): string => moduleOf(id)?.words[i18n.language].title ?? id;
+export const titleOf = (id: string): string => moduleOf(id)?.words[i18n.lessonLanguage].title ?? id;
 
 export const stepWordsOf = (id: string, step: string): StepWords | undefined =>
-  own(moduleOf(id)?.words[i18n.language].steps, step);
+  own(moduleOf(id)?.words[i18n.lessonLanguage].steps, step);
 
 /** Returns a sentence as plain text. A `{name}` without a value becomes an ellipsis. */
 export function sentenceOf(id: string, spans: readonly Span[], names: Position['names'] = []) {

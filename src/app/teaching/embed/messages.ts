@@ -4,7 +4,7 @@
  */
 import type { LessonView } from '../../../worker/protocol.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
-import type { Language } from '../../words/index.svelte.ts';
+import { isLanguage, type Language, languageCodes } from '../../../lib/languages.ts';
 
 export type EmbedCommand =
   | {
@@ -88,12 +88,12 @@ function readCommand(command: unknown): EmbedCommand | EmbedRefusal {
 }
 
 function readLook(language: unknown, theme: unknown): EmbedCommand | EmbedRefusal {
-  const isLanguage = language === 'en' || language === 'zh';
   const isTheme = theme === 'abyss' || theme === 'chart';
-  if ((language !== undefined && !isLanguage) || (theme !== undefined && !isTheme)) {
-    return { why: 'language is "en" or "zh", theme is "abyss" (dark) or "chart" (light)' };
+  if ((language !== undefined && !isLanguage(language)) || (theme !== undefined && !isTheme)) {
+    const codes = languageCodes.map((code) => `"${code}"`).join(' or ');
+    return { why: `language is ${codes}, theme is "abyss" (dark) or "chart" (light)` };
   }
-  return { do: 'look', ...(isLanguage && { language }), ...(isTheme && { theme }) };
+  return { do: 'look', ...(isLanguage(language) && { language }), ...(isTheme && { theme }) };
 }
 
 /** The learner's progress, for a host page that records it. */

@@ -4,7 +4,7 @@
   import { courses } from '../../state/lessons.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../../session/address.ts';
-  import { applySettings, settings } from '../../state/settings.svelte.ts';
+  import { applySettings, settings, switchLanguage } from '../../state/settings.svelte.ts';
   import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -53,9 +53,9 @@
       {messages.current.lesson}
       <select value={id} onchange={choose}>
         {#each courses as course (course.id)}
-          <optgroup label={course.title[i18n.language]}>
+          <optgroup label={course.title[i18n.lessonLanguage]}>
             {#each [...course.lessons, ...course.demos, ...course.sandboxes] as each (each.id)}
-              <option value={each.id}>{each.title[i18n.language]}</option>
+              <option value={each.id}>{each.title[i18n.lessonLanguage]}</option>
             {/each}
           </optgroup>
         {/each}
@@ -66,12 +66,8 @@
       {messages.current.withSolution}
     </label>
     <span></span>
-    <button
-      class="button"
-      lang={settings.language === 'en' ? 'zh' : 'en'}
-      onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
-    >
-      {i18n.current.language}
+    <button class="button" lang={i18n.next.tag} onclick={switchLanguage}>
+      {i18n.next.button}
     </button>
     <button class="print" disabled={picture === ''} onclick={() => print()}>
       {messages.current.print}

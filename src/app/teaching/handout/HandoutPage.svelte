@@ -73,7 +73,7 @@
   {/if}
 {/snippet}
 
-<article lang={i18n.language === 'zh' ? 'zh-CN' : 'en'}>
+<article lang={i18n.tag}>
   <section>
     <header>
       <h1>{lesson.title}</h1>

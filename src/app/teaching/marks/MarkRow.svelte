@@ -16,7 +16,9 @@
   const words = $derived(markMessages.current);
   const { row, module } = $derived(entry);
   const { mark, exam, copyOf } = $derived(row);
-  const title = $derived(module?.words[i18n.language].title ?? entry.exam?.title[i18n.language]);
+  const title = $derived(
+    module?.words[i18n.lessonLanguage].title ?? entry.exam?.title[i18n.lessonLanguage],
+  );
   const name = $derived(sanitize(row.name ?? '') || words.noName);
   const status = $derived(
     { new: words.waiting, read: words.waiting, replaying: words.replaying, done: words.notMarked }[
@@ -67,7 +69,8 @@
       <p>
         {domainsOf(exam)
           .map(
-            (domain) => `${domain.title[i18n.language]}\u00a0${domain.points}/${domain.maxPoints}`,
+            (domain) =>
+              `${domain.title[i18n.lessonLanguage]}\u00a0${domain.points}/${domain.maxPoints}`,
           )
           .join(' · ')}
       </p>

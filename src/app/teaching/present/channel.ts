@@ -7,8 +7,8 @@
 import type { UpdateMessage } from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
-import type { Language } from '../../words/index.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
+import type { Language } from '../../../lib/languages.ts';
 
 /** The state of the presenter's page that is not part of the session. */
 export interface PresenterState {

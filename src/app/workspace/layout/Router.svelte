@@ -22,7 +22,7 @@
   $effect(() => {
     // The catalogue sets its own title.
     if (route.page !== undefined) return;
-    const title = open?.words[i18n.language].title;
+    const title = open?.words[i18n.lessonLanguage].title;
     document.title = (title === undefined ? '' : `${title} · `) + i18n.current.appName;
   });
 

@@ -2,7 +2,7 @@
   /** The top bar: the app's name, the session menu, sharing, language, theme and help. */
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
-  import { settings } from '../../state/settings.svelte.ts';
+  import { settings, switchLanguage } from '../../state/settings.svelte.ts';
   import type { PageMessages } from '../../words/en.ts';
   import { i18n } from '../../words/index.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -140,12 +140,12 @@
   </button>
   <button
     class="button"
-    lang={settings.language === 'en' ? 'zh' : 'en'}
-    aria-label={i18n.current.languageLabel}
-    title={i18n.current.languageLabel}
-    onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
+    lang={i18n.next.tag}
+    aria-label={i18n.next.buttonLabel}
+    title={i18n.next.buttonLabel}
+    onclick={switchLanguage}
   >
-    {i18n.current.language}
+    {i18n.next.button}
   </button>
   <button
     class="button"

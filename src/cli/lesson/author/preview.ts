@@ -8,14 +8,15 @@ import { UsageError } from '../../command.ts';
 import { warnOfBuiltInId } from './pack.ts';
 import { previewServer } from './preview-built.ts';
 import { redirectToReplay, replayPath } from './replay-link.ts';
+import { languages, lessonLanguages } from '../../../lib/languages.ts';
 
 /** Serves until the process is stopped. */
 export async function previewLesson(folder: string, id: string, port: number): Promise<never> {
   const isInClone = existsSync(resolve(folder, '../src/app/App.svelte'));
   const address = isInClone ? await serveSource(folder, port) : await serveBuilt(folder, port);
   if (!isInClone) warnOfBuiltInId(folder, id);
-  console.log(`English: ${address}?lang=en#lesson=${id}`);
-  console.log(`中文: ${address}?lang=zh#lesson=${id}`);
+  for (const code of lessonLanguages)
+    console.log(`${languages[code].name}: ${address}?lang=${code}#lesson=${id}`);
   console.log('Press Ctrl-C to stop.');
   return await new Promise(() => undefined);
 }

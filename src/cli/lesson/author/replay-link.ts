@@ -10,6 +10,7 @@ import type { Finding } from '../../../lesson/check/findings.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
 import { UsageError } from '../../command.ts';
 import { loadLesson, findPlaythrough } from './playthrough.ts';
+import { fallbackLanguage, languages, lessonLanguages } from '../../../lib/languages.ts';
 
 /** The default port of `lesson preview`. */
 export const previewPort = 5180;
@@ -18,7 +19,8 @@ export const replayPath = '/replay';
 
 /** Returns the link that replays a finding, or else one to the lesson in the file's language. */
 export function linkOf(id: string, { way, file }: Finding, port: number): string {
-  const page = `/?lang=${file.endsWith('zh-CN.md') ? 'zh' : 'en'}#lesson=${id}`;
+  const language = lessonLanguages.find((code) => file.endsWith(`${languages[code].tag}.md`));
+  const page = `/?lang=${language ?? fallbackLanguage}#lesson=${id}`;
   return `http://127.0.0.1:${port}${way === undefined ? page : `${replayPath}/${id}/${way}`}`;
 }
 

@@ -15,6 +15,7 @@ import {
   manifestOf,
   type ScormLesson,
 } from './documents.ts';
+import { isLanguage, languageCodes, lessonLanguageFor } from '../../../lib/languages.ts';
 
 export interface ScormOptions {
   /** The folder of the built page. */
@@ -53,8 +54,8 @@ export function scormFiles(
   requested: readonly string[],
   { built, bundled, folder, language }: ScormOptions,
 ): Record<string, Uint8Array> {
-  if (language !== undefined && language !== 'en' && language !== 'zh')
-    throw new UsageError('--lang must be en or zh');
+  if (language !== undefined && !isLanguage(language))
+    throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
   const ids = [...new Set(requested.map((id) => id.replace(/^exams\//, '')))];
   const isBuiltIn = (id: string): boolean =>
     [`${id}/lesson.yaml`, `broken/${id}.yaml`, examFile(id)].some((path) =>
@@ -63,14 +64,18 @@ export function scormFiles(
   const lessons = ids.map((id): ScormLesson => {
     if (existsSync(join(bundled, examFile(id)))) {
       const { title } = valueOf(readExamEntry(readerOf(bundled), id));
-      return { id, title: title[language ?? 'en'], steps: [], isExam: true };
+      return { id, title: title[lessonLanguageFor(language)], steps: [], isExam: true };
     }
     if (existsSync(join(folder, examFile(id))))
       throw new UsageError(`${id} is not a built-in exam, and a package cannot add exams`, 1);
     const { lesson, words } = loadLesson(isBuiltIn(id) ? bundled : folder, id);
     if (lesson.kind === 'demo' || lesson.kind === 'sandbox')
       throw new UsageError(`${id} is a ${lesson.kind}, and has no score to report`, 1);
-    return { id, title: words[language ?? 'en'].title, steps: lesson.steps.map((step) => step.id) };
+    return {
+      id,
+      title: words[lessonLanguageFor(language)].title,
+      steps: lesson.steps.map((step) => step.id),
+    };
   });
   const page = pageFiles(built);
   const own = ids.filter((id) => !isBuiltIn(id));

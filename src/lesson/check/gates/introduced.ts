@@ -16,13 +16,14 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { findCommand } from '../../../programs/kubectl/find-command.ts';
 import type { Findings } from '../findings.ts';
 import { firstSolution } from '../attempts.ts';
+import { lessonLanguages } from '../../../lib/languages.ts';
 
 const where = 'in this step, an earlier one, or a lesson under `requires`';
 
 export function checkIntroduced(read: ReadFile, source: LessonSource, findings: Findings): void {
   const glossaries = readGlossary(read, findings);
   const required = prerequisitesOf(read, source, glossaries);
-  for (const language of ['en', 'zh'] as const) {
+  for (const language of lessonLanguages) {
     const terms = new Set(required.flatMap((each) => each[language].terms));
     const commands = new Set(required.flatMap((each) => each[language].commands));
     const learnFrom = (blocks: readonly Block[]): void => {

@@ -9,8 +9,7 @@ import type { Findings, Gate } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
 import type { PlayResults } from '../play-all.ts';
 import { type Attempt, attemptKey, formatAction } from '../attempts.ts';
-
-const languages = ['en', 'zh'] as const;
+import { lessonLanguages } from '../../../lib/languages.ts';
 
 export function checkMutants(
   source: LessonSource,
@@ -54,7 +53,7 @@ function findingsOf(
     return isAsked ? [{ gate: 'G4', place, cause }] : [];
   }
   if (value === undefined || !isNeeded(source, step, value)) return [];
-  return languages
+  return lessonLanguages
     .filter((language) => !mentions(source.words[language].steps[step], value))
     .map((language) => ({
       gate: 'G8',

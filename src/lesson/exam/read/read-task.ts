@@ -1,7 +1,6 @@
 /** Reads a task of an exam or a drill of the daily review, with the names and numbers of a seed. */
 import type { Lesson } from '../../lesson.ts';
 import { readBlocks, readParagraph } from '../../read/blocks.ts';
-import type { Language } from '../../read/languages.ts';
 import { Problems, type SourceLocation } from '../../read/problems.ts';
 import type { ParseResult } from '../../read/read-lesson.ts';
 import { readSyllabus } from '../../read/syllabus.ts';
@@ -12,6 +11,7 @@ import { drillSet, lessonIdOfTask, type Task, type TaskName, taskStep } from '..
 import { type ParsedGoal, readTaskGoal } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
 import { substituteVariables } from './variables.ts';
+import type { LessonLanguage } from '../../../lib/languages.ts';
 
 const defaultSettleMs = 60_000;
 
@@ -80,7 +80,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     names: {},
     steps: [{ id: taskStep, goals: [], hints: [] }],
   };
-  const wordsIn = (language: Language): LessonWords => {
+  const wordsIn = (language: LessonLanguage): LessonWords => {
     const [title, text, explanation] = [fields.title, fields.text, fields.explanation].map(
       (part) => part.fields(['en', 'zh'])[language],
     ) as [YamlPart, YamlPart, YamlPart];
