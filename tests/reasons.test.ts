@@ -1,8 +1,10 @@
 /** Reasons for writes: the text that the trace hashes, and the page's translations. */
 import { expect, it } from 'vitest';
-import { reasonInEnglish } from '../src/app/words/reasons.en.ts';
-import { reasonInChinese } from '../src/app/words/reasons.zh.ts';
+import { reasonText } from '../src/app/workspace/narration/reasons.ts';
 import { type Reason, formatReason } from '../src/k8s/client/reason.ts';
+
+const reasonInEnglish = (reason: Reason): string => reasonText(reason, 'en');
+const reasonInChinese = (reason: Reason): string => reasonText(reason, 'zh');
 
 it.each<[Reason, string, string, string]>([
   [

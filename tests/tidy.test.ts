@@ -78,6 +78,7 @@ const texts = new Map(sources.map((file) => [file, read(`src/${file}`)]));
 const textOf = (file: string) => texts.get(file) ?? '';
 const segment = (file: string, index: number) => file.split('/')[index] ?? '';
 const isWithin = (file: string, folder: string) => `${file}/`.startsWith(`${folder}/`);
+const isLocale = (file: string) => /^app\/locales\/\w+\//.test(file);
 
 describe('imports', () => {
   const imports = new Map(sources.map((file) => [`src/${file}`, importsOf(`src/${file}`)]));
@@ -173,6 +174,11 @@ describe('references to files', () => {
     }
     // The generator of the documentation reads this file.
     used.add('src/world/settings.ts');
+    // A translation is found by the name of its English file. Monaco's English is built in.
+    for (const file of sources.filter(isLocale)) {
+      const name = posix.basename(file);
+      if (name === 'monaco.ts' || used.has(`src/app/locales/en/${name}`)) used.add(`src/${file}`);
+    }
     // The compiler finds declaration files without an import.
     const unused = sources.filter((file) => !file.endsWith('.d.ts') && !used.has(`src/${file}`));
     expect(unused).toEqual([]);

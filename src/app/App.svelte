@@ -24,7 +24,7 @@
   import ClusterView from './workspace/cluster-view/ClusterView.svelte';
   import type { Tab } from './workspace/layout/Tabs.svelte';
   import Timeline from './workspace/timeline/Timeline.svelte';
-  import { i18n } from './words/index.svelte.ts';
+  import { i18n } from './locales/i18n.svelte.ts';
   import LoadingProgress from './workspace/cluster-view/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
 

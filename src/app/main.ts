@@ -7,7 +7,7 @@ import { watchPageErrors } from './session/bug-report.ts';
 import { missingFileNotice } from './ui/notice.ts';
 import { isAudience, isBoard, isClassroom, isEmbedded, isHandout } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
-import { setLanguage } from './words/index.svelte.ts';
+import { setLanguage } from './locales/i18n.svelte.ts';
 import { world } from './state/world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));

@@ -10,7 +10,7 @@ import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/learning/lesson/lesson.svelte.ts';
 import { settings } from '../../src/app/state/settings.svelte.ts';
-import { setLanguage } from '../../src/app/words/index.svelte.ts';
+import { setLanguage } from '../../src/app/locales/i18n.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';

@@ -9,7 +9,7 @@ import {
 import { layoutOf } from '../../src/app/workspace/statecharts/layouts.ts';
 import { placements } from '../../src/app/workspace/statecharts/placements.ts';
 import type { Box } from '../../src/scene/geometry.ts';
-import { dictionaryOf, wordsByChart } from '../../src/app/workspace/statecharts/words/index.ts';
+import { chartMessages, dictionaryOf } from '../../src/app/workspace/statecharts/dictionary.ts';
 import { chartsByComponent, chartsOfSubject } from '../../src/lesson/chart-subjects.ts';
 import { shapeOf } from '../../src/views/diagrams/statechart/shape.ts';
 import { charts } from '../../src/world/chart-list.ts';
@@ -73,24 +73,29 @@ describe.each(shapes)('the chart $id', (shape) => {
     expect(column.filter((id, row) => !isReachedFromAbove(id, row))).toEqual([]);
   });
 
-  it.each(['en', 'zh'])('names and explains itself, each state and each event (%s)', (language) => {
-    const words = dictionaryOf(shape.id, language);
-    const explained = [
-      words,
-      ...shape.states.map(({ id }) => words.state(id)),
-      ...shape.arrows.map(({ event, to }) => words.event(event, to)),
-    ];
-    const sentence = language === 'zh' ? /\p{Script=Han}.*。$/u : /^[ -~]+\.$/;
-    expect(explained.filter(({ name, about }) => name === '' || !sentence.test(about))).toEqual([]);
-    expect(words.instances).not.toBe('');
-    const names = shape.states.map(({ id }) => words.state(id).name);
-    // A box also holds the number of entries.
-    expect(names.filter((name) => textWidth(name, 12.5) > 104)).toEqual([]);
-    expect(new Set(names).size).toBe(names.length);
-  });
+  it.each(['en', 'zh'] as const)(
+    'names and explains itself, each state and each event (%s)',
+    (language) => {
+      const words = dictionaryOf(shape.id, language);
+      const explained = [
+        words,
+        ...shape.states.map(({ id }) => words.state(id)),
+        ...shape.arrows.map(({ event, to }) => words.event(event, to)),
+      ];
+      const sentence = language === 'zh' ? /\p{Script=Han}.*。$/u : /^[ -~]+\.$/;
+      expect(explained.filter(({ name, about }) => name === '' || !sentence.test(about))).toEqual(
+        [],
+      );
+      expect(words.instances).not.toBe('');
+      const names = shape.states.map(({ id }) => words.state(id).name);
+      // A box also holds the number of entries.
+      expect(names.filter((name) => textWidth(name, 12.5) > 104)).toEqual([]);
+      expect(new Set(names).size).toBe(names.length);
+    },
+  );
 
   it('has no words for states or events that do not exist', () => {
-    const { states, events } = wordsByChart[shape.id]!;
+    const { states, events } = chartMessages.en.charts[shape.id]!;
     const known = shape.arrows.flatMap(({ event, to }) => [event, `${event} → ${to}`]);
     expect(Object.keys(events).filter((key) => !known.includes(key))).toEqual([]);
     expect(Object.keys(states)).toHaveLength(shape.states.length);

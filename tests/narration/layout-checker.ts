@@ -4,8 +4,8 @@
  */
 import { expect } from 'vitest';
 import { sectionsOf } from '../../src/app/workspace/cluster-view/setup-outline.ts';
-import { setupMessages as inEnglish } from '../../src/app/words/setup.en.ts';
-import { setupMessages as inChinese } from '../../src/app/words/setup.zh.ts';
+import { messages as inEnglish } from '../../src/app/locales/en/setup.ts';
+import { messages as inChinese } from '../../src/app/locales/zh/setup.ts';
 import type { TraceEntry } from '../../src/kernel/index.ts';
 import { compose } from '../../src/scene/compose.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';

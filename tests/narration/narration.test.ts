@@ -8,11 +8,9 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatClock } from '../../src/app/ui/format-time.ts';
-import { reasonInEnglish } from '../../src/app/words/reasons.en.ts';
-import { reasonInChinese } from '../../src/app/words/reasons.zh.ts';
-import { createSentences as english } from '../../src/app/words/narration.en.ts';
-import { type Sentence, plain } from '../../src/app/words/narration.ts';
-import { createSentences as chinese } from '../../src/app/words/narration.zh.ts';
+import { messages as inEnglish } from '../../src/app/locales/en/narration.ts';
+import { type Sentence, plain } from '../../src/app/workspace/narration/phrases.ts';
+import { messages as inChinese } from '../../src/app/locales/zh/narration.ts';
 import { Observer } from '../../src/views/observer/observer.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { Player, durationMs } from '../../src/session/player.ts';
@@ -20,8 +18,6 @@ import { LayoutChecker } from './layout-checker.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const names = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt'));
-const inEnglish = english(reasonInEnglish);
-const inChinese = chinese(reasonInChinese);
 
 describe('the narration', () => {
   it.each(names)('has the sentences recorded in %s', { timeout: 120_000 }, (name) => {

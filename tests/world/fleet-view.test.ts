@@ -1,7 +1,7 @@
 /** What the page receives and draws for a fleet, from a real director. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fleetOutline } from '../../src/app/workspace/cluster-view/fleet-outline.ts';
-import { fleetMessages } from '../../src/app/words/fleet.ts';
+import { messages as fleetMessages } from '../../src/app/locales/en/fleet.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import { censusOf } from '../../src/scene/fleet/census.ts';
 import { composeFleet } from '../../src/scene/fleet/compose-fleet.ts';
@@ -16,12 +16,12 @@ const { director } = harness;
 const currentModel = (): SceneModel => harness.updates.reduce(applyUpdate, emptyModel());
 
 const summaries = (): string[] =>
-  fleetOutline(censusOf(currentModel()), new Set(), fleetMessages.en).map(({ text }) => text);
+  fleetOutline(censusOf(currentModel()), new Set(), fleetMessages).map(({ text }) => text);
 
 function frameOf(model: SceneModel, width = 1_100, height = 500): Frame {
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
   const viewState = { expanded: new Set<string>(), messages: ENGLISH };
-  return composeFleet(model, viewport, viewState, fleetMessages.en);
+  return composeFleet(model, viewport, viewState, fleetMessages);
 }
 
 const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
@@ -116,7 +116,7 @@ describe('a fleet on the page', () => {
       expect(machines.filter(({ box }) => overlaps(box, one.box))).toEqual([one]);
 
     const opened = new Set(['group/zone/zone-1', 'range/hollow-1']);
-    const [, zone] = fleetOutline(censusOf(model), opened, fleetMessages.en);
+    const [, zone] = fleetOutline(censusOf(model), opened, fleetMessages);
     expect(zone?.children).toHaveLength(34);
     expect(zone?.children[0]?.children[0]).toMatchObject({ key: 'machine/hollow-1' });
   });

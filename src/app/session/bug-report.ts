@@ -3,7 +3,7 @@ import { errorDetails } from '../../lib/error-details.ts';
 import type { Director, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
 import type { Notice } from '../ui/notice.ts';
-import { i18n } from '../words/index.svelte.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
 
 /** The part of the page's state that a bug report needs. */
 interface PageState {

@@ -1,8 +1,8 @@
 /** Reads files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { checkSession, isRefusal } from './check.ts';
-import { i18n } from '../words/index.svelte.ts';
-import { refusalText } from '../words/refusals.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
+import { refusalText } from './refusals.ts';
 import { world } from '../state/world.svelte.ts';
 
 /** The size limit. A session file is a few kilobytes; manifests can be larger. */

@@ -1,5 +1,5 @@
 /** Copies a link that contains the whole session to the clipboard. */
-import { i18n } from '../words/index.svelte.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from './share.ts';
 

@@ -11,7 +11,7 @@ import type {
 } from '../../worker/protocol.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import type { EditorRequest } from '../workspace/editor/request.ts';
-import type { PageMessages } from '../words/en.ts';
+import type { PageMessages } from '../locales/en/page.ts';
 import { clusterOf, withContext } from './subject.ts';
 
 export interface Action {

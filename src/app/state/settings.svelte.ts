@@ -2,7 +2,7 @@
 import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
 import { migrateStorage } from '../session/storage-format.ts';
-import { setLanguage } from '../words/index.svelte.ts';
+import { setLanguage } from '../locales/i18n.svelte.ts';
 import { isLanguage, type Language, nextLanguage, preferredLanguage } from '../../lib/languages.ts';
 
 export type Theme = 'abyss' | 'chart';

@@ -1,7 +1,7 @@
 /** Shows that the worker does not answer, keeps the stored session safe, and restarts the worker. */
 import type { SessionKeeper } from '../session/session-keeper.ts';
 import type { Notice } from '../ui/notice.ts';
-import { i18n } from '../words/index.svelte.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
 import type { Watchdog } from './watchdog.ts';
 
 /** The part of the page's state that a recovery changes. */

@@ -44,8 +44,8 @@ import { AutoSaver } from '../session/auto-saver.ts';
 import { beforeNextDraw } from '../workspace/cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
-import { i18n } from '../words/index.svelte.ts';
-import { refusalText } from '../words/refusals.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
+import { refusalText } from '../session/refusals.ts';
 
 type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 

@@ -2,7 +2,7 @@
   /** The buttons for the language and the theme, where the top bar is out of reach. */
   import { settings, switchLanguage } from '../state/settings.svelte.ts';
   import Icon from './Icon.svelte';
-  import { i18n } from '../words/index.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
 
   const isDark = $derived(settings.theme === 'abyss');
 </script>

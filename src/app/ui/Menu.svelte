@@ -7,7 +7,7 @@
   import type { Action } from '../state/actions.ts';
   import { actionsFor } from '../state/actions.ts';
   import { nameOf } from '../state/subject.ts';
-  import { i18n } from '../words/index.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let {

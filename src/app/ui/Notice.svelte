@@ -2,7 +2,7 @@
   /** Shows one notice at a time, with an optional action button. */
   import { shell } from '../workspace/console/console.svelte.ts';
   import Icon from './Icon.svelte';
-  import { i18n } from '../words/index.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
   let { onopen }: { onopen: (text: string) => void } = $props();

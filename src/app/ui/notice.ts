@@ -1,4 +1,4 @@
-import { i18n } from '../words/index.svelte.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
 
 /** A short message shown above everything else. */
 export interface Notice {

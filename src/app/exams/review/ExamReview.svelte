@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { type ExamFile, minutesUsed, sanitize } from '../../../worker/for-lessons.ts';
   import { examEntries } from '../practice/library.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { reviewMessages } from './messages.ts';
   import Questions from './Questions.svelte';
   import { startReview } from './review.svelte.ts';

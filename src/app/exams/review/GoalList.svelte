@@ -10,7 +10,7 @@
   } from '../../../worker/for-lessons.ts';
   import type { Span } from '../../../worker/protocol.ts';
   import RichText from '../../learning/lesson/RichText.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { describeMiss } from './describe-miss.ts';
   import { goalMessages } from './goal-messages.ts';
 
@@ -29,7 +29,7 @@
 
   const ROWS = ['checked', 'wanted', 'found'] as const;
 
-  const words = $derived(goalMessages[i18n.language]);
+  const words = $derived(goalMessages.current);
   const textOf = (id: string): readonly Span[] =>
     task.module.words[i18n.lessonLanguage].steps[taskStep]?.goals[id] ?? [id];
 </script>

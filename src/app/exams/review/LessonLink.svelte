@@ -4,7 +4,7 @@
   import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { courses } from '../../state/lessons.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { id, label }: { id: string; label: string } = $props();
 

@@ -8,7 +8,7 @@
   import { domainOf, type Exam, type ExamFile, rightOption } from '../../../worker/for-lessons.ts';
   import RichText from '../../learning/lesson/RichText.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import LessonLink from './LessonLink.svelte';
   import { reviewMessages } from './messages.ts';
 

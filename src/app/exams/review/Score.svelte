@@ -4,7 +4,7 @@
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { isReview } from '../../state/page-mode.ts';
   import { download } from '../../ui/download.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { fileNameOf, textOf } from './exam-result.ts';
   import { reviewMessages } from './messages.ts';
   import type { Review } from './review.svelte.ts';

@@ -14,7 +14,7 @@
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { goalMessages } from './goal-messages.ts';
   import GoalList from './GoalList.svelte';
   import LessonLink from './LessonLink.svelte';
@@ -81,10 +81,10 @@
     {#if score}
       <b class="number" class:full={score.points === task.points} class:none={score.points === 0}>
         <span aria-hidden="true">
-          {goalMessages[i18n.language].points(score.points, task.points)}
+          {goalMessages.current.points(score.points, task.points)}
         </span>
         <span class="unseen">
-          {goalMessages[i18n.language].pointsOf(score.points, task.points)}
+          {goalMessages.current.pointsOf(score.points, task.points)}
         </span>
       </b>
     {:else if failure !== undefined}<span class="warning">{words.notScored}</span>

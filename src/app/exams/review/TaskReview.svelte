@@ -16,13 +16,13 @@
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
   import PastBanner from '../../learning/lesson/PastBanner.svelte';
-  import { messages } from '../../learning/lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../practice/judge.ts';
   import { loadExam } from '../practice/library.ts';
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import GoalList from './GoalList.svelte';
   import LessonLink from './LessonLink.svelte';
   import { reviewMessages } from './messages.ts';

@@ -4,7 +4,7 @@ import { examEntries } from '../practice/library.ts';
 import { isEmbedded, isReview } from '../../state/page-mode.ts';
 import { runTask } from '../../state/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
-import { refusalText } from '../../words/refusals.ts';
+import { refusalText } from '../../session/refusals.ts';
 import { reviewMessages } from './messages.ts';
 
 const READ_LIMIT_MS = 60_000;

@@ -5,7 +5,7 @@
   import { messages as catalogueMessages } from '../../learning/catalogue/messages.ts';
   import { examEntries } from '../practice/library.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { listResults } from './attempts.ts';
   import { msLeft } from './clock.ts';
   import Facts from './Facts.svelte';

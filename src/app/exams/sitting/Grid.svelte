@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The numbers of all tasks or questions. It is one stop for Tab; the arrow keys move within it. */
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Flag from './Flag.svelte';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';

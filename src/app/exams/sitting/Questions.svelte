@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The questions of a running exam, one at a time. */
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Grid from './Grid.svelte';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';

@@ -2,7 +2,7 @@
   /** The attempts of an exam that were handed in, each with a link to its review. */
   import type { ExamEntry } from '../../../worker/for-lessons.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { addressOfResult, keyOfResult, listResults } from './attempts.ts';
   import { messages } from './messages.ts';
   import { percentOf } from './result-summary.ts';

@@ -6,7 +6,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { warningMinutes } from './clock.ts';
   import HandIn from './HandIn.svelte';
   import { messages } from './messages.ts';

@@ -5,7 +5,7 @@
   import { loadExam } from '../practice/library.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { msLeft } from './clock.ts';
   import Confirm from './Confirm.svelte';
   import Facts from './Facts.svelte';

@@ -3,7 +3,7 @@
   import { type Task, taskStep } from '../../../worker/for-lessons.ts';
   import Listing from '../../learning/lesson/Listing.svelte';
   import { world } from '../../state/world.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { messages } from './messages.ts';
   import Spans from './Spans.svelte';
 

@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../../worker/for-lessons.ts';
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Confirm from './Confirm.svelte';
   import Flag from './Flag.svelte';
   import Grid from './Grid.svelte';

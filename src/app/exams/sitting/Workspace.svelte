@@ -8,7 +8,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { messages } from './messages.ts';
 
   let { canShowView, hasView = $bindable() }: { canShowView: boolean; hasView: boolean } = $props();

@@ -6,7 +6,7 @@
   import { goToLesson } from '../lesson/route.svelte.ts';
   import { isServed } from '../../state/page-mode.ts';
   import { addressOfHandout } from '../../session/address.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import AddedLessons from './AddedLessons.svelte';
   import { challengeOfTheDay, randomChallenge } from './challenge-picks.ts';
   import Continue from './Continue.svelte';

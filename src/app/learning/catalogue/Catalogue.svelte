@@ -5,7 +5,7 @@
   import LookButtons from '../../ui/LookButtons.svelte';
   import { closeCatalogue, route } from '../lesson/route.svelte.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import './catalogue.css';
   import Lessons from './Lessons.svelte';

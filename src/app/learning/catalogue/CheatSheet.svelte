@@ -2,7 +2,7 @@
   /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
   import { onMount, tick } from 'svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The table of contents: beside the catalogue, or in one scrolling line above it on a narrow screen. */
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { contents } from './entries.ts';
   import { learner } from './state.svelte.ts';
   import { messages } from './messages.ts';

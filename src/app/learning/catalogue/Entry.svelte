@@ -4,7 +4,7 @@
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isServed } from '../../state/page-mode.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Badges from './Badges.svelte';
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';

@@ -3,7 +3,7 @@
   import { exams } from '../../../worker/for-lessons.ts';
   import type { ExamName } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { contents } from './entries.ts';
   import { topicsOf } from './exam-coverage.ts';
   import { messages } from './messages.ts';

@@ -2,7 +2,7 @@
   /** A large card for one entry: the lesson to continue with, or the challenge of the day. */
   import type { Snippet } from 'svelte';
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Badges from './Badges.svelte';
 
   interface Props {

@@ -5,12 +5,14 @@
   import Level from './Level.svelte';
   import { DIFFICULTIES } from './path.ts';
   import { filters } from './state.svelte.ts';
-  import { messages, topicNames } from './messages.ts';
+  import { messages } from './messages.ts';
 
   let { entries }: { entries: readonly CatalogueEntry[] } = $props();
 
   const topics = $derived(
-    (Object.keys(topicNames.en) as Topic[]).filter((one) => entries.some((e) => e.topic === one)),
+    (Object.keys(messages.current.topics) as Topic[]).filter((one) =>
+      entries.some((e) => e.topic === one),
+    ),
   );
   const levels = $derived(DIFFICULTIES.filter((one) => entries.some((e) => e.difficulty === one)));
 </script>

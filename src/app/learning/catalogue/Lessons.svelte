@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { contents } from './entries.ts';
   import { indexEntries, search, type SearchIndex } from './search.ts';
-  import { messages, topicNames } from './messages.ts';
+  import { messages } from './messages.ts';
 
   const entries = [contents.path, contents.challenges, contents.demos, contents.sandboxes].flat();
   /** Built for the first search. */
@@ -14,7 +14,7 @@
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
   import { route } from '../lesson/route.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';
   import Filters from './Filters.svelte';
@@ -34,7 +34,7 @@
   const isFiltered = $derived(query.length > 0 || Boolean(filters.topic ?? filters.difficulty));
   const found = $derived(
     isFiltered
-      ? search((index ??= indexEntries(entries, topicNames)), query, i18n.lessonLanguage)
+      ? search((index ??= indexEntries(entries, messages)), query, i18n.lessonLanguage)
       : [],
   );
   const results = $derived(

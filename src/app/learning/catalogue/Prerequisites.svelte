@@ -2,7 +2,7 @@
   /** Links to the lessons that an entry or an exam topic needs, each marked as finished or not. Nothing is locked. */
   import { addressOfLesson } from '../../session/address.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { contents } from './entries.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import { learner, linkTarget } from './state.svelte.ts';

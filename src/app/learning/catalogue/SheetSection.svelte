@@ -3,7 +3,7 @@
   import { textOfSpan } from '../../../worker/for-lessons.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import type { SheetSection } from './cheat-sheet.ts';
   import { contents } from './entries.ts';

@@ -28,7 +28,7 @@ const index = indexEntries(
       requires: ['services'],
     }),
   ],
-  { en: { networking: 'Networking' }, zh: { networking: '网络' } },
+  { en: { topics: { networking: 'Networking' } }, zh: { topics: { networking: '网络' } } },
 );
 
 const results = (query: string, language: 'en' | 'zh' = 'en'): Result[] =>

@@ -38,7 +38,7 @@ const MATCHES_SHOWN = 3;
 /** Indexes what entries say about themselves. Ids and prerequisites could give a challenge's cause away. */
 export function indexEntries(
   entries: readonly CatalogueEntry[],
-  topicNames: Bilingual<Readonly<Record<string, string>>>,
+  messages: Bilingual<{ readonly topics: Readonly<Record<string, string>> }>,
 ): SearchIndex {
   const fieldsOf = (entry: CatalogueEntry, language: LessonLanguage): Field[] => {
     const field = (part: Match['in'], text: string, at = 0): Field => {
@@ -48,7 +48,7 @@ export function indexEntries(
     return [
       field('title', entry.title[language]),
       field('about', entry.about[language]),
-      field('topic', topicNames[language][entry.topic ?? ''] ?? ''),
+      field('topic', messages[language].topics[entry.topic ?? ''] ?? ''),
       ...entry.terms.map((term, at): Field => {
         const other = term[otherLessonLanguage(language)];
         return {

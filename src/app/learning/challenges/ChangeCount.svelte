@@ -3,7 +3,7 @@
   import type { StepWords } from '../../../worker/protocol.ts';
   import { isButton } from '../lesson/is-button.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
 
   let { words }: { words: StepWords } = $props();
 

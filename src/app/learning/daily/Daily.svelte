@@ -7,7 +7,7 @@
   import { nextLesson } from '../catalogue/path.ts';
   import { learner, linkTarget } from '../catalogue/state.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { type Card, dueDay } from './cards.ts';
   import { type Day, daysBetween, localDay } from './days.ts';
   import DrillList from './DrillList.svelte';

@@ -2,7 +2,7 @@
   /** Drills with their lessons. */
   import type { DrillEntry } from '../../../worker/for-lessons.ts';
   import { contents } from '../catalogue/entries.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   interface Props {
     drills: readonly DrillEntry[];

@@ -18,7 +18,7 @@
   import type { Action } from '../../state/actions.ts';
   import { courses } from '../../state/lessons.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { OpenDrill } from './drill.svelte.ts';
   import { openAttempts } from './drills.ts';
   import { dailyMessages } from './messages.ts';

@@ -3,7 +3,7 @@
   import type { Action } from '../../state/actions.ts';
   import { hasColumn } from '../../workspace/layout/breakpoints.ts';
   import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import PanelNarration from '../../workspace/narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
@@ -12,7 +12,7 @@
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
   import Command from '../lesson/Command.svelte';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

@@ -3,7 +3,7 @@
   import { isServed } from '../../state/page-mode.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { firstLesson } from '../lesson/fetch-lesson.ts';
 

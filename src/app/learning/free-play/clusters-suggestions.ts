@@ -1,7 +1,7 @@
 /** Suggests what to try in a world with several clusters: contexts, or propagation with Karmada. */
 import type { SceneModel } from '../../../scene/model.ts';
 import { isSystem } from '../../../scene/text.ts';
-import type { LessonMessages } from '../lesson/words/en.ts';
+import type { LessonMessages } from '../../locales/en/lesson.ts';
 
 interface ClusterSuggestion {
   readonly text: string;

@@ -2,7 +2,7 @@
 import type { StuckObject } from '../../../worker/protocol.ts';
 import { withContext } from '../../state/subject.ts';
 import type { Suggestion } from './suggestions.ts';
-import type { LessonMessages } from '../lesson/words/en.ts';
+import type { LessonMessages } from '../../locales/en/lesson.ts';
 
 const isImageLacking = ({ message }: StuckObject): boolean =>
   message.includes('Kubarium does not have this image');

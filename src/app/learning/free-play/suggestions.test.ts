@@ -3,12 +3,12 @@ import { justOpened, midRollout, nodeLost } from '../../../scene/fixtures/sample
 import { applyUpdate, emptyModel } from '../../../scene/model.ts';
 import { hueOf } from '../../../scene/text.ts';
 import type { GoalView, UnmetReason, ViewUpdate, Tick } from '../../../worker/protocol.ts';
-import { en as page } from '../../words/en.ts';
+import { messages as page } from '../../locales/en/page.ts';
 import { splitAtLabels, splitIntoWords } from '../lesson/command-labels.ts';
 import { suggestionFor } from './suggestions.ts';
 import { explainGoal } from '../lesson/explain-goal.ts';
-import { en } from '../lesson/words/en.ts';
-import { zh } from '../lesson/words/zh.ts';
+import { messages as en } from '../../locales/en/lesson.ts';
+import { messages as zh } from '../../locales/zh/lesson.ts';
 
 const all = { ...page, ...en };
 const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);

@@ -11,8 +11,8 @@ import {
   type OwnerView,
   type PodView,
 } from '../../../worker/protocol.ts';
-import type { PageMessages as PageWords } from '../../words/en.ts';
-import type { LessonMessages } from '../lesson/words/en.ts';
+import type { PageMessages as PageWords } from '../../locales/en/page.ts';
+import type { LessonMessages } from '../../locales/en/lesson.ts';
 import { suggestionForClusters } from './clusters-suggestions.ts';
 
 type SuggestionMessages = PageWords & LessonMessages;

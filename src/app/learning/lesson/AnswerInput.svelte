@@ -8,7 +8,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import { objectNameOf } from './object-name.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 

@@ -7,7 +7,7 @@
   import type { ButtonState } from './Blocks.svelte';
   import CommandText from './CommandText.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     command,

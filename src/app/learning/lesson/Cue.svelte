@@ -11,7 +11,7 @@
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
   import { keyOf } from './object-name.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     cue,

@@ -12,7 +12,7 @@
   import OpenFile from './OpenFile.svelte';
   import RichText from './RichText.svelte';
   import { demonstration } from './demonstration.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 

@@ -2,14 +2,14 @@
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
   import type { Action } from '../../state/actions.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Blocks from './Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './route.svelte.ts';
   import { resetLesson } from '../progress/resets.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
   let heading: HTMLElement;

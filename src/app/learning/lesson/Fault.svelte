@@ -3,7 +3,7 @@
   import { parseFault } from '../../../worker/for-lessons.ts';
   import type { Action } from '../../state/actions.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
 

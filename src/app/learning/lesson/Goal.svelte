@@ -10,7 +10,7 @@
   import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
   import { explainGoal } from './explain-goal.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     goal,

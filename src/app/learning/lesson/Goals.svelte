@@ -4,7 +4,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { words }: { words: Pick<StepWords, 'goals' | 'fails'> } = $props();
 

@@ -3,7 +3,7 @@
   import type { PredictionView, StepWords } from '../../../worker/protocol.ts';
   import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     words,

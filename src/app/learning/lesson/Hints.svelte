@@ -9,7 +9,7 @@
   import { reveal } from './reveal.ts';
   import { watchStuck } from '../free-play/stuck-watch.svelte.ts';
   import { suggestionForStuck } from '../free-play/stuck.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 

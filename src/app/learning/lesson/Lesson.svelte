@@ -19,7 +19,7 @@
   import Demonstration from './Demonstration.svelte';
   import Step from './Step.svelte';
   import StepProgress from './StepProgress.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 

@@ -3,7 +3,7 @@
   import './action.css';
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
 </script>

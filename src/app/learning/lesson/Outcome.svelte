@@ -9,7 +9,7 @@
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
   import { reveal } from './reveal.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>

@@ -9,7 +9,7 @@
   import { hasLessonColumn } from '../../workspace/layout/breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { paginate } from './paginate.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { children }: { children: Snippet } = $props();
 

@@ -2,7 +2,7 @@
   /** Shown while the learner looks at the past. Offers to return, or to undo what broke a goal. */
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   /** The last input before this time, if a goal failed at this time. */
   const cause = $derived.by(() => {

@@ -5,7 +5,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
 

@@ -2,10 +2,10 @@
   /**
    * Recommends an unfinished prerequisite to a learner who arrives by a link. Nothing is locked.
    */
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { isFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   const missed = $derived(lesson.prerequisites.find(({ id }) => !isFinished(id)));
 </script>

@@ -24,7 +24,7 @@
   import { reveal } from './reveal.ts';
   import { demonstration } from './demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 

@@ -2,7 +2,7 @@
   /** The lesson's progress bar, with one segment per step. */
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 </script>
 
 <ol>

@@ -4,7 +4,7 @@
   import './action.css';
   import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     address,

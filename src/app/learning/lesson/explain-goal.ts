@@ -1,6 +1,6 @@
 /** Explains why a goal is not met, with the author's sentence or a generic one. */
 import type { GoalView, UnmetReason, Span, StepWords } from '../../../worker/protocol.ts';
-import type { LessonMessages } from './words/en.ts';
+import type { LessonMessages } from '../../locales/en/lesson.ts';
 
 /** Returns the explanation, or undefined if there is nothing helpful to say. */
 export function explainGoal(

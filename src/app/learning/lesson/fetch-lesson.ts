@@ -1,7 +1,7 @@
 /** Downloads a lesson when it is opened: the first load has none. */
 import type { LessonModule } from '../../../worker/protocol.ts';
 import type { Notice } from '../../ui/notice.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {

@@ -10,7 +10,7 @@ import type {
   PredictionView,
   StepWords,
 } from '../../../worker/protocol.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './route.svelte.ts';

@@ -1,11 +1,6 @@
 /** Finds out whether the web server has a newer release than the one that this page came from. */
 import type { Notice } from '../../ui/notice.ts';
-import { i18n } from '../../words/index.svelte.ts';
-
-const downloading = {
-  en: 'Downloading a newer version of Kubarium…',
-  zh: '正在下载新版 Kubarium…',
-};
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** Downloads a newer release, if there is one. Returns whether a reload would now show another release. */
 export async function downloadNewerRelease(notify: (notice: Notice) => void): Promise<boolean> {
@@ -14,7 +9,7 @@ export async function downloadNewerRelease(notify: (notice: Notice) => void): Pr
     await registration?.update();
     const installing = registration?.active ? registration.installing : null;
     if (installing) {
-      notify({ text: downloading[i18n.language], kind: 'good' });
+      notify({ text: i18n.current.downloadingRelease, kind: 'good' });
       await new Promise((resolve) => installing.addEventListener('statechange', resolve));
     }
     // The service worker answers from its newest cache, and the script's name has a hash.

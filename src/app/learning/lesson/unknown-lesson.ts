@@ -4,7 +4,7 @@ import { hasTask } from '../../exams/practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';
 import type { Notice } from '../../ui/notice.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { downloadNewerRelease } from './newer-release.ts';
 
 /**

@@ -3,12 +3,12 @@
   import { onMount } from 'svelte';
   import { plainText } from '../../../worker/for-lessons.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
   import { downloadResult } from './result-file.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { progress } from './progress.svelte.ts';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
 
   let { certificate, onclose }: { certificate: Certificate; onclose: () => void } = $props();
 

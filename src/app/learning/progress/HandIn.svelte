@@ -3,10 +3,10 @@
   import { onMount } from 'svelte';
   import { solvedStepsOf } from '../../../worker/for-lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { progress } from './progress.svelte.ts';
   import { downloadResult } from './result-file.ts';
 

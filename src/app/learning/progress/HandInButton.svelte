@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The lesson panel's button for handing in. It fits into the first line of the header. */
   import { mount, unmount } from 'svelte';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
 
   async function open(): Promise<void> {
     const { default: HandIn } = await import('./HandIn.svelte');

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Tells a learner who finished an earlier edition that the lesson has gained steps. */
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { messages } from '../lesson/words/index.ts';
+  import { messages } from '../lesson/messages.ts';
 
   const count = $derived(lesson.newSteps.length);
 </script>

@@ -7,7 +7,7 @@ import type { Certificate } from './certificate-data.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { waitUntil } from '../lesson/perform.ts';
-import { messages } from '../lesson/words/index.ts';
+import { messages } from '../lesson/messages.ts';
 
 async function showCertificate(certificate: Certificate): Promise<void> {
   const { default: Dialog } = await import('./Certificate.svelte');

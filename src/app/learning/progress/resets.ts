@@ -1,10 +1,10 @@
 /** Resets the step, the lesson or all progress. Each shows a notice with an Undo button. */
 import { removeLessons, saveSession, LESSON_KEY_PREFIX } from '../../session/store.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
-import { messages } from '../lesson/words/index.ts';
+import { messages } from '../lesson/messages.ts';
 
 function notifyWithUndo(text: string, restore: () => Promise<void>): void {
   const action = { text: i18n.current.undo, run: () => void restore() };

@@ -2,7 +2,7 @@
   /** The dialog in which a teacher turns the session into an assignment. */
   import { onMount } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import ActionList from './ActionList.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';

@@ -3,7 +3,7 @@ import type { ProposedGoal, RecordedAction, Verdict } from '../../../worker/for-
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
 
 interface Saved {

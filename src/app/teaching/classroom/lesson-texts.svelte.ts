@@ -3,7 +3,7 @@ import type { Position } from '../../../lib/classroom.ts';
 import { plainText } from '../../../worker/for-lessons.ts';
 import type { LessonModule, Span, StepWords } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 let modules = $state.raw<ReadonlyMap<string, LessonModule>>(new Map());
 const requested = new Set<string>();

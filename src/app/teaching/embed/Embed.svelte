@@ -19,7 +19,7 @@
   } from '../../learning/progress/result-file.ts';
   import { isReview, profile } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { parseEmbedCommand, type EmbedCommand, hostOriginOf, progressOf } from './messages.ts';
 
@@ -129,7 +129,7 @@
     return undefined;
   }
 
-  const ownWindow = $derived(i18n.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
+  const ownWindow = $derived(i18n.current.openInNewWindow);
   /** The address of the same lesson in a full window. */
   const fullPageAddress = $derived.by(() => {
     const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });

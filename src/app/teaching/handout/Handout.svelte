@@ -6,7 +6,7 @@
   import { lessonInAddress } from '../../session/address.ts';
   import { applySettings, settings, switchLanguage } from '../../state/settings.svelte.ts';
   import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { handoutPlayer } from './handout-player.svelte.ts';
   import HandoutPage from './HandoutPage.svelte';

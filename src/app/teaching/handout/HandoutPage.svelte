@@ -3,7 +3,7 @@
    * The handout's content: tasks and questions, then the solution and the final cluster on a new page.
    */
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
   import HandoutText from './HandoutText.svelte';
   import { messages } from './messages.ts';

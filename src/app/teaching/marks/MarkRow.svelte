@@ -7,7 +7,7 @@
     oneLine,
     sanitize,
   } from '../../../worker/for-lessons.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 

@@ -18,7 +18,7 @@ import { packMessages } from '../packs/messages.ts';
 import { examEntries, loadExam } from '../../exams/practice/library.ts';
 import { FILE_MAX, readFileText } from '../../session/files.ts';
 import { world } from '../../state/world.svelte.ts';
-import { refusalText } from '../../words/refusals.ts';
+import { refusalText } from '../../session/refusals.ts';
 import { type ClassFile, maxFiles } from './class-files.ts';
 import { MarkerWorker, TimeLimitError } from './marker-worker.ts';
 import { markMessages } from './messages.ts';

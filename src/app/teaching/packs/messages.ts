@@ -1,42 +1,7 @@
-/** The messages about lesson packs. */
-import { i18n } from '../../words/index.svelte.ts';
+import { translated } from '../../locales/i18n.svelte.ts';
+import { messages as english } from '../../locales/en/packs.ts';
 
-const en = {
-  title: 'Added lessons',
-  about:
-    'Lessons from your teacher, or from a file that you opened. They are not part of Kubarium.',
-  remove: (count: number) => (count === 1 ? 'Remove this lesson' : `Remove these ${count} lessons`),
-  added: (count: number) =>
-    count === 1
-      ? 'The lesson was added to the catalogue.'
-      : `${count} lessons were added to the catalogue.`,
-  unreadable: (file: string, problem: string) =>
-    `The lessons in ${file} cannot be opened: ${problem}`,
-  builtInId: (id: string) =>
-    `A built-in lesson has the id “${id}”, and is shown instead. Give your lesson another id.`,
-  link: 'this link',
-  damagedLink: 'This link to a lesson is incomplete. Copy all of it, or ask for the file.',
-  otherServer: 'the file must be on the same web server as this page',
-  status: (code: number) => `the web server answered with status ${code}`,
-  offline: 'the web server cannot be reached',
-};
-
-const zh: typeof en = {
-  title: '添加的课程',
-  about: '这些课程来自你的老师或你打开的文件，不属于 Kubarium。',
-  remove: (count) => (count === 1 ? '移除这节课' : `移除这 ${count} 节课`),
-  added: (count) => `已将 ${count} 节课添加到课程目录。`,
-  unreadable: (file, problem) => `无法打开 ${file} 中的课程：${problem}`,
-  builtInId: (id) => `已有内置课程使用 id“${id}”，因此显示的是内置课程。请为你的课程换一个 id。`,
-  link: '此链接',
-  damagedLink: '这个课程链接不完整。请复制完整的链接，或索取课程文件。',
-  otherServer: '文件必须与本页面位于同一台网页服务器',
-  status: (code) => `网页服务器返回了状态码 ${code}`,
-  offline: '无法连接网页服务器',
-};
-
-export const packMessages = {
-  get current(): typeof en {
-    return i18n.language === 'zh' ? zh : en;
-  },
-};
+export const packMessages = translated(
+  english,
+  import.meta.glob('../../locales/*/packs.ts', { eager: true }),
+);

@@ -11,7 +11,7 @@
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
   import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Caption from './Caption.svelte';
   import { consoleRowsFor } from './console-rows.ts';

@@ -14,7 +14,7 @@
   import RichText from '../../learning/lesson/RichText.svelte';
   import StepProgress from '../../learning/lesson/StepProgress.svelte';
   import { addressOfHandout } from '../../session/address.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { audience } from './audience.svelte.ts';
   import Clock from './Clock.svelte';

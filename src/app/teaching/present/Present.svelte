@@ -6,7 +6,7 @@
    */
   import type { Action } from '../../state/actions.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();
 </script>

@@ -5,7 +5,7 @@ import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../../session/view-snapshot.ts';
 import { settings } from '../../state/settings.svelte.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { demo } from './demo.svelte.ts';
 import {

@@ -10,7 +10,7 @@
   import StartPage from './StartPage.svelte';
   import VisitResult from './VisitResult.svelte';
   import FailureExplanation from './FailureExplanation.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   type Visit = Input & { readonly type: 'visit' };
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The button below a token in the plain console. On a phone, a long text is hard to select. */
   import { copyToken } from './copy-token.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { token }: { token: string } = $props();
 </script>

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { LoadFailureCause as Reason } from '../../../worker/protocol.ts';
   import FailureExplanation from './FailureExplanation.svelte';
-  import type { ErrorPageText } from './words/en.ts';
+  import type { ErrorPageText } from '../../locales/en/browser.ts';
 
   let {
     host,

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Explains in one sentence why an address does not respond, and offers an alternative. */
   import type { LoadFailureCause } from '../../../worker/protocol.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { why, onvisit }: { why: LoadFailureCause; onvisit: (url: string) => void } = $props();
 

@@ -8,7 +8,7 @@
   import type { PageView } from '../../../worker/protocol.ts';
   import { linkForKey, requestOf, restoreFields, saveFields } from './forms.ts';
   import { linkNumber, sandboxPage } from './sandboxed-page.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     page,

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import type { RequestHop } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The browser's start page, which lists the addresses that can be opened. */
   import type { NodePortLink } from './node-port-links.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let { doors, onvisit }: { doors: readonly NodePortLink[]; onvisit: (url: string) => void } =
     $props();

@@ -5,7 +5,7 @@
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
   import PageFrame from './PageFrame.svelte';
-  import { messages } from './words/index.ts';
+  import { messages } from './messages.ts';
 
   let {
     page,

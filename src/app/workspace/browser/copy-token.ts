@@ -1,6 +1,6 @@
 /** Copies a token from the console, so that it can be pasted into a form. */
 import { world } from '../../state/world.svelte.ts';
-import { messages } from './words/index.ts';
+import { messages } from './messages.ts';
 
 export async function copyToken(token: string): Promise<void> {
   try {

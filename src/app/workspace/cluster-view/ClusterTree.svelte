@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The cluster view as text: a tree for arrow keys and screen readers. */
   import { enterInspector } from '../layout/focus-areas.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from './render-loop.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';

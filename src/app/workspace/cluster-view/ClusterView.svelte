@@ -9,7 +9,7 @@
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
   import { Camera, BASE_FONT_SIZE, SCALE_MAX, transformToFit, unitOf } from './camera.ts';

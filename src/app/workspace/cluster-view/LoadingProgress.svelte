@@ -5,7 +5,7 @@
    */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { workerDownload } from '../../state/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 

@@ -1,7 +1,7 @@
 import { flagsOf, hasStandIn } from '../../../scene/text.ts';
 import { nameOf, termOf } from '../../state/subject.ts';
 import { world } from '../../state/world.svelte.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { fleetView } from './lazy-fleet.svelte.ts';
 
 /** Returns the tooltip for an object. */

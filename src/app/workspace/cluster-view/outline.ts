@@ -11,7 +11,7 @@ import { componentKey, machineKey } from '../../../scene/frame.ts';
 import type { SceneModel } from '../../../scene/model.ts';
 import { sortMachines } from '../../../scene/machine-boxes.ts';
 import { hasStandIn, severityOf, isSystem } from '../../../scene/text.ts';
-import type { PageMessages } from '../../words/en.ts';
+import type { PageMessages } from '../../locales/en/page.ts';
 
 export interface OutlineNode {
   readonly id: string;

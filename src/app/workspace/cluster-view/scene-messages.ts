@@ -1,4 +1,4 @@
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** Returns the texts that the scene draws, in the page's language. */
 export const sceneMessages = () => ({

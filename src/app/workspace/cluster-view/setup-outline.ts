@@ -4,7 +4,7 @@ import { quorumOf, quorumStatus } from '../../../scene/overlay/quorum.ts';
 import { stepKey, describeStep, stepTitle } from '../../../scene/overlay/kubeadm-steps.ts';
 import { swarmRoleOf } from '../../../scene/overlay/standalone-containers.ts';
 import type { InventoryView, KubeadmRun, MachineView } from '../../../worker/protocol.ts';
-import type { SetupMessages } from '../../words/setup.en.ts';
+import type { SetupMessages } from '../../locales/en/setup.ts';
 
 /** One fact. */
 export interface SetupItem {

@@ -3,7 +3,7 @@
    * The console as plain text with an ordinary input field, for screen readers and touch screens.
    */
   import { onMount, tick } from 'svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { splitAtAddresses, TOKEN } from './addresses.ts';

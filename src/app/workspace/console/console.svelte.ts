@@ -1,7 +1,7 @@
 /** The console's state: the line, history, completion and pasting. Both console views share it. */
 import { storageKey } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
-import { i18n } from '../../words/index.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 

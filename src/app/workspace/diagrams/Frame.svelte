@@ -40,7 +40,7 @@
   const chosen = $derived(offered.some(([key]) => key === option) ? option : undefined);
   const isText = $derived(choices.isText && onclose !== undefined);
   /** In a low area, the user has opened it to see it instead of the cluster. */
-  const share = $derived(height >= BELOW_HEIGHT || words.isLegend ? 0.5 : 0.82);
+  const share = $derived(height >= BELOW_HEIGHT || definition.isLegend ? 0.5 : 0.82);
   /** An audience cannot scroll, so a tall drawing shrinks. */
   const scale = $derived(onclose ? 1 : Math.min(1, (0.96 * contentHeight) / (drawingHeight || 1)));
 
@@ -51,8 +51,8 @@
 {#if width > 0}
   <section
     class="diagram"
-    class:legend-only={words.isLegend}
-    class:interactive={words.isInteractive}
+    class:legend-only={definition.isLegend}
+    class:interactive={definition.isInteractive}
     class:below={width - covered < BESIDE_WIDTH}
     style:--room="{width - covered}px"
     style:--height="{share * height}px"
@@ -106,7 +106,7 @@
     >
       {#if view.data === undefined}
         <p class="empty">{words.empty}</p>
-      {:else if words.isInteractive}
+      {:else if definition.isInteractive}
         <definition.Drawing
           data={view.data}
           now={view.now}
@@ -124,7 +124,9 @@
           </div>
         {/if}
         <ul class="text-form" class:unseen={!isText}>
-          {#each words.describe(view.data, view.now, chosen) as line, i (i)}<li>{line}</li>{/each}
+          {#each definition.describe(view.data, view.now, chosen) as line, i (i)}<li>
+              {line}
+            </li>{/each}
         </ul>
       {/if}
     </div>

@@ -1,6 +1,6 @@
 /** The page's part of one kind of diagram: a drawing and its messages. */
 import type { Component } from 'svelte';
-import { i18n } from '../../words/index.svelte.ts';
+import type { Translated } from '../../locales/i18n.svelte.ts';
 
 export interface DrawingProps<Data> {
   readonly data: Data;
@@ -18,10 +18,6 @@ export interface DrawingProps<Data> {
 
 export interface DiagramMessages<Data> {
   readonly title: string;
-  /** Whether it is only the legend of a drawing in the cluster view, and needs little width. */
-  readonly isLegend?: boolean;
-  /** Whether the drawing has its own controls and text form, so that screen readers must reach it. */
-  readonly isInteractive?: boolean;
   /** One sentence that says what to do, while there is nothing to draw. */
   readonly empty: string;
   /** The labels of buttons below the drawing, of which the user can choose one or none. */
@@ -31,22 +27,18 @@ export interface DiagramMessages<Data> {
     /** Whether the data has something to show for an option. By default it has. */
     isOffered?(data: Data, key: string): boolean;
   };
+}
+
+interface DiagramBehavior<Data> {
+  /** Whether it is only the legend of a drawing in the cluster view, and needs little width. */
+  readonly isLegend?: boolean;
+  /** Whether the drawing has its own controls and text form, so that screen readers must reach it. */
+  readonly isInteractive?: boolean;
   /** Returns the text form. The drawing is hidden from screen readers, so it must be complete. */
   describe(data: Data, now: number, option?: string): readonly string[];
 }
 
-export interface Translated<Messages> {
-  readonly current: Messages;
-}
-
-/** Returns messages that follow the page's language. */
-export const translated = <Messages>(en: Messages, zh: Messages): Translated<Messages> => ({
-  get current() {
-    return i18n.language === 'zh' ? zh : en;
-  },
-});
-
-export interface DiagramDefinition<Data = unknown> {
+export interface DiagramDefinition<Data = unknown> extends DiagramBehavior<Data> {
   readonly Drawing: Component<DrawingProps<Data>>;
   readonly messages: Translated<DiagramMessages<Data>>;
 }
@@ -55,4 +47,5 @@ export interface DiagramDefinition<Data = unknown> {
 export const defineDiagram = <Data>(
   Drawing: Component<DrawingProps<Data>>,
   messages: Translated<DiagramMessages<Data>>,
-): DiagramDefinition => ({ Drawing, messages }) as DiagramDefinition;
+  behavior: DiagramBehavior<Data>,
+): DiagramDefinition => ({ Drawing, messages, ...behavior }) as DiagramDefinition;

@@ -1,43 +1,6 @@
 import type { ImageLayersData, LayerPlace, LayerSummary } from '../../../worker/protocol.ts';
-import { translated } from './definition.ts';
-
-const en = {
-  title: 'Image layers',
-  empty: 'No image has been built yet. After docker build, its layers appear here.',
-  origins: { base: 'base image', cached: 'cached', built: 'built' },
-  base: 'base',
-  layer: (number: number) => `layer ${number}`,
-  baseLayers: (count: number) => (count === 1 ? '1 layer' : `${count} layers`),
-  deletes: (path: string) => `hides ${path}, which stays in a layer below`,
-  places: { builder: 'Built on', registry: 'Registry', node: 'Node' },
-  notPushed: 'No registry has this image',
-  complete: 'has the image',
-  lacks: (layers: readonly string[]) => `lacks ${layers.join(', ')}`,
-  onlyLayers: 'has its layers, but not the image',
-  nothing: 'has none of its layers',
-  moreNodes: (count: number) => (count === 1 ? '1 more node' : `${count} more nodes`),
-  image: (name: string, id: string, size: string) => `Image ${name}, id ${id}, ${size}`,
-  describe,
-};
-
-const zh: typeof en = {
-  title: '镜像层',
-  empty: '还没有构建过镜像。运行 docker build 之后，这里会显示它的各层。',
-  origins: { base: '基础镜像', cached: '来自缓存', built: '新构建' },
-  base: '基础',
-  layer: (number) => `第 ${number} 层`,
-  baseLayers: (count) => `共 ${count} 层`,
-  deletes: (path) => `隐藏了 ${path}，它仍在下面的层中`,
-  places: { builder: '构建于', registry: '镜像仓库', node: '节点' },
-  notPushed: '没有镜像仓库存有这个镜像',
-  complete: '有这个镜像',
-  lacks: (layers) => `缺少：${layers.join('、')}`,
-  onlyLayers: '有它的各层，但没有这个镜像',
-  nothing: '没有它的任何一层',
-  moreNodes: (count) => `另有 ${count} 个节点`,
-  image: (name, id, size) => `镜像 ${name}，ID ${id}，${size}`,
-  describe,
-};
+import { messages as english } from '../../locales/en/diagram-image-layers.ts';
+import { translated } from '../../locales/i18n.svelte.ts';
 
 /** Formats a size as `docker history` does. */
 export function formatLayerSize(bytes: number): string {
@@ -68,7 +31,7 @@ export function placeStatus(data: ImageLayersData, { has, hasImage }: LayerPlace
   return missing.length === 0 ? words.onlyLayers : words.lacks(missing);
 }
 
-function describe(data: ImageLayersData): string[] {
+export function describeImageLayers(data: ImageLayersData): string[] {
   const words = imageLayersMessages.current;
   const layers = data.layers.map((layer, index) => {
     const origin = layer.origin === 'base' ? '' : words.origins[layer.origin];
@@ -88,4 +51,7 @@ function describe(data: ImageLayersData): string[] {
   ].filter(Boolean);
 }
 
-export const imageLayersMessages = translated(en, zh);
+export const imageLayersMessages = translated(
+  english,
+  import.meta.glob('../../locales/*/diagram-image-layers.ts', { eager: true }),
+);

@@ -1,35 +1,46 @@
 import type { DiagramKind } from '../../../worker/protocol.ts';
 import ApiRequest from './ApiRequest.svelte';
-import { apiRequestMessages } from './api-request-messages.ts';
+import { apiRequestMessages, describeApiRequest } from './api-request-messages.ts';
 import Autoscaler from './Autoscaler.svelte';
-import { autoscalerMessages } from './autoscaler-messages.ts';
+import { autoscalerMessages, describeAutoscaler } from './autoscaler-messages.ts';
 import Config from './Config.svelte';
-import { configMessages } from './config-messages.ts';
+import { configMessages, describeConfig } from './config-messages.ts';
 import { type DiagramDefinition, defineDiagram } from './definition.ts';
 import ImageLayers from './ImageLayers.svelte';
-import { imageLayersMessages } from './image-layers-messages.ts';
+import { imageLayersMessages, describeImageLayers } from './image-layers-messages.ts';
 import Machine from './Machine.svelte';
-import { machineMessages } from './machine-messages.ts';
+import { machineMessages, describeMachine } from './machine-messages.ts';
 import Probes from './Probes.svelte';
-import { probesMessages } from './probes-messages.ts';
+import { probesMessages, describeProbes } from './probes-messages.ts';
 import RequestPath from './RequestPath.svelte';
-import { requestPathMessages } from './request-path-messages.ts';
+import { requestPathMessages, describeRequestPath } from './request-path-messages.ts';
 import Scheduling from './Scheduling.svelte';
-import { schedulingMessages } from './scheduling-messages.ts';
+import { schedulingMessages, describeScheduling } from './scheduling-messages.ts';
 import Statechart from './Statechart.svelte';
 import { statechartMessages } from './statechart-messages.ts';
 import Volume from './Volume.svelte';
-import { volumeMessages } from './volume-messages.ts';
+import { volumeMessages, describeVolume } from './volume-messages.ts';
 
 export const diagrams: Readonly<Record<DiagramKind, DiagramDefinition>> = {
-  autoscaler: defineDiagram(Autoscaler, autoscalerMessages),
-  config: defineDiagram(Config, configMessages),
-  'image-layers': defineDiagram(ImageLayers, imageLayersMessages),
-  machine: defineDiagram(Machine, machineMessages),
-  probes: defineDiagram(Probes, probesMessages),
-  volume: defineDiagram(Volume, volumeMessages),
-  'request-path': defineDiagram(RequestPath, requestPathMessages),
-  'api-request': defineDiagram(ApiRequest, apiRequestMessages),
-  scheduling: defineDiagram(Scheduling, schedulingMessages),
-  statechart: defineDiagram(Statechart, statechartMessages),
+  autoscaler: defineDiagram(Autoscaler, autoscalerMessages, { describe: describeAutoscaler }),
+  config: defineDiagram(Config, configMessages, { describe: describeConfig }),
+  'image-layers': defineDiagram(ImageLayers, imageLayersMessages, {
+    describe: describeImageLayers,
+  }),
+  machine: defineDiagram(Machine, machineMessages, { describe: describeMachine }),
+  probes: defineDiagram(Probes, probesMessages, { describe: describeProbes }),
+  volume: defineDiagram(Volume, volumeMessages, { describe: describeVolume }),
+  'request-path': defineDiagram(RequestPath, requestPathMessages, {
+    describe: describeRequestPath,
+  }),
+  'api-request': defineDiagram(ApiRequest, apiRequestMessages, { describe: describeApiRequest }),
+  scheduling: defineDiagram(Scheduling, schedulingMessages, {
+    describe: describeScheduling,
+    isLegend: true,
+  }),
+  // The drawing has its own text form: see `app/workspace/statecharts`.
+  statechart: defineDiagram(Statechart, statechartMessages, {
+    describe: () => [],
+    isInteractive: true,
+  }),
 };

@@ -3,9 +3,9 @@
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { messages } from '../../learning/lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
@@ -79,7 +79,8 @@
 
     async function start(): Promise<void> {
       // Monaco's menus use the language pack that is loaded before it.
-      if (settings.language === 'zh') await import('monaco-editor/nls/lang/zh-cn');
+      const packs = import.meta.glob('../../locales/*/monaco.ts');
+      await packs[`../../locales/${settings.language}/monaco.ts`]?.();
       const [{ configure, createManifestEditor }, schema] = await Promise.all([
         import('./monaco.ts'),
         world.director?.schema(),

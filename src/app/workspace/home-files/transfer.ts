@@ -7,16 +7,15 @@ import {
   windowsScriptsOf,
 } from '../../../lib/file-import.ts';
 import { FILE_MAX } from '../../session/files.ts';
-import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { readSources, type Source } from './read-sources.ts';
-import { homeFileMessages } from './words.ts';
+import { homeFileMessages } from './messages.ts';
 import { writeZip } from './zip.ts';
 
 /** Copies files as one input of the session, and says what happened. */
 export async function addFiles(sources: readonly Source[]): Promise<void> {
-  const words = homeFileMessages[settings.language];
+  const words = homeFileMessages.current;
   const budget = new ImportBudget();
   try {
     const files = await readSources(sources, budget);

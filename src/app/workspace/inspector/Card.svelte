@@ -4,8 +4,8 @@
    */
   import type { CardView, Inspection } from '../../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
-  import { i18n } from '../../words/index.svelte.ts';
-  import { inspectorMessages } from '../../words/inspector.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();

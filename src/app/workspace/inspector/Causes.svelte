@@ -2,10 +2,10 @@
   /** The "Why?" tab: the writes to an object and to its owners, back to the user's command. */
   import type { Cause } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { reasonText } from '../../words/reason-text.ts';
-  import { displayUser } from '../../words/display-user.ts';
-  import { i18n } from '../../words/index.svelte.ts';
-  import { inspectorMessages } from '../../words/inspector.ts';
+  import { reasonText } from '../narration/reasons.ts';
+  import { displayUser } from '../../ui/display-user.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import { groupCauses } from './cause-groups.ts';
 
@@ -34,7 +34,7 @@
             <div>
               <b>{displayUser(step.by)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}
-              <p>{step.because && reasonText(step.because)}</p>
+              <p>{step.because && reasonText(step.because, i18n.language)}</p>
             </div>
           </li>
         {/each}

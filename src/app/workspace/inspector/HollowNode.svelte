@@ -4,7 +4,7 @@
   import { machineKey } from '../../../scene/frame.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { inspectorMessages } from '../../words/inspector.ts';
+  import { inspectorMessages } from './messages.ts';
 
   let { name, isPod }: { name: string; isPod: boolean } = $props();
 

@@ -8,10 +8,10 @@
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { clusterOf, nameOf, subjectOf, termOf } from '../../state/subject.ts';
-  import { cardMeanings } from '../../words/card-meanings.ts';
-  import type { PageMessages } from '../../words/en.ts';
-  import { i18n } from '../../words/index.svelte.ts';
-  import { inspectorMessages } from '../../words/inspector.ts';
+  import { meanings } from '../../locales/meanings.ts';
+  import type { PageMessages } from '../../locales/en/page.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import Card from './Card.svelte';
   import Summary from './Summary.svelte';
@@ -84,7 +84,7 @@
   const meaning = $derived.by(() => {
     void world.version;
     const term = termOf(key, world.model);
-    return i18n.meaning(term) || (cardMeanings[term as keyof typeof cardMeanings] ?? '');
+    return meanings.current[term] ?? '';
   });
   const cluster = $derived.by(() => {
     void world.version;

@@ -7,7 +7,7 @@
   import { columnFacts, otherTables } from './columns.ts';
   import HollowNode from './HollowNode.svelte';
   import Setup from './Setup.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let {

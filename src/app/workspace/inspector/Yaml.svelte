@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
-  import { i18n } from '../../words/index.svelte.ts';
-  import { inspectorMessages } from '../../words/inspector.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { inspectorMessages } from './messages.ts';
 
   let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
   let isCopied = $state(false);

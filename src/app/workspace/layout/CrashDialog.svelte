@@ -7,8 +7,8 @@
   import { shell } from '../console/console.svelte.ts';
   import { saveBugReport } from '../../session/bug-report.ts';
   import { type RecoveryOption, recoveryOf } from '../../session/recovery.ts';
-  import { crashMessages } from '../../words/crash.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { crashMessages } from './crash-messages.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let dialog: HTMLDialogElement;

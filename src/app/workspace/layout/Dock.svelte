@@ -18,7 +18,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { hasRoomForEditor, isNarrow } from './breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   const PANES: readonly Pane[] = ['console', 'editor', 'browser', 'events'];

@@ -3,13 +3,13 @@
   import { type Snippet, onMount } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { helpMessages } from '../../words/help.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { helpMessages } from './help-messages.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
   let dialog: HTMLDialogElement;
 
-  const messages = $derived({ ...i18n.current, ...helpMessages[i18n.language] });
+  const messages = $derived({ ...i18n.current, ...helpMessages.current });
 
   onMount(() => dialog.showModal());
 

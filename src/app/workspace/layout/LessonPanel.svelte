@@ -3,7 +3,7 @@
   import type { Action } from '../../state/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Welcome from '../../learning/free-play/Welcome.svelte';
 

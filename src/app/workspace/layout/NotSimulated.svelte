@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the user's settings that have no effect in the simulation. */
-  import { messages } from '../../learning/lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import { hasColumn } from './breakpoints.ts';
 

@@ -3,7 +3,7 @@
   import type { LessonModule } from '../../../worker/protocol.ts';
   import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
   import { closeCatalogue, followAddress, route } from '../../learning/lesson/route.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();

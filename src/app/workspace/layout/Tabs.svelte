@@ -5,7 +5,7 @@
 <script lang="ts">
   /** On a phone: chooses the part of the page that is shown. A dot marks a part with something new. */
   import { onMount } from 'svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { tab = $bindable() }: { tab: Tab } = $props();

@@ -3,8 +3,8 @@
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
   import { settings, switchLanguage } from '../../state/settings.svelte.ts';
-  import type { PageMessages } from '../../words/en.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import type { PageMessages } from '../../locales/en/page.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();

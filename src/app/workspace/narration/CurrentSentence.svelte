@@ -3,7 +3,7 @@
    * The current sentence, shown under the cluster view when there is no room for the whole list.
    */
   import { isNarrow } from '../layout/breakpoints.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';

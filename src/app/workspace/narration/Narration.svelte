@@ -11,7 +11,7 @@
   import { visibleNarration } from './visible-narration.ts';
   import WaitCountdown from './WaitCountdown.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { messages } from '../../learning/lesson/words/index.ts';
+  import { messages } from '../../learning/lesson/messages.ts';
 
   let { isPresenting }: { isPresenting: boolean } = $props();
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** Announces new sentences to screen readers. After a burst, only the last ones are read. */
   import type { Activity } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
-  import { plain } from '../../words/narration.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { plain } from './phrases.ts';
   import { world } from '../../state/world.svelte.ts';
   import { visibleNarration } from './visible-narration.ts';
-  import { sentences } from './sentences.svelte.ts';
+  import { sentences } from './sentences.ts';
 
   /** Real ms between announcements, so that a screen reader can finish. */
   const PAUSE_MS = 2_200;

@@ -7,7 +7,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { isSlow, drawLater } from '../cluster-view/render-loop.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Buttons that step to the previous and the next sentence. */
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { onstep }: { onstep?: () => void } = $props();

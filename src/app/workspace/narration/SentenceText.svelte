@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The text of one sentence, with its actor, objects and labels styled as in the cluster view. */
   import type { Activity } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
-  import type { Phrase } from '../../words/narration.ts';
-  import { sentences } from './sentences.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import type { Phrase } from './phrases.ts';
+  import { sentences } from './sentences.ts';
 
   let { activity }: { activity: Activity } = $props();
 

@@ -2,7 +2,7 @@
   /** The time left in a wait, such as an image pull, a back-off or an eviction. */
   import type { Activity } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { activity }: { activity: Activity } = $props();

@@ -3,7 +3,7 @@
  * faults to the learner.
  */
 import type { Activity } from '../../../worker/protocol.ts';
-import { SCRIPTED_FAULT_USER } from '../../words/narration.ts';
+import { SCRIPTED_FAULT_USER } from './phrases.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const none: readonly Activity[] = [];

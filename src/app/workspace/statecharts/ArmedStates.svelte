@@ -1,8 +1,8 @@
 <script lang="ts">
   /** In the timeline's list of breakpoints: the armed states, so that each can be disarmed from anywhere. */
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { armedStates, disarm } from './breakpoints.ts';
-  import { dictionaryOf } from './words/index.ts';
+  import { dictionaryOf } from './dictionary.ts';
 </script>
 
 {#each armedStates() as breakpoint (breakpoint)}

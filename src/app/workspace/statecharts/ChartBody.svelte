@@ -3,7 +3,7 @@
   import type { ChartChoice, StatechartData } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import {
     armedStates,
     isSameScope,
@@ -16,7 +16,7 @@
   import { messages } from './messages.ts';
   import StateDetails from './StateDetails.svelte';
   import StateGraph from './StateGraph.svelte';
-  import { dictionaryOf } from './words/index.ts';
+  import { dictionaryOf } from './dictionary.ts';
 
   let {
     data,

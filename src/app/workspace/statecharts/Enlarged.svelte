@@ -6,7 +6,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import ChartBody from './ChartBody.svelte';
   import { messages } from './messages.ts';
 

@@ -4,7 +4,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import { eventOf } from './describe.ts';
   import { messages } from './messages.ts';
-  import type { ChartDictionary } from './words/index.ts';
+  import type { ChartDictionary } from './dictionary.ts';
 
   let {
     data,

@@ -3,7 +3,7 @@
   import type { ChartInstanceView, ChartShape } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
-  import type { ChartDictionary } from './words/index.ts';
+  import type { ChartDictionary } from './dictionary.ts';
 
   let {
     shape,

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Draws a chart's states and arrows, with the counts and one instance's path. A state is a button. */
   import type { ChartStep, StatechartData } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { eventOf } from './describe.ts';
   import { type Edge, headOf, pathOf } from './layout.ts';
   import { layoutOf } from './layouts.ts';
   import { messages } from './messages.ts';
-  import type { ChartDictionary } from './words/index.ts';
+  import type { ChartDictionary } from './dictionary.ts';
 
   let {
     data,

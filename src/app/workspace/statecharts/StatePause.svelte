@@ -4,11 +4,11 @@
   import type { StateHit } from '../../../worker/protocol.ts';
   import { choices } from '../diagrams/choices.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { disarm } from './breakpoints.ts';
   import { chartChoices } from './choices.svelte.ts';
   import { messages } from './messages.ts';
-  import { dictionaryOf } from './words/index.ts';
+  import { dictionaryOf } from './dictionary.ts';
 
   let { hit }: { hit: StateHit } = $props();
 

@@ -7,7 +7,7 @@ import type {
 } from '../../../worker/protocol.ts';
 import { formatClock } from '../../ui/format-time.ts';
 import { messages } from './messages.ts';
-import type { ChartDictionary } from './words/index.ts';
+import type { ChartDictionary } from './dictionary.ts';
 
 /**
  * Returns the event of a step, as the definition names it. A transition without an event is

@@ -1,14 +1,15 @@
 /** Keeps each chart's layout, since its data is replaced several times a second. */
 import type { ChartShape } from '../../../worker/protocol.ts';
 import { type ChartLayout, layOutChart } from './layout.ts';
-import { dictionaryOf } from './words/index.ts';
+import { chartMessages, dictionaryOf } from './dictionary.ts';
+import type { Language } from '../../../lib/languages.ts';
 
 const layouts = new Map<string, ChartLayout>();
 
-export function layoutOf(shape: ChartShape, language: string, isWide: boolean): ChartLayout {
+export function layoutOf(shape: ChartShape, language: Language, isWide: boolean): ChartLayout {
   const key = `${shape.id} ${language} ${isWide}`;
   const words = dictionaryOf(shape.id, language);
-  const anyState = language === 'zh' ? '任意状态：' : 'any state: ';
+  const { anyState } = chartMessages[language];
   const layout =
     layouts.get(key) ??
     layOutChart(

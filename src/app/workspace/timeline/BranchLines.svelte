@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The other branches, drawn from the point where each forks. Clicking one switches to it. */
   import type { Branch } from '../../../worker/protocol.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import type { TimeScale } from './scale.ts';
   import { BEND, LANE, type BranchLine, laneY, nameOfBranch } from './branch-lines.ts';

@@ -2,7 +2,7 @@
   /** The list of events, newest first. Clicking one seeks to its time. */
   import type { Tick } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   const SHOWN_MAX = 300;

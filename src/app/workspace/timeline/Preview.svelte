@@ -2,7 +2,7 @@
   /** The preview of another time: a miniature of the cluster, and the events at that time. */
   import type { ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   let {
     at,

@@ -4,8 +4,8 @@
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
-  import type { PageMessages } from '../../words/en.ts';
-  import { i18n } from '../../words/index.svelte.ts';
+  import type { PageMessages } from '../../locales/en/page.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';

@@ -1,6 +1,6 @@
 /** Lays out the other branches below the timeline's track, each starting at its fork. */
 import type { Branch } from '../../../worker/protocol.ts';
-import type { PageMessages } from '../../words/en.ts';
+import type { PageMessages } from '../../locales/en/page.ts';
 import type { TimeScale } from './scale.ts';
 
 export interface BranchLine {

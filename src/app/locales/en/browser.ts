@@ -1,0 +1,105 @@
+/** The strings of the laptop's browser in English, loaded with it. Error pages use Chromium's wording. */
+import type { PageProblem, LoadFailureCause } from '../../../worker/protocol.ts';
+
+const unreachable = 'This site can’t be reached';
+const broken = 'This page isn’t working';
+const moved = (host: string): string =>
+  `The webpage at ${host} might be temporarily down or it may have moved permanently to a new web address.`;
+
+/** An error page's heading, and its text for a host. */
+export type ErrorPageText = readonly [string, (host: string) => string];
+
+const problems: Readonly<Record<PageProblem, ErrorPageText>> = {
+  ERR_ADDRESS_UNREACHABLE: [unreachable, (host) => `${host} is unreachable.`],
+  ERR_CERT_AUTHORITY_INVALID: [
+    'Your connection is not private',
+    (host) =>
+      `Attackers might be trying to steal your information from ${host} (for example, passwords, messages, or credit cards).`,
+  ],
+  ERR_CONNECTION_REFUSED: [unreachable, (host) => `${host} refused to connect.`],
+  ERR_CONNECTION_RESET: [unreachable, () => 'The connection was reset.'],
+  ERR_CONNECTION_TIMED_OUT: [unreachable, (host) => `${host} took too long to respond.`],
+  ERR_EMPTY_RESPONSE: [broken, (host) => `${host} didn’t send any data.`],
+  ERR_INVALID_HTTP_RESPONSE: [broken, (host) => `${host} sent an invalid response.`],
+  ERR_INVALID_URL: [unreachable, moved],
+  ERR_NAME_NOT_RESOLVED: [unreachable, (host) => `${host}’s server IP address could not be found.`],
+  ERR_SSL_PROTOCOL_ERROR: [
+    'This site can’t provide a secure connection',
+    (host) => `${host} sent an invalid response.`,
+  ],
+  ERR_TOO_MANY_REDIRECTS: [broken, (host) => `${host} redirected you too many times.`],
+  ERR_UNKNOWN_URL_SCHEME: [unreachable, moved],
+};
+
+/** Explains why a page did not load. Text in backticks is shown as code. */
+const whys: Readonly<
+  Record<LoadFailureCause['because'], (names: LoadFailureCause['names']) => string>
+> = {
+  'cable-cut': ({ machine }) => `The network cable of \`${machine}\` is cut.`,
+  'closed-port': ({ machine, port }) =>
+    `No program is listening on port ${port} of \`${machine}\`.`,
+  'cluster-ip': ({ ip, name }) =>
+    `\`${ip}\` is the ClusterIP of the Service \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
+  'nothing-listens': ({ name, port }) =>
+    `The Service \`${name}\` forwards to port ${port} of its Pods, but no program is listening on that port.`,
+  'ingress-name': ({ host, name, node }) =>
+    `The Ingress \`${name}\` has a rule for \`${host}\`, but your laptop cannot resolve that name. Add it: \`echo "${node} ${host}" >> /etc/hosts\``,
+  'inner-port': ({ machine, port, name }) =>
+    `${port} is the port of the Service \`${name}\` inside the cluster. On \`${machine}\`, use the Service’s node port.`,
+  'no-machine': ({ ip }) => `No machine has the address \`${ip}\`.`,
+  'none-chosen': ({ name, labels }) =>
+    `The Service \`${name}\` selects Pods with \`${labels}\`, but no Pod matches.`,
+  'none-ready': ({ name }) => `No Pod behind the Service \`${name}\` is ready.`,
+  'not-forwarded': ({ port }) =>
+    `No program on your laptop is listening on port ${port}. \`kubectl port-forward\` can forward it to a Pod.`,
+  'only-local': ({ name }) =>
+    `The Service \`${name}\` answers only on nodes that have one of its Pods (\`externalTrafficPolicy: Local\`).`,
+  'pod-ip': ({ ip, name }) =>
+    `\`${ip}\` is the IP address of the Pod \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
+  'powered-off': ({ machine }) => `\`${machine}\` is powered off.`,
+  'service-name': ({ host }) =>
+    `\`${host}\` is a name in the cluster’s DNS. Pods can resolve it, but your laptop cannot.`,
+  'unknown-name': ({ host }) =>
+    `\`${host}\` cannot be resolved. The simulation has no internet, only your laptop and the cluster.`,
+};
+
+export const messages = {
+  address: 'Address',
+  addressHint: 'Address: 192.168.56.11:30080, localhost:8080…',
+  back: 'Back',
+  forward: 'Forward',
+  reload: 'Reload',
+  go: 'Go',
+  loading: (host: string) => `Waiting for ${host}…`,
+  page: 'Web page',
+  noScripts: 'This page has scripts. This browser does not run them.',
+  copyToken: 'Copy the token',
+  tokenCopied: 'The token is copied.',
+  tokenNotCopied: 'The token could not be copied. Select it, and press Ctrl+C.',
+  file: 'This is a file, not a page',
+  tooLarge: 'This page is larger than 2 MB and cannot be shown here',
+  saveIt: 'Download it in the console:',
+  notFound: [
+    'This page can’t be found',
+    (host: string) => `No webpage was found at ${host} for this address.`,
+  ] as ErrorPageText,
+  answeredBy: 'Answered by the Pod',
+  on: (machine: string) => `on ${machine}`,
+  through: (pod: string) => `through ${pod}`,
+  problems,
+  whys,
+  proceed: (host: string) => `Proceed to ${host} (unsafe)`,
+  why: 'Why?',
+  instead: (address: string) => `Open ${address}`,
+  serverError: [
+    broken,
+    (host: string) => `${host} is currently unable to handle this request.`,
+  ] as ErrorPageText,
+  startTitle: 'The web browser of your laptop',
+  startAbout: 'Type an address. The request goes from your laptop to the simulated cluster.',
+  startNone:
+    'Your laptop cannot reach any application yet. Expose one with a Service of type NodePort:',
+  startSome: 'Reachable from your laptop:',
+};
+
+export type BrowserMessages = typeof messages;

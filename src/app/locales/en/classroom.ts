@@ -1,0 +1,81 @@
+/** The messages of a live class. */
+import { classLimits } from '../../../lib/classroom.ts';
+
+export const { learners, nameLength, sessionBytes, learnerBytes } = classLimits;
+export const [sessionMb, learnerMb] = [sessionBytes / 2 ** 20, learnerBytes / 2 ** 20];
+
+export const messages = {
+  joinTitle: 'Join the class',
+  memberTitle: (name: string) => `You are in the class as ${name}`,
+  sharedIntro: 'If you join, your teacher can see:',
+  sharedNow: 'Your teacher can see:',
+  shared: [
+    'your name, your lesson and step, and how long you have worked on a goal',
+    'your answers to predictions and questions',
+    'a read-only copy of your cluster and console, with every command that you have typed there and every file that you have added',
+  ],
+  kept: 'This data is stored on your teacher’s computer, and is sent without encryption. Other learners cannot open it, but your teacher may show it to the class. If you leave, it is deleted there.',
+  name: 'Your name',
+  join: 'Join',
+  decline: 'Continue without joining',
+  leave: 'Leave the class',
+  close: 'Close',
+  removed: 'You are no longer in this class. You can join again.',
+  leaving: 'You have left. Your data will be deleted when the teacher’s computer can be reached.',
+  inClass: 'In class',
+  notInClass: 'Join the class',
+  notSending: 'Class offline',
+  willResend: 'Keep working, and do not reload the page. Your progress will be sent later.',
+  sessionTooLarge: `Your session is too large to share (${sessionMb} MB, or ${learnerMb} MB for all lessons). Your teacher still sees your progress.`,
+  downloading: 'Lessons are being downloaded, so that they work without a connection.',
+  downloaded:
+    'All lessons are downloaded. They work without a connection until you reload the page.',
+  problems: {
+    offline: 'The teacher’s computer cannot be reached.',
+    name: `Enter a name of 1 to ${nameLength} characters.`,
+    full: `The class is full: the limit is ${learners} learners.`,
+    'too-fast': 'There are too many requests. Try again in a few seconds.',
+    storage: 'The teacher’s computer cannot store the data.',
+  } as Readonly<Record<string, string>>,
+  refused: 'The teacher’s computer refused the request.',
+
+  board: 'Class board',
+  joinAt: 'Join at',
+  needsSecret: 'Open the board address that “kubarium classroom” printed. It contains the secret.',
+  boardOffline: 'The server cannot be reached, so the board is out of date.',
+  learners: 'Learners',
+  summary: (all: number, stuck: number, offline: number) =>
+    `${all} joined · ${stuck} stuck · ${offline} offline`,
+  noLearners: 'Nobody has joined yet.',
+  stuckAfter: 'Stuck after',
+  duration: (ms: number) =>
+    ms < 60_000
+      ? `${Math.floor(ms / 1_000)} s`
+      : ms < 7_200_000
+        ? `${Math.floor(ms / 60_000)} min`
+        : `${Math.floor(ms / 3_600_000)} h`,
+  stuck: (time: string) => `Stuck for ${time}`,
+  offline: (time: string) => `Offline for ${time}`,
+  working: (time: string) => `Working for ${time}`,
+  finished: 'Finished',
+  noOpenGoal: 'No open goal',
+  noLesson: 'Not in a lesson',
+  step: (number: number, all: number) => `Step ${number} of ${all}`,
+  goal: 'Goal: ',
+  openCopy: 'Open a read-only copy',
+  remove: (name: string) => `Remove ${name}`,
+  confirmRemove: (name: string) => `Remove ${name} from the class, and delete their data here?`,
+  download: 'Download sessions',
+  failed: 'The server did not complete the request. Try again.',
+  predictions: 'Predictions',
+  lesson: 'Lesson',
+  showOutcomes: 'Show what happened',
+  happened: 'happened',
+  noPredictions: 'There are no answers yet.',
+  back: 'Board',
+  readOnly: 'Read-only copy',
+  refresh: 'Refresh',
+  cannotChange: 'This is a read-only copy. Nothing that you do here reaches the learner.',
+  noSession: 'This learner has not sent a session that can be opened.',
+  unknownLesson: 'You do not have this lesson, so only its cluster and console are shown.',
+};

@@ -1,0 +1,47 @@
+/** The strings of the help dialog, loaded when it opens. */
+
+export const messages = {
+  helpTitle: 'Help',
+  licences: 'Licences and credits',
+  helpIntro:
+    'A simulated Kubernetes cluster runs in this tab. Type kubectl commands in the console, ' +
+    'and the cluster view shows what the cluster does.',
+  shortcuts: 'Shortcuts',
+  keysType: 'What you type goes to the console, even after you click somewhere else.',
+  keysOnStage: 'In the cluster view (reach it with F6 or Tab)',
+  keyNextStep: 'Next step of the lesson',
+  keyArea: 'Go to the next part of the page',
+  keyInspect: 'Open the inspector; arrow keys move',
+  keyPlay: 'Play or pause',
+  keyStep: 'Step back, step forward',
+  keyUndo: 'Undo, outside of text fields',
+  keyPanes: 'Go to the console, go to the editor',
+  keyPresent: 'Present',
+  keyLooks: 'Theme, language',
+  keyHelp: 'This help',
+  keyEscape: 'Close, or clear the selection',
+  keyActions: 'Actions for the selected object',
+  settings: 'Settings',
+  singleKeys: 'Single-key shortcuts in the cluster view',
+  reduceMotion: 'Reduce motion',
+  legend: 'How to read the cluster view',
+  legendRim:
+    'A capsule is a Pod. Its IP address is on its border, and all its containers share that address.',
+  legendAnchor:
+    'The squares are containers. The anchor is the pause container, which holds the Pod’s IP address.',
+  legendFlag: 'Flags are labels. A label has the same colour everywhere.',
+  legendLines:
+    'Grey lines go from an owner to the objects it owns. Coloured lines go from a Service to the Pods it selects, and are dotted if the Pod is not ready.',
+  legendRing:
+    'A ring shows the time left until a container restarts, a grace period ends or an image is pulled.',
+  legendWater:
+    'The water level is the share of a node’s CPU that its Pods reserve with requests. The dashed line is the same for memory. Neither shows actual usage.',
+  legendBuoy:
+    'A card with a ring is a Service: one stable address for a group of Pods. It does not run on any node.',
+  legendTank:
+    'A large box is a machine, usually a node. It is hatched when it is powered off or unreachable.',
+  legendDone: 'A Pod with a double border has completed. A Pod with a crack has failed.',
+  legendGlow: 'The component that acts in the latest explanation lights up.',
+  legendTicks:
+    'On the timeline, a flag is one of your commands. Green marks mean ready, amber a warning, red a failure.',
+};

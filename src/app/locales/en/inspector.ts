@@ -1,0 +1,19 @@
+/** The text of the inspector; loaded with it. */
+
+export const messages = {
+  usedBy: 'Used by',
+  showValues: 'Show the values',
+  hideValues: 'Hide the values',
+  madeIt: 'created it',
+  changedIt: 'changed it',
+  deletedIt: 'deleted it',
+  gone: 'This object no longer exists.',
+  actions: 'Actions',
+  stateNow: 'now',
+  openInEditor: 'Open in the editor',
+  hollowNode:
+    'The control plane treats it like any other node: it renews its Lease and reports the status of its Pods. But no container runs on it, so ssh, logs and exec are not possible.',
+  hollowPod:
+    'This Pod is on a hollow node, which has no machine. The node reports its status, but no container runs, so logs and exec are not possible.',
+  podsOnNode: 'Pods on this node',
+};

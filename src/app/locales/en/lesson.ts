@@ -1,0 +1,252 @@
+/** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
+import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
+
+export const messages = {
+  lessons: 'Lessons',
+  lessonOf: (number: number, all: number) => `Lesson ${number} of ${all}`,
+  stepOf: (number: number, all: number) => `Step ${number} of ${all}`,
+  solved: 'done',
+  minutes: (count: number) => `${count} min`,
+  preparing: 'Preparing your cluster…',
+  preparingStep: 'Preparing the next step…',
+  fetchFailed: 'The lesson could not be loaded. Check your network connection.',
+  fetchAgain: 'Try again',
+  buildsOn: 'Recommended first: ',
+  newSteps: (count: number) =>
+    `You have already finished this lesson. It now has ${count === 1 ? 'a new step' : `${count} new steps`} at the end.`,
+  tryNewStep: 'Try the new step',
+  // A step
+  typeIt: 'Run',
+  typeAgain: 'Run again',
+  waits: 'Waiting',
+  guessFirst: 'Guess first',
+  visit: 'Open',
+  editFile: 'Edit',
+  pageOn: 'Continue reading',
+  pageBack: 'Back',
+  pageOf: (number: number, all: number) => `Page ${number} of ${all}`,
+  hint: 'Hint',
+  hintOf: (number: number, all: number) => (all > 1 ? `Hint ${number} of ${all}` : 'Hint'),
+  nextHint: 'Next hint',
+  advice: 'Note',
+  again: 'Restart this step',
+  next: 'Next',
+  finish: 'Finish',
+  stepDone: 'Step complete',
+  fixed: 'Fixed',
+  cost: (actions: number, least: number) =>
+    `You made ${actions} changes. It can be done with ${least}.`,
+  costLeast: (actions: number) =>
+    `You made ${actions === 1 ? 'one change' : `${actions} changes`}, the fewest possible.`,
+  // Predictions and quizzes
+  guess: 'First, make a guess',
+  skip: 'Skip the question',
+  watch: 'Watch what happens…',
+  youGuessed: 'You guessed:',
+  itWas: 'The answer:',
+  guessedRight: 'You guessed right:',
+  notGuessed: 'You have not guessed.',
+  guessNow: 'Guess now',
+  changeGuess: 'Change',
+  quiz: 'Check your understanding',
+  questionOf: (number: number, all: number) => `Question ${number} of ${all}`,
+  quizRight: 'Correct.',
+  quizWrong: 'Not quite. Try again.',
+  earlier: (what: string) => `Move up: ${what}`,
+  later: (what: string) => `Move down: ${what}`,
+  // Goals
+  goals: 'Goals',
+  met: 'reached',
+  broken: (when: string) => `This failed at ${when}.`,
+  goThere: 'Go to that moment',
+  brokeHere: 'The goal failed here, after you ran:',
+  takeBack: 'Undo it',
+  held: (seconds: number) => `True now. It must stay true for ${seconds} s more.`,
+  pick: 'Click it in the cluster view.',
+  answer: 'Answer',
+  whyMissing: (what: string) => `There is no ${what} yet.`,
+  whyDifferent: (what: string, field: string, actual: string, want: string) =>
+    `${what}: ${field} is ${actual}, not ${want}.`,
+  whyPresent: (what: string) => `${what} still exists.`,
+  whyUntrue: (actual: string, want: string) => `Now: ${actual}. Expected: ${want}.`,
+  whyBroken: (actual: string, want: string) => `It was ${actual}. Expected: ${want}.`,
+  whyNoTraffic: 'No request has been sent yet.',
+  whyTraffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
+  whyUnused: (command: string) => `Not used yet: ${command}`,
+  whyUsed: (command: string) => `Solve this without ${command}.`,
+  whyTooMany: (count: string, most: string) => `You used ${count} commands. The limit is ${most}.`,
+  whyWrong: (answer: string) => `${answer} is not the answer.`,
+  // Commands that wait for the prompt
+  waitingCommands: (count: number) =>
+    `${count === 1 ? 'This command is' : `${count} commands are`} waiting.`,
+  waitsForCommand: 'Another command is still running. Wait for it, or stop it with Ctrl+C.',
+  waitsForEditor: 'A file is open in the editor. Save it or close it there.',
+  waitsForExit: 'The console is logged in to a machine or a container. Leave it with exit.',
+  waitsForQuote:
+    'The shell expects the rest of a command, such as a closing quote. Cancel it with Ctrl+C.',
+  waitsForClock: 'The simulation is paused, so the previous command cannot finish.',
+  typeExit: 'Run exit',
+  // The editor
+  newFile: 'New file',
+  newFileName: 'File name',
+  applyHint: 'Saves the file and runs kubectl apply',
+  save: 'Save',
+  saved: 'Saved on the laptop',
+  unsaved: 'Not saved on the laptop yet',
+  diff: 'Compare',
+  diffHint: 'Shows what Apply would change in the cluster',
+  diffNothing: 'Applying this would change nothing.',
+  backToEditing: 'Back to editing',
+  openingEditor: 'Opening the editor…',
+  editWaits: 'A command in the console is waiting for this file. Save and close it to continue.',
+  saveAndClose: 'Save and close',
+  closeUnsaved: 'Close without saving',
+  tabMoves: 'Ctrl+M makes Tab move out of the editor.',
+  line: (number: number) => `Line ${number}:`,
+  enlargeEditor: 'Enlarge the editor',
+  closeEditor: 'Close the editor',
+  emptyFile: 'This file is empty. Write your manifest here.',
+  applying: 'Applying…',
+  revert: 'Revert',
+  revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',
+  fileChanged: 'The file on the laptop changed while you were editing.',
+  loadFile: 'Load it',
+  shownFile: 'Read-only during Show me. Your own text is kept.',
+  // Show me
+  showMe: 'Show me',
+  showing: 'Watch one way to solve it.',
+  showAbout: 'This does not solve the step for you. Your own attempt is kept.',
+  showWrites: 'Writes this file:',
+  showVisits: 'Opens in the browser:',
+  showAnswers: 'Answers',
+  showClicks: 'Clicks',
+  showWaits: 'Waits for the cluster.',
+  showAnother: 'Another way',
+  showEnough: 'Stop and let me try',
+  yourTurn: 'Your turn',
+  // Time
+  standsStill: 'The simulation is paused so that you can look.',
+  goOn: 'Continue',
+  inPast: 'You are looking at an earlier moment.',
+  toNow: 'Back to now',
+  narrationMore: 'Show everything that happened',
+  narrationLess: 'Show only the latest event',
+  // The end of a lesson
+  ended: 'Lesson finished',
+  stepsSolved: (count: number) => `You solved ${count === 1 ? 'its step' : `all ${count} steps`}.`,
+  recap: 'Recap',
+  cheatSheet: 'Cheat sheet',
+  nextCourse: 'Next course',
+  nextLesson: 'Next lesson',
+  allLessons: 'All lessons',
+  anew: 'Restart the lesson',
+  sandbox: 'Your own cluster',
+  sandboxAnew: 'Reset the cluster',
+  stepReset: 'The step was restarted. Your changes in it were undone.',
+  lessonReset: 'The lesson was restarted with a new cluster, and its progress was cleared.',
+  allReset: 'All lesson progress was cleared. Your own cluster is unchanged.',
+  // Handing in, and certificates
+  handIn: 'Hand in',
+  handInAbout:
+    'Give the file to your teacher. It records what you did in this lesson, and each solved step counts. You can continue, and hand in again.',
+  handInSaved: (file: string) => `Saved as ${file}. Give this file to your teacher.`,
+  viewCertificate: 'View certificate',
+  certificate: 'Certificate',
+  yourName: 'Your name',
+  hasCompleted: 'has completed the lesson',
+  hasWorkedOn: 'has solved these steps of the lesson',
+  questionsAnswered: 'All questions answered correctly',
+  stepsOf: (some: number, all: number) => `${some} of ${all} steps solved`,
+  print: 'Print',
+  saveFile: 'Save as a file',
+  certificateAbout:
+    'The file records what you did. Anyone can import it from the Session menu to verify it.',
+  certificateReplayed:
+    'The steps were verified by replaying the file. The name and date are as the learner saved them.',
+  somebody: 'an unnamed learner',
+  certificateTrue: (name: string, some: number, all: number) =>
+    `Verified: ${name} solved ${some} of ${all} steps.`,
+  certificateOlder: (gained: number) =>
+    ` The lesson has gained ${gained === 1 ? 'a step' : `${gained} steps`} since then.`,
+  certificateFalse: (name: string, some: number, all: number) =>
+    `Not verified: the certificate of ${name} claims more than its replay solves, which is ${some} of ${all} steps.`,
+  certificateEmpty: 'This certificate contains no solved steps.',
+  // Free play: what to try next
+  tryCurrent: (cluster: string) =>
+    `kubectl sends commands to the cluster of its current context, now ${cluster}. Apply a manifest there:`,
+  tryContext: (cluster: string) =>
+    `Each cluster has its own objects. Switch kubectl to ${cluster}:`,
+  tryTemplate: 'kubectl now talks to Karmada’s control plane. Create a Deployment there:',
+  tryPropagate:
+    'The Deployment has no Pods, because this control plane has no nodes. A PropagationPolicy says which member clusters run it:',
+  tryLoseMember:
+    'Right-click or long-press a member’s control plane and power it off. Watch what Karmada reports, and whether any replicas move.',
+  tryApply: 'Your cluster runs nothing yet. Apply a manifest:',
+  tryInstall:
+    'These machines have only Linux. Log in, and follow “Installing kubeadm” on kubernetes.io:',
+  tryMinikube: 'The machine minikube is off. Start it, and the cluster on it:',
+  tryWatchMinikube:
+    'minikube start boots the machine and runs kubeadm on it. If you interrupted it, run it again.',
+  tryInit: 'These machines are not a cluster yet. Set up the control plane on the first one:',
+  tryConfig:
+    'The cluster is running, but kubectl has no credentials for it. Copy the kubeconfig file:',
+  tryNetwork: 'The node is NotReady until there is a Pod network. Install one:',
+  tryJoin: (machine: string) => `${machine} is not in the cluster yet. Join it:`,
+  tryWatch: 'Now watch what each component does.',
+  tryTaint: 'The only node has a taint that keeps ordinary Pods away. Remove it:',
+  tryDelete: 'Delete a Pod, and watch the ReplicaSet replace it:',
+  tryScale: 'Scale up to more replicas:',
+  tryExpose: 'Create a Service, which gives the Pods one address:',
+  tryImage: 'Roll out a new version:',
+  tryTypo: 'Now try an image that does not exist:',
+  tryUndo: 'Roll back to the previous version:',
+  tryRelabel: 'Change one Pod’s label, and watch what its ReplicaSet does:',
+  tryPause: (pod: string) => `A Pod’s pause container holds its network. Kill the one of ${pod}:`,
+  tryPower: 'Now make a whole node fail:',
+  tryPowerAction: (machine: string) => `Power off ${machine}`,
+  tryNotice: (seconds: number) =>
+    `The control plane has not noticed yet. It waits ${seconds} seconds for a heartbeat.`,
+  tryEvict: 'The node is NotReady. After 5 minutes its Pods are evicted and replaced.',
+  tryPowerOn: 'The Pods now run on other nodes. Power the machine on again:',
+  tryRewind: 'Drag the timeline back to any moment, or replay it all:',
+  tryAgain: 'Replay from the first command',
+  tryPast: 'This is an earlier moment. Anything you do here starts a new branch.',
+  tryFree:
+    'Right-click or long-press any object to see what you can do with it. The catalogue has lessons, and challenges to fix.',
+  notSimulated: (count: number) =>
+    `Kubarium does not simulate ${count} ${count === 1 ? 'setting' : 'settings'}`,
+  notSimulatedEffect: 'Valid in a real cluster, but without effect here:',
+
+  // An object is stuck
+  stuckImage: (name: string) =>
+    `${name} cannot start: its image cannot be pulled. Check the image name.`,
+  stuckImageLacking: (name: string) => `${name} cannot start: Kubarium does not have its image.`,
+  stuckStandIn: (problem: string) =>
+    `${problem} A stand-in can take its place: it passes the probes and serves a test page, but does not run the application.`,
+  stuckStandInIfRight: 'If the name is right, a stand-in can take the place of the image.',
+  stuckCrash: (name: string) => `${name} keeps crashing. Read its logs.`,
+  stuckConfig: (name: string, why: string) =>
+    `${name} needs something that does not exist: ${why}.`,
+  stuckNode: (name: string, why: string) =>
+    `${name} cannot be scheduled: ${whyUnschedulable(why, 'en') ?? why}.`,
+  stuckClaim: (name: string) =>
+    `The PersistentVolumeClaim ${name} is not bound to a volume. Its events say why.`,
+  stuckService: (name: string, labels: string) =>
+    `Service ${name} has no endpoints: no Pod has the labels ${labels}. Check the Pods’ labels.`,
+  stuckVolume: (name: string, why: string) => `${name} is waiting for a volume: ${why}.`,
+  stuckProbe: (name: string) =>
+    `${name} is running but fails its probe, so it gets no traffic. Check what the probe tests.`,
+  stuckRefused: (name: string) =>
+    `${name} cannot create Pods: the API server rejects them. Its events say why.`,
+  stuckDeleted: (name: string, finalizers: string) =>
+    `${name} was deleted but still exists, because it has the finalizer ${finalizers}.`,
+  stuckIngress: (name: string) =>
+    `No controller serves the Ingress ${name}. Check that one is installed, and that the class matches.`,
+  stuckTunnel: (name: string) =>
+    `Service ${name} has no external IP unless minikube tunnel runs. You can open its node port:`,
+  stuckBalancer: (name: string) =>
+    `Service ${name} is waiting for an address from a load balancer, such as MetalLB. Its node port works.`,
+  stuckOther: (name: string, why: string) => `${name} is stuck: ${why}`,
+};
+
+export type LessonMessages = typeof messages;

@@ -1,0 +1,454 @@
+/** The narration in English: one sentence for each type of activity. */
+import type { Activity } from '../../../worker/protocol.ts';
+import { reasonText } from '../../workspace/narration/reasons.ts';
+import { setupSentences } from './setup-narration.ts';
+import {
+  SCRIPTED_FAULT_USER,
+  type Mark,
+  type Phrase,
+  type Piece,
+  type NarrationSentences,
+  code,
+  effectOf,
+  label,
+  machine,
+  machinesOf,
+  mark,
+  programOf,
+  say,
+  shortName,
+  countByMachine,
+} from '../../workspace/narration/phrases.ts';
+import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
+
+const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
+
+function who(activity: Activity): Phrase {
+  if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
+  if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
+  const program: Mark = { text: programOf(activity.by), tone: 'who' };
+  if (program.text !== 'kubelet') return [program];
+  const machines = machinesOf(activity);
+  const [first = ''] = machines;
+  return machines.length > 1
+    ? [{ text: 'The kubelets', tone: 'who' }]
+    : say`${{ text: 'The kubelet', tone: 'who' }} on ${machine(first)}`;
+}
+
+function list(pieces: readonly Piece[]): Phrase {
+  if (pieces.length > 3) return [`${pieces.length} nodes`];
+  return pieces.flatMap((piece, i) => {
+    if (i === 0) return [piece];
+    return [i === pieces.length - 1 ? ' and ' : ', ', piece];
+  });
+}
+
+const plural = (kind: string): string => `${kind.replace(/y$/, 'ie').replace(/s$/, 'se')}s`;
+const count = (n: number, word: string): string => `${n} ${n === 1 ? word : `${word}s`}`;
+
+/** `the Pod …k7fxd`, `3 Pods`. */
+function what({ things, count: many }: Activity): Phrase {
+  const [first] = things;
+  if (first === undefined) return ['an object'];
+  if (many > 1) return [{ text: `${many} ${plural(first.kind)}`, tone: 'thing' }];
+  return first.kind === 'Node' ? [mark(first)] : say`the ${first.kind} ${mark(first)}`;
+}
+
+const it = ({ count: many }: Activity): string => (many > 1 ? 'they' : 'it');
+const its = ({ count: many }: Activity): string => (many > 1 ? 'their' : 'its');
+const are = ({ count: many }: Activity): string => (many > 1 ? 'are' : 'is');
+const have = ({ count: many }: Activity): string => (many > 1 ? 'have' : 'has');
+const none = (n: unknown): string => (n === 0 ? 'none' : String(n));
+
+const time = (seconds: unknown): string =>
+  Number(seconds) >= 120
+    ? count(Math.round(Number(seconds) / 60), 'minute')
+    : count(Number(seconds), 'second');
+
+/** Says which Pods a NoExecute taint evicts and when, and which ones tolerate it. */
+function evictionOutlook({ facts }: Activity): string {
+  const [leaving, staying] = [Number(facts['leaving']), Number(facts['staying'])];
+  const [first, last] = [Number(facts['seconds']), Number(facts['lastSeconds'])];
+  const pods = (n: number): string => count(n, facts['isSystem'] === 1 ? 'system Pod' : 'Pod');
+  const stay = staying === 1 ? 'tolerates it and stays' : 'tolerate it and stay';
+  const exception = `${pods(staying)} ${stay}`;
+  if (leaving === 0) {
+    return staying === 0 ? 'it has no Pods to evict' : `${exception}, with no time limit`;
+  }
+  const when = first === 0 ? 'now' : `in ${time(first)}`;
+  const isHealth = String(facts['taint']).startsWith('node.kubernetes.io/');
+  const unless = isHealth ? ' unless the node recovers' : ' unless the taint is removed';
+  const eviction =
+    first === last
+      ? `${pods(leaving)} will be evicted ${when}${first === 0 ? '' : unless}`
+      : `${pods(leaving)} will be evicted, the first ${when}`;
+  return staying === 0 ? eviction : `${eviction}; ${exception}`;
+}
+
+const because = (activity: Activity) =>
+  activity.because === undefined || isYou(activity)
+    ? {}
+    : { why: [reasonText(activity.because, 'en')] };
+/** Compares a ReplicaSet's desired and actual number of Pods. */
+const counted = ({ facts }: Activity) => ({
+  why: say`${code(shortName(facts['owner']))} needs ${facts['wanted'] ?? 0} and had ${none(facts['had'])}`,
+});
+
+export const messages: NarrationSentences = {
+  ...setupSentences,
+  created: (activity) => {
+    const { facts, things } = activity;
+    const sentence = say`${who(activity)} created ${what(activity)}`;
+    const kind = things[0]?.kind;
+    if (facts['had'] !== undefined) return { what: sentence, ...counted(activity) };
+    if (kind === 'ReplicaSet' && facts['owner'] !== undefined) {
+      const owner = code(shortName(facts['owner']));
+      return { what: sentence, why: say`this Pod template of ${owner} had no ReplicaSet yet` };
+    }
+    if (kind === 'Service' && facts['label'] !== undefined) {
+      return {
+        what: sentence,
+        why: say`it gives one address to all Pods with ${label(facts['label'])}`,
+      };
+    }
+    if (facts['wanted'] !== undefined && isYou(activity)) {
+      const pods = count(Number(facts['wanted']), 'Pod');
+      return {
+        what: sentence,
+        why: say`it asks for ${pods} with the image ${code(facts['images'])}`,
+      };
+    }
+    if (kind === 'Pod' && isYou(activity)) {
+      return { what: sentence, why: say`it uses the image ${code(facts['images'])}` };
+    }
+    return { what: sentence, ...because(activity) };
+  },
+  propagated: (activity) => {
+    const { kind, name, clusters } = activity.facts;
+    return {
+      what: say`${who(activity)} assigned the ${kind ?? ''} ${code(shortName(name))} to ${code(clusters)}`,
+    };
+  },
+  'member-lost': (activity) => ({
+    what: say`${who(activity)} marked ${what(activity)} as not ready`,
+    why: ['its API server fails the health checks'],
+  }),
+  'member-ready': (activity) => ({
+    what: say`${who(activity)} marked ${what(activity)} as ready`,
+  }),
+  changed: (activity) => ({
+    what: say`${who(activity)} changed ${what(activity)}`,
+    ...because(activity),
+  }),
+  stopping: (activity) => {
+    const sentence = say`${who(activity)} deleted ${what(activity)}`;
+    if (isYou(activity)) {
+      const grace = activity.facts['grace'];
+      if (grace === undefined) return { what: sentence };
+      return {
+        what: sentence,
+        why: say`${it(activity)} ${have(activity)} up to ${time(grace)} to shut down`,
+      };
+    }
+    if (Number(activity.facts['had']) > Number(activity.facts['wanted'])) {
+      return { what: sentence, ...counted(activity) };
+    }
+    if (activity.count > 1) return { what: sentence, why: ['they are no longer needed'] };
+    return { what: sentence, ...because(activity) };
+  },
+  deleted: (activity) => {
+    if (programOf(activity.by) === 'kubelet') {
+      return {
+        what: say`${who(activity)} finished deleting ${what(activity)}`,
+        why: [`${its(activity)} containers have stopped`],
+      };
+    }
+    const sentence = say`${who(activity)} deleted ${what(activity)}`;
+    return activity.count > 1 && !isYou(activity)
+      ? { what: sentence, why: ['their owner was deleted'] }
+      : { what: sentence, ...because(activity) };
+  },
+
+  scaled: (activity) => {
+    const { wanted, had, owner } = activity.facts;
+    const replicas = count(Number(wanted), 'replica');
+    const sentence = say`${who(activity)} scaled ${what(activity)} from ${had ?? 0} to ${replicas}`;
+    if (activity.facts['isExchange'] !== undefined) {
+      const name = code(shortName(owner));
+      return {
+        what: sentence,
+        why: say`${name} is replacing its old Pods with new ones`,
+      };
+    }
+    return { what: sentence };
+  },
+  renewed: (activity) => ({
+    what: say`${who(activity)} changed the image of ${what(activity)}`,
+    why: say`${code(activity.facts['images'])} instead of ${code(activity.facts['before'])}`,
+  }),
+  complete: (activity) => ({
+    what: say`${who(activity)} reported ${what(activity)} complete`,
+    why: say`${activity.facts['wanted'] ?? 0} of ${activity.facts['wanted'] ?? 0} Pods are ready`,
+  }),
+
+  relabelled: (activity) => {
+    const { before = '', after = '' } = activity.facts;
+    if (before === '')
+      return { what: say`${who(activity)} added the label ${label(after)} to ${what(activity)}` };
+    if (after === '')
+      return {
+        what: say`${who(activity)} removed the label ${label(before)} from ${what(activity)}`,
+      };
+    return {
+      what: say`${who(activity)} changed a label of ${what(activity)}`,
+      why: say`${label(after)} instead of ${label(before)}`,
+    };
+  },
+  released: (activity) => ({
+    what: say`${who(activity)} released ${what(activity)}`,
+    why: say`${it(activity)} no longer ${have(activity)} the label ${label(activity.facts['label'])}`,
+  }),
+  adopted: (activity) => ({
+    what: say`${who(activity)} adopted ${what(activity)}`,
+    why: say`${its(activity)} labels match the selector, and ${it(activity)} had no owner`,
+  }),
+  placed: (activity) => {
+    const places = countByMachine(activity);
+    const [[node] = ['']] = places;
+    if (activity.count === 1) {
+      return {
+        what: say`${who(activity)} assigned ${what(activity)} to ${machine(node)}`,
+        why: ['that node had the best score'],
+      };
+    }
+    const shares = places.map(([name, n]) => say`${n} on ${machine(name)}`);
+    const isKnown = activity.count === activity.things.length && places.length < 4;
+    const why = shares.flatMap((share, i) => (i === 0 ? share : [', ', ...share]));
+    return {
+      what: say`${who(activity)} assigned ${what(activity)} to nodes`,
+      ...(isKnown ? { why } : {}),
+    };
+  },
+  unplaced: (activity) => ({
+    what: say`${who(activity)} found no node for ${what(activity)}`,
+    why: [
+      whyUnschedulable(String(activity.facts['message']), 'en') ?? code(activity.facts['message']),
+    ],
+  }),
+  ready: (activity) => ({
+    what: say`${who(activity)} reported ${what(activity)} ready`,
+    why: [`all ${its(activity)} containers are ready`],
+  }),
+  unready: (activity) => ({
+    what: say`${who(activity)} reported ${what(activity)} not ready`,
+    why: ['at least one container is not ready'],
+  }),
+  finished: (activity) => ({
+    what: say`All containers of ${what(activity)} completed successfully`,
+  }),
+
+  joined: (activity) => ({
+    what: say`${who(activity)} added ${what(activity)} to the endpoints of the Service ${code(activity.facts['service'])}`,
+    why: say`${it(activity)} ${are(activity)} ready and ${have(activity)} the label ${label(activity.facts['label'])}`,
+  }),
+  left: (activity) => {
+    const reasons: Readonly<Record<string, Phrase>> = {
+      stopping: say`${it(activity)} ${are(activity)} terminating`,
+      label: say`the Service selects the label ${label(activity.facts['label'])}`,
+      unready: say`${it(activity)} ${are(activity)} not ready`,
+    };
+    const why = reasons[activity.facts['why'] ?? ''];
+    const service = code(activity.facts['service']);
+    return {
+      what: say`${who(activity)} removed ${what(activity)} from the endpoints of the Service ${service}`,
+      ...(why === undefined ? {} : { why }),
+    };
+  },
+
+  grounded: (activity) => {
+    const { address, attempt } = activity.facts;
+    if (activity.count > 1) {
+      return {
+        what: say`${who(activity)} started a pause container for each of ${activity.count} Pods`,
+        why: ['it holds the Pod’s IP address'],
+      };
+    }
+    return Number(attempt) > 0
+      ? {
+          what: say`${who(activity)} started a new pause container for ${what(activity)}`,
+          why: say`the Pod has a new IP address, ${code(address)}`,
+        }
+      : {
+          what: say`${who(activity)} started the pause container of ${what(activity)}`,
+          why: say`it holds the Pod’s IP address, ${code(address)}`,
+        };
+  },
+  pulling: (activity) => ({
+    what: say`${who(activity)} ${are(activity)} pulling the image ${code(activity.facts['image'])}, ${activity.facts['megabytes'] ?? 0} MB`,
+    why: say`${list(machinesOf(activity).map(machine))} ${activity.count > 1 ? 'do' : 'does'} not have it yet`,
+  }),
+  unpullable: (activity) => ({
+    what: say`${who(activity)} could not pull the image ${code(activity.facts['image'])}`,
+    why: ['it will retry, and wait longer after each failure'],
+  }),
+  started: (activity) => {
+    const { container, attempt, policy } = activity.facts;
+    if (Number(attempt) > 0) {
+      return {
+        what: say`${who(activity)} restarted the container ${code(container)} of ${what(activity)}`,
+        why: say`its restartPolicy is ${code(policy)}`,
+      };
+    }
+    return activity.count > 1
+      ? { what: say`${who(activity)} started the containers of ${what(activity)}` }
+      : {
+          what: say`${who(activity)} started the container ${code(container)} in ${what(activity)}`,
+        };
+  },
+  ended: (activity) => {
+    const { container, exitCode } = activity.facts;
+    return {
+      what: say`The container ${code(container)} of ${what(activity)} exited`,
+      why: say`exit code ${exitCode ?? 0}, ${exitCode === 0 ? 'which means success' : 'which means an error'}`,
+    };
+  },
+  'backing-off': (activity) => ({
+    what: say`${who(activity)} waits ${time(activity.facts['seconds'])} before it restarts ${code(activity.facts['container'])}`,
+    why: ['this back-off doubles after each exit, up to 5 minutes'],
+  }),
+  halted: (activity) => {
+    const container = code(activity.facts['container']);
+    return {
+      what: say`${who(activity)} stopped the container ${container} of ${what(activity)}`,
+      ...(activity.facts['why'] === 'pause'
+        ? { why: ['the Pod lost its network when its pause container stopped'] }
+        : {}),
+    };
+  },
+
+  silent: (activity) => ({
+    what: say`${who(activity)} is missing a heartbeat from ${what(activity)}`,
+    why: say`the last one came ${time(activity.facts['seconds'])} ago. After ${activity.facts['grace'] ?? 0} seconds the node is marked NotReady`,
+  }),
+  lost: (activity) => ({
+    what: say`${who(activity)} marked ${what(activity)} NotReady`,
+    ...because(activity),
+  }),
+  strayed: (activity) => ({
+    what: say`${who(activity)} marked ${what(activity)} not ready`,
+    why: say`the kubelet on ${list(machinesOf(activity).map(machine))} no longer reports ${its(activity)} status`,
+  }),
+  tainted: (activity) => ({
+    what: say`${who(activity)} added a ${effectOf(activity)} taint to ${what(activity)}`,
+    why: [
+      effectOf(activity) === 'NoSchedule'
+        ? 'only Pods that tolerate it can be scheduled there'
+        : 'the scheduler prefers other nodes',
+    ],
+  }),
+  evicting: (activity) => ({
+    what: say`${who(activity)} added a NoExecute taint to ${what(activity)}`,
+    why: [evictionOutlook(activity)],
+  }),
+  evicted: (activity) => ({
+    what: activity.facts['isRejected']
+      ? say`${who(activity)} rejected ${what(activity)}`
+      : say`${who(activity)} evicted ${what(activity)} from ${list(machinesOf(activity).map(machine))}`,
+    why: [
+      {
+        memory: 'the node is under memory pressure',
+        disk: 'the node is under disk pressure',
+        limit: `${it(activity)} exceeded a storage limit`,
+      }[activity.facts['cause'] ?? ''] ??
+        `${it(activity)} cannot tolerate the node’s taint any longer`,
+    ],
+  }),
+  untainted: (activity) => ({
+    what: say`${who(activity)} removed the taints from ${what(activity)}`,
+    why: ['Pods can be scheduled there again'],
+  }),
+  returned: (activity) => ({ what: say`${who(activity)} reported the node Ready` }),
+  cordoned: (activity) => ({
+    what: say`${who(activity)} cordoned ${what(activity)}`,
+    why: ['no new Pods are scheduled there'],
+  }),
+  uncordoned: (activity) => ({
+    what: say`${who(activity)} uncordoned ${what(activity)}`,
+    why: ['Pods can be scheduled there again'],
+  }),
+
+  'powered-off': (activity) => {
+    const pods = Number(activity.facts['pods']);
+    const why = say`it was running ${pods} of your Pods. The control plane has not noticed yet`;
+    return {
+      what: say`${who(activity)} powered off ${what(activity)}`,
+      ...(pods === 0 ? {} : { why }),
+    };
+  },
+  'helm-release': (activity) => {
+    const { name, version = '', status, action = '' } = activity.facts;
+    const done = { upgrade: 'upgraded', rollback: 'rolled back' }[action] ?? `${action}ed`;
+    return {
+      what: say`${who(activity)} ${status === 'failed' ? 'could not deploy' : done} the Helm release ${code(name)}`,
+      ...(action === 'uninstall'
+        ? {}
+        : { why: say`revision ${version} has the status ${code(status)}` }),
+    };
+  },
+  'shut-down': (activity) => ({
+    what: say`${who(activity)} stopped ${what(activity)}`,
+    why: ['its disk keeps the cluster’s objects'],
+  }),
+  erased: (activity) => ({
+    what: say`${who(activity)} deleted ${what(activity)}`,
+    why: ['the cluster is gone with its disk'],
+  }),
+  'powered-on': (activity) => ({
+    what: say`${who(activity)} powered on ${what(activity)}`,
+    why: ['it is booting'],
+  }),
+  'zone-powered-off': (activity) => ({
+    what: say`${who(activity)} powered off the zone ${String(activity.facts['zone'])}`,
+    why: say`its ${Number(activity.facts['nodes'])} hollow nodes had ${Number(activity.facts['pods'])} of your Pods. The control plane has not noticed yet`,
+  }),
+  'zone-powered-on': (activity) => ({
+    what: say`${who(activity)} powered on the zone ${String(activity.facts['zone'])}`,
+    why: say`its ${Number(activity.facts['nodes'])} hollow nodes are starting`,
+  }),
+  booted: (activity) => ({
+    what: say`${what(activity)} has booted${activity.facts['isBare'] ? '' : ' and is starting its kubelet'}`,
+  }),
+  'cable-cut': (activity) => ({
+    what: say`${who(activity)} cut the cable of ${what(activity)}`,
+    why: ['it keeps running, but other machines cannot reach it'],
+  }),
+  'cable-mended': (activity) => ({
+    what: say`${who(activity)} reconnected the cable of ${what(activity)}`,
+  }),
+  'process-killed': (activity) => {
+    const { component, pid } = activity.facts;
+    const name = component === '' ? `process ${pid}` : component;
+    return { what: say`${who(activity)} killed ${code(name)} on ${what(activity)}` };
+  },
+  'container-killed': (activity) => ({
+    what: say`${who(activity)} killed the container ${code(activity.facts['container'])} of ${what(activity)}`,
+  }),
+  'pause-killed': (activity) => ({
+    what: say`${who(activity)} killed the pause container of ${what(activity)}`,
+    why: ['it held the Pod’s IP address'],
+  }),
+  'unit-stopped': (activity) => ({
+    what: say`${who(activity)} stopped ${code(activity.facts['unit'])} on ${what(activity)}`,
+  }),
+  visited: (activity) => {
+    const sentence = say`${who(activity)} opened ${code(activity.facts['url'])} in the browser`;
+    if (activity.facts['problem'] !== undefined)
+      return { what: sentence, why: ['the page did not load'] };
+    const node = activity.things[0]?.node;
+    if (node === undefined) return { what: sentence };
+    return { what: sentence, why: say`${what(activity)} on ${machine(node)} answered` };
+  },
+  'unit-started': (activity) => ({
+    what: say`${who(activity)} started ${code(activity.facts['unit'])} on ${what(activity)}`,
+  }),
+};

@@ -1,0 +1,21 @@
+/** The messages about lesson packs. */
+
+export const messages = {
+  title: 'Added lessons',
+  about:
+    'Lessons from your teacher, or from a file that you opened. They are not part of Kubarium.',
+  remove: (count: number) => (count === 1 ? 'Remove this lesson' : `Remove these ${count} lessons`),
+  added: (count: number) =>
+    count === 1
+      ? 'The lesson was added to the catalogue.'
+      : `${count} lessons were added to the catalogue.`,
+  unreadable: (file: string, problem: string) =>
+    `The lessons in ${file} cannot be opened: ${problem}`,
+  builtInId: (id: string) =>
+    `A built-in lesson has the id “${id}”, and is shown instead. Give your lesson another id.`,
+  link: 'this link',
+  damagedLink: 'This link to a lesson is incomplete. Copy all of it, or ask for the file.',
+  otherServer: 'the file must be on the same web server as this page',
+  status: (code: number) => `the web server answered with status ${code}`,
+  offline: 'the web server cannot be reached',
+};

@@ -1,0 +1,8 @@
+/** The texts that say how a session of an earlier version differs now. */
+import { englishDifferences } from '../../../lib/session-difference.ts';
+
+export const messages = {
+  ...englishDifferences,
+  head: 'An earlier version saved this session. What is different now:',
+  more: (count: number) => `And ${count} more.`,
+};

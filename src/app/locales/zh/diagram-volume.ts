@@ -1,0 +1,32 @@
+import type { messages as english } from '../en/diagram-volume.ts';
+
+export const messages: typeof english = {
+  title: '卷',
+  empty: '没有可显示的卷。有了 PersistentVolumeClaim 或带卷的 Pod，这里就会显示其中的文件。',
+  noPod: '没有 Pod 使用它',
+  mounts: '挂载路径',
+  notMounted: '没有容器挂载它',
+  missing: '不存在',
+  noClaim: '没有申领与它绑定',
+  bound: '绑定到',
+  released: '曾绑定到',
+  noVolume: '尚未绑定 PersistentVolume',
+  policy: (policy) => `回收策略 ${policy}`,
+  storedIn: '文件存放在',
+  lifetimes: {
+    emptyDir: 'emptyDir：随 Pod 一起删除',
+    memory: '内存中的 emptyDir：随 Pod 一起删除',
+    hostPath: 'hostPath：每个节点各有一份',
+  },
+  noDisk: '还没有节点有这个目录',
+  disk: '磁盘',
+  memory: '内存',
+  hasPod: 'Pod 使用这个目录',
+  hasNoPod: 'Pod 不在这个节点上',
+  off: '已关机',
+  noDirectory: '目录不存在',
+  noFiles: '没有文件',
+  moreFiles: (count) => `另有 ${count} 项`,
+  moreVolumes: (count) => `另有 ${count} 个卷`,
+  pod: (name, status, node) => `Pod ${name}（${status}）${node && `，位于 ${node}`}`,
+};

@@ -1,0 +1,19 @@
+import type { messages as english } from '../en/inspector.ts';
+
+export const messages: typeof english = {
+  usedBy: '使用者',
+  showValues: '显示内容',
+  hideValues: '隐藏内容',
+  madeIt: '创建了它',
+  changedIt: '修改了它',
+  deletedIt: '删除了它',
+  gone: '这个对象已不存在。',
+  actions: '操作',
+  stateNow: '当前',
+  openInEditor: '在编辑器中打开',
+  hollowNode:
+    '控制平面把它当作普通节点：它会续约 Lease，也会上报 Pod 的状态。但它上面不运行任何容器，所以无法使用 ssh、logs 和 exec。',
+  hollowPod:
+    '这个 Pod 位于空心节点上，该节点没有对应的机器。节点会上报它的状态，但不运行任何容器，所以无法使用 logs 和 exec。',
+  podsOnNode: '此节点上的 Pod',
+};

@@ -1,0 +1,2 @@
+/** The texts of the editor's own menus. */
+import 'monaco-editor/nls/lang/zh-cn';

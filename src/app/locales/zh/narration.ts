@@ -1,0 +1,407 @@
+/** 中文讲解：每种活动对应一句话。 */
+import type { Activity } from '../../../worker/protocol.ts';
+import { reasonText } from '../../workspace/narration/reasons.ts';
+import { setupSentences } from './setup-narration.ts';
+import {
+  SCRIPTED_FAULT_USER,
+  type Phrase,
+  type Piece,
+  type NarrationSentences,
+  code,
+  effectOf,
+  label,
+  machine,
+  machinesOf,
+  mark,
+  programOf,
+  say,
+  shortName,
+  countByMachine,
+} from '../../workspace/narration/phrases.ts';
+import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
+
+const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
+
+function who(activity: Activity): Phrase {
+  if (isYou(activity)) return [{ text: '你', tone: 'who' }];
+  if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
+  const program = programOf(activity.by);
+  const [first = '', ...others] = program === 'kubelet' ? machinesOf(activity) : [];
+  if (first === '') return [{ text: program, tone: 'who' }, ' '];
+  return others.length > 0
+    ? ['各节点的 ', { text: 'kubelet', tone: 'who' }, ' ']
+    : say`${machine(first)} 上的 ${{ text: 'kubelet', tone: 'who' }} `;
+}
+
+function list(pieces: readonly Piece[]): Phrase {
+  if (pieces.length > 3) return [`${pieces.length} 个节点`];
+  return pieces.flatMap((piece, i) =>
+    i === 0 ? [piece] : [i === pieces.length - 1 ? ' 和 ' : '、', piece],
+  );
+}
+
+const places = (activity: Activity): Phrase => list(machinesOf(activity).map(machine));
+
+function what({ things, count: many }: Activity): Phrase {
+  const [first] = things;
+  if (first === undefined) return ['某个对象'];
+  if (many > 1) return [{ text: `${many} 个 ${first.kind}`, tone: 'thing' }];
+  return first.kind === 'Node' ? [mark(first)] : say`${first.kind} ${mark(first)}`;
+}
+
+const it = ({ count: many }: Activity): string => (many > 1 ? '它们' : '它');
+
+const time = (seconds: unknown): string =>
+  Number(seconds) >= 120 ? `${Math.round(Number(seconds) / 60)} 分钟` : `${Number(seconds)} 秒`;
+
+/** 说明 NoExecute 污点会在何时驱逐哪些 Pod，以及哪些 Pod 能容忍它。 */
+function evictionOutlook({ facts }: Activity): string {
+  const [leaving, staying] = [Number(facts['leaving']), Number(facts['staying'])];
+  const [first, last] = [Number(facts['seconds']), Number(facts['lastSeconds'])];
+  const pods = (n: number): string => `${n} 个${facts['isSystem'] === 1 ? '系统' : ''} Pod`;
+  const exception = `${pods(staying)} 能一直容忍这个污点，不会被驱逐`;
+  if (leaving === 0) return staying === 0 ? '上面没有需要驱逐的 Pod' : exception;
+  const when = first === 0 ? '立即' : `在 ${time(first)}后`;
+  const isHealth = String(facts['taint']).startsWith('node.kubernetes.io/');
+  const unless = isHealth ? '如果节点没有恢复，' : '如果不移除污点，';
+  const eviction =
+    first === last
+      ? `${first === 0 ? '' : unless}${pods(leaving)} 将${when}被驱逐`
+      : `${pods(leaving)} 将陆续被驱逐，第一个将${when}被驱逐`;
+  return staying === 0 ? eviction : `${eviction}；另有 ${exception}`;
+}
+
+const because = (activity: Activity) =>
+  activity.because === undefined || isYou(activity)
+    ? {}
+    : { why: [reasonText(activity.because, 'zh')] };
+const counted = ({ facts }: Activity) => {
+  const [had, wanted] = [Number(facts['had']), Number(facts['wanted'])];
+  const has = had === 0 ? '一个都没有' : `${had < wanted ? '只' : '却'}有 ${had} 个`;
+  return { why: say`${code(shortName(facts['owner']))} 需要 ${wanted} 个，${has}` };
+};
+
+export const messages: NarrationSentences = {
+  ...setupSentences,
+  created: (activity) => {
+    const { facts, things } = activity;
+    const sentence = say`${who(activity)}创建了 ${what(activity)}`;
+    const kind = things[0]?.kind;
+    if (facts['had'] !== undefined) return { what: sentence, ...counted(activity) };
+    if (kind === 'ReplicaSet' && facts['owner'] !== undefined) {
+      return {
+        what: sentence,
+        why: say`${code(shortName(facts['owner']))} 的这个 Pod 模板还没有对应的 ReplicaSet`,
+      };
+    }
+    if (kind === 'Service' && facts['label'] !== undefined) {
+      return { what: sentence, why: say`带 ${label(facts['label'])} 标签的 Pod 共用这一个地址` };
+    }
+    if (facts['wanted'] !== undefined && isYou(activity)) {
+      const images = code(facts['images']);
+      return { what: sentence, why: say`它要求用镜像 ${images} 运行 ${facts['wanted']} 个 Pod` };
+    }
+    if (kind === 'Pod' && isYou(activity)) {
+      return { what: sentence, why: say`使用的镜像是 ${code(facts['images'])}` };
+    }
+    return { what: sentence, ...because(activity) };
+  },
+  propagated: (activity) => {
+    const { kind, name, clusters } = activity.facts;
+    return {
+      what: say`${who(activity)}把 ${kind ?? ''} ${code(shortName(name))} 分配给 ${code(clusters)}`,
+    };
+  },
+  'member-lost': (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 标记为未就绪`,
+    why: ['它的 API 服务器没有通过健康检查'],
+  }),
+  'member-ready': (activity) => ({ what: say`${who(activity)}把 ${what(activity)} 标记为就绪` }),
+  changed: (activity) => ({
+    what: say`${who(activity)}修改了 ${what(activity)}`,
+    ...because(activity),
+  }),
+  stopping: (activity) => {
+    const sentence = say`${who(activity)}删除了 ${what(activity)}`;
+    if (isYou(activity)) {
+      const grace = activity.facts['grace'];
+      if (grace === undefined) return { what: sentence };
+      return { what: sentence, why: say`${it(activity)}最多有 ${time(grace)}用于退出` };
+    }
+    if (Number(activity.facts['had']) > Number(activity.facts['wanted'])) {
+      return { what: sentence, ...counted(activity) };
+    }
+    return activity.count > 1
+      ? { what: sentence, why: ['已不再需要它们'] }
+      : { what: sentence, ...because(activity) };
+  },
+  deleted: (activity) => {
+    if (programOf(activity.by) === 'kubelet') {
+      return {
+        what: say`${who(activity)}完成了 ${what(activity)} 的删除`,
+        why: [`${it(activity)}的容器都已停止`],
+      };
+    }
+    const sentence = say`${who(activity)}删除了 ${what(activity)}`;
+    return activity.count > 1 && !isYou(activity)
+      ? { what: sentence, why: ['它们的属主已不存在'] }
+      : { what: sentence, ...because(activity) };
+  },
+
+  scaled: (activity) => {
+    const { wanted = 0, had = 0, owner } = activity.facts;
+    const sentence = say`${who(activity)}把 ${what(activity)} 的副本数从 ${had} 调整为 ${wanted}`;
+    if (activity.facts['isExchange'] === undefined) return { what: sentence };
+    return { what: sentence, why: say`${code(shortName(owner))} 正在用新 Pod 替换旧 Pod` };
+  },
+  renewed: (activity) => ({
+    what: say`${who(activity)}修改了 ${what(activity)} 的镜像`,
+    why: say`从 ${code(activity.facts['before'])} 换成 ${code(activity.facts['images'])}`,
+  }),
+  complete: (activity) => ({
+    what: say`${who(activity)}报告 ${what(activity)} 已部署完成`,
+    why: say`${activity.facts['wanted'] ?? 0} 个 Pod 全部就绪`,
+  }),
+
+  relabelled: (activity) => {
+    const { before = '', after = '' } = activity.facts;
+    if (before === '')
+      return { what: say`${who(activity)}给 ${what(activity)} 加上了标签 ${label(after)}` };
+    if (after === '')
+      return { what: say`${who(activity)}移除了 ${what(activity)} 的标签 ${label(before)}` };
+    return {
+      what: say`${who(activity)}修改了 ${what(activity)} 的标签`,
+      why: say`从 ${label(before)} 变成 ${label(after)}`,
+    };
+  },
+  released: (activity) => ({
+    what: say`${who(activity)}释放了 ${what(activity)}`,
+    why: say`${it(activity)}不再带有标签 ${label(activity.facts['label'])}`,
+  }),
+  adopted: (activity) => ({
+    what: say`${who(activity)}接管了 ${what(activity)}`,
+    why: say`${it(activity)}的标签符合选择算符，而且没有属主`,
+  }),
+  placed: (activity) => {
+    const spread = countByMachine(activity);
+    const [[node] = ['']] = spread;
+    if (activity.count === 1) {
+      return {
+        what: say`${who(activity)}把 ${what(activity)} 调度到 ${machine(node)}`,
+        why: ['这个节点得分最高'],
+      };
+    }
+    const shares = spread.map(([name, n]) => say`${machine(name)} 上 ${n} 个`);
+    const isKnown = activity.count === activity.things.length && spread.length < 4;
+    const why = shares.flatMap((share, i) => (i === 0 ? share : ['，', ...share]));
+    return { what: say`${who(activity)}调度了 ${what(activity)}`, ...(isKnown ? { why } : {}) };
+  },
+  unplaced: (activity) => ({
+    what: say`${who(activity)}找不到能运行 ${what(activity)} 的节点`,
+    why: [
+      whyUnschedulable(String(activity.facts['message']), 'zh') ?? code(activity.facts['message']),
+    ],
+  }),
+  ready: (activity) => ({
+    what: say`${who(activity)}报告 ${what(activity)} 已就绪`,
+    why: say`${it(activity)}的容器都已就绪`,
+  }),
+  unready: (activity) => ({
+    what: say`${who(activity)}报告 ${what(activity)} 未就绪`,
+    why: ['至少有一个容器未就绪'],
+  }),
+  finished: (activity) => ({ what: say`${what(activity)} 的容器都已成功结束` }),
+
+  joined: (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 加入 Service ${code(activity.facts['service'])} 的端点`,
+    why: say`${it(activity)}已就绪，并且带有标签 ${label(activity.facts['label'])}`,
+  }),
+  left: (activity) => {
+    const reasons: Readonly<Record<string, Phrase>> = {
+      stopping: say`${it(activity)}正在终止`,
+      label: say`Service 选择的标签是 ${label(activity.facts['label'])}`,
+      unready: say`${it(activity)}未就绪`,
+    };
+    const why = reasons[activity.facts['why'] ?? ''];
+    return {
+      what: say`${who(activity)}把 ${what(activity)} 移出 Service ${code(activity.facts['service'])} 的端点`,
+      ...(why === undefined ? {} : { why }),
+    };
+  },
+
+  grounded: (activity) => {
+    const { address, attempt } = activity.facts;
+    if (activity.count > 1) {
+      return {
+        what: say`${who(activity)}给 ${activity.count} 个 Pod 各启动了一个 pause 容器`,
+        why: ['它持有 Pod 的 IP 地址'],
+      };
+    }
+    return Number(attempt) > 0
+      ? {
+          what: say`${who(activity)}给 ${what(activity)} 启动了新的 pause 容器`,
+          why: say`Pod 有了新的 IP 地址 ${code(address)}`,
+        }
+      : {
+          what: say`${who(activity)}启动了 ${what(activity)} 的 pause 容器`,
+          why: say`它持有 Pod 的 IP 地址 ${code(address)}`,
+        };
+  },
+  pulling: (activity) => ({
+    what: say`${who(activity)}正在拉取镜像 ${code(activity.facts['image'])}，共 ${activity.facts['megabytes'] ?? 0} MB`,
+    why: say`${places(activity)} 上还没有这个镜像`,
+  }),
+  unpullable: (activity) => ({
+    what: say`${who(activity)}无法拉取镜像 ${code(activity.facts['image'])}`,
+    why: ['它会重试，每失败一次就等得更久'],
+  }),
+  started: (activity) => {
+    const { container, attempt, policy } = activity.facts;
+    if (Number(attempt) > 0) {
+      return {
+        what: say`${who(activity)}重启了 ${what(activity)} 的容器 ${code(container)}`,
+        why: say`它的 restartPolicy 是 ${code(policy)}`,
+      };
+    }
+    return activity.count > 1
+      ? { what: say`${who(activity)}启动了 ${what(activity)} 的容器` }
+      : { what: say`${who(activity)}启动了 ${what(activity)} 的容器 ${code(container)}` };
+  },
+  ended: (activity) => {
+    const { container, exitCode = 0 } = activity.facts;
+    return {
+      what: say`${what(activity)} 的容器 ${code(container)} 退出了`,
+      why: say`退出码 ${exitCode}，${exitCode === 0 ? '表示成功' : '表示出错'}`,
+    };
+  },
+  'backing-off': (activity) => ({
+    what: say`${who(activity)}要等 ${time(activity.facts['seconds'])}才会重启 ${code(activity.facts['container'])}`,
+    why: ['每退出一次，回退时间就加倍，最长 5 分钟'],
+  }),
+  halted: (activity) => ({
+    what: say`${who(activity)}停止了 ${what(activity)} 的容器 ${code(activity.facts['container'])}`,
+    ...(activity.facts['why'] === 'pause' ? { why: ['没有了 pause 容器，Pod 就失去了网络'] } : {}),
+  }),
+
+  silent: (activity) => ({
+    what: say`${who(activity)}没有收到 ${what(activity)} 的心跳`,
+    why: say`上一次是 ${time(activity.facts['seconds'])}前。满 ${activity.facts['grace'] ?? 0} 秒后，节点会被标为 NotReady`,
+  }),
+  lost: (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 标为 NotReady`,
+    ...because(activity),
+  }),
+  strayed: (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 标为未就绪`,
+    why: say`${places(activity)} 上的 kubelet 不再上报${it(activity)}的状态`,
+  }),
+  tainted: (activity) => ({
+    what: say`${who(activity)}给 ${what(activity)} 添加了 ${effectOf(activity)} 污点`,
+    why: [
+      effectOf(activity) === 'NoSchedule'
+        ? '只有能容忍它的 Pod 才会被调度到这个节点'
+        : '调度器会优先选择其他节点',
+    ],
+  }),
+  evicting: (activity) => ({
+    what: say`${who(activity)}给 ${what(activity)} 添加了 NoExecute 污点`,
+    why: [evictionOutlook(activity)],
+  }),
+  evicted: (activity) => ({
+    what: activity.facts['isRejected']
+      ? say`${who(activity)}拒绝了 ${what(activity)}`
+      : say`${who(activity)}驱逐了 ${places(activity)} 上的 ${what(activity)}`,
+    why: [
+      {
+        memory: '节点存在内存压力',
+        disk: '节点存在磁盘压力',
+        limit: `${it(activity)}使用的临时存储超过了限制`,
+      }[activity.facts['cause'] ?? ''] ?? `${it(activity)}不能继续容忍节点的污点`,
+    ],
+  }),
+  untainted: (activity) => ({
+    what: say`${who(activity)}移除了 ${what(activity)} 的污点`,
+    why: ['Pod 又可以调度到这个节点了'],
+  }),
+  returned: (activity) => ({ what: say`${who(activity)}报告节点已就绪` }),
+  cordoned: (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 设为不可调度`,
+    why: ['新的 Pod 不会调度到这个节点'],
+  }),
+  uncordoned: (activity) => ({
+    what: say`${who(activity)}恢复了 ${what(activity)} 的调度`,
+    why: ['Pod 又可以调度到这个节点了'],
+  }),
+
+  'powered-off': (activity) => {
+    const pods = Number(activity.facts['pods']);
+    const why = [`上面有你的 ${pods} 个 Pod。控制平面还没有发现`];
+    return {
+      what: say`${who(activity)}关掉了 ${what(activity)} 的电源`,
+      ...(pods === 0 ? {} : { why }),
+    };
+  },
+  'helm-release': (activity) => {
+    const { name, version = '', status, action = '' } = activity.facts;
+    const done = { install: '安装了', upgrade: '升级了', rollback: '回滚了' }[action] ?? '卸载了';
+    return {
+      what: say`${who(activity)}${status === 'failed' ? '未能部署' : done} Helm Release ${code(name)}`,
+      ...(action === 'uninstall' ? {} : { why: say`修订版本 ${version} 的状态是 ${code(status)}` }),
+    };
+  },
+  'shut-down': (activity) => ({
+    what: say`${who(activity)}关闭了 ${what(activity)}`,
+    why: ['集群的对象仍保存在它的磁盘上'],
+  }),
+  erased: (activity) => ({
+    what: say`${who(activity)}删除了 ${what(activity)}`,
+    why: ['集群随它的磁盘一起消失了'],
+  }),
+  'powered-on': (activity) => ({
+    what: say`${who(activity)}打开了 ${what(activity)} 的电源`,
+    why: ['它正在开机'],
+  }),
+  'zone-powered-off': (activity) => ({
+    what: say`${who(activity)}切断了可用区 ${String(activity.facts['zone'])} 的电源`,
+    why: [
+      `其中 ${activity.facts['nodes']} 个空心节点上有你的 ${activity.facts['pods']} 个 Pod。控制平面还没有发现`,
+    ],
+  }),
+  'zone-powered-on': (activity) => ({
+    what: say`${who(activity)}打开了可用区 ${String(activity.facts['zone'])} 的电源`,
+    why: [`其中 ${activity.facts['nodes']} 个空心节点正在启动`],
+  }),
+  booted: (activity) => ({
+    what: say`${what(activity)} 开机完毕${activity.facts['isBare'] ? '' : '，正在启动 kubelet'}`,
+  }),
+  'cable-cut': (activity) => ({
+    what: say`${who(activity)}剪断了 ${what(activity)} 的网线`,
+    why: ['它照常运行，但其他机器无法访问它'],
+  }),
+  'cable-mended': (activity) => ({ what: say`${who(activity)}接好了 ${what(activity)} 的网线` }),
+  'process-killed': (activity) => {
+    const { component, pid } = activity.facts;
+    const name = component === '' ? `进程 ${pid}` : component;
+    return { what: say`${who(activity)}终止了 ${what(activity)} 上的 ${code(name)}` };
+  },
+  'container-killed': (activity) => ({
+    what: say`${who(activity)}终止了 ${what(activity)} 的容器 ${code(activity.facts['container'])}`,
+  }),
+  'pause-killed': (activity) => ({
+    what: say`${who(activity)}终止了 ${what(activity)} 的 pause 容器`,
+    why: ['Pod 的 IP 地址由它持有'],
+  }),
+  'unit-stopped': (activity) => ({
+    what: say`${who(activity)}停止了 ${what(activity)} 上的 ${code(activity.facts['unit'])}`,
+  }),
+  visited: (activity) => {
+    const sentence = say`${who(activity)}在浏览器里打开了 ${code(activity.facts['url'])}`;
+    if (activity.facts['problem'] !== undefined) return { what: sentence, why: ['网页加载失败'] };
+    const node = activity.things[0]?.node;
+    if (node === undefined) return { what: sentence };
+    return { what: sentence, why: say`应答的是 ${machine(node)} 上的 ${what(activity)}` };
+  },
+  'unit-started': (activity) => ({
+    what: say`${who(activity)}启动了 ${what(activity)} 上的 ${code(activity.facts['unit'])}`,
+  }),
+};

@@ -1,0 +1,99 @@
+/** Building blocks for the narration's sentences, shared by both languages. */
+import { truncateMiddle, hueOf } from '../../../scene/text.ts';
+import type { Activity, ActivityType, NarratedObject } from '../../../worker/protocol.ts';
+
+/** A styled piece of a sentence: the actor, an object, code or a label. */
+export interface Mark {
+  readonly text: string;
+  readonly tone: 'who' | 'thing' | 'code' | 'label';
+  /** Its key in the cluster view. */
+  readonly key?: string;
+  /** For a label: its colour in the cluster view. */
+  readonly hue?: number;
+}
+
+export type Piece = string | number | Mark;
+export type Phrase = readonly Piece[];
+
+/** The user name for faults that a lesson injects. */
+export const SCRIPTED_FAULT_USER = 'chance';
+
+/** A sentence: the action and, optionally, the reason. */
+export interface Sentence {
+  readonly what: Phrase;
+  readonly why?: Phrase;
+}
+
+export type NarrationSentences = Readonly<Record<ActivityType, (activity: Activity) => Sentence>>;
+
+/** A template tag that builds a phrase from text and marks. */
+export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]): Phrase =>
+  texts.flatMap((text, i): Phrase => {
+    const piece = pieces[i];
+    if (piece === undefined) return [text];
+    return [text, ...(typeof piece === 'object' && !('tone' in piece) ? piece : [piece])];
+  });
+
+export const code = (text: string | number | undefined): Mark => ({
+  text: String(text ?? ''),
+  tone: 'code',
+});
+
+/** `app=web`, in its colour. */
+export function label(pair: string | number | undefined): Mark {
+  const text = String(pair ?? '');
+  const [key = '', value = ''] = text.split('=');
+  return { text, tone: 'label', hue: hueOf(key, value) };
+}
+
+/** The maximum length of a name in a sentence. */
+const MAX_NAME_LENGTH = 22;
+
+/** Returns a name as the cluster view shows it: only the suffix for a generated Pod name. */
+export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
+  if (kind !== 'Pod' || isGenerated !== true) return shortName(name);
+  return `…${name.slice(name.lastIndexOf('-') + 1)}`;
+}
+
+export const shortName = (name: string | number | undefined): string =>
+  truncateMiddle(String(name ?? ''), MAX_NAME_LENGTH, 1);
+
+export const mark = (thing: NarratedObject): Mark => ({
+  text: nameOf(thing),
+  tone: 'thing',
+  key: thing.key,
+});
+
+/** Returns the program behind a user name: `kubelet`, `replicaset-controller`. */
+export const programOf = (user: string): string =>
+  user
+    .replace(/^system:serviceaccount:[^:]+:/, '')
+    .replace(/^system:node:.*/, 'kubelet')
+    .replace(/^system:/, '');
+
+/** Returns the distinct machines on which an activity happens. */
+export function machinesOf({ by, things }: Activity): readonly string[] {
+  const own = /^system:node:(.+)/.exec(by)?.[1];
+  const others = things.flatMap(({ kind, name, node }) => (kind === 'Node' ? name : (node ?? [])));
+  return [...new Set([...(own === undefined ? [] : [own]), ...others])];
+}
+
+export const machine = (name: string): Mark => ({
+  text: name,
+  tone: 'thing',
+  key: `machine/${name}`,
+});
+
+/** Returns the effect of the taint that an activity added, such as `NoSchedule`. */
+export const effectOf = ({ facts }: Activity): string => String(facts['taint']).replace(/.*:/, '');
+
+/** Counts an activity's objects by machine, highest count first. */
+export function countByMachine({ things }: Activity): readonly (readonly [string, number])[] {
+  const counts = new Map<string, number>();
+  for (const { node = '' } of things) counts.set(node, (counts.get(node) ?? 0) + 1);
+  return [...counts].toSorted((a, b) => b[1] - a[1]);
+}
+
+/** Returns a phrase as plain text. */
+export const plain = (phrase: Phrase): string =>
+  phrase.map((piece) => (typeof piece === 'object' ? piece.text : piece)).join('');
