@@ -225,6 +225,62 @@ it('the simulation uses no wall clock, unseeded randomness, promises or locale',
   expect(found).toEqual([]);
 });
 
+describe('languages', () => {
+  /** Files and folders that have Chinese outside app/locales, each with the reason. */
+  const exceptions: Readonly<Record<string, string>> = {
+    'index.html': 'shown without JavaScript',
+    'public/browser-check.js': 'shown in browsers that cannot run the page',
+    'public/scorm-launch.js': 'runs in the learning platform, outside the page and its build',
+    'src/app/learning/catalogue/match.ts': 'the words that a Chinese search ignores',
+    'src/cli/lesson/author/lesson-template.ts': 'lesson content: the files of a new lesson',
+    'src/cli/lesson/scorm/documents.ts': 'shown without JavaScript',
+    'src/lesson/assignment': 'lesson content: the goals of a generated lesson',
+    'src/lesson/check/gates/mutants.ts': 'the words that a gate looks for in Chinese lessons',
+    'src/lesson/check/gates/prose.ts': 'the gate for the wording of Chinese lessons',
+    'src/lesson/exams-data.ts': "lesson content: the exams' curricula",
+    'src/lib/languages.ts': "each language's own name",
+  };
+
+  it('Chinese text is only in app/locales and in the named exceptions', () => {
+    const found = [
+      'index.html',
+      ...filesUnder('public')
+        .filter((file) => file.endsWith('.js'))
+        .map((file) => `public/${file}`),
+      ...sources
+        .filter((file) => !isLocale(file) || isWithin(file, 'app/locales/en'))
+        .map((file) => `src/${file}`),
+    ]
+      .filter((file) => /\p{Script=Han}/u.test(read(file)))
+      .map((file) => Object.keys(exceptions).find((path) => isWithin(file, path)) ?? file);
+    expect(new Set(found)).toEqual(new Set(Object.keys(exceptions)));
+  });
+
+  it("only the gate for Chinese punctuation compares with a language's code", () => {
+    expect(sources.filter((file) => /[=!]== '(en|zh)'/.test(textOf(file)))).toEqual([
+      'lesson/check/gates/prose.ts',
+    ]);
+  });
+
+  it('the page reads lesson content by i18n.lessonLanguage, which falls back to English', () => {
+    expect(sources.filter((file) => /\[(i18n|settings)\.language\]/.test(textOf(file)))).toEqual(
+      [],
+    );
+  });
+
+  it('a feature loads the translations of the English file that it imports', () => {
+    const mismatched = sources.flatMap((file) =>
+      [...textOf(file).matchAll(/glob\('(.*)\*(.*)', \{ eager/g)]
+        .filter(
+          ([, folder, name]) =>
+            folder?.endsWith('locales/') && !textOf(file).includes(`'${folder}en${name}'`),
+        )
+        .map(() => file),
+    );
+    expect(mismatched).toEqual([]);
+  });
+});
+
 describe('names', () => {
   it('no file has a name like utils or helpers', () => {
     const vague = /\/(utils?|helpers?|common|misc|manager)\.(ts|svelte)$/;
