@@ -86,6 +86,7 @@ export interface SandboxRecord {
   /** `default/web`. */
   readonly pod: string;
   readonly uid: string;
+  readonly id: string;
   readonly attempt: number;
   readonly state: string;
   readonly ip: string;

@@ -2,7 +2,8 @@
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { chartsByComponent, controllerByKind } from '../../../lesson/chart-subjects.ts';
-import { normalizeImage, type Observer } from '../../observer/observer.ts';
+import type { Observer } from '../../observer/observer.ts';
+import { normalizeImage } from '../../observer/runtime.ts';
 import type { DiagramSubject } from '../builder.ts';
 import type { ChartOwner, ChartScope } from '../statechart-data.ts';
 
