@@ -302,7 +302,7 @@ describe('the director', () => {
     const harness = await opened(1);
     const { director } = harness;
     // Nothing here seeks, and each checkpoint would play the whole history again.
-    vi.spyOn(director.checkpoints, 'workOn').mockReturnValue();
+    vi.spyOn(director.replayer.checkpoints, 'workOn').mockReturnValue();
     await director.setPace('explain');
     await director.act(line('kubectl apply -f nginx-deployment.yaml'));
     await harness.pass(4_000);

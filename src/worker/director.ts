@@ -1,22 +1,32 @@
-/** Runs a session (play, pause, seek, undo, fork) and publishes updates. It decides only pacing. */
+/**
+ * The page's interface to a session. It turns commands (play, seek, undo, fork) into work for the
+ * player and the replayer, answers queries, and publishes updates.
+ */
 import { timeResolution } from '../kernel/index.ts';
-import { defaultWorld } from '../world/index.ts';
-import { requestedTimeline } from './playback/requested-timeline.ts';
-import { Queries } from './director-queries.ts';
-import { Breakpoints } from './playback/breakpoints.ts';
-import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
+import { setupInputs } from '../lesson/setup-inputs.ts';
+import type { HomeFile } from '../lib/file-import.ts';
+import { queryDiagram } from '../views/diagrams/query.ts';
+import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
+import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/console-queries.ts';
+import { editorSchema } from '../views/queries/editor-schema.ts';
+import { inspect } from '../views/queries/inspect.ts';
+import { findStuckObject } from '../views/queries/stuck.ts';
+import type { DirectorEnvironment } from './director-environment.ts';
+import type { Engine } from './engine.ts';
 import { diffIn } from './manifest-diff.ts';
-import { type Engine, InlineEngine } from './engine.ts';
-import { previewAt } from './playback/preview-at.ts';
-import { type AdvanceOptions, advanceInSlices } from './playback/advance-in-slices.ts';
-import { Handover, isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
+import { hasStartedLesson, playMove, setUpLesson } from './playback/lesson-setup.ts';
+import { advanceToNextSentence } from './playback/next-sentence.ts';
+import { Player } from './playback/player.ts';
+import { checkpointsFor } from './playback/replay-checkpoints.ts';
+import { replayTimeLimit } from './playback/replay-time-limit.ts';
+import { Replayer } from './playback/replayer.ts';
+import { requestedTimeline } from './playback/requested-timeline.ts';
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
-import { ConvergenceCheck } from '../views/observer/convergence.ts';
-import { hasStartedLesson, playMove, setUpLesson } from './playback/lesson-setup.ts';
-import { setupInputs } from '../lesson/setup-inputs.ts';
-import { advanceToNextSentence } from './playback/next-sentence.ts';
-import { Pacer } from './playback/pacer.ts';
+import { frameMs, quietMs } from './playback/time-budgets.ts';
+import { seekSlices } from './playback/time-slices.ts';
+import type { Timeline } from './playback/timeline.ts';
+import { UpdatePublisher } from './playback/update-publisher.ts';
 import type {
   Breakpoint,
   CrashReport,
@@ -28,7 +38,10 @@ import type {
   Lesson,
   LessonMove,
   UpdateListener,
-  HistoryMark,
+  Completion,
+  Inspection,
+  InspectorSubject,
+  StuckObject,
   OpenRequest,
   Pace,
   Playback,
@@ -37,48 +50,28 @@ import type {
   UndoneInput,
   ReplayProgress,
 } from './protocol.ts';
-import { ParallelEngine } from './shards/parallel-engine.ts';
-import { replayTimeLimit } from './playback/replay-time-limit.ts';
-import { isReading } from './playback/reading.ts';
 import { updateRecord } from './sessions/update-record.ts';
-import { BranchMigration } from './sessions/branch-migration.ts';
-import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
-import { maxPlayedMs } from '../session/session-limits.ts';
-import type { DirectorEnvironment } from './director-environment.ts';
-import { UpdatePublisher } from './playback/update-publisher.ts';
-import type { TimelineEntry } from '../session/timeline-entry.ts';
-import { frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
-import { Timeline } from './playback/timeline.ts';
+import { EngineHost } from './shards/engine-host.ts';
+import { isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
 
-export class SessionDirector extends Queries implements Director {
-  readonly environment: DirectorEnvironment;
-  private readonly pacer = new Pacer();
-  timeline = Timeline.fresh(defaultWorld, 1, 0);
-  private readonly engineOptions = (inputs: readonly TimelineEntry[]) =>
-    this.timeline.engineOptions(inputs, this.environment.descriptions);
-  checkpoints = new ReplayCheckpoints(0, this.engineOptions);
-  private engine: Engine | undefined;
-  private crashed: ((crash: CrashReport) => void) | undefined;
-  private opening: Promise<unknown> | undefined;
-  private isPlaying = true;
-  private advancing: Promise<void> | undefined;
-  private readonly handover = new Handover();
-  private shardWorkers: ShardWorkers;
+export class SessionDirector implements Director {
+  private readonly environment: DirectorEnvironment;
+  private readonly host: EngineHost;
+  private readonly player: Player;
+  readonly replayer: Replayer;
   private readonly publisher = new UpdatePublisher();
+  private readonly seeking = new Seek();
+  private opening: Promise<unknown> | undefined;
   private lastReal = 0;
-  private readonly convergence = new ConvergenceCheck();
-  private lastGood = 0;
-  private lastSeek = 0;
-  private readonly breakpoints = new Breakpoints();
+  private crashed: ((crash: CrashReport) => void) | undefined;
   private isCrashed = false;
-  readonly seeking = new Seek();
-  private previews = 0;
-  private readonly migration = new BranchMigration();
+  private lastGood = 0;
 
   constructor(environment: DirectorEnvironment) {
-    super();
     this.environment = environment;
-    this.shardWorkers = shardWorkersFor(environment);
+    this.host = new EngineHost(environment, (error) => this.fail(error));
+    this.player = new Player(environment);
+    this.replayer = new Replayer(environment);
     environment.every(frameMs, () => this.tick());
   }
 
@@ -92,26 +85,20 @@ export class SessionDirector extends Queries implements Director {
     const requested = requestedTimeline(opening);
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
-    const { environment, timeline: before } = this;
     const { lesson } = opening;
-    this.timeline = requested.timeline;
     this.releaseEngine();
-    this.shardWorkers.terminate();
-    this.shardWorkers = shardWorkersFor(environment);
-    const most = checkpointsFor(definition.machines);
-    if (this.timeline.hasSameWorld(before) && !this.isCrashed)
-      this.checkpoints.resetForSession(lesson);
-    else this.checkpoints = new ReplayCheckpoints(most, this.engineOptions);
-    this.engine = undefined;
+    this.host.reset();
+    const maxCheckpoints = checkpointsFor(definition.machines);
+    this.replayer.open(requested.timeline, lesson, maxCheckpoints, this.isCrashed);
     this.lastGood = 0;
     const { current } = this.timeline;
     const { inputs } = current;
     if (saved === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
-      current.until = Math.max(definition.openAt, this.checkpoints.earliest ?? 0);
+      current.until = Math.max(definition.openAt, this.replayer.checkpoints.earliest ?? 0);
       if (lesson !== undefined) inputs.push(...setupInputs(lesson, current.until));
     }
-    const isFar = replayTimeLimit(() => environment.now(), inputs);
+    const isFar = replayTimeLimit(() => this.environment.now(), inputs);
     await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt), isFar);
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // A session that was left in the past opens paused there.
@@ -129,38 +116,38 @@ export class SessionDirector extends Queries implements Director {
     await this.opening;
     await this.seeking.whenIdle();
     // Wait for the shards, which could otherwise run past the input's time.
-    await this.advancing;
-    const { engine } = this;
+    await this.host.advancing;
+    const { engine } = this.host;
     if (engine === undefined) return;
     this.timeline.record(engine.reached, (at) => ({ at, input }));
     engine.setInputs(this.timeline.current.inputs);
     this.play();
-    this.pacer.resetAfterInput(engine.observer.narrator.newest);
+    this.player.pacer.resetAfterInput(engine.observer.narrator.newest);
   }
 
   async play(): Promise<void> {
-    this.isPlaying = true;
-    this.breakpoints.stop = undefined;
+    this.player.play();
     this.publisher.markDirty();
   }
 
   async pause(): Promise<void> {
-    this.isPlaying = false;
+    this.player.pause();
     this.publisher.markDirty();
   }
 
-  async setPace(pace: Pace, allowance = this.pacer.allowance): Promise<void> {
-    this.pacer.allowance = allowance;
-    this.pacer.pace = pace;
+  async setPace(pace: Pace, allowance = this.player.pacer.allowance): Promise<void> {
+    this.player.pacer.allowance = allowance;
+    this.player.pacer.pace = pace;
     this.publisher.markDirty();
-    const { engine, isPlaying } = this;
-    if (!(engine instanceof ParallelEngine) || !isSingleThreadPace(pace)) return;
+    const { engine, isParallel } = this.host;
+    const { isPlaying } = this.player;
+    if (engine === undefined || !isParallel || !isSingleThreadPace(pace)) return;
     await this.goTo(engine.now);
     if (isPlaying) this.play();
   }
 
   async setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
-    this.breakpoints.wanted = breakpoints;
+    this.player.breakpoints.wanted = breakpoints;
   }
 
   async seek(at: number): Promise<void> {
@@ -170,31 +157,34 @@ export class SessionDirector extends Queries implements Director {
   async step(direction: 1 | -1): Promise<void> {
     const engine = await this.loadedEngine();
     if (engine === undefined) return;
-    this.isPlaying = false;
-    this.breakpoints.stop = undefined;
+    this.player.pauseForSeek();
     engine.halt();
-    await this.advancing;
+    await this.host.advancing;
     const { now, observer } = engine;
     // Seek to just before the newest sentence.
     if (direction === -1)
       return this.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
-    await this.runSeek((isWanted) => advanceToNextSentence(engine, this.slices(isWanted, true)));
+    await this.runSeek((isWanted) =>
+      advanceToNextSentence(engine, seekSlices(this.environment, isWanted, true)),
+    );
     this.afterAdvance();
   }
 
   async undo(): Promise<UndoneInput | undefined> {
-    const taken = this.timeline.undo(this.engine?.now ?? 0);
+    const taken = this.timeline.undo(this.host.engine?.now ?? 0);
     if (taken !== undefined) await this.goTo(taken.at - timeResolution);
     return taken;
   }
 
   async move(move: LessonMove): Promise<void> {
     const engine = await this.loadedEngine();
-    await this.advancing;
+    await this.host.advancing;
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.restartStep(true);
     // A move takes effect at once, even while paused.
-    await this.runSeek((isWanted) => playMove(engine, this.timeline, move, this.slices(isWanted)));
+    await this.runSeek((isWanted) =>
+      playMove(engine, this.timeline, move, seekSlices(this.environment, isWanted)),
+    );
     this.afterAdvance();
     if (move.do === 'begin') this.play();
   }
@@ -216,33 +206,67 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async preview(at: number): Promise<ClusterPreview | undefined> {
-    const isLatest = this.seeking.currentCheck();
-    const previews = (this.previews += 1);
-    if (this.engine === undefined || this.seeking.isRunning) return undefined;
-    const { inputs, until } = this.timeline.current;
-    const options = this.slices(() => isLatest() && this.previews === previews);
-    const limits = () => this.limits(spareMs, false);
-    return await previewAt(this.checkpoints, Math.min(at, until), inputs, { ...options, limits });
+    if (this.host.engine === undefined || this.seeking.isRunning) return undefined;
+    return this.replayer.preview(at, this.seeking.currentCheck());
   }
 
   async diff(manifest: string): Promise<DiffView> {
     const engine = await this.loadedEngine();
     if (engine === undefined) return { objects: [] };
     const { inputs } = this.timeline.current;
-    const standby = this.checkpoints.take(engine.now, inputs);
-    const options = this.slices(() => true);
-    await advanceInSlices(standby, engine.now, options);
-    return diffIn(standby, inputs, manifest);
+    return diffIn(await this.replayer.spareEngineAt(engine.now), inputs, manifest);
+  }
+
+  async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
+    const engine = await this.loadedEngine();
+    return engine && inspect(engine, subject);
+  }
+
+  async diagram(request: DiagramRequest): Promise<DiagramView | undefined> {
+    const engine = await this.loadedEngine();
+    return engine && queryDiagram(engine, request);
+  }
+
+  async stuck(): Promise<StuckObject | undefined> {
+    const engine = await this.loadedEngine();
+    if (engine === undefined) return undefined;
+    const { observer, epoch, now } = engine;
+    return findStuckObject(observer.cluster, epoch + now, observer.definition.clusters);
+  }
+
+  async complete(terminal: string, line: string, cursor: number): Promise<Completion> {
+    return completeAt(await this.loadedEngine(), terminal, line, cursor);
+  }
+
+  async refusedIn(line: string): Promise<string | undefined> {
+    return (await this.loadedEngine())?.lesson?.forbiddenCommandIn(line);
+  }
+
+  async files(): Promise<readonly string[]> {
+    return filesAt(await this.loadedEngine());
+  }
+
+  async homeFiles(): Promise<readonly HomeFile[]> {
+    return homeFilesOf(await this.loadedEngine());
+  }
+
+  async readFile(path: string): Promise<string | undefined> {
+    return readFileAt(await this.loadedEngine(), path);
+  }
+
+  async schema(): Promise<unknown> {
+    return editorSchema(this.environment.descriptions());
   }
 
   async export(isQuick = false): Promise<SessionFile> {
-    const engine = isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
-    if (engine) await updateRecord(engine, this.timeline.current, () => this.markOf(engine));
-    return this.timeline.session(this.engine?.now);
+    const engine =
+      isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.host.engine;
+    if (engine) await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
+    return this.timeline.session(this.host.engine?.now);
   }
 
   async differences(): Promise<readonly SessionDifference[]> {
-    return this.migration.differences;
+    return this.replayer.differences;
   }
 
   async replayProgress(): Promise<ReplayProgress | undefined> {
@@ -250,79 +274,53 @@ export class SessionDirector extends Queries implements Director {
   }
 
   async stats(): Promise<Readonly<Record<string, number>>> {
-    await this.advancing;
-    const { engine, lastSeek: seekMs, checkpoints: kept } = this;
+    await this.host.advancing;
+    const { engine } = this.host;
+    const { lastDuration: seekMs, checkpoints: kept } = this.replayer;
     return { now: engine?.now ?? 0, ...engine?.stats, checkpoints: kept.count, seekMs };
   }
 
   /** Runs a lesson's setup and starts its first step. */
   private async beginLesson(lesson: Lesson): Promise<void> {
-    const { engine } = this;
+    const { engine } = this.host;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
-    await this.runSeek((isWanted) => setUpLesson(engine, this.slices(isWanted)));
+    await this.runSeek((isWanted) => setUpLesson(engine, seekSlices(this.environment, isWanted)));
     this.afterAdvance();
-    if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
+    if (this.host.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
 
-  private slices(isWanted: () => boolean, stopsAtInterest = false): AdvanceOptions {
-    const limits = () => this.limits(seekMs, stopsAtInterest);
-    return { limits, yieldToEvents: () => this.environment.yieldToEvents(), isWanted };
-  }
-
-  private limits(ms: number, stopsAtInterest: boolean) {
-    const end = this.environment.now() + ms;
-    return { stopsAtInterest, isOver: () => this.environment.now() > end };
+  private get timeline(): Timeline {
+    return this.replayer.timeline;
   }
 
   /** Seeks to a time and pauses. If `isFar` returns true, the seek and the branch end early. */
   private async goTo(wanted: number, isFar = (_now: number) => false): Promise<void> {
-    this.isPlaying = false;
+    this.player.pauseForSeek();
     this.isCrashed = false;
-    this.breakpoints.stop = undefined;
-    const began = this.environment.now();
-    const replay = async (isCurrent: () => boolean): Promise<void> => {
-      const { inputs } = this.timeline.current;
+    await this.runSeek((isWanted) => {
       this.releaseEngine();
-      const until = await this.migration.migrate(this, wanted, this.slices(isCurrent));
-      if (until === undefined) return;
-      const engine = this.checkpoints.take(until, inputs);
-      try {
-        while (!engine.replay(until, this.limits(seekMs, false))) {
-          this.seeking.reportProgress({ now: engine.now, until });
-          await this.environment.yieldToEvents();
-          if (!isCurrent()) return this.checkpoints.keep(engine);
-          if (!isFar(engine.now)) continue;
-          this.timeline.current.until = engine.now;
-          break;
-        }
-      } catch (error) {
-        this.lastGood = Math.max(0, engine.now - timeResolution);
-        throw error;
-      }
-      this.install(engine);
-      this.lastSeek = this.environment.now() - began;
-    };
-    await this.runSeek(replay);
+      return this.replayer.replayTo(wanted, {
+        isWanted,
+        isFar,
+        onProgress: (progress) => this.seeking.reportProgress(progress),
+        onArrival: (engine) => this.install(engine),
+        onError: (lastGood) => (this.lastGood = lastGood),
+      });
+    });
   }
 
   /** Releases the current engine, and keeps it as a checkpoint if it is still usable. */
   private releaseEngine(): void {
-    const { engine } = this;
-    if (engine instanceof ParallelEngine) engine.close();
-    else if (engine instanceof InlineEngine) this.checkpoints.keep(engine);
+    const engine = this.host.release();
+    if (engine !== undefined) this.replayer.checkpoints.keep(engine);
   }
 
   private install(engine: Engine): void {
-    this.engine = engine;
-    engine.onEntry = (entry) => {
-      if (!this.breakpoints.check(entry, engine.definition)) return;
-      this.isPlaying = false;
-      this.engine?.halt();
-    };
+    this.host.engine = engine;
+    this.player.attach(engine, () => this.host.engine?.halt());
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
-    this.pacer.reset(engine.observer.narrator.newest);
     this.publisher.reset();
   }
 
@@ -334,18 +332,10 @@ export class SessionDirector extends Queries implements Director {
     this.publisher.markDirty();
   }
 
-  /** Returns the history's mark. Waits for the shards to stop, and keeps them stopped meanwhile. */
-  private async markOf(engine: Engine): Promise<HistoryMark | undefined> {
-    if (engine instanceof InlineEngine) return engine.mark();
-    while (this.advancing !== undefined) await this.advancing;
-    const marked = engine.mark();
-    this.start(marked.then(() => undefined));
-    return marked;
-  }
-
-  protected async loadedEngine(): Promise<Engine | undefined> {
+  /** Returns the engine once any seek has finished. */
+  private async loadedEngine(): Promise<Engine | undefined> {
     await this.seeking.whenIdle();
-    return this.engine;
+    return this.host.engine;
   }
 
   /** Plays and publishes one frame. Returns true if the next one can wait. */
@@ -353,94 +343,58 @@ export class SessionDirector extends Queries implements Director {
     const real = this.environment.now();
     const passed = Math.min(150, real - this.lastReal);
     this.lastReal = real;
-    if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
-      if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
-      void this.considerShards(passed);
-      if (this.environment.now() - real < quietMs) this.workOnCheckpoints(real);
-    }
+    if (!this.seeking.isRunning && this.host.advancing === undefined && !this.isCrashed)
+      this.advance(passed, real);
     void this.guarded(async () => {
-      if (this.engine === undefined) return;
-      this.publisher.publish(this.engine, () => this.playback, real);
+      if (this.host.engine === undefined) return;
+      this.publisher.publish(this.host.engine, () => this.playback, real);
     });
-    return this.publisher.isQuiet(real) && !this.checkpoints.isBusy && !this.seeking.isRunning;
+    return (
+      this.publisher.isQuiet(real) && !this.replayer.checkpoints.isBusy && !this.seeking.isRunning
+    );
   }
 
-  private start(task: Promise<void>): void {
-    const advancing = this.guarded(() => task).finally(() => {
-      if (this.advancing === advancing) this.advancing = undefined;
-    });
-    if (this.engine instanceof ParallelEngine) this.advancing = advancing;
-  }
-
-  /** Hands the nodes over to shard workers when playback is steady. */
-  private async considerShards(passed: number): Promise<void> {
-    const { engine, pacer, isPlaying } = this;
+  /** Plays a frame, and uses the time that is left for checkpoints. */
+  private advance(passed: number, real: number): void {
+    const { host, player } = this;
+    const { engine } = host;
+    if (engine !== undefined && player.isPlaying && !host.isHolding) {
+      const isCurrent = (): boolean => host.engine === engine;
+      const onAdvanced = (): void => this.afterFrame(engine);
+      host.track(player.playFrame(engine, { real, passed, isCurrent, onAdvanced }));
+    }
     const isLatest = this.seeking.currentCheck();
-    const isSteady = engine instanceof InlineEngine && isPlaying && isSteadyPace(pacer.pace);
-    const candidate = isSteady ? engine : undefined;
-    const taken = await this.handover.consider(passed, this.shardWorkers, candidate, {
-      isWanted: () => isLatest() && this.engine === engine && !this.isCrashed,
-      now: () => this.environment.now(),
+    void host.considerShards(passed, player.isPlaying && isSteadyPace(player.pacer.pace), {
+      isWanted: () => isLatest() && !this.isCrashed,
       inputs: () => this.timeline.current.inputs,
     });
-    if (taken === undefined) return;
-    if (isLatest() && this.engine === engine) this.engine = taken;
-    else taken.close();
+    if (this.environment.now() - real < quietMs && engine !== undefined && !player.isHeld)
+      this.replayer.workOnCheckpoints(engine.definition.openAt, real);
   }
 
-  private async advance(passed: number, real: number): Promise<void> {
-    const { engine, pacer } = this;
-    if (engine === undefined || pacer.allowance <= 0) return;
-    // Wait until the current sentence has been read.
-    const isWaiting = (): boolean => engine.isBeforeSentence && pacer.isReading(real);
-    if (isWaiting()) return;
-    const isHurried = !isReading(engine.lesson?.view, engine.now);
-    pacer.elapse(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
-    const end = engine.now + pacer.allowance;
-    let until = Math.min(end, engine.now + passed * pacer.factor, maxPlayedMs);
-    const limits = this.limits(pacer.budgetMs, pacer.isExplaining);
-    for (;;) {
-      const pending = engine.advance(until, limits);
-      const hasArrived = typeof pending === 'boolean' ? pending : await pending;
-      if (this.engine !== engine) return;
-      pacer.read(engine.observer.narrator.newest, real);
-      if (hasArrived || !this.isPlaying || limits.isOver() || isWaiting()) break;
-      if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
-      if (engine.interestMs !== undefined) pacer.slowDown(engine.interestMs, real);
-      until = Math.min(until, engine.now + passed * pacer.factor);
-    }
-    if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;
+  private afterFrame(engine: Engine): void {
     this.afterAdvance();
     enterFaults(engine, this.timeline);
-    const { stop } = this.breakpoints;
-    if (!(engine instanceof ParallelEngine) || stop?.stateHit === undefined) return;
+    const { stop } = this.player.breakpoints;
+    if (!this.host.isParallel || stop?.stateHit === undefined) return;
     // The shards have run ahead, and their charts must show the time of the pause.
     void this.goTo(engine.now);
-    this.breakpoints.stop = stop;
+    this.player.breakpoints.stop = stop;
   }
 
   private afterAdvance(): void {
-    this.lastGood = this.engine?.now ?? 0;
+    this.lastGood = this.host.engine?.now ?? 0;
     this.timeline.reach(this.lastGood);
-    this.publisher.markDirty(!this.isPlaying || this.pacer.allowance < Infinity);
-    this.pacer.reach(this.lastGood, this.environment.now());
-  }
-
-  private workOnCheckpoints(real: number): void {
-    if (this.engine === undefined || this.pacer.allowance < Infinity) return;
-    const branch = { ...this.timeline.current, openAt: this.engine.definition.openAt };
-    this.checkpoints.workOn(branch, real, this.limits(spareMs, false).isOver);
+    this.publisher.markDirty(!this.player.isPlaying || this.player.isHeld);
+    this.player.pacer.reach(this.lastGood, this.environment.now());
   }
 
   private get playback(): Playback {
-    const { timeline, isPlaying, pacer, engine } = this;
     return {
-      isPlaying,
-      pace: pacer.pace,
-      factor: isPlaying && pacer.allowance > 0 ? pacer.displayedFactor : 0,
-      ...timeline.playbackAt(engine?.now ?? 0),
+      ...this.player.status,
+      ...this.timeline.playbackAt(this.host.engine?.now ?? 0),
       isSeeking: this.seeking.isRunning,
-      ...this.breakpoints.stop,
+      ...this.player.breakpoints.stop,
     };
   }
 
@@ -457,7 +411,7 @@ export class SessionDirector extends Queries implements Director {
     if (this.isCrashed) return;
     this.isCrashed = true;
     void this.pause();
-    if (this.engine instanceof ParallelEngine) this.shardWorkers.terminate();
+    this.host.terminateShards();
     this.crashed?.(this.timeline.crashReport(error, this.lastGood));
   }
 }

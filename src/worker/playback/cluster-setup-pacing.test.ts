@@ -7,7 +7,7 @@ async function opened(world: string) {
   const harness = new DirectorHarness();
   await harness.director.open({ world });
   // Nothing here seeks, and each checkpoint would play the whole history again.
-  vi.spyOn(harness.director.checkpoints, 'workOn').mockReturnValue();
+  vi.spyOn(harness.director.replayer.checkpoints, 'workOn').mockReturnValue();
   const type = (text: string) => harness.director.act({ type: 'line', terminal: 'console', text });
   /** Plays until a sentence of this type is narrated. Returns the real seconds that it took. */
   const until = async (did: ActivityType) => {

@@ -1,20 +1,18 @@
 /** Migrates a saved branch to this release before it is shown, and keeps the differences. */
 import type { RecordedChoices, Ms } from '../../kernel/index.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
-import type { Seek } from '../playback/seek.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
-import type { SessionDifference } from '../protocol.ts';
+import type { ReplayProgress, SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import { endOfHistory, mayDiffer } from '../../session/migration/migrate-history.ts';
 import { migrateBranch } from './migrate-branch.ts';
 
-/** The parts of a director that a migration needs. */
 export interface MigrationContext {
   readonly timeline: Timeline;
   readonly checkpoints: ReplayCheckpoints;
   readonly environment: DirectorEnvironment;
-  readonly seeking: Seek;
+  readonly onProgress: (progress: ReplayProgress) => void;
 }
 
 export class BranchMigration {
@@ -27,7 +25,7 @@ export class BranchMigration {
    * if objects were restored; undefined if the migration was cancelled.
    */
   async migrate(
-    { timeline, checkpoints, environment, seeking }: MigrationContext,
+    { timeline, checkpoints, environment, onProgress }: MigrationContext,
     until: Ms,
     options: AdvanceOptions,
   ): Promise<Ms | undefined> {
@@ -44,7 +42,7 @@ export class BranchMigration {
     const past = timeline.engineOptions(current.inputs, environment.descriptions);
     const end = Math.max(until, endOfHistory(inputs, record));
     const migrated = await migrateBranch(current, past, options, (now) =>
-      seeking.reportProgress({ now: Math.min(now, end), until: end }),
+      onProgress({ now: Math.min(now, end), until: end }),
     );
     if (migrated === undefined) return undefined;
     this.differences = migrated.differences;

@@ -1,0 +1,109 @@
+/** Provides an engine at any time of a session's current branch, by replaying from a checkpoint. */
+import { type Ms, timeResolution } from '../../kernel/index.ts';
+import type { TimelineEntry } from '../../session/timeline-entry.ts';
+import { defaultWorld } from '../../world/index.ts';
+import type { DirectorEnvironment } from '../director-environment.ts';
+import type { InlineEngine } from '../engine.ts';
+import type { ClusterPreview, Lesson, ReplayProgress, SessionDifference } from '../protocol.ts';
+import { BranchMigration } from '../sessions/branch-migration.ts';
+import { advanceInSlices } from './advance-in-slices.ts';
+import { previewAt } from './preview-at.ts';
+import { ReplayCheckpoints } from './replay-checkpoints.ts';
+import { spareMs } from './time-budgets.ts';
+import { seekSlices, sliceLimits } from './time-slices.ts';
+import { Timeline } from './timeline.ts';
+
+interface ReplayOptions {
+  readonly isWanted: () => boolean;
+  /** If this returns true, the replay and the branch end early. */
+  readonly isFar: (now: Ms) => boolean;
+  readonly onProgress: (progress: ReplayProgress) => void;
+  /** Called right after the last slice, before another seek can start. */
+  readonly onArrival: (engine: InlineEngine) => void;
+  /** Receives the last time before a simulation error, which is then thrown. */
+  readonly onError: (lastGood: Ms) => void;
+}
+
+export class Replayer {
+  private readonly environment: DirectorEnvironment;
+  timeline = Timeline.fresh(defaultWorld, 1, 0);
+  private readonly engineOptions = (inputs: readonly TimelineEntry[]) =>
+    this.timeline.engineOptions(inputs, this.environment.descriptions);
+  checkpoints = new ReplayCheckpoints(0, this.engineOptions);
+  /** The real ms that the last complete replay took. */
+  lastDuration = 0;
+  private readonly migration = new BranchMigration();
+  private previews = 0;
+
+  constructor(environment: DirectorEnvironment) {
+    this.environment = environment;
+  }
+
+  get differences(): readonly SessionDifference[] {
+    return this.migration.differences;
+  }
+
+  /** Switches to another session. Checkpoints of the same world are reused, unless it crashed. */
+  open(
+    timeline: Timeline,
+    lesson: Lesson | undefined,
+    maxCheckpoints: number,
+    isCrashed: boolean,
+  ): void {
+    const isReusable = timeline.hasSameWorld(this.timeline) && !isCrashed;
+    this.timeline = timeline;
+    if (isReusable) this.checkpoints.resetForSession(lesson);
+    else this.checkpoints = new ReplayCheckpoints(maxCheckpoints, this.engineOptions);
+  }
+
+  /** Replays up to a time. A branch from an earlier release is migrated first. */
+  async replayTo(wanted: Ms, options: ReplayOptions): Promise<void> {
+    const { isWanted, isFar, onProgress, onArrival, onError } = options;
+    const { environment, timeline } = this;
+    const began = environment.now();
+    const { inputs } = timeline.current;
+    const slices = seekSlices(environment, isWanted);
+    const context = { timeline, checkpoints: this.checkpoints, environment, onProgress };
+    const until = await this.migration.migrate(context, wanted, slices);
+    if (until === undefined) return;
+    const engine = this.checkpoints.take(until, inputs);
+    try {
+      while (!engine.replay(until, slices.limits())) {
+        onProgress({ now: engine.now, until });
+        await environment.yieldToEvents();
+        if (!isWanted()) return this.checkpoints.keep(engine);
+        if (!isFar(engine.now)) continue;
+        timeline.current.until = engine.now;
+        break;
+      }
+    } catch (error) {
+      onError(Math.max(0, engine.now - timeResolution));
+      throw error;
+    }
+    onArrival(engine);
+    this.lastDuration = environment.now() - began;
+  }
+
+  /** Returns an engine for an experiment. It is not used again afterwards. */
+  async spareEngineAt(at: Ms): Promise<InlineEngine> {
+    const engine = this.checkpoints.take(at, this.timeline.current.inputs);
+    const slices = seekSlices(this.environment, () => true);
+    await advanceInSlices(engine, at, slices);
+    return engine;
+  }
+
+  /** Returns a summary of the cluster at a time. A later preview cancels this one. */
+  preview(at: Ms, isWanted: () => boolean): Promise<ClusterPreview | undefined> {
+    const previews = (this.previews += 1);
+    const { inputs, until } = this.timeline.current;
+    return previewAt(this.checkpoints, Math.min(at, until), inputs, {
+      ...seekSlices(this.environment, () => isWanted() && this.previews === previews),
+      limits: () => sliceLimits(this.environment, spareMs),
+    });
+  }
+
+  workOnCheckpoints(openAt: Ms, real: number): void {
+    const { isOver } = sliceLimits(this.environment, spareMs);
+    this.checkpoints.workOn({ ...this.timeline.current, openAt }, real, isOver);
+  }
+}
