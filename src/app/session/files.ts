@@ -70,7 +70,7 @@ export async function openSessionText(text: string, file: string): Promise<void>
 
 async function openSession(session: SessionFile): Promise<void> {
   world.notice = undefined;
-  if (!(await world.openSession(session))) return;
+  if (!(await world.sessions.openSession(session))) return;
   // A notice about differences from the saved session takes priority.
   world.notice ??= { text: i18n.current.sessionImported, kind: 'good' };
   if ('result' in session)

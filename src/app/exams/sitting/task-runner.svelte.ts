@@ -106,7 +106,7 @@ export class TaskRunner {
         return saved.inputs;
       await world.openLesson(id, false, saved);
       // A new cluster in its place must not overwrite the saved one.
-      if (world.isNew) return undefined;
+      if (world.sessions.isNew) return undefined;
     }
     return world.lessonId === id ? (saved?.inputs ?? []) : undefined;
   }

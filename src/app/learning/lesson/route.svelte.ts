@@ -57,5 +57,5 @@ async function openSession(): Promise<void> {
   const asked = lessonInAddress();
   if (asked === world.lessonId) return;
   if (asked !== undefined) await world.openLesson(asked);
-  else if (location.hash === '') await world.openSandbox();
+  else if (location.hash === '') await world.sessions.openSandbox();
 }

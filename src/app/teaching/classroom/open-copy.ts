@@ -31,7 +31,7 @@ export async function openCopy({ id, position }: LearnerDetails): Promise<boolea
   if (lessonId !== undefined && !lesson) world.notify(messages.current.unknownLesson, 'bad');
   const { lesson: _, ...withoutLesson } = saved;
   const session = { ...(lesson ? saved : withoutLesson), at: saved.at ?? saved.until };
-  world.isNew = false;
+  world.sessions.isNew = false;
   world.isOpening = true;
   const refusal = await world.director?.open({ session, ...(lesson && { lesson }) });
   return refusal === undefined;

@@ -41,7 +41,8 @@
 
   void world.opened.then(async () => {
     // Otherwise the host would get the progress of the lesson that was open last.
-    if (missingLesson !== undefined && world.lessonId !== undefined) await world.openSandbox();
+    if (missingLesson !== undefined && world.lessonId !== undefined)
+      await world.sessions.openSandbox();
     post('ready', { language: settings.language, theme: settings.theme });
     if (missingLesson !== undefined) post('refused', { why: noLesson(missingLesson) });
     isReady = true;

@@ -21,7 +21,7 @@
     workerDownload.percent !== undefined || workerDownload.failures > 0,
   );
   /** A new session has nothing to replay, so it shows only that it is starting. */
-  const isStarting = $derived(isLong && isLoading && (world.isNew || isDownloading));
+  const isStarting = $derived(isLong && isLoading && (world.sessions.isNew || isDownloading));
 
   $effect(() => {
     if (!isBusy) return;

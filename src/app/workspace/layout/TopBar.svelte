@@ -78,7 +78,7 @@
     label={i18n.current.session}
     text={i18n.current.session}
     side="below"
-    onopen={() => void world.listEarlier()}
+    onopen={() => void world.sessions.listEarlier()}
   >
     {#if world.playback.isServed}
       <p class="served">{i18n.current.servedAbout}</p>
@@ -89,7 +89,7 @@
     {:else}
       <h3>{i18n.current.newWorld}</h3>
       {#each WORLDS as [name, word, purpose] (name)}
-        <button class="item" onclick={() => void world.openFresh(name)}>
+        <button class="item" onclick={() => void world.sessions.openFresh(name)}>
           <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
         </button>
       {/each}
@@ -116,11 +116,11 @@
     <button class="item" onclick={async () => (await transfer()).downloadHome()}>
       {i18n.current.downloadHome}
     </button>
-    {#if !world.playback.isServed && world.earlier.length > 0}
+    {#if !world.playback.isServed && world.sessions.earlier.length > 0}
       <hr />
       <h3>{i18n.current.earlierSessions}</h3>
-      {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
-        <button class="item" onclick={() => void world.openEarlier(each)}>
+      {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+        <button class="item" onclick={() => void world.sessions.openEarlier(each)}>
           <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
         </button>
       {/each}
