@@ -37,7 +37,7 @@ export interface CompiledStep {
   readonly questions: readonly Quiz[];
   readonly prediction: CompiledPrediction | undefined;
   /** Hints that appear automatically. */
-  readonly advice: readonly { readonly id: string; readonly when: CompiledExpression }[];
+  readonly automaticHints: readonly { readonly id: string; readonly when: CompiledExpression }[];
   /** The ids of the hints that are shown on request, in order. */
   readonly ladder: readonly string[];
   readonly quiz: Quiz | undefined;
@@ -94,7 +94,7 @@ const compileStep = (scope: LessonScope, step: Step): CompiledStep => ({
   questions: step.questions ?? [],
   goals: step.goals.map((goal) => compileGoal(scope, goal)),
   prediction: step.predict === undefined ? undefined : compilePrediction(scope, step.predict),
-  advice: step.hints.flatMap((hint) => compileAdvice(scope, hint)),
+  automaticHints: step.hints.flatMap((hint) => compileAutomaticHint(scope, hint)),
   ladder: step.hints.filter(({ when }) => when === undefined).map((hint) => hint.id),
   quiz: step.quiz,
   scene: compileScene(scope, step),
@@ -110,5 +110,5 @@ const compilePrediction = (scope: LessonScope, predict: Prediction): CompiledPre
   })),
 });
 
-const compileAdvice = (scope: LessonScope, { id, when }: Hint) =>
+const compileAutomaticHint = (scope: LessonScope, { id, when }: Hint) =>
   when === undefined ? [] : [{ id, when: scope.compile(when) }];

@@ -260,7 +260,7 @@ export class Progress {
     const { allow, deny } = this.permissions;
     const cue = current?.scene.cue;
     const diagram = current?.step.scene.diagram?.show;
-    const troubleAt = steps.flatMap(({ scene }) => scene.troubleAt);
+    const faultTimes = steps.flatMap(({ scene }) => scene.faultTimes);
     return {
       id: this.compiled.lesson.id,
       steps: this.compiled.steps.map(({ id }) => {
@@ -281,10 +281,10 @@ export class Progress {
       ...(quiz === undefined ? {} : { quiz }),
       ...(questions.length === 0 ? {} : { questions }),
       hints: current?.step.ladder ?? [],
-      advice: current?.advice ?? [],
+      advice: current?.shownAutomaticHints ?? [],
       ...(cue === undefined ? {} : { cue }),
       ...(diagram === undefined ? {} : { diagram }),
-      ...(troubleAt.length === 0 ? {} : { troubleAt }),
+      ...(faultTimes.length === 0 ? {} : { troubleAt: faultTimes }),
       names: this.variables.texts,
     };
   }

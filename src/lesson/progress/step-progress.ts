@@ -56,8 +56,8 @@ export class StepProgress {
     this.step = step;
     this.begunAt = begunAt;
     this.context = context;
-    this.automaticHints = step.advice.map((advice) => ({
-      ...advice,
+    this.automaticHints = step.automaticHints.map((hint) => ({
+      ...hint,
       isActive: false,
       since: begunAt,
       shownAt: undefined,
@@ -111,8 +111,8 @@ export class StepProgress {
       if (this.isTrue(prediction.done)) this.doneAt = now;
     }
     if (this.solvedAt !== undefined) return;
-    for (const advice of this.automaticHints) {
-      if (concerns(advice.when)) this.updateHint(advice, now);
+    for (const hint of this.automaticHints) {
+      if (concerns(hint.when)) this.updateHint(hint, now);
     }
     this.scene.evaluate(now, kind);
     this.stepGoals.evaluate(now, kind);
@@ -171,11 +171,11 @@ export class StepProgress {
     }
     if (this.stepGoals.advanceTo(now)) isChanged = true;
     this.recordCost();
-    for (const advice of this.automaticHints) {
-      const isShown = advice.shownAt !== undefined;
-      if (advice.isActive === isShown) continue;
-      if (now - advice.since < (isShown ? hintLingerMs : hintDelayMs)) continue;
-      advice.shownAt = isShown ? undefined : now;
+    for (const hint of this.automaticHints) {
+      const isShown = hint.shownAt !== undefined;
+      if (hint.isActive === isShown) continue;
+      if (now - hint.since < (isShown ? hintLingerMs : hintDelayMs)) continue;
+      hint.shownAt = isShown ? undefined : now;
       isChanged = true;
     }
     return isChanged;
@@ -207,7 +207,7 @@ export class StepProgress {
   }
 
   /** The hints that appeared automatically, newest last. */
-  get advice(): readonly string[] {
+  get shownAutomaticHints(): readonly string[] {
     if (this.solvedAt !== undefined) return [];
     const shown = this.automaticHints.filter(({ shownAt }) => shownAt !== undefined);
     return shown.sort((a, b) => (a.shownAt ?? 0) - (b.shownAt ?? 0)).map(({ id }) => id);
@@ -222,10 +222,10 @@ export class StepProgress {
     return expr.value(this.context.lookUp) === true;
   }
 
-  private updateHint(advice: AutomaticHint, now: Ms): void {
-    const isActive = this.isTrue(advice.when);
-    if (isActive === advice.isActive) return;
-    advice.isActive = isActive;
-    advice.since = now;
+  private updateHint(hint: AutomaticHint, now: Ms): void {
+    const isActive = this.isTrue(hint.when);
+    if (isActive === hint.isActive) return;
+    hint.isActive = isActive;
+    hint.since = now;
   }
 }

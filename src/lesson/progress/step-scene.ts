@@ -52,7 +52,7 @@ export class StepScene {
   }
 
   /** The times at which scripted faults were injected. */
-  get troubleAt(): readonly Ms[] {
+  get faultTimes(): readonly Ms[] {
     return [...this.injectedAt.values()];
   }
 

@@ -43,10 +43,12 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
         step.goals.map((each) => each.id),
       );
     if (hint === undefined) continue;
-    const advice = step.hints.filter(({ when }) => when !== undefined).map((each) => each.id);
-    if (step.hints.some((each) => each.id === hint) && !advice.includes(hint)) {
+    const automaticHints = step.hints
+      .filter(({ when }) => when !== undefined)
+      .map((each) => each.id);
+    if (step.hints.some((each) => each.id === hint) && !automaticHints.includes(hint)) {
       problems.add(place, `hint "${hint}" cannot be triggered: it has no "when"`);
-    } else known(place, 'hint', hint, advice);
+    } else known(place, 'hint', hint, automaticHints);
   }
 }
 

@@ -48,7 +48,8 @@ export function checkPodSpec(errors: Errors, spec: PodSpec, path: string): void 
   checkSpread(errors, spec.topologySpreadConstraints, child(path, 'topologySpreadConstraints'));
   checkNames(errors, spec, path);
   checkShared(errors, spec.tolerations, child(path, 'tolerations'), checkTolerations);
-  checkRest(errors, spec, path);
+  checkHostAliases(errors, spec, path);
+  checkPriorityAndRuntime(errors, spec, path);
 }
 
 function checkContainers(
@@ -185,13 +186,16 @@ function checkNames(errors: Errors, spec: PodSpec, path: string): void {
   if (spec.subdomain) checkRule(errors, child(path, 'subdomain'), spec.subdomain, isDnsLabel);
 }
 
-function checkRest(errors: Errors, spec: PodSpec, path: string): void {
+function checkHostAliases(errors: Errors, spec: PodSpec, path: string): void {
   spec.hostAliases?.forEach(({ ip, hostnames = [] }, index) => {
     const aliasPath = at(child(path, 'hostAliases'), index);
     if (!isIp(ip)) errors.push(invalid(child(aliasPath, 'ip'), ip, ipMessage));
     for (const [i, name] of hostnames.entries())
       checkRule(errors, at(child(aliasPath, 'hostnames'), i), name, isDnsSubdomain);
   });
+}
+
+function checkPriorityAndRuntime(errors: Errors, spec: PodSpec, path: string): void {
   if (spec.priorityClassName) {
     checkRule(errors, child(path, 'priorityClassName'), spec.priorityClassName, isDnsSubdomain);
   }

@@ -13,18 +13,18 @@ const NOTED_WITHIN = 5;
 export function visibleNarration(): readonly Activity[] {
   const { story } = world.model;
   if (world.lessonId === undefined) return story;
-  const { steps = [], troubleAt = [] } = world.lesson ?? {};
+  const { steps = [], troubleAt: faultTimes = [] } = world.lesson ?? {};
   const from = steps[0]?.begunAt;
   if (from === undefined) return none;
   const visible = story.filter(({ at }) => at >= from);
-  return troubleAt.length === 0
+  return faultTimes.length === 0
     ? visible
-    : visible.map((activity) => attributeFault(activity, troubleAt));
+    : visible.map((activity) => attributeFault(activity, faultTimes));
 }
 
 /** Attributes a fault to the lesson if the lesson injected it. */
-function attributeFault(activity: Activity, troubleAt: readonly number[]): Activity {
-  const isOwn = faults.has(activity.did) && troubleAt.some((at) => isNear(at, activity.at));
+function attributeFault(activity: Activity, faultTimes: readonly number[]): Activity {
+  const isOwn = faults.has(activity.did) && faultTimes.some((at) => isNear(at, activity.at));
   return isOwn ? { ...activity, by: SCRIPTED_FAULT_USER } : activity;
 }
 

@@ -13,9 +13,9 @@ const noClicks: readonly Click[] = [];
 /** Returns the attempt for a reject: its actions, then the buttons of its hint. */
 export function rejectAttempt({ words, files }: LessonSource, reject: Reject): Attempt {
   const { step, run, hint = '' } = reject;
-  const advice = words.en.steps[step]?.hints[hint] ?? [];
+  const hintText = words.en.steps[step]?.hints[hint] ?? [];
   const place = files.en.places.get(`${step}/hint/${hint}`);
-  const clicks = place === undefined ? noClicks : clicksIn(advice, place);
+  const clicks = place === undefined ? noClicks : clicksIn(hintText, place);
   return { step, actions: run, clicks, isExpected: (result) => matchesReject(reject, result) };
 }
 

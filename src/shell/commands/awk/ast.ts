@@ -35,7 +35,7 @@ export type Expression =
     }
   | {
       readonly type: 'choice';
-      readonly is: Expression;
+      readonly condition: Expression;
       readonly yes: Expression;
       readonly no: Expression;
     };
@@ -51,14 +51,14 @@ export type Statement =
   | { readonly type: 'block'; readonly body: readonly Statement[] }
   | {
       readonly type: 'if';
-      readonly is: Expression;
+      readonly condition: Expression;
       readonly yes: Statement;
       readonly no?: Statement;
     }
   | {
       readonly type: 'loop';
       readonly first?: Statement;
-      readonly is?: Expression;
+      readonly condition?: Expression;
       readonly step?: Statement;
       readonly body: Statement;
       /** True for `do … while`, whose body runs at least once. */

@@ -267,7 +267,7 @@ export class AwkInterpreter {
         return next;
       }
       case 'choice':
-        return this.evaluate(this.test(node.is) ? node.yes : node.no);
+        return this.evaluate(this.test(node.condition) ? node.yes : node.no);
       case 'binary':
         return this.binary(node);
     }
@@ -429,7 +429,7 @@ export class AwkInterpreter {
         this.effort.spend(printCost);
         return this.print(statement);
       case 'if': {
-        const branch = this.test(statement.is) ? statement.yes : statement.no;
+        const branch = this.test(statement.condition) ? statement.yes : statement.no;
         return branch === undefined ? undefined : this.execute(branch);
       }
       case 'loop':
@@ -456,7 +456,7 @@ export class AwkInterpreter {
 
   private loop({
     first,
-    is,
+    condition,
     step,
     body,
     isDoWhile: isLate,
@@ -464,7 +464,7 @@ export class AwkInterpreter {
     if (first !== undefined) this.execute(first);
     for (
       let isFirst = isLate === true;
-      isFirst || is === undefined || this.test(is);
+      isFirst || condition === undefined || this.test(condition);
       isFirst = false
     ) {
       const jump = this.execute(body);

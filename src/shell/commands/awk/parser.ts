@@ -118,14 +118,14 @@ class Parser {
     if (this.is('{')) return this.block();
     if (this.take('if')) return this.condition();
     if (this.take('while')) {
-      const is = this.bracketed();
-      return { type: 'loop', is, body: this.inner() };
+      const condition = this.bracketed();
+      return { type: 'loop', condition, body: this.inner() };
     }
     if (this.take('do')) {
       const body = this.inner();
       this.skipLines();
       this.expect('while');
-      return this.ended({ type: 'loop', body, is: this.bracketed(), isDoWhile: true });
+      return this.ended({ type: 'loop', body, condition: this.bracketed(), isDoWhile: true });
     }
     if (this.take('for')) return this.loop();
     return this.ended(this.simple());
@@ -138,19 +138,19 @@ class Parser {
 
   private bracketed(): Expression {
     this.expect('(');
-    const is = this.expression();
+    const condition = this.expression();
     this.expect(')');
-    return is;
+    return condition;
   }
 
   private condition(): Statement {
-    const is = this.bracketed();
+    const condition = this.bracketed();
     const yes = this.inner();
     const { at } = this;
     this.skipLines();
-    if (this.take('else')) return { type: 'if', is, yes, no: this.inner() };
+    if (this.take('else')) return { type: 'if', condition, yes, no: this.inner() };
     this.at = at;
-    return { type: 'if', is, yes };
+    return { type: 'if', condition, yes };
   }
 
   private loop(): Statement {
@@ -164,7 +164,7 @@ class Parser {
     }
     const first = this.is(';') ? undefined : this.simple();
     this.expect(';');
-    const is = this.is(';') ? undefined : this.expression();
+    const condition = this.is(';') ? undefined : this.expression();
     this.expect(';');
     const step = this.is(')') ? undefined : this.simple();
     this.expect(')');
@@ -172,7 +172,7 @@ class Parser {
       type: 'loop',
       body: this.inner(),
       ...(first === undefined ? {} : { first }),
-      ...(is === undefined ? {} : { is }),
+      ...(condition === undefined ? {} : { condition }),
       ...(step === undefined ? {} : { step }),
     };
   }
@@ -257,11 +257,11 @@ class Parser {
   }
 
   private choice(): Expression {
-    const is = this.operation(0);
-    if (!this.take('?')) return is;
+    const condition = this.operation(0);
+    if (!this.take('?')) return condition;
     const yes = this.nesting.within(() => this.expression());
     this.expect(':');
-    return { type: 'choice', is, yes, no: this.nesting.within(() => this.expression()) };
+    return { type: 'choice', condition, yes, no: this.nesting.within(() => this.expression()) };
   }
 
   private operation(level: number): Expression {
@@ -379,7 +379,7 @@ class Parser {
     if (only === undefined) throw this.fail();
     // A value in parentheses cannot be incremented or assigned, so wrap it in an expression.
     return only.type === 'field' || only.type === 'name' || only.type === 'item'
-      ? { type: 'choice', is: { type: 'number', value: 1 }, yes: only, no: only }
+      ? { type: 'choice', condition: { type: 'number', value: 1 }, yes: only, no: only }
       : only;
   }
 }

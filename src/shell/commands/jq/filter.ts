@@ -15,7 +15,7 @@ export type Filter =
   | { readonly type: 'object'; readonly entries: readonly (readonly [Filter, Filter])[] }
   | { readonly type: 'minus'; readonly of: Filter }
   | { readonly type: 'try'; readonly of: Filter; readonly otherwise?: Filter }
-  | { readonly type: 'if'; readonly is: Filter; readonly yes: Filter; readonly no: Filter }
+  | { readonly type: 'if'; readonly condition: Filter; readonly yes: Filter; readonly no: Filter }
   | {
       readonly type: 'binary';
       readonly operator: string;

@@ -280,14 +280,14 @@ class Parser {
   }
 
   private condition(): Filter {
-    const is = this.pipe();
+    const condition = this.pipe();
     this.expect('then');
     const yes = this.pipe();
     if (this.take('elif'))
-      return { type: 'if', is, yes, no: this.nesting.within(() => this.condition()) };
+      return { type: 'if', condition, yes, no: this.nesting.within(() => this.condition()) };
     const no = this.take('else') ? this.pipe() : identity;
     this.expect('end');
-    return { type: 'if', is, yes, no };
+    return { type: 'if', condition, yes, no };
   }
 
   private loop(type: 'reduce' | 'foreach'): Filter {

@@ -172,8 +172,8 @@ export class JqInterpreter {
     }
   }
 
-  protected *if({ is, yes, no }: Filter & { type: 'if' }, at: Item, scope?: Scope): Items {
-    for (const value of this.values(is, at.value, scope)) {
+  protected *if({ condition, yes, no }: Filter & { type: 'if' }, at: Item, scope?: Scope): Items {
+    for (const value of this.values(condition, at.value, scope)) {
       yield* this.run(isTrue(value) ? yes : no, at, scope);
     }
   }

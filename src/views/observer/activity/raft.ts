@@ -9,15 +9,15 @@ import { type ActivityDraft, draft, narratedMachine } from './draft.ts';
 /** Returns the draft for a member's new Raft status. `machines` still has the old status. */
 export function raftActivity(
   at: number,
-  is: RaftRecord,
+  record: RaftRecord,
   machines: MachineFactsByName,
 ): ActivityDraft | undefined {
-  const known = machines.get(is.machine)?.raft;
-  const was = known?.cluster === is.cluster ? known : undefined;
+  const known = machines.get(record.machine)?.raft;
+  const was = known?.cluster === record.cluster ? known : undefined;
   const machineAt = (ip = '') =>
     [...machines.values()].find(({ description }) => description.ip === ip);
   const draftFor = (did: ActivityType, otherIp?: string): ActivityDraft => {
-    const { term, voters } = is;
+    const { term, voters } = record;
     const up = voters.filter(({ ip }) => {
       const facts = machineAt(ip);
       return facts?.components.get('etcd')?.isRunning === true && !facts.isCableCut;
@@ -28,43 +28,46 @@ export function raftActivity(
       other,
       voters: voters.length,
       quorum: Math.floor(voters.length / 2) + 1,
-      reachable: machines.get(is.machine)?.isCableCut === true ? 1 : up.length,
+      reachable: machines.get(record.machine)?.isCableCut === true ? 1 : up.length,
     };
-    const about = `${is.machine}/${term}/${other}`;
-    return draft(at, 'etcd', did, { things: [narratedMachine(is.machine)], facts, about });
+    const about = `${record.machine}/${term}/${other}`;
+    return draft(at, 'etcd', did, { things: [narratedMachine(record.machine)], facts, about });
   };
-  const ipOf = (id: string) => is.voters.find((peer) => peer.id === id)?.ip;
-  if (is.role === 'leader') {
+  const ipOf = (id: string) => record.voters.find((peer) => peer.id === id)?.ip;
+  if (record.role === 'leader') {
     if (was !== undefined && was.role !== 'leader') return draftFor('elected');
-    const change = membershipChange(was, is);
+    const change = membershipChange(was, record);
     return change && draftFor(...change);
   }
   if (was === undefined) return undefined;
-  if (is.role === 'pre-candidate') return was.role === is.role ? undefined : draftFor('pre-voting');
-  if (is.role === 'candidate') return was.term === is.term ? undefined : draftFor('campaigning');
-  const hasVoted = is.vote !== '' && (is.vote !== was.vote || is.term !== was.term);
-  if (hasVoted) return draftFor('voted', ipOf(is.vote));
-  if (was.role === 'leader' && is.term === was.term) return draftFor('stepped-down');
+  if (record.role === 'pre-candidate')
+    return was.role === record.role ? undefined : draftFor('pre-voting');
+  if (record.role === 'candidate')
+    return was.term === record.term ? undefined : draftFor('campaigning');
+  const hasVoted = record.vote !== '' && (record.vote !== was.vote || record.term !== was.term);
+  if (hasVoted) return draftFor('voted', ipOf(record.vote));
+  if (was.role === 'leader' && record.term === was.term) return draftFor('stepped-down');
   // Following the member that it voted for needs no sentence.
-  const hasNewLeader = is.leader !== '' && is.leader !== was.leader && is.leader !== is.vote;
-  return hasNewLeader && is.role === 'follower'
-    ? draftFor('following', ipOf(is.leader))
+  const hasNewLeader =
+    record.leader !== '' && record.leader !== was.leader && record.leader !== record.vote;
+  return hasNewLeader && record.role === 'follower'
+    ? draftFor('following', ipOf(record.leader))
     : undefined;
 }
 
 function membershipChange(
   was: RaftView | undefined,
-  is: RaftRecord,
+  record: RaftRecord,
 ): readonly [ActivityType, string] | undefined {
   type Peers = RaftRecord['voters'];
   const onlyIn = (peers: Peers, others: Peers) =>
     peers.find(({ id }) => !others.some((other) => other.id === id));
-  const learner = onlyIn(is.learners, was?.learners ?? []);
+  const learner = onlyIn(record.learners, was?.learners ?? []);
   if (learner !== undefined) return ['learner-added', learner.ip];
   if (was === undefined) return undefined;
-  const voter = onlyIn(is.voters, was.voters);
+  const voter = onlyIn(record.voters, was.voters);
   if (voter !== undefined) return ['voter-added', voter.ip];
-  const gone = onlyIn([...was.voters, ...was.learners], [...is.voters, ...is.learners]);
+  const gone = onlyIn([...was.voters, ...was.learners], [...record.voters, ...record.learners]);
   return gone && ['member-removed', gone.ip];
 }
 

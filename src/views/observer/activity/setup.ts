@@ -62,7 +62,7 @@ function changeOf(
   }
 }
 
-function inventoryChange(was: InventoryRecord, is: InventoryRecord): SetupChange | undefined {
+function inventoryChange(was: InventoryRecord, record: InventoryRecord): SetupChange | undefined {
   const onlyIn = (one: InventoryRecord, other: InventoryRecord, field: 'version' | 'isHeld') =>
     one.packages
       .filter((each) => nodePackageOf(each.name) !== undefined && each[field])
@@ -72,21 +72,21 @@ function inventoryChange(was: InventoryRecord, is: InventoryRecord): SetupChange
       .map(({ name }) => name)
       .join(' ');
   for (const [did, names] of [
-    ['installed', onlyIn(is, was, 'version')],
-    ['uninstalled', onlyIn(was, is, 'version')],
-    ['held', onlyIn(is, was, 'isHeld')],
+    ['installed', onlyIn(record, was, 'version')],
+    ['uninstalled', onlyIn(was, record, 'version')],
+    ['held', onlyIn(record, was, 'isHeld')],
   ] as const) {
     if (names !== '') return { did, facts: { names } };
   }
   const before = settingsOf(was);
-  const changed = settingsOf(is).filter(({ isOn }, i) => isOn !== before[i]?.isOn);
+  const changed = settingsOf(record).filter(({ isOn }, i) => isOn !== before[i]?.isOn);
   if (changed.length > 0) {
     const facts = Object.fromEntries(changed.map(({ name, isOn }) => [name, Number(isOn)]));
     return { did: 'configured', facts };
   }
-  return was.hostname === is.hostname
+  return was.hostname === record.hostname
     ? undefined
-    : { did: 'renamed', facts: { name: is.hostname } };
+    : { did: 'renamed', facts: { name: record.hostname } };
 }
 
 function unitChange(
