@@ -1,4 +1,3 @@
-/** Separate from disks.ts, so that lazily loaded code can use it without the disks' contents. */
 import type { MachineDescription } from './index.ts';
 
 /** Returns the home directory of a machine's console user. */

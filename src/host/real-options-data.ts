@@ -14,7 +14,7 @@ export interface RealCommand {
 
 /** Returns the description of a real command, or undefined if its options are not listed. */
 export function realCommand(name: string): RealCommand | undefined {
-  const entry = table()
+  const entry = table
     .split(/\n(?! )/)
     .find((text) => text.slice(0, text.indexOf(':')).split(',').includes(name));
   if (entry === undefined) return undefined;
@@ -33,7 +33,7 @@ export function realCommand(name: string): RealCommand | undefined {
 }
 
 /** Each entry has the command's names, its fields, and its long options. */
-const table = (): string => `
+const table = `
 aa-status,apparmor_status: hint=usage letters=hv complaining enabled enforced json kill pretty-json
   process-mixed profiled special-unconfined verbose
 apk: hint=none letters=UVXadfhilpqrstuv allow-untrusted arch available cache-dir cache-max-age

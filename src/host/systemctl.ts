@@ -34,7 +34,7 @@ const options: OptionSpec = {
 };
 
 /** The verbs of the real systemctl that are not simulated. */
-const otherVerbs = (): readonly string[] =>
+const otherVerbs: readonly string[] =
   `add-requires add-wants bind cancel clean default edit emergency exit freeze get-default help hibernate
   hybrid-sleep import-environment isolate kexec link list-automounts list-dependencies list-jobs list-machines
   list-paths list-sockets list-timers log-level log-target mount-image preset preset-all rescue revert
@@ -61,7 +61,7 @@ export const systemctl = programWithOptions('systemctl', options, function* (pro
   const [verb = 'list-units', ...patterns] = words.operands;
   if (verb === 'list-units') return listUnits(process, systemd, words);
   if (verb === 'list-unit-files') return listUnitFiles(process, systemd, words);
-  if (otherVerbs().includes(verb)) return refuseNotSimulated(process, verb);
+  if (otherVerbs.includes(verb)) return refuseNotSimulated(process, verb);
   if (
     process.identity.uid !== 0 &&
     /(start|^stop|^kill|able|mask|reload|reexec|^reset-failed|^reboot|^poweroff|^halt)$/.test(verb)

@@ -4,29 +4,25 @@ import type { Process } from './process.ts';
 import { unsimulatedMessage } from './unsimulated.ts';
 
 /** A path that ends with a slash stands for a directory and everything in it. */
-const ofEveryLinux = (): string =>
-  `/etc/shadow /etc/mtab /etc/localtime /dev/pts/ /dev/tty /proc/net/ /proc/sys/kernel/ /proc/sys/vm/
+const ofEveryLinux = `/etc/shadow /etc/mtab /etc/localtime /dev/pts/ /dev/tty /proc/net/ /proc/sys/kernel/ /proc/sys/vm/
   /proc/sys/fs/ /proc/mounts /proc/filesystems /proc/stat /proc/diskstats /proc/partitions /proc/interrupts
   /proc/vmstat /proc/cgroups /proc/cmdline /proc/pressure/ /sys/devices/ /sys/block/ /sys/kernel/ /sys/class/`;
 
-const ofDistributions = (): string =>
+const ofDistributions =
   '/etc/profile /etc/profile.d/ /etc/shells /etc/issue /etc/motd /etc/nsswitch.conf /usr/share/';
 
-const ofServers = (): string =>
-  `/boot/ /dev/sda /dev/sda1 /dev/disk/ /etc/environment /etc/services /etc/protocols /etc/crontab /etc/cron.d/
+const ofServers = `/boot/ /dev/sda /dev/sda1 /dev/disk/ /etc/environment /etc/services /etc/protocols /etc/crontab /etc/cron.d/
   /etc/cron.daily/ /etc/login.defs /etc/logrotate.conf /etc/logrotate.d/ /etc/pam.d/ /etc/rsyslog.conf
   /etc/security/ /etc/skel/ /etc/ssh/ /etc/ssl/ /etc/sysctl.conf /etc/systemd/journald.conf /etc/udev/
   /etc/systemd/system.conf /etc/modprobe.d/ /lib/modules/ /usr/lib/modules/ /var/log/journal/ /var/log/wtmp
   /var/log/lastlog`;
 
-const ofUbuntuServers = (): string =>
-  `/etc/apparmor.d/ /etc/apt/sources.list /etc/apt/sources.list.d/ubuntu.sources /etc/apt/apt.conf.d/
+const ofUbuntuServers = `/etc/apparmor.d/ /etc/apt/sources.list /etc/apt/sources.list.d/ubuntu.sources /etc/apt/apt.conf.d/
   /etc/bash.bashrc /etc/cloud/ /etc/hosts.allow /etc/hosts.deny /etc/modules /etc/netplan/
   /etc/systemd/resolved.conf /run/systemd/resolve/ /var/lib/dpkg/ /var/log/apt/ /var/log/cloud-init.log
   /var/log/dmesg /var/log/dpkg.log /var/log/kern.log`;
 
-const ofRedHatServers = (): string =>
-  `/etc/bashrc /etc/chrony.conf /etc/NetworkManager/ /etc/pki/tls/ /etc/pki/ca-trust/ /var/log/audit/
+const ofRedHatServers = `/etc/bashrc /etc/chrony.conf /etc/NetworkManager/ /etc/pki/tls/ /etc/pki/ca-trust/ /var/log/audit/
   /var/log/cron /var/log/dnf.log`;
 
 function pathsOn({ files, container }: Process): string {
@@ -36,11 +32,11 @@ function pathsOn({ files, container }: Process): string {
     const ofPackages = has('/sbin/apk')
       ? '/etc/apk/ /etc/ssl/'
       : '/etc/apt/ /etc/bash.bashrc /var/lib/dpkg/';
-    return `${ofEveryLinux()} ${has('/etc/os-release') ? `${ofDistributions()} ${ofPackages}` : ''}`;
+    return `${ofEveryLinux} ${has('/etc/os-release') ? `${ofDistributions} ${ofPackages}` : ''}`;
   }
-  const ofSystem = has('/etc/redhat-release') ? ofRedHatServers() : ofUbuntuServers();
+  const ofSystem = has('/etc/redhat-release') ? ofRedHatServers : ofUbuntuServers;
   const ofRuntime = has('/usr/bin/containerd') ? '/var/lib/containerd/ /run/containerd/' : '';
-  return `${ofEveryLinux()} ${ofDistributions()} ${ofServers()} ${ofSystem} ${ofRuntime}`;
+  return `${ofEveryLinux} ${ofDistributions} ${ofServers} ${ofSystem} ${ofRuntime}`;
 }
 
 /** Returns a note if a missing path exists on the real system. */

@@ -6,8 +6,7 @@ import type { Files } from './files.ts';
 import type { Program } from './program.ts';
 
 /** The busybox applets in Docker's image and in Alpine. */
-const applets = (): string =>
-  `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzcat bzip2 cal chattr chpasswd cpio crond crontab
+const applets = `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzcat bzip2 cal chattr chpasswd cpio crond crontab
   cryptpw dc delgroup deluser dmesg dnsdomainname dos2unix factor fdisk findfs flock fsck fuser getopt getty
   groups halt hd hostid hwclock ifdown ifup insmod ionice iostat ipaddr ipcalc ipcs iplink ipneigh iproute
   iprule killall5 last link linux64 logger login logread losetup lsmod lsof lsusb lzcat lzma mdev mkfifo mknod
@@ -17,8 +16,7 @@ const applets = (): string =>
   uudecode uuencode who whois xzcat`;
 
 /** The essential programs of Debian and Ubuntu, which even their slim images have. */
-const essentials = (): string =>
-  `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors dmesg
+const essentials = `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors dmesg
   dpkg dpkg-deb dpkg-query factor findmnt flock fmt getconf getopt gpasswd groupadd groupdel groups hostid
   iconv ionice ipcs last ldconfig ldd link locale logger login logname lsblk lscpu mkfifo mknod
   mountpoint namei passwd pathchk perl pinky pr prlimit ptx renice runuser script sdiff service setpriv
@@ -26,25 +24,21 @@ const essentials = (): string =>
   useradd userdel usermod users vdir whereis who zdiff zgrep`;
 
 /** The additional programs of a Linux server. */
-const serverTools = (): string =>
-  `bzip2 cloud-init dmidecode ed ethtool fdisk file fuser htop iostat ip6tables ip6tables-restore ip6tables-save
+const serverTools = `bzip2 cloud-init dmidecode ed ethtool fdisk file fuser htop iostat ip6tables ip6tables-restore ip6tables-save
   ipset iptables-legacy iptables-nft ipvsadm logrotate lsattr lshw lsof lspci lvs
   mkfs mpstat mtr netplan networkctl nft parted patch pmap pstree resolvectl rsync sar screen sftp
   ssh-add ssh-agent ssh-copy-id ssh-keyscan strace systemd-analyze systemd-cgls systemd-cgtop systemd-run tmux
   tracepath unxz vmstat w xz zstd`;
 
 /** The programs of a server that only one family of distributions has. */
-const ubuntuTools = (): string =>
-  `aa-enabled aa-exec aa-teardown add-shell addgroup apt-config debconf deluser do-release-upgrade dpkg-divert
+const ubuntuTools = `aa-enabled aa-exec aa-teardown add-shell addgroup apt-config debconf deluser do-release-upgrade dpkg-divert
   dpkg-reconfigure ebtables growpart landscape-sysinfo netcat pidstat rsyslogd
   update-ca-certificates update-initramfs`;
-const redHatTools = (): string =>
-  `alternatives audit2allow auditctl ausearch authselect chcon chronyd dracut getsebool grub2-mkconfig nmcli
+const redHatTools = `alternatives audit2allow auditctl ausearch authselect chcon chronyd dracut getsebool grub2-mkconfig nmcli
   nmtui restorecon semodule setsebool update-ca-trust xfs_growfs xfs_info`;
 
 /** The programs of the base packages of both families: util-linux, systemd, kmod, LVM, iptables. */
-const baseTools = (): string =>
-  `blockdev busctl cal capsh cfdisk chattr chsh col depmod e2fsck fsck fstrim getcap getfacl hwclock info init
+const baseTools = `blockdev busctl cal capsh cfdisk chattr chsh col depmod e2fsck fsck fstrim getcap getfacl hwclock info init
   insmod ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft iptables-restore lastlog
   localectl loginctl losetup lvcreate lvdisplay lvextend lvm mkfs.ext4 mkfs.xfs modinfo newgrp partprobe ping6
   pvcreate pvs pwdx resize2fs runlevel setcap setfacl sfdisk sg slabtop systemd-cat systemd-delta
@@ -56,9 +50,9 @@ export function isUnsimulated(files: Files, name: string, isContainer: boolean):
   const isThere = (path: string) => files.stat(path) !== undefined;
   // An image without a shell has only its own program.
   if (!isThere('/bin/sh')) return false;
-  const ofImage = isThere('/bin/ash') ? applets() : essentials();
-  const ofFamily = isThere('/etc/redhat-release') ? redHatTools() : ubuntuTools();
-  return (isContainer ? ofImage : `${essentials()} ${serverTools()} ${baseTools()} ${ofFamily}`)
+  const ofImage = isThere('/bin/ash') ? applets : essentials;
+  const ofFamily = isThere('/etc/redhat-release') ? redHatTools : ubuntuTools;
+  return (isContainer ? ofImage : `${essentials} ${serverTools} ${baseTools} ${ofFamily}`)
     .split(/\s+/)
     .includes(name);
 }

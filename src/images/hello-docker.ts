@@ -2,7 +2,7 @@
 import type { Program } from '../host/index.ts';
 import { defineImage } from './define-image.ts';
 
-const message = (): string => `
+const message = `
 Hello from Docker!
 This message shows that your installation appears to be working correctly.
 
@@ -29,7 +29,7 @@ For more examples and ideas, visit:
 const hello: Program = {
   name: 'hello',
   *main(process) {
-    process.print(message());
+    process.print(message);
     return 0;
   },
 };

@@ -5,21 +5,21 @@ export const httpEchoFlags: SettingsDeclaration = {
   program: 'http-echo',
   kind: 'flag',
   simulated: 'text listen text\nint status-code',
-  notSimulated: () => 'bool version',
+  notSimulated: 'bool version',
 };
 
 export const whoamiFlags: SettingsDeclaration = {
   program: 'whoami',
   kind: 'flag',
   simulated: 'text port name',
-  notSimulated: () => 'bool verbose\ntext cert key cacert',
+  notSimulated: 'bool verbose\ntext cert key cacert',
 };
 
 export const kuardFlags: SettingsDeclaration = {
   program: 'kuard',
   kind: 'flag',
   simulated: 'text address',
-  notSimulated: () => `bool debug keygen-enable keygen-exit-on-complete
+  notSimulated: `bool debug keygen-enable keygen-exit-on-complete
 text debug-sitedata-dir tls-* keygen-* liveness-* readiness-*`,
 };
 
@@ -28,21 +28,21 @@ export const podinfoFlags: SettingsDeclaration = {
   kind: 'flag',
   simulated:
     'text host port ui-message ui-color level=info\nbool random-delay=false random-error=false',
-  notSimulated: () => 'bool h2c unhealthy unready version\ntext *',
+  notSimulated: 'bool h2c unhealthy unready version\ntext *',
 };
 
 export const agnhostFlags: SettingsDeclaration = {
   program: 'agnhost netexec',
   kind: 'flag',
   simulated: 'int http-port udp-port delay-shutdown\ntext http-override',
-  notSimulated: () => 'text sctp-port tls-cert-file tls-private-key-file udp-listen-addresses v',
+  notSimulated: 'text sctp-port tls-cert-file tls-private-key-file udp-listen-addresses v',
 };
 
 export const mongodFlags: SettingsDeclaration = {
   program: 'mongod',
   kind: 'flag',
   simulated: 'text bind_ip port dbpath\nbool bind_ip_all',
-  notSimulated: () => `bool auth noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
+  notSimulated: `bool auth noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
 text *`,
 };
 
@@ -50,7 +50,7 @@ export const memcachedFlags: SettingsDeclaration = {
   program: 'memcached',
   kind: 'flag',
   simulated: 'text listen port',
-  notSimulated: () => 'bool verbose daemon enable-sasl disable-evictions\ntext *',
+  notSimulated: 'bool verbose daemon enable-sasl disable-evictions\ntext *',
 };
 
 export const pythonFlags: SettingsDeclaration = {
@@ -59,29 +59,28 @@ export const pythonFlags: SettingsDeclaration = {
   prefix: '-',
   // No bytecode is written, and there are no site directories.
   simulated: 'bool u B s S q version\ntext c m',
-  notSimulated: () => 'bool b d E help i I O P v x\ntext W X check-hash-based-pycs',
+  notSimulated: 'bool b d E help i I O P v x\ntext W X check-hash-based-pycs',
 };
 
 export const pythonServerFlags: SettingsDeclaration = {
   program: 'python -m http.server',
   kind: 'flag',
   simulated: 'text bind directory',
-  notSimulated: () => 'bool cgi help\ntext protocol',
+  notSimulated: 'bool cgi help\ntext protocol',
 };
 
 export const mongoVariables: SettingsDeclaration = {
   program: 'the image mongo',
   kind: 'environment variable',
   simulated: '',
-  notSimulated: () => 'text MONGO_INITDB_*',
+  notSimulated: 'text MONGO_INITDB_*',
 };
 
 export const rabbitmqVariables: SettingsDeclaration = {
   program: 'the image rabbitmq',
   kind: 'environment variable',
   simulated: 'text RABBITMQ_NODE_PORT RABBITMQ_NODE_IP_ADDRESS',
-  notSimulated:
-    () => `text RABBITMQ_DEFAULT_* RABBITMQ_ERLANG_COOKIE RABBITMQ_NODENAME RABBITMQ_CONFIG_*
+  notSimulated: `text RABBITMQ_DEFAULT_* RABBITMQ_ERLANG_COOKIE RABBITMQ_NODENAME RABBITMQ_CONFIG_*
 text RABBITMQ_USE_LONGNAME RABBITMQ_SERVER_* RABBITMQ_MNESIA_* RABBITMQ_ENABLED_* RABBITMQ_LOG*`,
 };
 
@@ -89,8 +88,7 @@ export const wordpressVariables: SettingsDeclaration = {
   program: 'the image wordpress',
   kind: 'environment variable',
   simulated: 'text WORDPRESS_DB_HOST WORDPRESS_DB_USER WORDPRESS_DB_PASSWORD WORDPRESS_DB_NAME',
-  notSimulated:
-    () => `text WORDPRESS_DB_CHARSET WORDPRESS_DB_COLLATE WORDPRESS_TABLE_PREFIX WORDPRESS_DEBUG
+  notSimulated: `text WORDPRESS_DB_CHARSET WORDPRESS_DB_COLLATE WORDPRESS_TABLE_PREFIX WORDPRESS_DEBUG
 text WORDPRESS_CONFIG_EXTRA WORDPRESS_AUTH_* WORDPRESS_SECURE_* WORDPRESS_LOGGED_* WORDPRESS_NONCE_*`,
 };
 
@@ -99,6 +97,6 @@ export const cassandraVariables: SettingsDeclaration = {
   kind: 'environment variable',
   simulated: `text CASSANDRA_SEEDS CASSANDRA_CLUSTER_NAME CASSANDRA_DC CASSANDRA_RACK CASSANDRA_NUM_TOKENS
 text CASSANDRA_RPC_ADDRESS`,
-  notSimulated: () => `text CASSANDRA_LISTEN_ADDRESS CASSANDRA_BROADCAST_* CASSANDRA_ENDPOINT_SNITCH
+  notSimulated: `text CASSANDRA_LISTEN_ADDRESS CASSANDRA_BROADCAST_* CASSANDRA_ENDPOINT_SNITCH
 text CASSANDRA_START_RPC`,
 };

@@ -31,8 +31,7 @@ export interface SettingsDeclaration {
   /** Text that precedes each name, such as an annotation's domain. */
   readonly prefix?: string;
   readonly simulated: string;
-  /** A function, so that the long list is loaded only when a name is not in `simulated`. */
-  readonly notSimulated: () => string;
+  readonly notSimulated: string;
 }
 
 export interface DeclaredSetting {
@@ -73,7 +72,7 @@ function findSetting(list: string, name: string): DeclaredSetting | undefined {
 
 /** Returns a setting's type, or undefined if the real program has no such setting. */
 export const settingType = (declaration: SettingsDeclaration, name: string): string | undefined =>
-  (findSetting(declaration.simulated, name) ?? findSetting(declaration.notSimulated(), name))?.type;
+  (findSetting(declaration.simulated, name) ?? findSetting(declaration.notSimulated, name))?.type;
 
 /** Returns a sentence for each given setting that the real program has, but that has no effect here. */
 export function describeNotSimulated(
@@ -155,7 +154,7 @@ function lookUpPath(declaration: SettingsDeclaration, path: string): DeclaredPat
     const isSection =
       hasPathBelow(declaration.simulated, path) ||
       (findSetting(declaration.simulated, path) === undefined &&
-        hasPathBelow(declaration.notSimulated(), path));
+        hasPathBelow(declaration.notSimulated, path));
     found = { isSection, type: isSection ? 'map' : settingType(declaration, path) };
     paths.set(path, found);
   }

@@ -8,74 +8,71 @@
 import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 
-function advice(): Readonly<Record<string, string>> {
-  const cluster = 'A cluster is already running. Try kubectl get nodes.';
-  const onLaptop = "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
-  const ubuntu =
-    'This command is on the Rocky Linux servers of the world bare-rocky: ssh to one of them.';
-  const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
-  const editor = 'Use vi or nano.';
+const cluster = 'A cluster is already running. Try kubectl get nodes.';
+const onLaptop = "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
+const ubuntu =
+  'This command is on the Rocky Linux servers of the world bare-rocky: ssh to one of them.';
+const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
+const editor = 'Use vi or nano.';
 
-  return {
-    docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
-    'docker-compose': 'Compose is not simulated. Start each container with docker run.',
-    podman: `${onLaptop} On Ubuntu, install it with: sudo apt-get install podman`,
-    nerdctl: 'nerdctl is not simulated. Use docker on the laptop, or crictl and ctr on a node.',
-    buildah: 'Buildah is not simulated. Use podman build.',
-    ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
-    helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
-    minikube: 'Run it on the laptop.',
-    kind: cluster,
-    k3d: cluster,
-    k3s: cluster,
-    microk8s: cluster,
-    eksctl: `Clouds are not simulated. ${cluster}`,
-    gcloud: `Clouds are not simulated. ${cluster}`,
-    aws: `Clouds are not simulated. ${cluster}`,
-    az: `Clouds are not simulated. ${cluster}`,
-    terraform: `Clouds are not simulated. ${cluster}`,
-    k9s: 'k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.',
-    lens: 'Lens is not simulated. Use the cluster view.',
-    kubectx: 'Use kubectl config get-contexts and kubectl config use-context NAME.',
-    kubens: 'Use kubectl config set-context --current --namespace=NAME.',
-    stern: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
-    kustomize: 'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
-    oc: 'OpenShift is not simulated. Use kubectl.',
-    istioctl: 'Istio is not simulated.',
-    linkerd: 'Linkerd is not simulated.',
-    argocd: 'Argo CD is not simulated. Flux is: see the lesson on GitOps.',
-    flux: 'The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
-    git: 'Run it on the laptop.',
-    htpasswd: 'Install it with: sudo apt-get install apache2-utils',
-    yq: 'Install it with: sudo apt-get install yq',
-    'ssh-keygen':
-      'ssh-keygen is not simulated. All machines already accept your key: ssh worker-1.',
-    python: 'Python is not simulated on this machine. Use jq for JSON.',
-    python3: 'Python is not simulated on this machine. Use jq for JSON.',
-    node: 'Node.js is not simulated. Use jq for JSON.',
-    npm: 'Node.js is not simulated.',
-    go: 'Go is not simulated.',
-    java: 'Java is not simulated.',
-    make: 'make is not simulated. Run a script with bash FILE.',
-    adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
-    passwd: passwords,
-    chpasswd: passwords,
-    visudo: 'Write a file into /etc/sudoers.d instead.',
-    crontab: 'cron is not simulated. To keep swap off, remove its line from /etc/fstab.',
-    chronyc: 'chrony is not simulated: all clocks are synchronized. Check with timedatectl.',
-    lscpu: 'Use nproc, or cat /proc/cpuinfo.',
-    lsblk: 'Use df -h, and swapon --show.',
-    tree: 'Use find, or ls -R.',
-    emacs: editor,
-    code: editor,
-    yum: ubuntu,
-    dnf: ubuntu,
-    setenforce: ubuntu,
-    'firewall-cmd': ubuntu,
-    brew: 'Homebrew is not simulated. kubectl and the usual tools are already installed.',
-    snap: 'snap is not simulated. kubectl and the usual tools are already installed.',
-  };
-}
+const alternatives: Readonly<Record<string, string>> = {
+  docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
+  'docker-compose': 'Compose is not simulated. Start each container with docker run.',
+  podman: `${onLaptop} On Ubuntu, install it with: sudo apt-get install podman`,
+  nerdctl: 'nerdctl is not simulated. Use docker on the laptop, or crictl and ctr on a node.',
+  buildah: 'Buildah is not simulated. Use podman build.',
+  ctr: 'It comes with containerd, on the nodes: ssh worker-1 ctr -n k8s.io images ls.',
+  helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
+  minikube: 'Run it on the laptop.',
+  kind: cluster,
+  k3d: cluster,
+  k3s: cluster,
+  microk8s: cluster,
+  eksctl: `Clouds are not simulated. ${cluster}`,
+  gcloud: `Clouds are not simulated. ${cluster}`,
+  aws: `Clouds are not simulated. ${cluster}`,
+  az: `Clouds are not simulated. ${cluster}`,
+  terraform: `Clouds are not simulated. ${cluster}`,
+  k9s: 'k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.',
+  lens: 'Lens is not simulated. Use the cluster view.',
+  kubectx: 'Use kubectl config get-contexts and kubectl config use-context NAME.',
+  kubens: 'Use kubectl config set-context --current --namespace=NAME.',
+  stern: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
+  kustomize: 'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
+  oc: 'OpenShift is not simulated. Use kubectl.',
+  istioctl: 'Istio is not simulated.',
+  linkerd: 'Linkerd is not simulated.',
+  argocd: 'Argo CD is not simulated. Flux is: see the lesson on GitOps.',
+  flux: 'The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
+  git: 'Run it on the laptop.',
+  htpasswd: 'Install it with: sudo apt-get install apache2-utils',
+  yq: 'Install it with: sudo apt-get install yq',
+  'ssh-keygen': 'ssh-keygen is not simulated. All machines already accept your key: ssh worker-1.',
+  python: 'Python is not simulated on this machine. Use jq for JSON.',
+  python3: 'Python is not simulated on this machine. Use jq for JSON.',
+  node: 'Node.js is not simulated. Use jq for JSON.',
+  npm: 'Node.js is not simulated.',
+  go: 'Go is not simulated.',
+  java: 'Java is not simulated.',
+  make: 'make is not simulated. Run a script with bash FILE.',
+  adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
+  passwd: passwords,
+  chpasswd: passwords,
+  visudo: 'Write a file into /etc/sudoers.d instead.',
+  crontab: 'cron is not simulated. To keep swap off, remove its line from /etc/fstab.',
+  chronyc: 'chrony is not simulated: all clocks are synchronized. Check with timedatectl.',
+  lscpu: 'Use nproc, or cat /proc/cpuinfo.',
+  lsblk: 'Use df -h, and swapon --show.',
+  tree: 'Use find, or ls -R.',
+  emacs: editor,
+  code: editor,
+  yum: ubuntu,
+  dnf: ubuntu,
+  setenforce: ubuntu,
+  'firewall-cmd': ubuntu,
+  brew: 'Homebrew is not simulated. kubectl and the usual tools are already installed.',
+  snap: 'snap is not simulated. kubectl and the usual tools are already installed.',
+};
 
 /**
  * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
@@ -83,7 +80,6 @@ function advice(): Readonly<Record<string, string>> {
 export function adviceForMissing({ container, files }: Process, name: string): string | undefined {
   if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
-  const all = advice();
-  if (!isContainer && Object.hasOwn(all, name)) return all[name];
+  if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
   return isUnsimulated(files, name, isContainer) ? unsimulatedMessage(name) : undefined;
 }

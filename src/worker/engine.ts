@@ -5,7 +5,7 @@
 import type { Descriptions } from '../api/open-api.ts';
 import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
-import { type Progress, createProgress } from '../lesson/progress/progress.ts';
+import { Progress } from '../lesson/progress/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type ApiResponder, World, type WorldDefinition } from '../world/index.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
@@ -89,7 +89,8 @@ export class HistoryRecorder {
 
   /** Sets the lesson whose progress is tracked, or none. */
   setLesson(lesson: Lesson | undefined): void {
-    this.lesson = lesson === undefined ? undefined : createProgress(lesson, this.observer);
+    this.lesson =
+      lesson && new Progress(lesson, this.observer.cluster, this.observer.definition.openAt);
   }
 
   /** Starts a new advance by showing the entries that were held back. */

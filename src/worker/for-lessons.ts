@@ -1,6 +1,6 @@
 /**
  * The values that the page needs for lessons and the catalogue. They are not in protocol.ts, because
- * every value there is part of the first load.
+ * every value there is loaded before the page's first picture.
  */
 export { kubernetesVersion } from '../k8s/client/release.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';

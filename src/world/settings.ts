@@ -17,10 +17,10 @@ function declarationOf(program: string, options: OptionSpec): SettingsDeclaratio
     kind: 'flag',
     prefix: '',
     simulated: lines.join('\n'),
-    notSimulated: () =>
-      ['text', ...(realCommand(program)?.options.filter((one) => !names.includes(one)) ?? [])].join(
-        ' ',
-      ),
+    notSimulated: [
+      'text',
+      ...(realCommand(program)?.options.filter((one) => !names.includes(one)) ?? []),
+    ].join(' '),
   };
 }
 

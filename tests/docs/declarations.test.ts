@@ -27,7 +27,7 @@ test('each setting that is not simulated gives exactly one note, and a simulated
         [name, value],
       ]).length;
     return [
-      ...namesIn(declaration.notSimulated()).filter((name) => count(name, 'x') !== 1),
+      ...namesIn(declaration.notSimulated).filter((name) => count(name, 'x') !== 1),
       ...[...parseSettingList(declaration.simulated)]
         .filter(([name, { values }]) => count(name, values?.[0] ?? 'x') !== 0)
         .map(([name]) => name),

@@ -88,7 +88,7 @@ test('a real option that a command does not declare is refused as not simulated'
   const attempts = commandSettings.flatMap(({ program: name, notSimulated }) => {
     const program = worker.programs.get(name) as Program;
     const declared = optionNamesOf(program);
-    return [...parseSettingList(notSimulated()).keys()]
+    return [...parseSettingList(notSimulated).keys()]
       .filter((option) => !declared.includes(option))
       .map((option): Attempt => [program, option]);
   });

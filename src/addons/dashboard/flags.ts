@@ -9,7 +9,7 @@ int insecure-port port token-ttl
 ip bind-address insecure-bind-address
 list authentication-mode=token
 text metrics-provider=sidecar|none namespace`,
-  notSimulated: () => `bool disable-settings-authorizer logtostderr
+  notSimulated: `bool disable-settings-authorizer logtostderr
 int metric-client-check-period v
 text api-log-level apiserver-host default-cert-dir heapster-host kubeconfig locale-config
 text sidecar-host system-banner system-banner-severity tls-cert-file tls-key-file`,
@@ -19,7 +19,7 @@ export const scraperFlags: SettingsDeclaration = {
   program: 'metrics-sidecar',
   kind: 'flag',
   simulated: 'duration metric-resolution',
-  notSimulated: () => `bool logtostderr
+  notSimulated: `bool logtostderr
 duration metric-duration
 text db-file kubeconfig log-level namespace`,
 };
@@ -30,7 +30,7 @@ export const headlampFlags: SettingsDeclaration = {
   simulated: `bool in-cluster=true
 int port
 text plugins-dir=/headlamp/plugins`,
-  notSimulated: () => `bool dev enable-dynamic-clusters enable-helm insecure-ssl metrics-enabled
+  notSimulated: `bool dev enable-dynamic-clusters enable-helm insecure-ssl metrics-enabled
 bool oidc-use-access-token tracing-enabled watch-plugins-changes
 text base-url html-static-dir kubeconfig listen-addr log-level oidc-callback-url oidc-client-id
 text oidc-client-secret oidc-idp-issuer-url oidc-scopes otlp-endpoint proxy-urls service-name

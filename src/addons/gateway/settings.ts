@@ -10,7 +10,7 @@ export const fabricFlags: SettingsDeclaration = {
 text leader-election-lock-name=nginx-gateway-leader-election
 int health-port metrics-port=9113
 bool health-disable leader-election-disable metrics-disable=true product-telemetry-disable=true`,
-  notSimulated: () => `bool nginx-plus metrics-secure-serving snippets-filters help
+  notSimulated: `bool nginx-plus metrics-secure-serving snippets-filters help
 bool gateway-api-experimental-features gateway-api-inference-extension nginx-one-tls-skip-verify
 bool endpoint-picker-disable-tls endpoint-picker-tls-skip-verify usage-report-skip-verify
 bool usage-report-enforce-initial-report
@@ -30,8 +30,7 @@ text kubernetes.deployment.container.image.pullPolicy ipFamily=dual|ipv4
 text kubernetes.service.type kubernetes.service.externalTrafficPolicy
 text kubernetes.service.loadBalancerIP kubernetes.service.loadBalancerClass
 list kubernetes.service.nodePorts kubernetes.service.loadBalancerSourceRanges`,
-  notSimulated:
-    () => `bool disableHTTP2 disableSNIHostValidation kubernetes.deployment.container.debug
+  notSimulated: `bool disableHTTP2 disableSNIHostValidation kubernetes.deployment.container.debug
 int workerConnections
 map dnsResolver logging metrics nginxPlus rewriteClientIP telemetry kubernetes.daemonSet
 map kubernetes.deployment.autoscaling kubernetes.deployment.pod kubernetes.deployment.container.resources
@@ -47,7 +46,6 @@ export const fabricFeatures: SettingsDeclaration = {
   source: 'kinds and filters',
   simulated: `text HTTPRoute NginxGateway.logging.level=info
 text RequestHeaderModifier ResponseHeaderModifier RequestRedirect URLRewrite`,
-  notSimulated:
-    () => `text GRPCRoute ClientSettingsPolicy ObservabilityPolicy UpstreamSettingsPolicy
+  notSimulated: `text GRPCRoute ClientSettingsPolicy ObservabilityPolicy UpstreamSettingsPolicy
 text RequestMirror ExtensionRef`,
 };

@@ -39,7 +39,7 @@ text cors-expose-headers cors-max-age limit-rps limit-rpm limit-burst-multiplier
 text limit-whitelist upstream-vhost default-backend custom-http-errors enable-access-log
 text backend-protocol=HTTP|HTTPS|AUTO_HTTP|http|https|auto_http load-balance=round_robin
 text proxy-http-version=1.1 ssl-passthrough=false enable-modsecurity=false`,
-  notSimulated: () => `${otherInheritedSettings}
+  notSimulated: `${otherInheritedSettings}
 text auth-cache-duration auth-cache-key auth-keepalive auth-keepalive-requests
 text auth-keepalive-share-vars auth-keepalive-timeout auth-proxy-set-headers auth-snippet
 text auth-tls-error-page auth-tls-match-cn auth-tls-pass-certificate-to-upstream auth-tls-secret
@@ -68,7 +68,7 @@ text no-tls-redirect-locations no-auth-locations global-auth-url global-auth-met
 text global-auth-signin global-auth-signin-redirect-param global-auth-response-headers
 text global-auth-request-redirect global-auth-always-set-cookie
 text load-balance=round_robin proxy-http-version=1.1`,
-  notSimulated: () => `${otherInheritedSettings}
+  notSimulated: `${otherInheritedSettings}
 bool allow-backend-server-header disable-http-access-log disable-ipv6 disable-ipv6-dns
 bool disable-stream-access-log enable-aio-write enable-auth-access-log enable-brotli
 bool enable-multi-accept enable-ocsp enable-owasp-modsecurity-crs enable-serial-reloads enable-syslog
@@ -110,8 +110,7 @@ text configmap controller-class ingress-class watch-namespace publish-service pu
 text default-backend-service default-ssl-certificate validating-webhook
 text validating-webhook-certificate validating-webhook-key annotations-prefix=nginx.ingress.kubernetes.io
 text election-id=ingress-nginx-leader|ingress-controller-leader`,
-  notSimulated:
-    () => `bool deep-inspect disable-catch-all disable-full-test disable-svc-external-name
+  notSimulated: `bool deep-inspect disable-catch-all disable-full-test disable-svc-external-name
 bool enable-ssl-chain-completion enable-ssl-passthrough enable-topology-aware-routing
 bool metrics-per-host metrics-per-undefined-host profiling report-status-classes help
 bool add_dir_header alsologtostderr one_output skip_headers skip_log_headers
@@ -134,7 +133,7 @@ export const certgenFlags: SettingsDeclaration = {
   simulated: `bool patch-validating patch-mutating
 text host namespace secret-name cert-name key-name webhook-name patch-failure-policy
 text log-level=info log-format=json`,
-  notSimulated: () => 'text apiservice-name kubeconfig',
+  notSimulated: 'text apiservice-name kubeconfig',
 };
 
 /** Matches the settings that could refuse requests, so that leaving them out leaves a site open. */

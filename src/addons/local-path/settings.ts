@@ -7,7 +7,7 @@ export const localPathFlags: SettingsDeclaration = {
   program,
   kind: 'flag',
   simulated: 'bool debug=true d=true\ntext config provisioner-name=rancher.io/local-path',
-  notSimulated: () => `int deletion-retry-count provisioning-retry-count worker-threads
+  notSimulated: `int deletion-retry-count provisioning-retry-count worker-threads
 text configmap-name helper-image helper-pod-file kubeconfig namespace service-account-name`,
 };
 
@@ -16,7 +16,7 @@ export const localPathConfig: SettingsDeclaration = {
   kind: 'setting',
   source: 'config.json',
   simulated: 'list nodePathMap',
-  notSimulated: () => `int cmdTimeoutSeconds
+  notSimulated: `int cmdTimeoutSeconds
 map storageClassConfigs
 text setupCommand sharedFileSystemPath teardownCommand`,
 };
@@ -26,7 +26,7 @@ export const localPathParameters: SettingsDeclaration = {
   kind: 'setting',
   source: 'StorageClass parameters',
   simulated: 'text nodePath',
-  notSimulated: () => 'text pathPattern',
+  notSimulated: 'text pathPattern',
 };
 
 /** `volumeType` is an annotation of a claim, and `defaultVolumeType` one of a StorageClass. */
@@ -34,5 +34,5 @@ export const localPathAnnotations: SettingsDeclaration = {
   program,
   kind: 'annotation',
   simulated: 'text volumeType=hostPath defaultVolumeType=hostPath',
-  notSimulated: () => '',
+  notSimulated: '',
 };

@@ -7,7 +7,7 @@ export const controllerFlags: SettingsDeclaration = {
   simulated: `int port
 text namespace lb-class log-level=info ml-secret-name cert-service-name webhook-secret
 text webhook-mode=enabled tls-min-version=VersionTLS12`,
-  notSimulated: () => `bool enable-pprof disable-cert-rotation webhook-http2
+  notSimulated: `bool enable-pprof disable-cert-rotation webhook-http2
 text deployment cert-dir tls-cipher-suites kubeconfig`,
 };
 
@@ -17,6 +17,6 @@ export const speakerFlags: SettingsDeclaration = {
   simulated: `bool ignore-exclude-lb
 int port
 text namespace lb-class log-level=info node-name pod-name ml-labels ml-secret-key-path`,
-  notSimulated: () => `bool enable-pprof ml-wan-config
+  notSimulated: `bool enable-pprof ml-wan-config
 text host ml-bindaddr ml-bindport frrk8s-namespace kubeconfig`,
 };

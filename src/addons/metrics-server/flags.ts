@@ -9,8 +9,7 @@ duration metric-resolution
 int secure-port kubelet-port=0|10250 v=0|1|2
 list kubelet-preferred-address-types=InternalIP|InternalIP,ExternalIP,Hostname|InternalIP,Hostname,ExternalIP|InternalIP,Hostname,InternalDNS,ExternalDNS,ExternalIP
 text cert-dir=/tmp logging-format=text`,
-  notSimulated:
-    () => `bool audit-log-batch-throttle-enable audit-log-compress audit-log-truncate-enabled
+  notSimulated: `bool audit-log-batch-throttle-enable audit-log-compress audit-log-truncate-enabled
 bool audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled authentication-skip-lookup
 bool authentication-tolerate-lookup-failure contention-profiling help log-json-split-stream
 bool deprecated-kubelet-completely-insecure permit-address-sharing permit-port-sharing profiling

@@ -17,7 +17,7 @@ interface Module {
 }
 
 /** The modules of Ubuntu's 6.8 kernel that cluster setup guides use. */
-const modules = (): Readonly<Record<string, Module>> => ({
+const modules: Readonly<Record<string, Module>> = {
   llc: { size: 16384 },
   stp: { size: 16384, needs: ['llc'] },
   bridge: { size: 425984, needs: ['stp', 'llc'] },
@@ -49,7 +49,7 @@ const modules = (): Readonly<Record<string, Module>> => ({
   nbd: { size: 65536 },
   rbd: { size: 126976 },
   nfs: { size: 569344 },
-});
+};
 
 /** Returns the names of the loaded modules, most recent first. */
 export const loadedModules = (files: Files): readonly string[] =>
@@ -63,7 +63,7 @@ const canonicalName = (name: string): string => name.replaceAll('-', '_');
 
 /** Loads a module and its dependencies. Returns false if there is no such module. */
 export function loadModule(files: Files, name: string): boolean {
-  const all = modules();
+  const all = modules;
   const module = all[canonicalName(name)];
   if (module === undefined) return false;
   const loaded = loadedModules(files);
@@ -84,7 +84,7 @@ export function unloadModule(files: Files, name: string): string | undefined {
   const own = canonicalName(name);
   const users = usersOf(own, loaded);
   if (users.length > 0) return `modprobe: FATAL: Module ${own} is in use by: ${users.join(' ')}`;
-  for (const path of Object.keys(modules()[own]?.parameters ?? {})) {
+  for (const path of Object.keys(modules[own]?.parameters ?? {})) {
     files.remove(`/proc/sys/${path.slice(0, path.lastIndexOf('/'))}`);
   }
   write(
@@ -95,14 +95,14 @@ export function unloadModule(files: Files, name: string): string | undefined {
 }
 
 const usersOf = (name: string, loaded: readonly string[]): readonly string[] =>
-  loaded.filter((other) => modules()[other]?.needs?.includes(name));
+  loaded.filter((other) => modules[other]?.needs?.includes(name));
 
 function write(files: Files, loaded: readonly string[]): void {
   const lines = loaded.map((name, i) => {
     const users = usersOf(name, loaded);
     const by = users.length === 0 ? '-' : `${users.join(',')},`;
     const address = `0xffffffffc0${(0x10_00 * (loaded.length - i)).toString(16).padStart(6, '0')}`;
-    return `${name} ${modules()[name]?.size ?? 0} ${users.length} ${by} Live ${address}\n`;
+    return `${name} ${modules[name]?.size ?? 0} ${users.length} ${by} Live ${address}\n`;
   });
   files.write(modulesPath, lines.join(''));
 }

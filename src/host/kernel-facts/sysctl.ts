@@ -50,8 +50,7 @@ export function parameterFiles(files: Files): readonly string[] {
 }
 
 /** The parameters at boot, including the values that Ubuntu's own files would set. */
-const defaultParameters =
-  (): string => `fs.file-max = 9223372036854775807|fs.inotify.max_user_instances = 128
+const defaultParameters = `fs.file-max = 9223372036854775807|fs.inotify.max_user_instances = 128
 fs.inotify.max_user_watches = 29463|fs.protected_fifos = 1|fs.protected_hardlinks = 1
 fs.protected_regular = 2|fs.protected_symlinks = 1|kernel.apparmor_restrict_unprivileged_userns = 1
 kernel.keys.root_maxbytes = 25000000|kernel.keys.root_maxkeys = 1000000|kernel.kptr_restrict = 1
@@ -71,14 +70,14 @@ vm.panic_on_oom = 0|vm.swappiness = 60`;
 
 /** Returns a parameter's value at boot, which is also its value in a new network namespace. */
 export const defaultParameter = (name: string): string | undefined =>
-  defaultParameters()
+  defaultParameters
     .split(/[|\n]/)
     .find((line) => line.startsWith(`${name} = `))
     ?.slice(name.length + 3);
 
 /** Creates the parameters that do not exist yet. At boot that is all of them. */
 export function startParameters(files: Files): void {
-  for (const line of defaultParameters().split(/[|\n]/)) {
+  for (const line of defaultParameters.split(/[|\n]/)) {
     const [name = '', value = ''] = line.split(' = ');
     const path = parameterPath(name);
     if (files.read(path) !== undefined) continue;

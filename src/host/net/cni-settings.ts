@@ -11,6 +11,6 @@ export const cniPlugins: SettingsDeclaration = {
   kind: 'plugin',
   source: '/etc/cni/net.d',
   simulated: 'text bridge flannel host-local loopback portmap',
-  notSimulated: () =>
+  notSimulated:
     'text bandwidth dhcp dummy firewall host-device ipvlan macvlan ptp sbr static tap tuning vlan vrf',
 };

@@ -4,9 +4,8 @@
  */
 
 /** Docker Hub's official images. */
-export const officialImages = (): ReadonlySet<string> =>
-  new Set(
-    `adminer aerospike almalinux alpine amazoncorretto amazonlinux arangodb archlinux bash bonita buildpack-deps
+export const officialImages: ReadonlySet<string> = new Set(
+  `adminer aerospike almalinux alpine amazoncorretto amazonlinux arangodb archlinux bash bonita buildpack-deps
   busybox caddy cassandra chronograf cirros clearlinux clojure composer consul couchbase couchdb crate dart
   debian docker drupal eclipse-mosquitto eclipse-temurin eggdrop elasticsearch elixir emqx erlang fedora flink
   fluentd friendica gazebo gcc geonetwork ghost golang gradle groovy haproxy haskell haxe hello-world hitch
@@ -17,7 +16,7 @@ export const officialImages = (): ReadonlySet<string> =>
   redis redmine registry rethinkdb rocket.chat rockylinux ros ruby rust sapmachine scratch silverpeas solr
   sonarqube spark spiped storm swift swipl telegraf tomcat tomee traefik ubuntu unit varnish vault websphere-liberty
   wordpress xwiki yourls znc zookeeper`.split(/\s+/),
-  );
+);
 
 /** Whether a host is one of the registries that the simulated images come from. */
 export const isKnownRegistry = (host: string): boolean =>
@@ -31,7 +30,7 @@ export const isKnownRegistry = (host: string): boolean =>
  * Simplified (Container images): The well-known mirrors of Docker Hub and registry.k8s.io all work,
  * also those that have closed or need an account.
  */
-const mirrors = (): readonly (readonly [RegExp, string])[] => [
+const mirrors: readonly (readonly [RegExp, string])[] = [
   [/^(m\.daocloud\.io|swr\.cn-north-4\.myhuaweicloud\.com\/ddn-k8s)\//, ''],
   [/^registry(\.cn-\w+)?\.aliyuncs\.com\/google_containers\//, 'registry.k8s.io/'],
   [/^k8s(-gcr)?\.(m\.daocloud\.io|nju\.edu\.cn|dockerproxy\.(com|net))\//, 'registry.k8s.io/'],
@@ -54,7 +53,7 @@ const mirrors = (): readonly (readonly [RegExp, string])[] => [
 
 /** Returns the repositories that a location may stand for, the most likely first. */
 export function originsOf(location: string): readonly string[] {
-  const mirror = mirrors().find(([start]) => start.test(location));
+  const mirror = mirrors.find(([start]) => start.test(location));
   if (mirror === undefined) return [location];
   const origin = location.replace(...mirror);
   // Aliyun flattens paths such as coredns/coredns. Hub mirrors accept official images' short names.

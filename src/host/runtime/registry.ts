@@ -54,7 +54,7 @@ export class ImageRegistry {
     // All official images are known, but any other repository may really exist.
     const [, official] = /^docker\.io\/(?:library\/)?([^/]+)$/.exec(origins[0] ?? '') ?? [];
     if (official === undefined) return 'lacking';
-    if (officialImages().has(official) && origins[0]?.includes('/library/') === true)
+    if (officialImages.has(official) && origins[0]?.includes('/library/') === true)
       return 'lacking';
     return /^([\w-]+\.)?docker\.io\//.test(location) ? 'denied' : 'not-found';
   }

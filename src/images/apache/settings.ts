@@ -9,7 +9,7 @@ export const apacheDirectives: SettingsDeclaration = {
   simulated: `text listen serverroot servername documentroot directoryindex pidfile user group
 text include includeoptional loadmodule errorlog customlog typesconfig options
 text <ifmodule <directory require=all-granted|all-denied allowoverride=none loglevel=warn`,
-  notSimulated: () => `text <auth* <directorymatch <else* <files* <if* <limit* <location* <proxy*
+  notSimulated: `text <auth* <directorymatch <else* <files* <if* <limit* <location* <proxy*
 text <require* <virtualhost <macro accept* accessfilename action add* alias* allow* asyncrequestworkerfactor auth*
 text balancer* browsermatch* bufferedlogs cache* cgi* chrootdir contentdigest coredumpdirectory dav*
 text default* define deflate* deny directory* enablemmap enablesendfile error errordocument
@@ -29,7 +29,7 @@ export const apacheFlags: SettingsDeclaration = {
   kind: 'flag',
   prefix: '-',
   simulated: 'bool v V t\ntext f c C D=FOREGROUND',
-  notSimulated: () => 'bool h l L S M T X\ntext d e E k',
+  notSimulated: 'bool h l L S M T X\ntext d e E k',
 };
 
 export const benchmarkFlags: SettingsDeclaration = {
@@ -37,5 +37,5 @@ export const benchmarkFlags: SettingsDeclaration = {
   kind: 'flag',
   prefix: '-',
   simulated: 'bool V q\nint n c s t\ntext H',
-  notSimulated: () => 'bool k w i d S l r h I\ntext b B p u T v x y z C A P X g e m Z f E',
+  notSimulated: 'bool k w i d S l r h I\ntext b B p u T v x y z C A P X g e m Z f E',
 };

@@ -10,7 +10,7 @@ export const mysqldOptions: SettingsDeclaration = {
   kind: 'setting',
   source: 'my.cnf and the command line',
   simulated,
-  notSimulated: () => `text activate-* admin-* allow-* archive authentication-* auto-* autocommit
+  notSimulated: `text activate-* admin-* allow-* archive authentication-* auto-* autocommit
 text automatic-* back-log basedir big-tables binlog-* blackhole block-* bulk-* caching-* character-*
 text check-* chroot collation-server completion-type concurrent-insert connect-timeout connection-*
 text console core-file create-* cte-* daemonize default-* defaults-* delay* disable* disconnect-*
@@ -36,7 +36,7 @@ export const mariadbdOptions: SettingsDeclaration = {
   kind: 'setting',
   source: 'my.cnf and the command line',
   simulated,
-  notSimulated: () => 'text *',
+  notSimulated: 'text *',
 };
 
 export const mysqlVariables: SettingsDeclaration = {
@@ -46,8 +46,7 @@ export const mysqlVariables: SettingsDeclaration = {
 text MYSQL_ROOT_HOST MYSQL_DATABASE MYSQL_USER MYSQL_PASSWORD MARIADB_ROOT_PASSWORD
 text MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD MARIADB_ROOT_HOST
 text MARIADB_DATABASE MARIADB_USER MARIADB_PASSWORD TZ=UTC|Etc/UTC`,
-  notSimulated:
-    () => `text MYSQL_ONETIME_PASSWORD MYSQL_INITDB_SKIP_TZINFO MARIADB_INITDB_SKIP_TZINFO
+  notSimulated: `text MYSQL_ONETIME_PASSWORD MYSQL_INITDB_SKIP_TZINFO MARIADB_INITDB_SKIP_TZINFO
 text MARIADB_ROOT_PASSWORD_HASH MARIADB_PASSWORD_HASH MARIADB_AUTO_UPGRADE MARIADB_MYSQL_LOCALHOST_*
 text MARIADB_DISABLE_UPGRADE_BACKUP MARIADB_REPLICATION_* MARIADB_MASTER_HOST MARIADB_HEALTHCHECK_GRANTS`,
 };
@@ -59,8 +58,7 @@ export const mysqlClientFlags: SettingsDeclaration = {
   simulated: `text host port user database execute socket protocol connect-timeout defaults-file
 text defaults-extra-file default-character-set=utf8|utf8mb4
 bool password table batch silent skip-column-names force version no-auto-rehash no-defaults`,
-  notSimulated:
-    () => `bool help auto-* binary-* column-* comments compress debug* enable-* vertical html
+  notSimulated: `bool help auto-* binary-* column-* comments compress debug* enable-* vertical html
 bool xml named-commands ignore-spaces local-infile no-beep line-numbers skip-* unbuffered one-database
 bool pager quick raw reconnect get-server-public-key safe-updates i-am-a-dummy verbose wait syslog
 bool show-warnings sigint-ignore connect-expired-password relative ssl

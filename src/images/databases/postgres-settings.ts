@@ -9,7 +9,7 @@ export const postgresParameters: SettingsDeclaration = {
   simulated: `text listen_addresses unix_socket_directories config_file hba_file data_directory
 int port max_connections=100
 text shared_buffers=128MB timezone=UTC|Etc/UTC log_timezone=UTC|Etc/UTC`,
-  notSimulated: () => `bool ssl fsync hot_standby logging_collector jit autovacuum full_page_writes
+  notSimulated: `bool ssl fsync hot_standby logging_collector jit autovacuum full_page_writes
 text allow_* application_name archive_* array_nulls authentication_timeout autovacuum_* backend_*
 text backslash_quote backtrace_* bgwriter_* bonjour* bytea_output check* client_* cluster_name commit_*
 text compute_query_id constraint_exclusion cpu_* createrole_* cursor_* data_* datestyle db_* deadlock_*
@@ -31,7 +31,7 @@ export const postgresFlags: SettingsDeclaration = {
   kind: 'flag',
   prefix: '-',
   simulated: 'text c D h k p N B\nbool i',
-  notSimulated: () => 'bool e E F j l O P s T\ntext C d f r S t W',
+  notSimulated: 'bool e E F j l O P s T\ntext C d f r S t W',
 };
 
 export const postgresVariables: SettingsDeclaration = {
@@ -39,7 +39,7 @@ export const postgresVariables: SettingsDeclaration = {
   kind: 'environment variable',
   simulated: `text POSTGRES_PASSWORD POSTGRES_USER POSTGRES_DB POSTGRES_HOST_AUTH_METHOD PGDATA PGPORT
 text TZ=UTC|Etc/UTC`,
-  notSimulated: () => 'text POSTGRES_INITDB_ARGS POSTGRES_INITDB_WALDIR',
+  notSimulated: 'text POSTGRES_INITDB_ARGS POSTGRES_INITDB_WALDIR',
 };
 
 export const psqlFlags: SettingsDeclaration = {
@@ -48,7 +48,6 @@ export const psqlFlags: SettingsDeclaration = {
   simulated: `text host port username dbname command file timeout
 text set=ON_ERROR_STOP=1|ON_ERROR_STOP=on variable=ON_ERROR_STOP=1|ON_ERROR_STOP=on
 bool tuples-only no-align quiet list version no-psqlrc no-password password no-readline`,
-  notSimulated:
-    () => `bool help echo-* single-* csv html expanded field-separator-zero record-separator-zero
+  notSimulated: `bool help echo-* single-* csv html expanded field-separator-zero record-separator-zero
 text log-file output field-separator pset record-separator table-attr`,
 };

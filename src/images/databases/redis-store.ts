@@ -275,7 +275,7 @@ export const notSimulatedReply = (what: string): string =>
   `(error) ERR ${what} is not simulated in Kubarium`;
 
 /** The real commands that people may type, besides the simulated ones. */
-const otherCommands = (): string[] =>
+const otherCommands: string[] =
   `acl bgrewriteaof bitcount blpop brpop client cluster command copy debug discard dump eval exec expireat
   expiretime failover function geoadd getbit getdel getex getrange getset hdel hello hexists hget hgetall
   hincrby hkeys hlen hmget hmset hscan hset hsetnx hvals incrbyfloat lastsave latency lindex linsert lmove
@@ -286,7 +286,7 @@ const otherCommands = (): string[] =>
   zcard zcount zincrby zrange zrangebyscore zrank zrem zrevrange zscore`.split(/\s+/);
 
 function unknownCommandReply([name = '', ...rest]: readonly string[]): string {
-  if (otherCommands().includes(name.toLowerCase())) return notSimulatedReply(name.toUpperCase());
+  if (otherCommands.includes(name.toLowerCase())) return notSimulatedReply(name.toUpperCase());
   const args = rest.map((word) => `'${word}' `).join('');
   return `(error) ERR unknown command '${name}', with args beginning with: ${args}`;
 }

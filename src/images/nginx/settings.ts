@@ -25,15 +25,16 @@ text ssl_verify_client=off proxy_ssl_verify=off http2=off ssi=off proxy_cache=of
 const parameters = `listen.http2 listen.quic listen.proxy_protocol listen.unix
 text server.max_fails server.fail_timeout server.max_conns server.resolve`;
 
+const otherDirectives = [...parseDirectiveTable(directiveTable).keys()].filter(
+  (name) => !parseSettingList(simulated).has(name),
+);
+
 export const nginxDirectives: SettingsDeclaration = {
   program: 'nginx',
   kind: 'directive',
   simulated,
-  notSimulated: () => {
-    const names = [...parseDirectiveTable(directiveTable).keys()];
-    return `text ${names.filter((name) => !parseSettingList(simulated).has(name)).join(' ')}
-text js_* geoip_* image_filter* xslt_* xml_entities otel_* ${parameters}`;
-  },
+  notSimulated: `text ${otherDirectives.join(' ')}
+text js_* geoip_* image_filter* xslt_* xml_entities otel_* ${parameters}`,
 };
 
 /** Lists a configuration's directives, and the parameters of `listen` and `server`. */
@@ -57,8 +58,7 @@ text remote_addr remote_port remote_user request request_body request_filename r
 text request_method request_time request_uri scheme server_addr server_name server_port server_protocol
 text status time_iso8601 time_local upstream_addr upstream_http_* upstream_response_length
 text upstream_response_time upstream_status uri`,
-  notSimulated:
-    () => `text ancient_browser connection_time connections_* date_gmt date_local fastcgi_*
+  notSimulated: `text ancient_browser connection_time connections_* date_gmt date_local fastcgi_*
 text geoip_* gzip_ratio http2 http3 invalid_referer limit_conn_status limit_rate limit_req_status
 text modern_browser msie otel_* proxy_add_via proxy_port proxy_protocol_* realip_remote_port
 text realpath_root request_body_file request_completion secure_link secure_link_expires sent_http_*

@@ -12,5 +12,5 @@ export const registrySettings: SettingsDeclaration = {
     text health.storagedriver.interval health.storagedriver.threshold
     bool storage.delete.enabled storage.maintenance.readonly.enabled health.storagedriver.enabled
     list http.headers.*`,
-  notSimulated: () => 'text *',
+  notSimulated: 'text *',
 };

@@ -134,7 +134,7 @@ spec:
   {{- end }}
 `;
 
-const notes = (): string => `${notesHeader}
+const notes = `${notesHeader}
 Redis listens at {{ include "redis.fullname" . }}-master.{{ .Release.Namespace }}, port 6379. To connect, run:
 {{ if .Values.auth.enabled }}
   export REDIS_PASSWORD=$(kubectl get secret -n {{ .Release.Namespace }} {{ include "redis.fullname" . }} -o jsonpath='{.data.redis-password}' | base64 -d)
@@ -155,7 +155,7 @@ export const redisChart = (): ChartSource => ({
   ],
   files: () => ({
     'values.yaml': values(),
-    'templates/NOTES.txt': notes(),
+    'templates/NOTES.txt': notes,
     'templates/_helpers.tpl': namedTemplates('redis'),
     'templates/master.yaml': objectsOf('master'),
     'templates/replicas.yaml': `{{- if eq .Values.architecture "replication" }}\n${objectsOf('replica')}{{- end }}\n`,

@@ -7,7 +7,7 @@ import { containerdRelease, earlierContainerd } from '../../host/runtime/contain
 import { containerdPackage, runcPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
-const configuration = (): string => `#   Copyright 2018-2022 Docker Inc.
+const configuration = `#   Copyright 2018-2022 Docker Inc.
 
 #   Licensed under the Apache License, Version 2.0 (the "License");
 
@@ -30,7 +30,7 @@ disabled_plugins = ["cri"]
 #  level = "info"
 `;
 
-const service = (): string => `[Unit]
+const service = `[Unit]
 Description=Docker Application Container Engine
 Documentation=https://docs.docker.com
 After=network-online.target containerd.service
@@ -49,7 +49,7 @@ WantedBy=multi-user.target
 /** The files of Docker's daemon, shared by docker-ce and docker.io. */
 export const dockerdFiles = (): FileTable => ({
   '/usr/bin/dockerd': executable('dockerd'),
-  '/usr/lib/systemd/system/docker.service': service(),
+  '/usr/lib/systemd/system/docker.service': service,
 });
 
 const keyOf = (isRpm: boolean): Repository['key'] => ({
@@ -73,7 +73,7 @@ export function dockerPackages(isRpm: boolean): Repository {
     files: {
       ...containerdPackage(release),
       ...runcPackage(),
-      '/etc/containerd/config.toml': configuration(),
+      '/etc/containerd/config.toml': configuration,
     },
     settings: ['/etc/containerd/config.toml'],
     units: ['containerd'],

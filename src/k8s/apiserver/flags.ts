@@ -28,7 +28,7 @@ text kubelet-client-certificate kubelet-client-key proxy-client-cert-file proxy-
 text requestheader-client-ca-file service-account-signing-key-file service-cluster-ip-range
 text service-node-port-range storage-backend=etcd3 tls-cert-file tls-private-key-file
 text token-auth-file`,
-  notSimulated: () => `${servingFlags()}
+  notSimulated: `${servingFlags}
 bool aggregator-reject-forwarding-redirect audit-log-batch-throttle-enable audit-log-compress
 bool audit-log-truncate-enabled audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled
 bool emulation-forward-compatible enable-aggregator-routing enable-logs-handler

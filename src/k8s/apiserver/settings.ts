@@ -8,7 +8,7 @@ export const encryptionProviders: SettingsDeclaration = {
   kind: 'setting',
   source: 'the providers of an EncryptionConfiguration',
   simulated: 'map aescbc aesgcm secretbox identity',
-  notSimulated: () => 'map kms',
+  notSimulated: 'map kms',
 };
 
 export const admissionPlugins: SettingsDeclaration = {
@@ -22,8 +22,7 @@ bool NamespaceAutoProvision NamespaceLifecycle NodeRestriction PersistentVolumeC
 bool PodNodeSelector PodSecurity Priority ResourceQuota RuntimeClass ServiceAccount
 bool StorageObjectInUseProtection TaintNodesByCondition ValidatingAdmissionPolicy
 bool ValidatingAdmissionWebhook`,
-  notSimulated:
-    () => `bool AlwaysDeny ClusterTrustBundleAttest EventRateLimit ExtendedResourceToleration
+  notSimulated: `bool AlwaysDeny ClusterTrustBundleAttest EventRateLimit ExtendedResourceToleration
 bool ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceExists
 bool OwnerReferencesPermissionEnforcement PodTolerationRestriction PodTopologyLabels`,
 };
@@ -34,7 +33,7 @@ export const authorizationModes: SettingsDeclaration = {
   source: '--authorization-mode, or an AuthorizationConfiguration',
   prefix: 'authorization-mode=',
   simulated: 'bool AlwaysAllow AlwaysDeny Node RBAC',
-  notSimulated: () => 'bool ABAC Webhook',
+  notSimulated: 'bool ABAC Webhook',
 };
 
 /** The APIs that 1.33 serves by default stay enabled, and all others disabled. */
@@ -44,7 +43,7 @@ export const runtimeConfig: SettingsDeclaration = {
   source: '--runtime-config',
   prefix: '--runtime-config=',
   simulated: 'bool api/ga=true api/beta=false api/alpha=false',
-  notSimulated: () => 'bool *',
+  notSimulated: 'bool *',
 };
 
 export const admissionConfiguration: SettingsDeclaration = {
@@ -53,8 +52,7 @@ export const admissionConfiguration: SettingsDeclaration = {
   source: 'the plugins of an AdmissionConfiguration',
   prefix: 'AdmissionConfiguration for ',
   simulated: 'map PodSecurity',
-  notSimulated: () =>
-    `map EventRateLimit ImagePolicyWebhook MutatingAdmissionWebhook PodNodeSelector
+  notSimulated: `map EventRateLimit ImagePolicyWebhook MutatingAdmissionWebhook PodNodeSelector
 map PodTolerationRestriction ResourceQuota ValidatingAdmissionWebhook`,
 };
 
@@ -64,7 +62,7 @@ export const authenticationConfiguration: SettingsDeclaration = {
   source: 'an AuthenticationConfiguration',
   simulated: `bool anonymous.enabled
 list anonymous.conditions jwt=[]`,
-  notSimulated: () => '',
+  notSimulated: '',
 };
 
 export const auditPolicy: SettingsDeclaration = {
@@ -73,5 +71,5 @@ export const auditPolicy: SettingsDeclaration = {
   source: 'an audit Policy',
   simulated: `list omitStages rules
 bool omitManagedFields=false`,
-  notSimulated: () => '',
+  notSimulated: '',
 };

@@ -3,7 +3,7 @@ import { componentFlags, parseCommandLine } from './command-line.ts';
 
 const list = componentFlags('component', {
   simulated: 'bool profiling\nlist plugins',
-  notSimulated: () => 'duration sync-period',
+  notSimulated: 'duration sync-period',
 });
 const parse = (line: string) => parseCommandLine(['component', ...line.split(' ')], list);
 

@@ -17,7 +17,7 @@ export function componentFlags(
 bool help version
 int v=0|1|2
 text feature-gates logging-format=text`,
-    notSimulated: () => `${withoutSettings(own.notSimulated(), own.simulated)}
+    notSimulated: `${withoutSettings(own.notSimulated, own.simulated)}
 bool log-json-split-stream log-text-split-stream
 duration log-flush-frequency
 text vmodule log-json-info-buffer-size log-text-info-buffer-size`,

@@ -64,5 +64,5 @@ bool UserNamespacesPodSecurityStandards=false UserNamespacesSupport=true
 bool VolumeAttributesClass=false WatchCacheInitializationPostStartHook=false WatchList
 bool WatchListClient=false WinDSR=true WinOverlay=true WindowsCPUAndMemoryAffinity=false
 bool WindowsGracefulNodeShutdown=false WindowsHostNetwork=false`,
-  notSimulated: () => '',
+  notSimulated: '',
 };

@@ -5,8 +5,7 @@ import { describeNotSimulated, settingType } from '../../lib/settings.ts';
 import { featureGates } from './feature-gate-settings.ts';
 
 /** The gates that are locked to their default. `!` marks a gate that is locked to false. */
-const lockedGates =
-  (): string => `!AllowServiceLBStatusOnNonLB AnyVolumeDataSource BtreeWatchCache CPUManagerPolicyOptions
+const lockedGates = `!AllowServiceLBStatusOnNonLB AnyVolumeDataSource BtreeWatchCache CPUManagerPolicyOptions
   CRDValidationRatcheting CSIMigrationPortworx ComponentSLIs CronJobsScheduledAnnotation
   CustomResourceFieldSelectors DevicePluginCDIDevices ElasticIndexedJob HonorPVReclaimPolicy
   JobBackoffLimitPerIndex JobSuccessPolicy LoadBalancerIPMode LogarithmicScaleDown
@@ -51,9 +50,7 @@ export function gatesProblem(list: string): string | undefined {
     const isOn = /^(1|t|T|true|True|TRUE)$/.test(value);
     if (!isOn && !/^(0|f|F|false|False|FALSE)$/.test(value))
       return `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing "${value}": invalid syntax`;
-    const fixed = lockedGates()
-      .split(/\s+/)
-      .find((one) => one.replace('!', '') === name);
+    const fixed = lockedGates.split(/\s+/).find((one) => one.replace('!', '') === name);
     if (fixed === undefined && settingType(featureGates, name) === undefined)
       return `unrecognized feature gate: ${name}`;
     if (fixed?.startsWith('!') === isOn)

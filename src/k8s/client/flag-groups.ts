@@ -1,8 +1,7 @@
 /** Flags that several components have in common (apiserver/pkg/server/options, component-base). */
 
 /** The flags for secure serving, metrics, and authentication by a proxy. */
-export const servingFlags =
-  (): string => `bool contention-profiling disable-http2-serving permit-address-sharing permit-port-sharing
+export const servingFlags = `bool contention-profiling disable-http2-serving permit-address-sharing permit-port-sharing
 bool profiling
 duration authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
 duration authorization-webhook-cache-unauthorized-ttl
@@ -16,8 +15,7 @@ text requestheader-client-ca-file show-hidden-metrics-for-version tls-cert-file 
 text tls-private-key-file`;
 
 /** The flags for leader election, the API client, and delegated authentication. */
-export const electionFlags =
-  (): string => `bool authentication-skip-lookup authentication-tolerate-lookup-failure leader-elect
+export const electionFlags = `bool authentication-skip-lookup authentication-tolerate-lookup-failure leader-elect
 duration leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
 float kube-api-qps
 int kube-api-burst

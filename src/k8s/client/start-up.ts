@@ -60,7 +60,7 @@ export function parseStartupFlags(
 
 /** Lists all flags of a program. The real usage also describes each one. */
 function usage({ program, simulated, notSimulated }: SettingsDeclaration): string {
-  const lines = [...parseSettingList(`${simulated}\n${notSimulated()}`)].map(
+  const lines = [...parseSettingList(`${simulated}\n${notSimulated}`)].map(
     ([name, { type }]) => `      --${name}${type === 'bool' ? '' : ` ${goTypes[type] ?? type}`}`,
   );
   return `Usage:\n  ${program} [flags]\n\nFlags:\n${lines.toSorted().join('\n')}\n\n`;

@@ -24,8 +24,8 @@ text cluster-signing-cert-file cluster-signing-key-file kubeconfig
 text leader-elect-resource-lock=leases leader-elect-resource-name
 text leader-elect-resource-namespace=kube-system requestheader-client-ca-file root-ca-file
 text service-account-private-key-file service-cluster-ip-range`,
-  notSimulated: () => `${servingFlags()}
-${electionFlags()}
+  notSimulated: `${servingFlags}
+${electionFlags}
 bool allow-untagged-cloud configure-cloud-routes disable-attach-detach-reconcile-sync
 bool disable-force-detach-on-timeout enable-dynamic-provisioning enable-hostpath-provisioner
 bool enable-leader-migration

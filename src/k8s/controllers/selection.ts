@@ -11,8 +11,7 @@ export type IsEnabled = (name: string, isOnRequest?: boolean) => boolean;
 /**
  * All controllers of 1.33, without the suffix `-controller`. After a colon: the name before 1.28.
  */
-const knownControllers =
-  (): string => `bootstrap-signer certificatesigningrequest-approving:csrapproving
+const knownControllers = `bootstrap-signer certificatesigningrequest-approving:csrapproving
   certificatesigningrequest-cleaner:csrcleaner certificatesigningrequest-signing:csrsigning
   cloud-node-lifecycle:cloud-node-lifecycle clusterrole-aggregation:clusterrole-aggregation
   cronjob:cronjob daemonset:daemonset deployment:deployment device-taint-eviction
@@ -39,7 +38,7 @@ function nameOf(given: string): string | undefined {
   if (given === '*') return given;
   if (given === 'bootstrapsigner') return 'bootstrap-signer-controller';
   if (given === 'tokencleaner') return 'token-cleaner-controller';
-  return knownControllers()
+  return knownControllers
     .split(/\s+/)
     .map((pair) => pair.split(':'))
     .map(([name, old]) => [`${name}-controller`, old])

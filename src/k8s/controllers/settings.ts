@@ -18,7 +18,7 @@ bool resourcequota-controller root-ca-certificate-publisher-controller service-c
 bool serviceaccount-controller serviceaccount-token-controller statefulset-controller
 bool taint-eviction-controller token-cleaner-controller ttl-after-finished-controller
 bool ttl-controller`,
-  notSimulated: () => `bool cloud-node-lifecycle-controller device-taint-eviction-controller
+  notSimulated: `bool cloud-node-lifecycle-controller device-taint-eviction-controller
 bool kube-apiserver-serving-clustertrustbundle-publisher-controller
 bool legacy-serviceaccount-token-cleaner-controller node-route-controller
 bool persistentvolume-attach-detach-controller persistentvolume-expander-controller

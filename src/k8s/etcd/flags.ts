@@ -18,7 +18,7 @@ text advertise-client-urls cert-file data-dir initial-advertise-peer-urls initia
 text initial-cluster-state initial-cluster-token key-file listen-client-urls listen-metrics-urls
 text listen-peer-urls log-level=info logger=zap name peer-cert-file peer-key-file
 text peer-trusted-ca-file trusted-ca-file`,
-  notSimulated: () => `bool enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
+  notSimulated: `bool enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
 bool experimental-compact-hash-check-enabled experimental-enable-distributed-tracing
 bool experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist
 bool experimental-memory-mlock experimental-peer-skip-client-san-verification
@@ -69,7 +69,7 @@ export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, str
   return flags;
 }
 
-export const etcdUsage = (): string => `Usage:
+export const etcdUsage = `Usage:
 
   etcd [flags]
     Start an etcd server.

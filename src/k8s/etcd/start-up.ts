@@ -23,7 +23,7 @@ const fileFlags = [
 export function startEtcd(process: Process): EtcdFlags | Daemon {
   const flags = parseEtcdFlags(process.args);
   if (typeof flags === 'string') {
-    process.printError(`${flags}\n${etcdUsage()}`);
+    process.printError(`${flags}\n${etcdUsage}`);
     return exitWith(process, 2);
   }
   const problem =

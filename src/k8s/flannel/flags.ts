@@ -12,7 +12,7 @@ int healthz-port iptables-resync v=0
 list iface iface-regex
 text healthz-ip iface-can-reach kube-annotation-prefix=flannel.alpha.coreos.com net-config-path
 text subnet-file`,
-  notSimulated: () => `bool ip-blackhole-route
+  notSimulated: `bool ip-blackhole-route
 int subnet-lease-renew-margin
 text etcd-cafile etcd-certfile etcd-endpoints etcd-keyfile etcd-password etcd-prefix etcd-username
 text kube-api-url kubeconfig-file log_backtrace_at public-ip public-ipv6 vmodule`,
@@ -26,7 +26,7 @@ export const flannelNetConf: SettingsDeclaration = {
 bool Backend.DirectRouting Backend.GBP=false Backend.Learning=false
 bool EnableIPv4=true EnableIPv6=false EnableNFTables=false
 int Backend.Port=0|8472 Backend.VNI=1`,
-  notSimulated: () => `text IPv6Network IPv6SubnetMax IPv6SubnetMin SubnetMax SubnetMin
+  notSimulated: `text IPv6Network IPv6SubnetMax IPv6SubnetMin SubnetMax SubnetMin
 text Backend.AccessKeyID Backend.AccessKeySecret Backend.ESPProposal Backend.Mode Backend.PSK
 text Backend.PostStartupCommand Backend.PreStartupCommand Backend.SubnetAddCommand
 text Backend.SubnetRemoveCommand

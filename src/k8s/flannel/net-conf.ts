@@ -76,6 +76,6 @@ function listFields(config: unknown, parent: string): ConfigField[] {
 }
 
 const declaredName = (written: string): string =>
-  [
-    ...parseSettingList(`${flannelNetConf.simulated}\n${flannelNetConf.notSimulated()}`).keys(),
-  ].find((name) => name.toLowerCase() === written.toLowerCase()) ?? written;
+  [...parseSettingList(`${flannelNetConf.simulated}\n${flannelNetConf.notSimulated}`).keys()].find(
+    (name) => name.toLowerCase() === written.toLowerCase(),
+  ) ?? written;

@@ -9,7 +9,7 @@ ip bind-address=0.0.0.0
 list nodeport-addresses
 text cluster-cidr config detect-local-mode=ClusterCIDR healthz-bind-address hostname-override
 text kubeconfig metrics-bind-address proxy-mode=|iptables`,
-  notSimulated: () => `bool bind-address-hard-fail cleanup conntrack-tcp-be-liberal init-only
+  notSimulated: `bool bind-address-hard-fail cleanup conntrack-tcp-be-liberal init-only
 bool ipvs-strict-arp profiling
 duration config-sync-period conntrack-tcp-timeout-close-wait conntrack-tcp-timeout-established
 duration conntrack-udp-timeout conntrack-udp-timeout-stream iptables-min-sync-period

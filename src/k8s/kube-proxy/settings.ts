@@ -23,7 +23,7 @@ duration configSyncPeriod=0s|15m0s conntrack.udpStreamTimeout=0s conntrack.udpTi
 duration iptables.minSyncPeriod=0s|1s iptables.syncPeriod=0s|30s ipvs.minSyncPeriod=0s
 duration ipvs.syncPeriod=0s|30s ipvs.tcpFinTimeout=0s ipvs.tcpTimeout=0s ipvs.udpTimeout=0s
 duration nftables.minSyncPeriod=0s|1s nftables.syncPeriod=0s|30s`,
-  notSimulated: () => `bool windowsRunAsService logging.options.json.splitStream
+  notSimulated: `bool windowsRunAsService logging.options.json.splitStream
 bool logging.options.text.splitStream
 duration conntrack.tcpCloseWaitTimeout conntrack.tcpEstablishedTimeout
 int conntrack.maxPerCore conntrack.min oomScoreAdj

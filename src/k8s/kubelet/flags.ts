@@ -16,7 +16,7 @@ ip address healthz-bind-address
 list allowed-unsafe-sysctls cluster-dns node-labels eviction-hard eviction-minimum-reclaim
 list eviction-soft eviction-soft-grace-period kube-reserved system-reserved
 list enforce-node-allocatable=pods`,
-  notSimulated: () => `bool cgroups-per-qos contention-profiling cpu-cfs-quota
+  notSimulated: `bool cgroups-per-qos contention-profiling cpu-cfs-quota
 bool enable-controller-attach-detach enable-load-reader exit-on-lock-contention
 bool experimental-allocatable-ignore-eviction fail-cgroupv1 kernel-memcg-notification
 bool local-storage-capacity-isolation log-cadvisor-usage make-iptables-util-chains

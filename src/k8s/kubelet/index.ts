@@ -96,7 +96,7 @@ function printFlags(process: Process): Daemon {
       .join('');
   process.print(
     `Usage:\n  kubelet [flags]\n\nFlags:\n${list(kubeletFlags.simulated)}\n` +
-      `Flags that Kubarium does not simulate:\n${list(kubeletFlags.notSimulated())}`,
+      `Flags that Kubarium does not simulate:\n${list(kubeletFlags.notSimulated)}`,
   );
   process.after(0, {});
   return { receive: () => process.end(0) };

@@ -68,7 +68,7 @@ text containers.volumeMounts.subPath containers.volumeMounts.subPathExpr
 text volumes.name volumes.configMap volumes.downwardAPI volumes.emptyDir.medium=|Memory
 text volumes.emptyDir.sizeLimit volumes.ephemeral volumes.hostPath volumes.persistentVolumeClaim
 text volumes.projected volumes.secret`,
-  notSimulated: () => `text resourceClaims resources securityContext.seLinuxChangePolicy
+  notSimulated: `text resourceClaims resources securityContext.seLinuxChangePolicy
 text securityContext.seLinuxOptions securityContext.seccompProfile.localhostProfile
 text containers.securityContext.seLinuxOptions containers.volumeDevices
 text containers.securityContext.seccompProfile.localhostProfile

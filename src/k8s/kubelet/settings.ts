@@ -35,7 +35,7 @@ duration crashLoopBackOff.maxContainerRestartPeriod=5m0s httpCheckFrequency=0s|2
 duration imageMaximumGCAge=0s runtimeRequestTimeout=0s|2m0s shutdownGracePeriod=0s
 duration shutdownGracePeriodCriticalPods=0s streamingConnectionIdleTimeout=0s|4h0m0s
 duration syncFrequency=0s|1m0s volumeStatsAggPeriod=0s|1m0s`,
-  notSimulated: () => `text cgroupRoot configMapAndSecretChangeDetectionStrategy containerLogMaxSize
+  notSimulated: `text cgroupRoot configMapAndSecretChangeDetectionStrategy containerLogMaxSize
 text contentType cpuManagerPolicy hairpinMode imagePullCredentialsVerificationPolicy
 text imageServiceEndpoint kubeletCgroups kubeReservedCgroup memoryManagerPolicy podCIDR podLogsDir
 text reservedSystemCPUs showHiddenMetricsForVersion staticPodURL systemCgroups systemReservedCgroup

@@ -12,8 +12,8 @@ ip bind-address
 text authentication-kubeconfig authorization-kubeconfig config kubeconfig
 text leader-elect-resource-lock=leases leader-elect-resource-name
 text leader-elect-resource-namespace=kube-system`,
-  notSimulated: () => `${servingFlags()}
-${electionFlags()}
+  notSimulated: `${servingFlags}
+${electionFlags}
 duration pod-max-in-unschedulable-pods-duration
 text write-config-to`,
 });

@@ -16,7 +16,7 @@ int podMaxBackoffSeconds=10
 list extenders=[] profiles
 text clientConnection.kubeconfig leaderElection.resourceLock=leases leaderElection.resourceName
 text leaderElection.resourceNamespace=kube-system`,
-  notSimulated: () => `bool delayCacheUntilActive enableContentionProfiling
+  notSimulated: `bool delayCacheUntilActive enableContentionProfiling
 int parallelism
 text clientConnection.acceptContentTypes clientConnection.contentType`,
 };
@@ -29,7 +29,7 @@ export const schedulerProfile: SettingsDeclaration = {
   simulated: `int percentageOfNodesToScore=0
 map plugins.filter plugins.multiPoint plugins.preFilter plugins.preScore plugins.score
 text schedulerName pluginConfig.NodeResourcesFit.scoringStrategy.type=LeastAllocated|MostAllocated`,
-  notSimulated: () => `map plugins.bind plugins.permit plugins.postBind plugins.postFilter
+  notSimulated: `map plugins.bind plugins.permit plugins.postBind plugins.postFilter
 map plugins.preBind plugins.preEnqueue plugins.queueSort plugins.reserve pluginConfig.*
 bool DefaultBinder DefaultPreemption DynamicResources NodeVolumeLimits PrioritySort SchedulingGates
 bool VolumeRestrictions VolumeZone`,

@@ -290,17 +290,6 @@ export class Progress {
   }
 }
 
-/**
- * Creates a `Progress`. Going through a function keeps the class out of the first download:
- * functions that did not run in a first visit are loaded later, with the code that only they use.
- */
-export function createProgress(
-  lesson: Lesson,
-  world: { readonly cluster: ClusterState; readonly definition: { readonly openAt: Ms } },
-): Progress {
-  return new Progress(lesson, world.cluster, world.definition.openAt);
-}
-
 /** Returns the kind that a record changes, if lessons can depend on it. */
 function kindChangedBy(record: HistoryRecord): string | undefined {
   switch (record.type) {

@@ -22,7 +22,7 @@ function show({ process, flags, flavor }: CommandContext, text: string, data: Js
   process.print(format === undefined ? text : `${runTemplate(flavor, format, data)}\n`);
 }
 
-const clientVersion = (): string => `Client: Docker Engine - Community
+const clientVersion = `Client: Docker Engine - Community
  Version:           ${dockerVersion}
  API version:       1.50
  Go version:        go1.24.3
@@ -31,7 +31,7 @@ const clientVersion = (): string => `Client: Docker Engine - Community
  Context:           default
 `;
 
-const serverVersion = (): string => `
+const serverVersion = `
 Server: Docker Engine - Community
  Engine:
   Version:          ${dockerVersion}
@@ -50,7 +50,7 @@ const version: DockerCommand = {
   flags: formatFlag,
   argumentCount: [0, 0],
   withoutEngine(process, error) {
-    process.print(clientVersion());
+    process.print(clientVersion);
     throw error;
   },
   run(context) {
@@ -62,7 +62,7 @@ const version: DockerCommand = {
         Os: 'linux',
         Arch: 'amd64',
       };
-      return show(context, clientVersion() + serverVersion(), { Client: part, Server: part });
+      return show(context, clientVersion + serverVersion, { Client: part, Server: part });
     }
     const text = `Client:       Podman Engine\nVersion:      ${podmanVersion}\nAPI Version:  ${podmanVersion}\nGo Version:   go1.22.2\nOS/Arch:      linux/amd64\n`;
     const Client = { Version: podmanVersion, APIVersion: podmanVersion, OsArch: 'linux/amd64' };
@@ -97,13 +97,12 @@ function infoOf({ engine }: CommandContext) {
   };
 }
 
-const clientInfo = (): string =>
-  `Client: Docker Engine - Community\n Version:    ${dockerVersion}\n Context:    default\n Debug Mode: false\n\nServer:\n`;
+const clientInfo = `Client: Docker Engine - Community\n Version:    ${dockerVersion}\n Context:    default\n Debug Mode: false\n\nServer:\n`;
 
 const dockerInfo = (
   data: ReturnType<typeof infoOf>,
   swarm = 'inactive',
-): string => `${clientInfo()} Containers: ${data.Containers}
+): string => `${clientInfo} Containers: ${data.Containers}
   Running: ${data.ContainersRunning}
   Paused: 0
   Stopped: ${data.ContainersStopped}
@@ -160,7 +159,7 @@ const info: DockerCommand = {
   flags: formatFlag,
   argumentCount: [0, 0],
   withoutEngine(process, error) {
-    process.print(clientInfo());
+    process.print(clientInfo);
     throw error;
   },
   run(context) {

@@ -12,8 +12,7 @@ export const sourceControllerFlags: SettingsDeclaration = {
   program: 'source-controller',
   kind: 'flag',
   simulated: `${simulatedFlags} storage-path storage-adv-addr`,
-  notSimulated:
-    () => `${otherFlags} storage-addr artifact-digest-algo helm-cache-ttl helm-cache-purge-interval
+  notSimulated: `${otherFlags} storage-addr artifact-digest-algo helm-cache-ttl helm-cache-purge-interval
 int helm-index-max-size helm-chart-max-size helm-chart-file-max-size helm-cache-max-size artifact-retention-records
 duration artifact-retention-ttl
 list ssh-kex-algos ssh-hostkey-algos`,
@@ -23,7 +22,7 @@ export const kustomizeControllerFlags: SettingsDeclaration = {
   program: 'kustomize-controller',
   kind: 'flag',
   simulated: simulatedFlags,
-  notSimulated: () => `${otherFlags} sops-age-secret watch-configs-label-selector
+  notSimulated: `${otherFlags} sops-age-secret watch-configs-label-selector
 bool no-remote-bases no-cross-namespace-refs insecure-kubeconfig-exec insecure-kubeconfig-tls
 int concurrent-ssa http-retry
 list override-manager`,
@@ -35,7 +34,7 @@ export const gitRepositoryFields: SettingsDeclaration = {
   source: 'GitRepository spec',
   simulated: `bool suspend recurseSubmodules=false
 text url interval timeout ref.branch ref.commit provider=generic`,
-  notSimulated: () => `list include sparseCheckout
+  notSimulated: `list include sparseCheckout
 map secretRef proxySecretRef verify
 text ignore serviceAccountName ref.tag ref.semver ref.name .sourceignore`,
 };
@@ -48,7 +47,7 @@ export const kustomizationFields: SettingsDeclaration = {
 list images patches components
 map sourceRef
 text interval retryInterval path targetNamespace namePrefix nameSuffix deletionPolicy=MirrorPrune`,
-  notSimulated: () => `list dependsOn healthChecks healthCheckExprs
+  notSimulated: `list dependsOn healthChecks healthCheckExprs
 map commonMetadata decryption kubeConfig postBuild
 text serviceAccountName timeout`,
 };
@@ -59,5 +58,5 @@ export const appliedObjectAnnotations: SettingsDeclaration = {
   kind: 'annotation',
   prefix: 'kustomize.toolkit.fluxcd.io/',
   simulated: 'text prune reconcile ssa=Override',
-  notSimulated: () => 'text force substitute',
+  notSimulated: 'text force substitute',
 };

@@ -1,6 +1,10 @@
 /** Declares which keywords of haproxy.cfg are simulated. They are those of HAProxy 2.6. */
 import type { SettingsDeclaration } from '../../lib/settings.ts';
 
+/** Returns a line of the declaration with a prefix before each name. */
+const group = (prefix: string, names: string): string =>
+  `text ${names.replaceAll(/\s*(\S+)/g, `${prefix}.$1 `).trim()}`;
+
 /**
  * A dot joins the words of a keyword, as in `timeout.connect`, and commas join its arguments.
  * `global.` marks the keywords of that section, `server.` the options of a server, and `section.`
@@ -14,7 +18,7 @@ text balance=roundrobin option.redispatch= option.httpchk http-check.connect htt
 text http-check.expect=status,200 timeout.connect timeout.check timeout.client=4h timeout.server=4h
 text server.check server.check-ssl server.verify=none server.inter server.fastinter server.downinter
 text server.fall server.rise server.on-marked-down`,
-  notSimulated: () => `text acl backlog bind-process capture clitcpka-* compression cookie declare
+  notSimulated: `text acl backlog bind-process capture clitcpka-* compression cookie declare
 text disabled dispatch email-alert enabled errorfile errorfiles errorloc errorloc302 errorloc303
 text error-log-format external-check filter force-persist fullconn hash-type http-after-response
 text http-error http-request http-response http-reuse http-send-name-header id ignore-persist
@@ -56,10 +60,6 @@ ${group(
 ${group('section', 'cache fcgi-app http-errors log-forward mailers peers program resolvers ring userlist')}
 text bind.options`,
 };
-
-/** Returns a line of the declaration with a prefix before each name. */
-const group = (prefix: string, names: string): string =>
-  `text ${names.replaceAll(/\s*(\S+)/g, `${prefix}.$1 `).trim()}`;
 
 /** Matches the options of a server that take no value. */
 export const serverSwitch =

@@ -103,5 +103,5 @@ export const restrictedFlags: SettingsDeclaration = {
     int burst-limit=100
     text color=auto|never colour=auto|never qps= registry-config= keyring= cert-file= key-file=
     text wait=watcher|hookOnly|true|false post-renderer= post-renderer-args=`,
-  notSimulated: () => '',
+  notSimulated: '',
 };

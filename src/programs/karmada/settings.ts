@@ -19,7 +19,7 @@ export const controllerManagerFlags: SettingsDeclaration = {
 bool enable-no-execute-taint-eviction enable-taint-manager
 duration cluster-failure-threshold cluster-status-update-frequency cluster-success-threshold graceful-eviction-timeout
 text no-execute-taint-eviction-purge-mode=Gracefully`,
-  notSimulated: () => `${otherSharedFlags}
+  notSimulated: `${otherSharedFlags}
 bool enable-cluster-resource-modeling
 duration cluster-cache-sync-timeout cluster-monitor-grace-period cluster-monitor-period cluster-startup-grace-period federated-resource-quota-sync-period resync-period
 float cluster-api-qps resource-eviction-rate
@@ -32,7 +32,7 @@ export const schedulerFlags: SettingsDeclaration = {
   program: 'karmada-scheduler',
   kind: 'flag',
   simulated: `${sharedFlags}\ntext scheduler-name=default-scheduler`,
-  notSimulated: () => `${otherSharedFlags}
+  notSimulated: `${otherSharedFlags}
 bool disable-scheduler-estimator-in-pull-mode enable-empty-workload-propagation enable-scheduler-estimator insecure-skip-estimator-verify
 list plugins
 text leader-elect-resource-name master scheduler-estimator-*`,
@@ -42,7 +42,7 @@ export const karmadaGates: SettingsDeclaration = {
   program: 'Karmada',
   kind: 'feature gate',
   simulated: 'bool Failover GracefulEviction=true',
-  notSimulated: () =>
+  notSimulated:
     'bool AllAlpha AllBeta ContextualLogging ControllerPriorityQueue CustomizedClusterResourceModeling FederatedQuotaEnforcement LoggingAlphaOptions LoggingBetaOptions MultiClusterService MultiplePodTemplatesScheduling PriorityBasedScheduling PropagateDeps PropagationPolicyPreemption ResourceQuotaEstimate SchedulingOvercommitProtection StatefulFailoverInjection WorkloadAffinity',
 };
 
@@ -55,8 +55,7 @@ int priority
 list resourceSelectors placement.clusterTolerations placement.replicaScheduling.weightPreference.staticWeightList
 map placement.clusterAffinity
 text conflictResolution preemption=Never schedulerName placement.replicaScheduling.replicaSchedulingType placement.replicaScheduling.replicaDivisionPreference=Weighted`,
-  notSimulated:
-    () => `list dependentOverrides placement.clusterAffinities placement.spreadConstraints
+  notSimulated: `list dependentOverrides placement.clusterAffinities placement.spreadConstraints
 map failover schedulePriority suspension placement.workloadAffinity
 text activationPreference placement.replicaScheduling.weightPreference.dynamicWeight`,
 };
@@ -66,7 +65,7 @@ export const overriderFields: SettingsDeclaration = {
   kind: 'setting',
   source: 'OverridePolicy',
   simulated: 'list annotationsOverrider imageOverrider labelsOverrider plaintext',
-  notSimulated: () => 'list argsOverrider commandOverrider fieldOverrider',
+  notSimulated: 'list argsOverrider commandOverrider fieldOverrider',
 };
 
 export const clusterFields: SettingsDeclaration = {
@@ -77,5 +76,5 @@ export const clusterFields: SettingsDeclaration = {
 list taints zones
 map secretRef
 text apiEndpoint id provider region syncMode=Push`,
-  notSimulated: () => 'list resourceModels\nmap impersonatorSecretRef proxyHeader\ntext proxyURL',
+  notSimulated: 'list resourceModels\nmap impersonatorSecretRef proxyHeader\ntext proxyURL',
 };

@@ -36,7 +36,7 @@ import { printVersion } from './commands/version.ts';
 type Run = (call: KubeadmCall) => Coroutine<void> | void;
 
 /** The handler of each command. A handler finds its subcommand or phase in the arguments. */
-const handlers = (): Readonly<Record<string, Run>> => ({
+const handlers: Readonly<Record<string, Run>> = {
   'certs certificate-key': (call) => call.println(randomCertificateKey(call)),
   'certs check-expiration': checkExpiration,
   'certs generate-csr': generateRequests,
@@ -60,7 +60,7 @@ const handlers = (): Readonly<Record<string, Run>> => ({
   'upgrade node': upgradeNode,
   'upgrade plan': upgradePlan,
   version: printVersion,
-});
+};
 
 /** Runs a command, and traces how it ended, including by Ctrl-C. */
 function* runToEnd(run: Run, call: KubeadmCall): Coroutine {
@@ -92,7 +92,7 @@ function* dispatch(process: Process): Coroutine {
     );
   }
   const [, run] =
-    Object.entries(handlers()).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
+    Object.entries(handlers).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
   if (run === undefined || isGroup(command)) {
     process.print(`${helpOf(command)}\n`);
     throw new KubeadmError('error: subcommand is required');

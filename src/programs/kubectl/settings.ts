@@ -13,7 +13,7 @@ const onlyDefaults = (program: string, simulated: string): SettingsDeclaration =
   program,
   kind: 'flag',
   simulated,
-  notSimulated: () => '',
+  notSimulated: '',
 });
 
 /** The flags of which only the default is simulated: the global ones, and those of each command. */

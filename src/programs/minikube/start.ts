@@ -34,7 +34,7 @@ import {
 const kubeadmConfigPath = '/var/tmp/minikube/kubeadm.yaml';
 
 /** Unlike kubeadm's default, it leaves the control plane node without a taint. */
-const kubeadmConfig = (): string => `apiVersion: kubeadm.k8s.io/v1beta4
+const kubeadmConfig = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 localAPIEndpoint:
   advertiseAddress: ${nodeIp}
@@ -186,7 +186,7 @@ function* createCluster(call: MinikubeCall): Coroutine {
     call,
     `systemctl start containerd; if [ -e ${kubeadmConfigPath} ]; then ${reset}; fi; ` +
       `mkdir -p /var/tmp/minikube /var/lib/minikube; systemctl enable kubelet; cat > ${kubeadmConfigPath}`,
-    { input: kubeadmConfig() },
+    { input: kubeadmConfig },
   );
   const pending = new Map(Object.entries(steps));
   const onOutput = (text: string) => {

@@ -275,7 +275,7 @@ class Search {
         return ({ entry }) => entry.type !== 'link' && hasMode(mode, entry.mode);
       }
       default:
-        if (realPredicates().includes(name.replace(/^(-newer)\w\w$/, '$1XY')))
+        if (realPredicates.includes(name.replace(/^(-newer)\w\w$/, '$1XY')))
           throw notSimulatedError(name);
         throw new UsageError(
           name.startsWith('-')
@@ -287,7 +287,7 @@ class Search {
 }
 
 /** The options, tests and actions of GNU find that are not simulated. */
-const realPredicates = (): readonly string[] =>
+const realPredicates: readonly string[] =
   `-D -O -amin -anewer -atime -cmin -cnewer -context -ctime -d -daystart -execdir -executable -false
   -files0-from -fls -follow -fprint -fprint0 -fprintf -fstype -gid -group -help --help -ignore_readdir_race
   -ilname -inum -iregex -iwholename -links -lname -ls -mount -newerXY -nogroup -noignore_readdir_race -noleaf

@@ -1,6 +1,6 @@
 /**
- * Keeps the recent trace entries that diagrams are drawn from. It runs from the first entry on and
- * is part of the first download, so it only stores them.
+ * Keeps the recent trace entries that diagrams are drawn from. It runs from the first entry on,
+ * so it only stores them.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { ImageBuildReport } from '../../host/runtime/build-report.ts';

@@ -4,7 +4,7 @@
  */
 import { type FieldsOf, fieldsOf as clientFieldsOf, parseStructs } from '../structs.ts';
 
-const structs = (): string => `
+const structs = `
 PodSpec: Volumes []Volume, InitContainers []Container, Containers []Container, EphemeralContainers []EphemeralContainer, RestartPolicy, TerminationGracePeriodSeconds *int64, ActiveDeadlineSeconds *int64, DNSPolicy, NodeSelector map[string]string, ServiceAccountName, AutomountServiceAccountToken *bool, NodeName, SecurityContext *PodSecurityContext, ImagePullSecrets []LocalObjectReference, Hostname, Subdomain, SetHostnameAsFQDN *bool, Affinity *Affinity, SchedulerName, Tolerations []Toleration, HostAliases []HostAlias, PriorityClassName, Priority *int32, PreemptionPolicy *PreemptionPolicy, DNSConfig *PodDNSConfig, ReadinessGates []PodReadinessGate, RuntimeClassName *string, Overhead ResourceList, EnableServiceLinks *bool, TopologySpreadConstraints []TopologySpreadConstraint, OS *PodOS, SchedulingGates []PodSchedulingGate, ResourceClaims []PodResourceClaim, Resources *ResourceRequirements
 PodSecurityContext: HostNetwork bool, HostPID bool, HostIPC bool, ShareProcessNamespace *bool, HostUsers *bool, SELinuxOptions *SELinuxOptions, WindowsOptions *WindowsSecurityContextOptions, RunAsUser *int64, RunAsGroup *int64, RunAsNonRoot *bool, SupplementalGroups []int64, SupplementalGroupsPolicy *string, FSGroup *int64, FSGroupChangePolicy *string, Sysctls []Sysctl, SeccompProfile *SeccompProfile, AppArmorProfile *AppArmorProfile, SELinuxChangePolicy *string
 ServiceAccountTokenProjection: Audience, ExpirationSeconds int64, Path
@@ -27,6 +27,6 @@ batch.PodFailurePolicyOnPodConditionsPattern: Type, Status
 let table: ReturnType<typeof parseStructs> | undefined;
 
 export const fieldsOf: FieldsOf = (type) => {
-  table ??= parseStructs(structs());
+  table ??= parseStructs(structs);
   return table.get(type) ?? clientFieldsOf(type);
 };

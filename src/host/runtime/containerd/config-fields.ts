@@ -29,7 +29,7 @@ export function listTomlFields(
 }
 
 /** The Go types that containerd decodes its tables into. */
-const structNames = (): Readonly<Record<string, string>> => ({
+const structNames: Readonly<Record<string, string>> = {
   grpc: 'config.GRPCConfig',
   ttrpc: 'config.TTRPCConfig',
   debug: 'config.Debug',
@@ -41,7 +41,7 @@ const structNames = (): Readonly<Record<string, string>> => ({
   cni: 'config.CniConfig',
   registry: 'config.Registry',
   options: 'options.Options',
-});
+};
 
 /** Returns the Go field for a key, such as `config.Config.OOMScore`. */
 function goFieldOf(keys: readonly string[]): string {
@@ -55,7 +55,7 @@ function goFieldOf(keys: readonly string[]): string {
         : word.charAt(0).toUpperCase() + word.slice(1),
     )
     .join('');
-  const struct = keys.at(-3) === 'runtimes' ? 'config.Runtime' : structNames()[keys.at(-2) ?? ''];
+  const struct = keys.at(-3) === 'runtimes' ? 'config.Runtime' : structNames[keys.at(-2) ?? ''];
   return `${struct ?? 'config.Config'}.${name}`;
 }
 

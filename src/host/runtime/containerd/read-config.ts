@@ -24,7 +24,7 @@ export function readContainerdConfig(
 ): ContainerdConfig | string {
   const text = files.read(path);
   if (text !== undefined && text !== preparedConfig) return loadConfig(files, release, path);
-  // Every world boots with one of these two, so the page's first load does not need the parser.
+  // Every world boots with one of these two, so booting skips the parser.
   return {
     hasCri: true,
     pluginErrors: new Map(),

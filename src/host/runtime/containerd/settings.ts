@@ -50,10 +50,9 @@ function declareConfig(release: string): SettingsDeclaration {
       // A later line replaces an earlier one with the same name.
       return (simulated ??= [...defaultLines(defaultConfig(release)), implemented].join('\n'));
     },
-    notSimulated: () =>
-      isEarlier
-        ? `text ${oci}.options.ConfigPath ${oci}.options.TypeUrl`
-        : `text ${oci}.options.ConfigPath ${oci}.options.TypeUrl ${images}.pinned_images.*
+    notSimulated: isEarlier
+      ? `text ${oci}.options.ConfigPath ${oci}.options.TypeUrl`
+      : `text ${oci}.options.ConfigPath ${oci}.options.TypeUrl ${images}.pinned_images.*
           map ${images}.runtime_platforms
           list plugins.io.containerd.transfer.v1.local.unpack_config`,
   };
@@ -67,7 +66,7 @@ export const containerdFlags: SettingsDeclaration = {
   kind: 'flag',
   simulated: `text config log-level=info address=/run/containerd/containerd.sock
     text root=/var/lib/containerd state=/run/containerd`,
-  notSimulated: () => '',
+  notSimulated: '',
 };
 
 /** The keys at the top of a hosts.toml, and in each of its `host` tables. */
@@ -81,7 +80,7 @@ export const registryHostSettings: SettingsDeclaration = {
     list capabilities
     bool override_path skip_verify
     duration dial_timeout`,
-  notSimulated: () => `text ca client
+  notSimulated: `text ca client
     map header`,
 };
 
@@ -89,5 +88,5 @@ export const containerdEnvironment: SettingsDeclaration = {
   program: 'containerd',
   kind: 'environment variable',
   simulated: 'text PATH HTTP_PROXY HTTPS_PROXY NO_PROXY http_proxy https_proxy no_proxy',
-  notSimulated: () => 'text SSL_CERT_FILE SSL_CERT_DIR CONTAINERD_* OTEL_*',
+  notSimulated: 'text SSL_CERT_FILE SSL_CERT_DIR CONTAINERD_* OTEL_*',
 };

@@ -20,19 +20,18 @@ export class EtcdctlError extends Error {}
 /** An error in the arguments. It ends the command with exit code 128 instead of 1. */
 export class EtcdctlUsageError extends EtcdctlError {}
 
-const booleanFlags = () =>
+const booleanFlags =
   'cluster count-only debug from-key h help hex insecure-skip-tls-verify insecure-transport keys-only learner mark-compacted physical prefix print-value-only skip-hash-check'.split(
     ' ',
   );
-const valueFlags = () =>
-  (
-    'bump-revision cacert cert command-timeout consistency data-dir dial-timeout endpoints initial-advertise-peer-urls ' +
-    'initial-cluster initial-cluster-token keepalive-time keepalive-timeout key limit name order peer-urls rev sort-by w wal-dir write-out'
-  ).split(' ');
+const valueFlags = (
+  'bump-revision cacert cert command-timeout consistency data-dir dial-timeout endpoints initial-advertise-peer-urls ' +
+  'initial-cluster initial-cluster-token keepalive-time keepalive-timeout key limit name order peer-urls rev sort-by w wal-dir write-out'
+).split(' ');
 
 const flagSet: FlagSet = {
   lookup: (name) =>
-    booleanFlags().includes(name) ? { bare: 'true' } : valueFlags().includes(name) ? {} : undefined,
+    booleanFlags.includes(name) ? { bare: 'true' } : valueFlags.includes(name) ? {} : undefined,
   nameOfShorthand: () => undefined,
 };
 

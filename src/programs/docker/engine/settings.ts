@@ -9,8 +9,7 @@ export const daemonSettings: SettingsDeclaration = {
   source: daemonConfigPath,
   simulated: `list insecure-registries exec-opts=native.cgroupdriver=systemd
 text log-driver=json-file storage-driver=overlay2 data-root=/var/lib/docker`,
-  notSimulated:
-    () => `bool debug experimental icc init ip-forward ip-forward-no-drop ip-masq ip6tables iptables ipv6
+  notSimulated: `bool debug experimental icc init ip-forward ip-forward-no-drop ip-masq ip6tables iptables ipv6
 bool allow-direct-routing live-restore no-new-privileges raw-logs selinux-enabled tls tlsverify userland-proxy
 int max-concurrent-downloads max-concurrent-uploads max-download-attempts mtu shutdown-timeout
 list authorization-plugins cdi-spec-dirs default-address-pools dns dns-opts dns-search host-gateway-ips hosts labels

@@ -30,7 +30,7 @@ export interface TemporaryResult {
 }
 
 /** The paths that the runtime creates to mount something on, children first. */
-const mountPoints = (): readonly string[] => [
+const mountPoints: readonly string[] = [
   ...networkFiles,
   ...'/etc /dev/shm /dev /sys/fs/cgroup /sys/fs /sys /proc'.split(' '),
 ];
@@ -42,7 +42,7 @@ export function* runTemporaryContainer(
   { command, output, root: given, ...settings }: TemporaryRun,
 ): Coroutine<TemporaryResult> {
   const root = given ?? createRootFiles(image, () => engine.machine.site.clock);
-  const absent = mountPoints().filter((path) => root.entry(path) === undefined);
+  const absent = mountPoints.filter((path) => root.entry(path) === undefined);
   // Unlike a container, a build step writes to the image's `VOLUME` directories themselves.
   const plain = Object.create(image, { volumes: { value: [] } }) as Image;
   const spec = { ...settings, imageName: image.digest, entrypoint: command };

@@ -10,10 +10,10 @@ import { removeCommands } from './remove.ts';
 
 export const imageCommands: readonly DockerCommand[] = [
   pullCommand,
-  podmanPullCommand(),
+  podmanPullCommand,
   pushCommand,
-  podmanPushCommand(),
-  ...loginCommands(),
+  podmanPushCommand,
+  ...loginCommands,
   ...archiveCommands,
   ...listCommands,
   ...inspectCommands,

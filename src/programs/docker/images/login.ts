@@ -142,7 +142,7 @@ function logout(context: CommandContext): void {
   process.print(`Removed login credentials for ${domain ?? 'all registries'}\n`);
 }
 
-export const loginCommands = (): readonly DockerCommand[] => [
+export const loginCommands: readonly DockerCommand[] = [
   {
     names: ['login'],
     usage: '[OPTIONS] [SERVER]',

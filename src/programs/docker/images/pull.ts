@@ -236,7 +236,7 @@ export const pullCommand: DockerCommand = {
   },
 };
 
-export const podmanPullCommand = (): DockerCommand => ({
+export const podmanPullCommand: DockerCommand = {
   ...pullCommand,
   usage: '[OPTIONS] IMAGE [IMAGE...]',
   only: 'podman',
@@ -251,4 +251,4 @@ export const podmanPullCommand = (): DockerCommand => ({
       const { digest } = yield* pullImage(context, name.replace(/^docker:\/\//, ''), print);
       process.print(`${digest.slice(7)}\n`);
     }),
-});
+};

@@ -174,7 +174,7 @@ export const pushCommand: DockerCommand = {
   run: pushWithDocker,
 };
 
-export const podmanPushCommand = (): DockerCommand => ({
+export const podmanPushCommand: DockerCommand = {
   ...pushCommand,
   usage: '[OPTIONS] IMAGE [DESTINATION]',
   only: 'podman',
@@ -183,4 +183,4 @@ export const podmanPushCommand = (): DockerCommand => ({
     encrypt-layer encryption-key force-compression f,format remove-signatures sign-by`,
   argumentCount: [1, 2],
   run: pushWithPodman,
-});
+};

@@ -2,7 +2,7 @@
 import type { FlagTable } from '../../../lib/flags.ts';
 
 /** One flag per line: `name,letter type: usage`. The default type is string. */
-const described = (): string => `
+const described = `
 add-dir-header boolean: Add the source file's directory to log headers
 allow-experimental-api boolean: Accept unreleased versions of the configuration API
 allow-experimental-upgrades boolean: Allow upgrades to alpha and beta releases
@@ -73,7 +73,7 @@ export const globalFlags = ['add-dir-header', 'rootfs', 'skip-headers', 'v'];
  * values.
  */
 export function allFlags(): FlagTable {
-  const rows = [...described().matchAll(/^([a-z-]+)(?:,(\w))?(?: (\w+))?: (.*)/gm)];
+  const rows = [...described.matchAll(/^([a-z-]+)(?:,(\w))?(?: (\w+))?: (.*)/gm)];
   return Object.fromEntries(
     rows.map(([, name, short, type = 'string', usage]) => [name, { type, usage, short }]),
   ) as FlagTable;

@@ -106,7 +106,7 @@ export const preparePhase = (): Phase<InitContext> => ({
 });
 
 /** The final message. */
-export const joinedAsControlPlane = (): string => `
+export const joinedAsControlPlane = `
 This node has joined the cluster and a new control plane instance was created:
 
 * Certificate signing request was sent to apiserver and approval was received.

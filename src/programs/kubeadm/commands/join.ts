@@ -213,7 +213,7 @@ export function* join(call: KubeadmCall): Coroutine {
     if (context.found.server !== '' && !isFileNeeded)
       call.process.files.remove(credentialPaths.bootstrap);
   }
-  call.process.print(context.isControlPlane ? joinedAsControlPlane() : joined);
+  call.process.print(context.isControlPlane ? joinedAsControlPlane : joined);
 }
 
 const joined = `

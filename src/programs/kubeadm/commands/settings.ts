@@ -17,7 +17,7 @@ export const kubeadmFlags: SettingsDeclaration = {
     const names = Object.keys(allFlags()).filter((name) => !globalFlags.includes(name));
     return `text ${names.join(' ')}\nbool add-dir-header=false skip-headers=false\nint v=0`;
   },
-  notSimulated: () => 'text rootfs',
+  notSimulated: 'text rootfs',
 };
 
 /** Only the default of each gate is simulated. */
@@ -27,7 +27,7 @@ export const kubeadmFeatureGates: SettingsDeclaration = {
   simulated: `
     bool ControlPlaneKubeletLocalMode=true NodeLocalCRISocket=false PublicKeysECDSA=false
     bool RootlessControlPlane=false WaitForAllControlPlaneComponents=true`,
-  notSimulated: () => '',
+  notSimulated: '',
 };
 
 /** The fields of all five kinds of documents. `configuration-shapes.ts` checks their types. */
@@ -46,7 +46,7 @@ export const kubeadmConfiguration: SettingsDeclaration = {
     duration timeouts.etcdAPICall=2m0s|2m timeouts.*
     bool nodeRegistration.imagePullSerial=true apply.imagePullSerial=true node.imagePullSerial=true
     text nodeRegistration.* apply.* node.*`,
-  notSimulated: () => 'list unmountFlags',
+  notSimulated: 'list unmountFlags',
 };
 
 /** Prints a note for each flag on the command line that is not simulated. */

@@ -7,10 +7,6 @@ import { serviceLogs } from './service-logs.ts';
 import { membershipCommands } from './swarm.ts';
 
 export const swarmCommands = (): readonly DockerCommand[] =>
-  [
-    ...membershipCommands(),
-    ...nodeCommands(),
-    ...serviceCommands(),
-    serviceInspect,
-    serviceLogs,
-  ].map((command) => ({ ...command, only: 'docker' }));
+  [...membershipCommands, ...nodeCommands, ...serviceCommands(), serviceInspect, serviceLogs].map(
+    (command) => ({ ...command, only: 'docker' }),
+  );

@@ -24,11 +24,11 @@ import {
 const nodeOrSelf = (store: Store, name: string): SwarmNode =>
   getNode(store, name === 'self' ? (store.nodes[0]?.id ?? name) : name);
 
-const list = (): DockerCommand => ({
+const list: DockerCommand = {
   names: ['node ls', 'node list'],
   usage: '[OPTIONS]',
   summary: 'List nodes in the swarm',
-  flags: listFlags(),
+  flags: listFlags,
   argumentCount: [0, 0],
   run(context) {
     const { nodes } = managerOf(context.engine).store;
@@ -64,13 +64,13 @@ const list = (): DockerCommand => ({
       'table {{.ID}} {{if .Self}}*{{else}} {{end}}\t{{.Hostname}}\t{{.Status}}\t{{.Availability}}\t{{.ManagerStatus}}\t{{.EngineVersion}}';
     printList(context, headings, rows, table);
   },
-});
+};
 
-const ps = (): DockerCommand => ({
+const ps: DockerCommand = {
   names: ['node ps'],
   usage: '[OPTIONS] [NODE...]',
   summary: 'List tasks running on one or more nodes, defaults to current node',
-  flags: taskListFlags(),
+  flags: taskListFlags,
   notSimulated: 'no-resolve',
   argumentCount: [0, Infinity],
   run(context) {
@@ -80,7 +80,7 @@ const ps = (): DockerCommand => ({
     const tasks = store.tasks.filter(({ nodeId }) => ids.has(nodeId));
     printTasks(context, store, tasks);
   },
-});
+};
 
 const nodeJson = (node: SwarmNode) => ({
   ID: node.id,
@@ -180,4 +180,4 @@ const remove: DockerCommand = {
     }),
 };
 
-export const nodeCommands = (): DockerCommand[] => [list(), ps(), inspect, update, remove];
+export const nodeCommands: DockerCommand[] = [list, ps, inspect, update, remove];

@@ -20,7 +20,7 @@ export const detachFlag: FlagDefinitions = {
 
 export const quietFlag: FlagDefinitions = { 'q,quiet': 'Suppress progress output' };
 
-const sharedFlags = (): FlagDefinitions => ({
+const sharedFlags: FlagDefinitions = {
   ...detachFlag,
   ...quietFlag,
   'replicas=uint': 'Number of tasks',
@@ -28,20 +28,20 @@ const sharedFlags = (): FlagDefinitions => ({
   'update-failure-action=string': 'Action on update failure ("pause", "continue", "rollback")',
   'update-parallelism=uint':
     'Maximum number of tasks updated simultaneously (0 to update all at once)',
-});
+};
 
-export const createFlags = (): FlagDefinitions => ({
-  ...sharedFlags(),
+export const createFlags: FlagDefinitions = {
+  ...sharedFlags,
   'constraint=list': 'Placement constraints',
   'e,env=list': 'Set environment variables',
   'env-file=list': 'Read in a file of environment variables',
   'mode=string': 'Service mode ("replicated", "global") (default "replicated")',
   'name=string': 'Service name',
   'p,publish=port': 'Publish a port as a node port',
-});
+};
 
-export const updateFlags = (): FlagDefinitions => ({
-  ...sharedFlags(),
+export const updateFlags: FlagDefinitions = {
+  ...sharedFlags,
   'env-add=list': 'Add or update an environment variable',
   'env-rm=list': 'Remove an environment variable',
   force: 'Force update even if no changes require it',
@@ -49,7 +49,7 @@ export const updateFlags = (): FlagDefinitions => ({
   'publish-add=port': 'Add or update a published port',
   'publish-rm=port': 'Remove a published port by its target port',
   rollback: 'Rollback to previous specification',
-});
+};
 
 const otherSharedFlags = `cap-add cap-drop credential-spec endpoint-mode entrypoint health-cmd
   health-interval health-retries health-start-interval health-start-period health-timeout hostname init
@@ -64,7 +64,7 @@ const otherSharedFlags = `cap-add cap-drop credential-spec endpoint-mode entrypo
 const otherListFlags = `config container-label dns dns-option dns-search generic-resource group host
   mount network placement-pref secret sysctl ulimit`;
 
-export const otherCreateFlags = (): string => `${otherSharedFlags} ${otherListFlags} l,label`;
+export const otherCreateFlags = `${otherSharedFlags} ${otherListFlags} l,label`;
 
 export const otherUpdateFlags = (): string =>
   `${otherSharedFlags} args ${`${otherListFlags} constraint label`.replaceAll(/\S+/g, '$&-add $&-rm')}`;

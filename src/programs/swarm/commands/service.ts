@@ -38,12 +38,12 @@ import {
   taskListFlags,
 } from './tables.ts';
 
-const create = (): DockerCommand => ({
+const create: DockerCommand = {
   names: ['service create'],
   usage: '[OPTIONS] IMAGE [COMMAND] [ARG...]',
   summary: 'Create a new service',
-  flags: createFlags(),
-  notSimulated: otherCreateFlags(),
+  flags: createFlags,
+  notSimulated: otherCreateFlags,
   argumentCount: [1, Infinity],
   endsFlagsAtArgument: true,
   completes: 'images',
@@ -54,7 +54,7 @@ const create = (): DockerCommand => ({
     process.print(`${id}\n`);
     yield* waitForService(context, id);
   },
-});
+};
 
 function* changeService(context: CommandContext, isRollback: boolean): Coroutine {
   const { engine, process } = context;
@@ -69,12 +69,12 @@ const update = (): DockerCommand => ({
   names: ['service update'],
   usage: '[OPTIONS] SERVICE',
   summary: 'Update a service',
-  flags: updateFlags(),
+  flags: updateFlags,
   notSimulated: otherUpdateFlags(),
   argumentCount: [1, 1],
   run(context) {
     const { flags } = context;
-    const given = Object.keys(updateFlags())
+    const given = Object.keys(updateFlags)
       .map((key) => key.replaceAll(/^\w,|=.*/g, ''))
       .filter((name) => flags.has(name) && name !== 'detach' && name !== 'quiet');
     if (flags.has('rollback') && given.length > 1)
@@ -83,14 +83,14 @@ const update = (): DockerCommand => ({
   },
 });
 
-const rollback = (): DockerCommand => ({
+const rollback: DockerCommand = {
   names: ['service rollback'],
   usage: '[OPTIONS] SERVICE',
   summary: "Revert changes to a service's configuration",
   flags: { ...detachFlag, ...quietFlag },
   argumentCount: [1, 1],
   run: (context) => changeService(context, true),
-});
+};
 
 /** Scales one service. Returns its id. */
 function scaleService({ engine, process }: CommandContext, name: string, count: string): string {
@@ -146,11 +146,11 @@ const remove: DockerCommand = {
     }),
 };
 
-const list = (): DockerCommand => ({
+const list: DockerCommand = {
   names: ['service ls', 'service list'],
   usage: '[OPTIONS]',
   summary: 'List services',
-  flags: listFlags(),
+  flags: listFlags,
   argumentCount: [0, 0],
   run(context) {
     const { store } = managerOf(context.engine);
@@ -188,13 +188,13 @@ const list = (): DockerCommand => ({
     };
     printList(context, headings, rows);
   },
-});
+};
 
-const ps = (): DockerCommand => ({
+const ps: DockerCommand = {
   names: ['service ps'],
   usage: '[OPTIONS] SERVICE [SERVICE...]',
   summary: 'List the tasks of one or more services',
-  flags: taskListFlags(),
+  flags: taskListFlags,
   notSimulated: 'no-resolve',
   argumentCount: [1, Infinity],
   run(context) {
@@ -206,14 +206,14 @@ const ps = (): DockerCommand => ({
     });
     printTasks(context, store, [...new Set(tasks)]);
   },
-});
+};
 
 export const serviceCommands = (): DockerCommand[] => [
-  create(),
+  create,
   update(),
-  rollback(),
+  rollback,
   scale,
   remove,
-  list(),
-  ps(),
+  list,
+  ps,
 ];

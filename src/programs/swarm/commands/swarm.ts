@@ -181,4 +181,4 @@ const leave: DockerCommand = {
   },
 };
 
-export const membershipCommands = (): DockerCommand[] => [init, join, joinToken, leave];
+export const membershipCommands: DockerCommand[] = [init, join, joinToken, leave];

@@ -16,13 +16,13 @@ import {
 } from '../../docker/format.ts';
 import { nodeOf, type Store, type Task, type TaskTemplate } from '../store.ts';
 
-export const listFlags = () => ({
+export const listFlags = {
   ...listFormatFlag,
   'f,filter=filter': 'Filter output based on conditions provided',
   'q,quiet': 'Only display IDs',
-});
+};
 
-export const taskListFlags = () => ({ ...listFlags(), 'no-trunc': 'Do not truncate output' });
+export const taskListFlags = { ...listFlags, 'no-trunc': 'Do not truncate output' };
 
 export const inspectFlags = {
   'f,format=string': "Format output using a custom template or 'json'",

@@ -31,7 +31,7 @@ interface ZoneTarget {
 
 function validateItem(item: ZoneItem, value: string): Result | undefined {
   const [first = '', second] = value.split('/');
-  if (item === 'service' && !firewalldServices().has(value))
+  if (item === 'service' && !firewalldServices.has(value))
     return [`Error: INVALID_SERVICE: ${value}`, 101];
   if (item === 'source' && !(isIp(first) && Number(second ?? 32) <= 32)) {
     return [`Error: INVALID_ADDR: ${value}`, 105];
@@ -109,7 +109,7 @@ function runOption(target: ZoneTarget, option: string, value: string): Result {
     case 'get-zones':
       return [[...zones.byName.keys()].sort().join(' '), 0];
     case 'get-services':
-      return [[...firewalldServices().keys()].join(' '), 0];
+      return [[...firewalldServices.keys()].join(' '), 0];
     case 'get-active-zones': {
       const all = [...zones.byName].map(([name, one]) => [name, ...bindingsOf(zones, one)]);
       return [

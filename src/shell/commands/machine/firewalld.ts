@@ -30,26 +30,25 @@ export const settingsPath = '/etc/firewalld/firewalld.conf';
 export const zonesFolder = '/etc/firewalld/zones';
 
 /** The ports of the predefined services, by name. */
-export const firewalldServices = (): ReadonlyMap<string, string> =>
-  new Map(
-    Object.entries({
-      cockpit: '9090/tcp',
-      'dhcpv6-client': '546/udp',
-      dns: '53/tcp 53/udp',
-      'etcd-client': '2379/tcp',
-      'etcd-server': '2380/tcp',
-      http: '80/tcp',
-      https: '443/tcp',
-      'kube-apiserver': '6443/tcp',
-      'kube-control-plane-secure': '2379-2380/tcp 6443/tcp 10257/tcp 10259/tcp',
-      'kube-nodeport-services': '30000-32767/tcp',
-      'kube-worker': '10250/tcp 30000-32767/tcp',
-      kubelet: '10250/tcp',
-      mdns: '5353/udp',
-      'samba-client': '137-138/udp',
-      ssh: '22/tcp',
-    }),
-  );
+export const firewalldServices: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    cockpit: '9090/tcp',
+    'dhcpv6-client': '546/udp',
+    dns: '53/tcp 53/udp',
+    'etcd-client': '2379/tcp',
+    'etcd-server': '2380/tcp',
+    http: '80/tcp',
+    https: '443/tcp',
+    'kube-apiserver': '6443/tcp',
+    'kube-control-plane-secure': '2379-2380/tcp 6443/tcp 10257/tcp 10259/tcp',
+    'kube-nodeport-services': '30000-32767/tcp',
+    'kube-worker': '10250/tcp 30000-32767/tcp',
+    kubelet: '10250/tcp',
+    mdns: '5353/udp',
+    'samba-client': '137-138/udp',
+    ssh: '22/tcp',
+  }),
+);
 
 /** Formats a zone's XML file. */
 export function zoneText(target: string, items: ZoneItems): string {
@@ -115,7 +114,7 @@ export function zoneOf({ byName, defaultZone }: Zones, device = '', ip?: string)
 }
 
 function firewallOf(zones: Zones): Firewall {
-  const known = firewalldServices();
+  const known = firewalldServices;
   return (hook, { src, dport, protocol }, { inDevice, outDevice, isTranslated }) => {
     const zone = zoneOf(zones, inDevice, src);
     // Packets that kube-proxy has translated pass, so NodePorts work for the node's own Pods.

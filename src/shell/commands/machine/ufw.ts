@@ -66,8 +66,7 @@ function parseRule(line: string): string | undefined {
   const [, action, from = any, port, named] =
     /^(allow|deny) (?:from (\d+(?:\.\d+){3}(?:\/\d+)?)(?: to any port (\d+))?|(\S+))$/.exec(line) ??
     [];
-  const to =
-    firewalldServices().get(named?.replace('OpenSSH', 'ssh') ?? '') ?? named ?? port ?? any;
+  const to = firewalldServices.get(named?.replace('OpenSSH', 'ssh') ?? '') ?? named ?? port ?? any;
   const isPort = to === any || /^\d+([:,-]\d+)*(\/(tcp|udp))?$/.test(to);
   return action !== undefined && isPort ? `${to} ${action.toUpperCase()} ${from}` : undefined;
 }

@@ -11,7 +11,7 @@ const none: readonly MachineFacts[] = [];
 
 export class ClusterSetupTracker {
   private readonly machines: MachineFactsByName;
-  /** The code for setup and Raft need not be loaded until the trace has such a record. */
+  /** Setup and Raft are tracked only once the trace has such a record. */
   private isBuiltByHand = false;
   private logs: RaftLogs | undefined;
 

@@ -248,7 +248,7 @@ export const matchExtensions = (): Readonly<Record<string, MatchExtension>> => (
 });
 
 /** The other match extensions of the real iptables. */
-export const otherMatches = (): string[] =>
+export const otherMatches: string[] =
   `ah bpf cgroup cluster connbytes connlabel connlimit connmark cpu dccp devgroup dscp ecn esp
   hashlimit helper ipcomp iprange ipvs length limit mac nfacct osf physdev pkttype policy quota
   rateest realm rpfilter sctp set socket string tcpmss time tos ttl u32`.split(/\s+/);

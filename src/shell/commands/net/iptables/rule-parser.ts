@@ -111,7 +111,7 @@ export class RuleParser {
   }
 
   private load(name: string): GivenOptions {
-    if (otherMatches().includes(name)) throw notSimulatedError(`the match ${name}`);
+    if (otherMatches.includes(name)) throw notSimulatedError(`the match ${name}`);
     if (!Object.hasOwn(this.extensions, name))
       throw new IptablesError(`Couldn't load match \`${name}':No such file or directory\n`);
     const match = optionsOf(name);
