@@ -165,4 +165,3 @@ rejects:
 waive:
   G4 read-your-certificate/drop: The command only shows where the answer comes from.
   G4 read-your-certificate/drop-2: The command only shows where the answer comes from.
-  G4 use-it/drop-3: The command only shows where the answer comes from.
