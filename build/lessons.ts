@@ -1,15 +1,15 @@
 /// <reference types="vitest/config" />
 /**
- * Lessons as modules. `lessons/ID/lesson.yaml` and `lessons/broken/ID.yaml` are a LessonModule each; with
- * `?solutions` its Solutions, with `?list` its CatalogueEntry, and with `?recap` its CheatSheetEntry.
- * `lessons/courses/ID.yaml` is a Course. `lessons/practice/exams/ID.yaml` is an exam's SourceFiles, and with
- * `?list` its ExamEntry. `lessons/practice/drills/ID.yaml?list` is a DrillEntry. The build and the development
- * server report errors with their lines.
+ * Lessons as modules. The file of a lesson or a challenge is a LessonModule; with `?solutions` its
+ * Solutions, with `?list` its CatalogueEntry, and with `?recap` its CheatSheetEntry. A course's file
+ * is a Course. The page finds them through `virtual:lessons` (src/app/state/built-in-lessons.d.ts).
+ * An exam's file is its SourceFiles, and with `?list` its ExamEntry. A drill's with `?list` is a
+ * DrillEntry. The build and the development server report errors with their lines.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin, Rolldown } from 'vite';
-import { readerOf } from '../src/cli/lesson/folder.ts';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { LessonFolder } from '../src/cli/lesson/folder.ts';
 import { catalogueEntryOf, cheatSheetEntryOf } from '../src/lesson/catalogue-entry.ts';
 import { readDrillEntry } from '../src/lesson/exam/read/drill-entry.ts';
 import { examSources, readExamEntry } from '../src/lesson/exam/read/read-exam.ts';
@@ -17,26 +17,21 @@ import { moduleOf, solutionsOf } from '../src/lesson/page-parts.ts';
 import {
   type LessonSource,
   type Problem,
-  formatProblem,
+  type ReadFile,
   readCourse,
   type ParseResult,
   readLesson,
 } from '../src/lesson/read/index.ts';
 
-const lessonFile = /^(.*\/lessons)\/([^/]+)\/lesson\.yaml(?:\?(list|recap|solutions))?$/;
-const courseFile = /^(.*\/lessons)\/courses\/([^/]+)\.yaml$/;
-
-const brokenFile = /^(.*\/lessons)\/broken\/([^/]+)\.yaml(?:\?(list|solutions))?$/;
-const examFile = /^(.*\/lessons)\/practice\/exams\/([^/]+)\.yaml(?:\?(list))?$/;
-const drillFile = /^(.*\/lessons)\/practice\/drills\/([^/]+)\.yaml\?list$/;
-const all = [lessonFile, courseFile, brokenFile, examFile, drillFile];
+const yamlFile = /^(.*\/lessons)\/(.+\.yaml)(?:\?(list|recap|solutions))?$/;
+const practiceFile = /^practice\/(exams|drills)\/([^/]+)\.yaml$/;
+const indexModule = /virtual:lessons(?:\/(list|recap))?$/;
+const all = [yamlFile, indexModule];
 
 const isLesson = (id: string): boolean => all.some((file) => file.test(id));
-/** Returns whether a module lists the lessons with a glob, and so changes when one is added. */
+/** Returns whether a module lists exams or drills with a glob, and so changes when one is added. */
 const isList = (id: string): boolean =>
-  /\/src\/app\/(state\/lessons|catalogue\/(entries|recaps)|practice\/(library|drill-files)|daily\/drills)\.ts$/.test(
-    id,
-  );
+  /\/(practice\/(library|drill-files)|daily\/drills)\.ts$/.test(id);
 
 /** A lesson as it was read, with the files that it needs. */
 interface ReadLesson {
@@ -47,13 +42,19 @@ interface ReadLesson {
 export function lessons(): Plugin {
   /** Each lesson has several modules, but is read only once until a file changes. */
   const known = new Map<string, ReadLesson>();
-  function lessonIn(folder: string, id: string, watch: (file: string) => void) {
-    let lesson = known.get(join(folder, id));
+  const folders = new Map<string, LessonFolder>();
+  function folderAt(root: string): LessonFolder {
+    const folder = folders.get(root) ?? new LessonFolder(root);
+    folders.set(root, folder);
+    return folder;
+  }
+  function lessonIn(root: string, id: string, watch: (file: string) => void) {
+    let lesson = known.get(join(root, id));
     if (lesson === undefined) {
       const files: string[] = [];
-      const read = readerOf(folder, (file) => void files.push(file));
+      const read = watchedReader(folderAt(root), (file) => void files.push(file));
       lesson = { result: readLesson(read, id), files };
-      known.set(join(folder, id), lesson);
+      known.set(join(root, id), lesson);
     }
     for (const file of lesson.files) watch(file);
     return lesson.result;
@@ -61,24 +62,39 @@ export function lessons(): Plugin {
 
   return {
     name: 'lessons',
-    watchChange: () => known.clear(),
+    watchChange() {
+      known.clear();
+      folders.clear();
+    },
+    resolveId: { filter: { id: /^virtual:lessons/ }, handler: (id) => `\0${id}` },
     load: {
       filter: { id: all },
       handler(path) {
-        const found = all.map((file) => file.exec(path)).find((match) => match !== null);
-        const [, folder = '', id = '', part] = found ?? [];
+        const index = indexModule.exec(path);
+        if (index !== null) {
+          const folder = folderAt(join(this.environment.config.root, 'lessons'));
+          const duplicates = folder.duplicates();
+          if (duplicates.length > 0) this.error(toBuildError(duplicates, folder));
+          return { code: indexCode(folder, index[1]), moduleType: 'js' };
+        }
+        const [, root = '', name = '', part] = yamlFile.exec(path) ?? [];
+        const folder = folderAt(root);
+        const entry = folder.entryAt(join(root, name));
+        const [, kind = entry?.kind, id = entry?.id] = practiceFile.exec(name) ?? [];
+        if (id === undefined) return undefined;
         // The development server treats a watched file as an import, so it must exist.
         const watch = (file: string): void => {
           if (existsSync(file)) this.addWatchFile(file);
         };
-        const read = readerOf(folder, watch);
-        const { value, problems } = courseFile.test(path)
-          ? readCourse(read, id)
-          : examFile.test(path)
-            ? (part === 'list' ? readExamEntry : examSources)(read, id)
-            : drillFile.test(path)
-              ? readDrillEntry(read, id)
-              : onlyPart(lessonIn(folder, id, watch), parts[part ?? 'module']);
+        const read = watchedReader(folder, watch);
+        const { value, problems } =
+          kind === 'courses'
+            ? readCourse(read, id)
+            : kind === 'exams'
+              ? (part === 'list' ? readExamEntry : examSources)(read, id)
+              : kind === 'drills'
+                ? readDrillEntry(read, id)
+                : onlyPart(lessonIn(root, id, watch), parts[part ?? 'module']);
         if (problems.length > 0) this.error(toBuildError(problems, folder));
         return { code: `export default ${JSON.stringify(value)};`, moduleType: 'js' };
       },
@@ -98,6 +114,43 @@ export function lessons(): Plugin {
   };
 }
 
+const watchedReader =
+  (folder: LessonFolder, watch: (file: string) => void): ReadFile =>
+  (path) => {
+    watch(folder.locate(path));
+    return folder.read(path);
+  };
+
+/** Returns a module with one part of every lesson, or else with the courses and the lessons' loaders. */
+function indexCode(folder: LessonFolder, part: string | undefined): string {
+  const specifier = (path: string, query: string): string =>
+    JSON.stringify(normalizePath(folder.locate(path)) + query);
+  const paths = new Map(
+    [
+      ...(part === 'recap' ? [] : folder.ids('challenges')).map(
+        (id) => [id, `challenges/${id}.yaml`] as const,
+      ),
+      ...folder.ids('lessons').map((id) => [id, `${id}/lesson.yaml`] as const),
+    ].filter(([, path]) => existsSync(folder.locate(path))),
+  );
+  const eager = (name: string, files: readonly string[], query: string): string =>
+    [
+      ...files.map((path, i) => `import item${i} from ${specifier(path, query)};`),
+      `export const ${name} = [${files.map((_, i) => `item${i}`).join()}];`,
+    ].join('\n');
+  const lazy = (name: string, query: string): string => {
+    const pairs = [...paths].map(
+      ([id, path]) => `[${JSON.stringify(id)}, () => import(${specifier(path, query)})]`,
+    );
+    return `export const ${name} = new Map([${pairs.join()}]);`;
+  };
+  if (part !== undefined) return eager('entries', [...paths.values()], `?${part}`);
+  const courses = folder.ids('courses').map((id) => `courses/${id}.yaml`);
+  return [eager('courses', courses, ''), lazy('modules', ''), lazy('solutions', '?solutions')].join(
+    '\n',
+  );
+}
+
 /** Selects the part of a lesson that the page needs. */
 function onlyPart(
   { value, problems }: ParseResult<LessonSource>,
@@ -115,10 +168,10 @@ const parts: Readonly<Record<string, (source: LessonSource) => unknown>> = {
 
 function toBuildError(
   problems: readonly Problem[],
-  folder: string,
+  folder: LessonFolder,
 ): Parameters<Rolldown.PluginContext['error']>[0] {
-  const message = problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n');
+  const message = problems.map((problem) => folder.describe(problem)).join('\n');
   const [first] = problems;
   if (first === undefined) return message;
-  return { message, loc: { file: join(folder, first.file), line: first.line, column: 0 } };
+  return { message, loc: { file: folder.locate(first.file), line: first.line, column: 0 } };
 }

@@ -16,7 +16,7 @@ export interface LessonPack {
   readonly version: 1;
   /** The ids of its lessons, in order. */
   readonly lessons: readonly string[];
-  /** Texts by their path in a lessons folder. */
+  /** Texts by their path. A lesson's folder is named after its id. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -37,6 +37,9 @@ const maxLessons = 200;
 const maxSteps = 50;
 const maxStepLength = 40_000;
 
+/** Version 1 of the format has challenges in `broken`. */
+const pathInPack = (path: string): string => path.replace(/^challenges\//, 'broken/');
+
 /** Returns a pack with the files that the lessons read. */
 export function createPack(read: ReadFile, ids: readonly string[]): LessonPack {
   const files = new Map<string, string>();
@@ -46,7 +49,7 @@ export function createPack(read: ReadFile, ids: readonly string[]): LessonPack {
     // Of a prerequisite, a lesson only needs to know that it exists.
     const prerequisite = /^([^/]+)\/lesson\.yaml$/.exec(path)?.[1];
     const isNeeded = prerequisite === undefined || ids.includes(prerequisite);
-    if (typeof text === 'string') files.set(path, isNeeded ? text : '');
+    if (typeof text === 'string') files.set(pathInPack(path), isNeeded ? text : '');
     return bytes;
   };
   for (const id of ids) readLesson(recorded, id);
@@ -64,7 +67,8 @@ export function readPack(text: string): PackContents<LessonSource> {
     const findings = new Findings(source?.proofs.waivers ?? {});
     if (source !== undefined) checkExpressions(source, findings);
     const [first] = [...problems, ...findings.found];
-    if (first !== undefined) return { problem: formatProblem(first, '') };
+    if (first !== undefined)
+      return { problem: formatProblem({ ...first, file: pathInPack(first.file) }) };
     if (source === undefined) continue;
     const excess = excessOf(source);
     if (excess !== undefined) return { problem: `${id}: ${excess}` };
@@ -87,8 +91,10 @@ export function unpack(text: string): PackContents<PackedLesson> {
 
 export const readerOfPack =
   ({ files }: LessonPack): ReadFile =>
-  (path) =>
-    Object.hasOwn(files, path) ? bytesOf(files[path] ?? '') : undefined;
+  (path) => {
+    const stored = [path, pathInPack(path)].find((each) => Object.hasOwn(files, each));
+    return stored === undefined ? undefined : bytesOf(files[stored] ?? '');
+  };
 
 /** Returns the pack, or the reason why the text is none. */
 function parsePack(text: string): LessonPack | string {

@@ -6,6 +6,7 @@ import '../../src/app/ui/theme.css';
 import '../../src/app/ui/fonts.css';
 import { flushSync, mount, tick, unmount } from 'svelte';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { modules as loaders } from 'virtual:lessons';
 import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/learning/lesson/lesson.svelte.ts';
@@ -19,12 +20,7 @@ import type { LessonLanguage } from '../../src/lib/languages.ts';
 // The editor takes no room from the panel, and Monaco is slow to load.
 vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
 
-const all = Object.values(
-  import.meta.glob<LessonModule>(
-    ['../../lessons/*/lesson.yaml', '../../lessons/broken/*.yaml', '!**/shared.yaml'],
-    { eager: true, import: 'default' },
-  ),
-);
+const all = await Promise.all([...loaders.values()].map(async (load) => (await load()).default));
 /** A demo has the presenter's panel instead. */
 const modules = all.filter((each) => each.lesson.kind !== 'demo');
 

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import type { LessonView } from '../../src/worker/protocol.ts';
 import { advanceUntil } from './page.ts';
 
@@ -48,7 +49,9 @@ export async function guess(page: Page): Promise<void> {
 /** Answers each question of a question-only step, first wrongly and then correctly. */
 export async function answerQuestions(page: Page): Promise<void> {
   const { id, step } = await viewOf(page);
-  const { steps } = parse(readFileSync(`lessons/${id}/lesson.yaml`, 'utf8'));
+  const { steps } = parse(
+    readFileSync(new LessonFolder('lessons').locate(`${id}/lesson.yaml`), 'utf8'),
+  );
   const options = inPanel(page, '.ask .option');
   const next = inPanel(page, '.foot .big');
   for (const question of steps.find((each: { id: string }) => each.id === step).questions) {

@@ -11,7 +11,7 @@ const [, example = ''] = /^```yaml\n(minutes: .*?)^```/ms.exec(manual) ?? [];
 const readShipped = readerOf('lessons');
 
 const read = (text: string) =>
-  readLesson((path) => (path === `broken/${id}.yaml` ? bytesOf(text) : readShipped(path)), id);
+  readLesson((path) => (path === `challenges/${id}.yaml` ? bytesOf(text) : readShipped(path)), id);
 
 it("the manual's example challenge is valid and includes its manifests", () => {
   const { value, problems } = read(example);
@@ -46,5 +46,5 @@ it.each([
   expect(example).toContain(old);
   const messages = read(example.replace(old, () => by)).problems.map((each) => formatProblem(each));
   expect(messages.join('\n')).toContain(cause);
-  expect(messages[0]).toMatch(/^broken\/nobody-opens\.yaml:\d+: /);
+  expect(messages[0]).toMatch(/^challenges\/nobody-opens\.yaml:\d+: /);
 });

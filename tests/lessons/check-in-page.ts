@@ -3,7 +3,7 @@ import { checkById } from '../../src/lesson/check/check-by-id.ts';
 
 let files = new Map<string, Uint8Array>();
 
-/** @param base64 the contents of each file, by its path in the folder. */
+/** @param base64 the contents of each file, by its path for `ReadFile`. */
 export function setFiles(base64: Record<string, string>): void {
   const bytesOf = (text: string) => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
   files = new Map(Object.entries(base64).map(([path, text]) => [path, bytesOf(text)]));

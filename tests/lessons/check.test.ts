@@ -131,7 +131,7 @@ describe('before playing, the checker reports', () => {
   });
   it('a lesson id that a challenge already uses', () => {
     const read = (path: string) =>
-      path === `broken/${sample}.yaml` ? new Uint8Array() : readSample(path);
+      path === `challenges/${sample}.yaml` ? new Uint8Array() : readSample(path);
     expect(formatProblems(checkLesson(read, sample).problems)).toEqual([
       expect.stringContaining('this lesson would hide it'),
     ]);

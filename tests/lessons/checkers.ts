@@ -1,12 +1,12 @@
 /** Two ways to check the entries of `lessons`, one after another, outside the test's own thread. */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { normalizePath } from 'vite';
-import { contentsOf } from '../../src/cli/lesson/folder.ts';
+import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import type { CheckTask } from '../../src/cli/lesson/thread.ts';
 import type { Verdict } from '../../src/lesson/check/check.ts';
 import { loadInChromium } from '../in-chromium.ts';
@@ -21,11 +21,23 @@ export interface Checker {
 /** Plays everything, without a cache. */
 export async function startInChromium(): Promise<Checker> {
   const page = await loadInChromium<typeof InPage>(join(import.meta.dirname, 'check-in-page.ts'));
-  const files = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
-    .filter((path) => statSync(join('lessons', path)).isFile())
-    .map((path) => [normalizePath(path), readFileSync(join('lessons', path), 'base64')]);
+  const folder = new LessonFolder('lessons');
+  const courses = folder.ids('courses');
+  const paths = [
+    'glossary.yaml',
+    ...courses.map((id) => `courses/${id}.yaml`),
+    ...['shared', ...folder.ids('challenges')].map((id) => `challenges/${id}.yaml`),
+    ...['practice', ...folder.ids('lessons')].flatMap((id) =>
+      readdirSync(folder.locate(id), { recursive: true, encoding: 'utf8' }).map(
+        (name) => `${id}/${normalizePath(name)}`,
+      ),
+    ),
+  ];
+  const files = paths.flatMap((path) => {
+    const bytes = folder.read(path);
+    return bytes === undefined ? [] : [[path, Buffer.from(bytes).toString('base64')]];
+  });
   await page.call('setFiles', Object.fromEntries(files));
-  const { courses } = contentsOf('lessons');
   return {
     check: (id, hasMutants) => page.call('check', courses, id, hasMutants),
     close: () => page.close(),

@@ -4,9 +4,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
-import { contentsOf } from '../../src/cli/lesson/folder.ts';
+import { contentsOf, LessonFolder } from '../../src/cli/lesson/folder.ts';
 import { practiceIn } from '../../src/cli/lesson/practice.ts';
-import { formatProblem } from '../../src/lesson/read/index.ts';
 import { reused } from '../reused.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
 
@@ -16,8 +15,8 @@ import { startInChromium, startWithCache } from './checkers.ts';
  */
 const groupCount = Math.max(1, Math.floor(availableParallelism() / 2));
 
-const { lessons, broken } = contentsOf('lessons');
-const ids = [...lessons, ...broken, ...practiceIn('lessons')];
+const { lessons, challenges } = contentsOf('lessons');
+const ids = [...lessons, ...challenges, ...practiceIn('lessons')];
 
 for (let number = 0; number < groupCount; number++) {
   describe.concurrent('lesson check', () => {
@@ -28,13 +27,13 @@ for (let number = 0; number < groupCount; number++) {
       '%s passes the quick gates',
       { timeout: 600_000, concurrent: false },
       async (id, context) => {
-        const hasMutants = broken.includes(id) || id.startsWith('exams/');
+        const hasMutants = challenges.includes(id) || id.startsWith('exams/');
         // All plays together are a gigabyte of JSON. One challenge is enough to try writing them.
-        const use = id === broken[0] ? withCache : inChromium;
+        const use = id === challenges[0] ? withCache : inChromium;
         const { problems } = await use(context, (checker) => checker.check(id, hasMutants));
 
         const lines = problems.map(
-          (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
+          (each) => `${each.gate ?? 'G1'} ${new LessonFolder('lessons').describe(each)}`,
         );
         context.expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
       },

@@ -39,14 +39,16 @@ describe('a lesson in one language', () => {
   });
 
   it('can be a challenge, but no built-in challenge is', () => {
-    const { broken } = contentsOf('lessons');
-    const textOf = (id) => readFileSync(`lessons/broken/${id}.yaml`, 'utf8');
-    expect(broken.filter((id) => !/^title:\s.*\ben:.*\s.*\bzh:/ms.test(textOf(id)))).toEqual([]);
-    const [id] = broken;
+    const { challenges } = contentsOf('lessons');
+    const textOf = (id) => new TextDecoder().decode(builtIn(`challenges/${id}.yaml`));
+    expect(challenges.filter((id) => !/^title:\s.*\ben:.*\s.*\bzh:/ms.test(textOf(id)))).toEqual(
+      [],
+    );
+    const [id] = challenges;
     const english = stringify(
       parse(textOf(id), (key, value) => (key === 'zh' ? undefined : value)),
     );
-    const read = (path) => (path === `broken/${id}.yaml` ? bytesOf(english) : builtIn(path));
+    const read = (path) => (path === `challenges/${id}.yaml` ? bytesOf(english) : builtIn(path));
     const { value, problems } = readLesson(read, id);
     expect(problems).toEqual([]);
     expect(value.words.zh).toEqual(readLesson(builtIn, id).value.words.en);
@@ -62,7 +64,7 @@ it("a teacher's wrong attempt needs no hint, but a built-in lesson's does", () =
 
 describe('a pack', () => {
   it('gives the page the same lessons as the folder, without their prerequisites', () => {
-    const ids = ['helm', contentsOf('lessons').broken[0]];
+    const ids = ['helm', contentsOf('lessons').challenges[0]];
     const made = createPack(builtIn, ids);
     const modules = unpack(JSON.stringify(made)).lessons.map(({ module }) => module);
     expect(modules).toEqual(ids.map((id) => moduleOf(readLesson(builtIn, id).value)));

@@ -311,7 +311,7 @@ describe('YAML files imported as modules', () => {
       'sample',
     );
     expect(problems.map((problem) => formatProblem(problem))).toEqual([
-      `courses/sample.yaml:3: unknown lesson "${sample}": ${sample}/lesson.yaml does not exist`,
+      `courses/sample.yaml:3: unknown lesson "${sample}": no lesson.yaml has this id`,
     ]);
   });
 });

@@ -1,23 +1,11 @@
 /** The lessons. The list of courses is in this chunk; each lesson is loaded when it is opened. */
+import { courses as unsorted, modules, solutions } from 'virtual:lessons';
 import { byCourseOrder, type PackedLesson, parseTaskName } from '../../worker/for-lessons.ts';
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
 import type { library } from '../teaching/packs/library.svelte.ts';
 
-const files = import.meta.glob<Course>('../../../lessons/courses/*.yaml', {
-  eager: true,
-  import: 'default',
-});
-const modules = import.meta.glob<LessonModule>(
-  ['../../../lessons/*/lesson.yaml', '../../../lessons/broken/*.yaml', '!**/shared.yaml'],
-  { import: 'default' },
-);
-const solutions = import.meta.glob<Solutions>(
-  ['../../../lessons/*/lesson.yaml', '../../../lessons/broken/*.yaml', '!**/shared.yaml'],
-  { query: '?solutions', import: 'default' },
-);
-
-/** The courses, by `order` and then by file name. */
-export const courses = Object.values(files).toSorted(byCourseOrder) as [Course, ...Course[]];
+/** The courses, by `order` and then by id. */
+export const courses = unsorted.toSorted(byCourseOrder) as [Course, ...Course[]];
 
 /** Returns the course that has a lesson. Demos and challenges are in none. */
 export const courseOf = (id: string | undefined): Course | undefined =>
@@ -33,20 +21,15 @@ export function lessonAfter(id: string): Course['lessons'][number] | undefined {
 }
 
 /** Whether a lesson is built in. */
-export const hasLesson = (id: string): boolean => loaderOf(modules, id) !== undefined;
+export const hasLesson = (id: string): boolean => modules.has(id);
 
 /** Loads a built-in lesson, a task, or a pack's lesson. Rejects when there is none, or when it cannot be fetched. */
 export const loadLesson = async (id: string): Promise<LessonModule> =>
-  (await loaderOf(modules, id)?.()) ?? (await loadOther(id)).module;
+  (await modules.get(id)?.())?.default ?? (await loadOther(id)).module;
 
 /** Loads a lesson's solutions. Rejects as `loadLesson` does. */
 export const loadSolutions = async (id: string): Promise<Solutions> =>
-  (await loaderOf(solutions, id)?.()) ?? (await loadOther(id)).solutions;
-
-type Loaders<Part> = Readonly<Record<string, () => Promise<Part>>>;
-
-const loaderOf = <Part>(parts: Loaders<Part>, id: string): (() => Promise<Part>) | undefined =>
-  parts[`../../../lessons/${id}/lesson.yaml`] ?? parts[`../../../lessons/broken/${id}.yaml`];
+  (await solutions.get(id)?.())?.default ?? (await loadOther(id)).solutions;
 
 const loadOther = async (id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> =>
   parseTaskName(id)

@@ -16,9 +16,9 @@ export function measureLessonLinks(root: string, bareMs: number): Promise<readon
     const openLesson = (id: string): Promise<number> =>
       timeVisit(browser, `${url}?lang=en#lesson=${id}`, firstStepShown);
     const pageMs = await medianOf(() => timeVisit(browser, `${url}?lang=en`, clusterRunning));
-    const { lessons, broken } = contentsOf('lessons');
+    const { lessons, challenges } = contentsOf('lessons');
     const times: { id: string; ms: number }[] = [];
-    for (const id of [...lessons, ...broken]) times.push({ id, ms: await openLesson(id) });
+    for (const id of [...lessons, ...challenges]) times.push({ id, ms: await openLesson(id) });
     const row = (name: string, ms: number, aim?: string): Measurement => ({
       ...{ name, value: ms / 1_000, unit: 's', bareSteps: ms / bareMs },
       ...(aim === undefined ? {} : { aim }),

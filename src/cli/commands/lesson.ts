@@ -1,13 +1,13 @@
 /** `kubarium lesson`: checks lessons, and helps to write them. */
 import { basename } from 'node:path';
-import { type Problem, formatProblem } from '../../lesson/read/index.ts';
+import type { Problem } from '../../lesson/read/index.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { builtPage } from '../built-page.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
 import { checkFolder } from '../lesson/check-folder.ts';
 import type { TimedVerdict } from '../lesson/timed-check.ts';
-import { bundledLessons, type FolderContents, contentsOf } from '../lesson/folder.ts';
+import { bundledLessons, type FolderContents, contentsOf, LessonFolder } from '../lesson/folder.ts';
 import { coverageOf } from '../lesson/author/coverage.ts';
 import { createLesson } from '../lesson/author/new-lesson.ts';
 import { loadLesson } from '../lesson/author/playthrough.ts';
@@ -30,11 +30,8 @@ const allSeeds = 20;
 export async function run(args: ParsedArguments): Promise<number> {
   const [what = '', ...requested] = args.positional;
   const folder = textFlag(args, 'folder') ?? 'lessons';
-  // Shell completion turns an id into a path.
-  const ids = requested.map(
-    (id) =>
-      /(?:^|practice\/)((?:exams|tasks|drills)\/[^/.]+)/.exec(id)?.[1] ?? basename(id, '.yaml'),
-  );
+  const index = new LessonFolder(folder);
+  const ids = requested.map((argument) => idOf(index, argument));
   const [id = ''] = ids;
   switch (what) {
     case 'check':
@@ -79,6 +76,14 @@ export async function run(args: ParsedArguments): Promise<number> {
   }
 }
 
+/** Returns the id that an argument names. Shell completion gives a path instead of an id. */
+function idOf(folder: LessonFolder, argument: string): string {
+  if (folder.has(argument)) return argument;
+  const path = argument.replaceAll('\\', '/');
+  const practice = /(?:^|practice\/)((?:exams|tasks|drills)\/[^/.]+)/.exec(path)?.[1];
+  return practice ?? folder.entryAt(path)?.id ?? basename(path, '.yaml');
+}
+
 async function scorm(
   args: ParsedArguments,
   folder: string,
@@ -114,8 +119,8 @@ async function results(
 
 /** Returns the given ids, or all ids if none are given. Throws if one does not exist. */
 function resolveIds(folder: string, requested: readonly string[]): readonly string[] {
-  const { lessons, broken } = contents(folder);
-  const all = [...lessons, ...broken];
+  const { lessons, challenges } = contents(folder);
+  const all = [...lessons, ...challenges];
   const unknown = requested.find((id) => !all.includes(id));
   if (unknown === undefined) return requested.length === 0 ? all : requested;
   throw new UsageError(`unknown lesson "${unknown}" in ${folder}; available: ${all.join(', ')}`, 1);
@@ -151,7 +156,7 @@ async function check(
 }
 
 const printProblem = (folder: string, problem: Problem): void =>
-  console.log(formatProblem(problem, `${folder}/`));
+  console.log(new LessonFolder(folder).describe(problem));
 
 function printVerdict(folder: string, id: string, verdict: TimedVerdict, port: number): void {
   const { problems, solutions, rejects, seconds } = verdict;

@@ -1,60 +1,188 @@
-/** Reads the lessons folder. */
+/**
+ * Finds lessons, challenges and courses on disk. The parser and the checker name a file by its id
+ * (see `ReadFile`); only this module knows in which folder it is.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { ReadFile } from '../../lesson/read/index.ts';
+import { formatProblem, type Problem, Problems } from '../../lesson/read/problems.ts';
+import { notFound, openText, type ReadFile } from '../../lesson/read/text.ts';
+import { parseYamlFile } from '../../lesson/read/yaml-part.ts';
 
 /** Returns the folder of the lessons that ship with the program. */
 export const bundledLessons = (): string =>
   join(dirname(fileURLToPath(import.meta.url)), '..', 'lessons');
 
-/**
- * Returns a reader for a folder's files. A lesson, the glossary or the challenges' shared parts that the
- * folder lacks are read from the bundled lessons. `onRead` is called with each path, even a missing one.
- */
-export function readerOf(
-  folder: string,
-  onRead: (file: string) => void = () => undefined,
-): ReadFile {
-  return (path) => {
-    const [owner] = /^(glossary\.yaml|broken\/[^/]+|(?!courses\/)[^/]+(?=\/))/.exec(path) ?? [];
-    const isBundled =
-      owner !== undefined && !existsSync(join(folder, owner)) && !hasOwn(folder, owner);
-    const file = join(isBundled ? bundledLessons() : folder, path);
-    onRead(file);
-    try {
-      return readFileSync(file);
-    } catch {
-      return undefined;
-    }
-  };
-}
-
-/** Whether a folder has a lesson or a challenge with the id of `ID` or `broken/ID.yaml`. */
-function hasOwn(folder: string, path: string): boolean {
-  const id = path.replace(/^broken\/|\.yaml$/g, '');
-  return [id, `broken/${id}.yaml`].some((each) => existsSync(join(folder, each)));
-}
-
 /** The ids of all lessons, challenges and courses. */
-export type FolderContents = Record<'lessons' | 'broken' | 'courses', string[]>;
+export type FolderContents = Record<'lessons' | 'challenges' | 'courses', string[]>;
 
-/** Lists a folder's contents. Throws if it does not exist. */
-export function contentsOf(folder: string): FolderContents {
-  const folders = readdirSync(folder, { withFileTypes: true }).filter((entry) =>
-    entry.isDirectory(),
-  );
-  const names = folders.map(({ name }) => name).toSorted();
-  const courses = names.includes('courses') ? readdirSync(join(folder, 'courses')) : [];
-  const broken = names.includes('broken') ? readdirSync(join(folder, 'broken')) : [];
+export interface FolderEntry {
+  readonly kind: keyof FolderContents;
+  readonly id: string;
+  /** The path of its YAML file on disk. */
+  readonly file: string;
+}
+
+/** The folders that have one file for each id. Teachers' folders may have challenges in `broken`. */
+const collections = new Map<string, FolderEntry['kind']>([
+  ['challenges', 'challenges'],
+  ['broken', 'challenges'],
+  ['courses', 'courses'],
+]);
+
+/** The index of a lessons folder, as it is when the index is created. */
+export class LessonFolder {
+  readonly entries: readonly FolderEntry[];
+  private readonly root: string;
+  private readonly bundledRoot: string;
+  private bundled: LessonFolder | undefined;
+
+  constructor(root: string, bundledRoot: string = bundledLessons()) {
+    this.root = root;
+    this.bundledRoot = bundledRoot;
+    this.entries = foldersIn(root).flatMap(entriesIn);
+  }
+
+  readonly read: ReadFile = (path) => readIfPresent(this.locate(path));
+
+  /** Returns the sorted ids of one kind. */
+  ids(kind: FolderEntry['kind']): string[] {
+    const ids = new Set(this.entries.filter((each) => each.kind === kind).map(({ id }) => id));
+    if (kind === 'challenges') ids.delete('shared');
+    return [...ids].toSorted();
+  }
+
+  /** Whether the folder itself has a lesson or a challenge with this id. */
+  has(id: string): boolean {
+    return this.entries.some((each) => each.id === id && each.kind !== 'courses');
+  }
+
+  /** Returns the entry for a path on disk: its YAML file, or a lesson's folder. */
+  entryAt(path: string): FolderEntry | undefined {
+    const files = [resolve(path), resolve(path, 'lesson.yaml')];
+    return this.entries.find(({ file }) => files.includes(resolve(file)));
+  }
+
+  /**
+   * Returns where a file is on disk. A lesson, a challenge, the glossary or `practice` that the
+   * folder lacks is looked up in the bundled lessons.
+   */
+  locate(path: string): string {
+    const own = this.locateOwn(path);
+    if (own !== undefined) return own;
+    this.bundled ??= new LessonFolder(this.bundledRoot);
+    return this.bundled.locateOwn(path) ?? join(this.root, path);
+  }
+
+  /** Formats a problem with the paths that its files have on disk. */
+  describe({ file, line, cause }: Problem): string {
+    const missing = cause.startsWith(notFound) && this.locate(cause.slice(notFound.length));
+    return formatProblem({
+      file: this.locate(file),
+      line,
+      cause: missing ? notFound + this.nameOf(missing) : cause,
+    });
+  }
+
+  /** Returns a problem for each entry that repeats the id of another one of its kind. */
+  duplicates(isWanted: (entry: FolderEntry) => boolean = () => true): Problem[] {
+    return this.entries
+      .filter((entry) => isWanted(entry) && entry !== this.find(entry.kind, entry.id))
+      .map(({ kind, id, file }) => ({
+        file: kind === 'lessons' ? `${id}/lesson.yaml` : `${kind}/${id}.yaml`,
+        line: 1,
+        cause: `${this.nameOf(file)} also has the id "${id}": give one of them another id`,
+      }));
+  }
+
+  private nameOf(file: string): string {
+    return relative(this.root, file).replaceAll(sep, '/');
+  }
+
+  /** Returns an entry. A folder that is named after the id comes before a copy of it. */
+  private find(kind: string, id: string): FolderEntry | undefined {
+    const found = this.entries.filter((each) => each.kind === kind && each.id === id);
+    return found.find(({ file }) => basename(dirname(file)) === id) ?? found[0];
+  }
+
+  private locateOwn(path: string): string | undefined {
+    const [first = '', ...rest] = path.split('/');
+    const isListed = collections.has(first);
+    const id = isListed ? basename(path, '.yaml') : first;
+    const listed = isListed ? this.find(first, id) : undefined;
+    if (listed !== undefined) return listed.file;
+    const lesson = this.find('lessons', first);
+    if (lesson !== undefined) return join(dirname(lesson.file), ...rest);
+    const isOwn = ['glossary.yaml', 'practice'].includes(first)
+      ? existsSync(join(this.root, first))
+      : first === 'courses' || rest.length === 0 || this.has(id);
+    return isOwn ? join(this.root, path) : undefined;
+  }
+}
+
+export const readerOf = (folder: string): ReadFile => new LessonFolder(folder).read;
+
+/** Lists a folder's contents. Throws if it cannot be read. */
+export function contentsOf(root: string): FolderContents {
+  readdirSync(root);
+  const folder = new LessonFolder(root);
   return {
-    lessons: names.filter(
-      (name) => !['courses', 'broken', 'practice'].includes(name) && !name.startsWith('.'),
-    ),
-    broken: idsOf(broken.filter((name) => name !== 'shared.yaml')),
-    courses: idsOf(courses),
+    lessons: folder.ids('lessons'),
+    challenges: folder.ids('challenges'),
+    courses: folder.ids('courses'),
   };
 }
 
-const idsOf = (files: readonly string[]): string[] =>
-  files.filter((name) => name.endsWith('.yaml')).map((name) => name.slice(0, -5));
+/** Lists a folder directly below the root: a lesson, a collection, or a course with its lessons. */
+function entriesIn(folder: string): FolderEntry[] {
+  const isLesson = (path: string): boolean => existsSync(join(path, 'lesson.yaml'));
+  const lessonIn = (path: string): FolderEntry => entryOf('lessons', join(path, 'lesson.yaml'));
+  if (isLesson(folder)) return [lessonIn(folder)];
+  if (basename(folder) === 'practice') return [];
+  const kind = collections.get(basename(folder));
+  if (kind !== undefined) {
+    return pathsIn(folder)
+      .filter((file) => file.endsWith('.yaml'))
+      .map((file) => ({ kind, id: basename(file, '.yaml'), file }));
+  }
+  const course = join(folder, 'course.yaml');
+  const inner = foldersIn(folder);
+  if (existsSync(course)) return [entryOf('courses', course), ...inner.map(lessonIn)];
+  // Any other folder counts as a lesson, so that the checker reports its missing file.
+  return (inner.some(isLesson) ? inner : [folder]).map(lessonIn);
+}
+
+/** Reads a file's id. Without a valid one it takes the folder's name, and the parser reports the error. */
+function entryOf(kind: FolderEntry['kind'], file: string): FolderEntry {
+  const parseId = (): unknown => {
+    const ignored = new Problems();
+    const data = parseYamlFile(file, openText(readIfPresent, file, ignored) ?? '', ignored).data();
+    return (data as { readonly id?: unknown } | undefined)?.id;
+  };
+  // Parsing every lesson would delay each command, so the usual spelling is matched first.
+  const id = /^id: +([a-z0-9-]+)\s/m.exec(readIfPresent(file)?.toString() ?? '')?.[1] ?? parseId();
+  const isValid = typeof id === 'string' && /^[a-z0-9-]+$/.test(id);
+  return { kind, id: isValid ? id : basename(dirname(file)), file };
+}
+
+/** Returns the subfolders that are not empty. */
+const foldersIn = (folder: string): string[] =>
+  pathsIn(folder).filter((path) => pathsIn(path).length > 0);
+
+/** Returns a folder's paths without the hidden ones; none if it is not a readable folder. */
+function pathsIn(folder: string): string[] {
+  try {
+    const names = readdirSync(folder).filter((name) => !name.startsWith('.'));
+    return names.toSorted().map((name) => join(folder, name));
+  } catch {
+    return [];
+  }
+}
+
+function readIfPresent(file: string): Buffer | undefined {
+  try {
+    return readFileSync(file);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,6 +1,6 @@
 /** Checks one lesson of a folder, with the play cache on disk, and measures how long it takes. */
 import { checkById } from '../../lesson/check/check-by-id.ts';
-import { contentsOf, readerOf } from './folder.ts';
+import { LessonFolder } from './folder.ts';
 import type { CheckOptions } from '../../lesson/check/play.ts';
 import type { Verdict } from '../../lesson/check/check.ts';
 import { FilePlayCache } from './play-cache.ts';
@@ -19,13 +19,17 @@ export interface TimedVerdict extends Verdict {
 }
 
 export function timedCheck(
-  folder: string,
+  root: string,
   id: string,
   { usesCache, ...options }: FolderCheckOptions,
 ): TimedVerdict {
   const startedAt = performance.now();
   const cache = usesCache && !isPractice(id) ? new FilePlayCache(id) : noCache;
-  const { courses } = contentsOf(folder);
-  const verdict = checkById(readerOf(folder), courses, id, { ...options, cache });
+  const folder = new LessonFolder(root);
+  const problems = folder.duplicates((each) => each.id === id);
+  const verdict =
+    problems.length > 0
+      ? { problems, solutions: 0, rejects: 0 }
+      : checkById(folder.read, folder.ids('courses'), id, { ...options, cache });
   return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
 }

@@ -38,7 +38,7 @@ export function checkLesson(
   const solutions = Object.keys(source.proofs.solutions).length;
   const rejects = Object.keys(source.proofs.rejects).length;
   const file = `${id}/lesson.yaml`;
-  if (read(file) !== undefined && read(`broken/${id}.yaml`) !== undefined) {
+  if (read(file) !== undefined && read(`challenges/${id}.yaml`) !== undefined) {
     problems.add(
       { file, line: 1 },
       `a challenge already has the id "${id}": this lesson would hide it`,

@@ -1,12 +1,12 @@
 /**
- * Parses `broken/shared.yaml`: templates for objects and goals with placeholders (`<of>`) that each
+ * Parses `challenges/shared.yaml`: templates for objects and goals with placeholders (`<of>`) that each
  * challenge fills in, and explanations of why common repairs do not work.
  */
 import { suggestName, type Problems } from './problems.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
-const file = 'broken/shared.yaml';
+const file = 'challenges/shared.yaml';
 const placeholder = /<([a-z]+)>/g;
 
 export class SharedTemplates {
@@ -35,7 +35,7 @@ export class SharedTemplates {
     if (found === undefined) {
       const known = [...this.parts[what].keys()];
       const hint = suggestName(name, known) || `; available: ${known.join(', ')}`;
-      part.report(`${file} has no ${what.slice(0, -1)} "${name}"${hint}`);
+      part.report(`shared.yaml has no ${what.slice(0, -1)} "${name}"${hint}`);
       return { name, value: {} };
     }
     const values = new Map(given.entries().map(([key, value]) => [key, value.text()]));

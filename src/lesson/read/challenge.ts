@@ -1,5 +1,5 @@
 /**
- * Parses a challenge from `broken/ID.yaml`: its setup, goals, hints and repairs, in the languages
+ * Parses a challenge from `challenges/ID.yaml`: its setup, goals, hints and repairs, in the languages
  * of its title. The result is a lesson with one step.
  */
 import type { Bilingual } from '../course.ts';
@@ -31,7 +31,7 @@ const hintIds = ['nudge', 'where-to-look', 'nearly-there'] as const;
 const defaultWaitMs = 60_000;
 
 /** Returns the path of a challenge's file. */
-export const challengeFile = (id: string): string => `broken/${id}.yaml`;
+export const challengeFile = (id: string): string => `challenges/${id}.yaml`;
 
 export function readChallenge(read: ReadFile, id: string): ParseResult<LessonSource> {
   const problems = new Problems();

@@ -2,7 +2,7 @@
 import { editDistance } from '../../lib/suggestions.ts';
 
 export interface SourceLocation {
-  /** Relative to the lessons folder: `a-pod-drifts-away/en.md`. */
+  /** The path for `ReadFile`: `ID/lesson.yaml`. */
   readonly file: string;
   /** Starts at 1. */
   readonly line: number;
@@ -28,9 +28,9 @@ export class Problems {
   }
 }
 
-/** Formats a problem as compilers do: `a-pod-drifts-away/en.md:12: unknown goal "x"`. */
-export const formatProblem = ({ file, line, cause }: Problem, folder = ''): string =>
-  `${folder}${file}:${line}: ${cause}`;
+/** Formats a problem as compilers do: `en.md:12: unknown goal "x"`. */
+export const formatProblem = ({ file, line, cause }: Problem): string =>
+  `${file}:${line}: ${cause}`;
 
 /** Returns a suggestion for a mistyped name, ` (did you mean "web"?)`, or an empty string. */
 export function suggestName(name: string, known: Iterable<string>): string {

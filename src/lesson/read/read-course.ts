@@ -1,4 +1,4 @@
-/** Parses a course from `courses/ID.yaml`, with the title and summary of each lesson. */
+/** Parses a course's file, with the title and summary of each lesson. */
 import type { Course } from '../course.ts';
 import { bilingualFields, onlyLanguageOf } from './languages.ts';
 import { Problems } from './problems.ts';
@@ -45,7 +45,7 @@ function readEntry(
 ): Entry | undefined {
   const id = part.id();
   if (read(`${id}/lesson.yaml`) === undefined) {
-    part.report(`unknown lesson "${id}": ${id}/lesson.yaml does not exist`);
+    part.report(`unknown lesson "${id}": no lesson.yaml has this id`);
     return undefined;
   }
   const { value, problems: inside } = readLesson(read, id);

@@ -31,7 +31,6 @@ export interface LessonSource extends LessonModule, LessonFile {
 /** The build, the courses and the checker all read the same lessons. */
 const lessons = new ReadCache<ParseResult<LessonSource>>();
 
-/** @param id the lesson's id, which is also its folder name. */
 export function readLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
   return lessons.get(id, read, (reader) => parseLesson(reader, id));
 }
@@ -69,6 +68,7 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
     (path, from) => openText(read, `${id}/${path}`, problems, from) ?? '',
     problems,
   );
+  // In a pack, the folder's name is the id.
   if (source.lesson.id !== '' && source.lesson.id !== id) {
     const cause = `the lesson's id is "${source.lesson.id}", but its folder is "${id}"`;
     problems.add(source.places.get('id') ?? { file, line: 1 }, cause);

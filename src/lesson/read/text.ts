@@ -6,7 +6,13 @@ import type { SourceLocation, Problems } from './problems.ts';
 /** Control characters, which are removed. */
 const controls = /[\0-\u0008\u000b-\u001f\u007f]/g;
 
-/** Returns a file's bytes by its path in the lessons folder, or undefined if it does not exist. */
+/** The start of the message for a missing file. Its path follows. */
+export const notFound = 'file not found: ';
+
+/**
+ * Returns a file's bytes, or undefined if it does not exist. A path has the id, wherever the file
+ * is stored: `ID/lesson.yaml`, `challenges/ID.yaml`, `courses/ID.yaml`.
+ */
 export type ReadFile = (path: string) => Uint8Array | undefined;
 
 /** Reads a file beside `lesson.yaml`. Reports a missing one at `from`, and returns an empty text. */
@@ -21,7 +27,7 @@ export function openText(
 ): string | undefined {
   const bytes = read(path);
   if (bytes === undefined) {
-    problems.add(from, `file not found: ${path}`);
+    problems.add(from, notFound + path);
     return undefined;
   }
   const text = decodeTextFile(bytes);

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../command.ts';
+import { LessonFolder } from '../folder.ts';
 import { templateFiles } from './lesson-template.ts';
 
 export function createLesson(folder: string, id: string): number {
@@ -12,6 +13,8 @@ export function createLesson(folder: string, id: string): number {
   }
   const own = join(folder, id);
   if (existsSync(own)) throw new UsageError(`the folder ${own} already exists`, 1);
+  if (new LessonFolder(folder).has(id))
+    throw new UsageError(`${folder} already has a lesson with the id "${id}"`, 1);
   mkdirSync(own, { recursive: true });
   for (const [name, text] of Object.entries(templateFiles(id)))
     writeFileSync(join(own, name), text);

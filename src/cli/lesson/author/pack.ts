@@ -1,10 +1,10 @@
 /** `lesson pack`: writes lessons into one file that the page opens. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { createPack, readPack } from '../../../lesson/pack.ts';
 import { UsageError } from '../../command.ts';
 import { describeSystemError } from '../../files.ts';
-import { bundledLessons, readerOf } from '../folder.ts';
+import { bundledLessons, LessonFolder, readerOf } from '../folder.ts';
 import { loadLesson } from './playthrough.ts';
 
 /** Returns the text of a pack. Throws if the page would refuse it. */
@@ -32,8 +32,7 @@ export function writePack(folder: string, ids: readonly string[], file: string):
 }
 
 export function warnOfBuiltInId(folder: string, id: string): void {
-  const isIn = (root: string): boolean =>
-    [id, `broken/${id}.yaml`].some((path) => existsSync(join(root, path)));
+  const isIn = (root: string): boolean => new LessonFolder(root).has(id);
   if (resolve(folder) === bundledLessons() || !isIn(folder) || !isIn(bundledLessons())) return;
   console.error(`The page will show its built-in lesson "${id}" instead. Give yours another id.`);
 }

@@ -1,7 +1,7 @@
 /** Finds a solution or attempt by its name in findings, and plays it as `lesson check` does. */
-import { type LessonSource, formatProblem, readLesson } from '../../../lesson/read/index.ts';
+import { type LessonSource, readLesson } from '../../../lesson/read/index.ts';
 import { UsageError } from '../../command.ts';
-import { readerOf } from '../folder.ts';
+import { LessonFolder } from '../folder.ts';
 import { namedAttempts } from '../../../lesson/check/gates/rejects.ts';
 import type { Learner } from '../../../lesson/check/learner.ts';
 import { mutantsOf } from '../../../lesson/check/mutants.ts';
@@ -17,13 +17,12 @@ export interface Playthrough {
 }
 
 /** Reads a lesson. Throws its problems if it has any. */
-export function loadLesson(folder: string, id: string): LessonSource {
-  const { value, problems } = readLesson(readerOf(folder), id);
-  if (value !== undefined) return value;
-  throw new UsageError(
-    problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n'),
-    1,
-  );
+export function loadLesson(root: string, id: string): LessonSource {
+  const folder = new LessonFolder(root);
+  const { value, problems } = readLesson(folder.read, id);
+  const all = [...folder.duplicates((each) => each.id === id), ...problems];
+  if (value !== undefined && all.length === 0) return value;
+  throw new UsageError(all.map((problem) => folder.describe(problem)).join('\n'), 1);
 }
 
 /**

@@ -58,8 +58,8 @@ function generatedFile(page: string, folder: string, path: string): string | und
   if (path === '/sw.js') return '';
   if (path === '/packs.json') {
     // One pack for each lesson, so that an error in one does not hide the others.
-    const { lessons, broken } = contentsOf(folder);
-    return JSON.stringify([...lessons, ...broken].map((id) => `lessons/${id}.json`));
+    const { lessons, challenges } = contentsOf(folder);
+    return JSON.stringify([...lessons, ...challenges].map((id) => `lessons/${id}.json`));
   }
   const id = /^\/lessons\/([a-z0-9-]+)\.json$/.exec(path)?.[1];
   return id === undefined ? undefined : JSON.stringify(createPack(readerOf(folder), [id]));

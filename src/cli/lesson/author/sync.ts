@@ -1,9 +1,8 @@
 /** `lesson sync`: lists outdated Chinese texts, and shows what changed in the English. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { wordsFiles } from '../../../lesson/read/languages.ts';
-import { readerOf } from '../folder.ts';
+import { LessonFolder } from '../folder.ts';
 import {
   compareLanguages,
   hashOf,
@@ -16,8 +15,9 @@ import {
 const versions = '100';
 
 /** @param isAccepted confirms that the Chinese still matches the English. */
-export function syncLesson(folder: string, id: string, isAccepted: boolean): boolean {
-  const read = readerOf(folder);
+export function syncLesson(root: string, id: string, isAccepted: boolean): boolean {
+  const folder = new LessonFolder(root);
+  const { read } = folder;
   if (read(`${id}/lesson.yaml`) === undefined) {
     console.log(`${id}: a challenge has both languages in one file, and needs no sync`);
     return true;
@@ -28,15 +28,15 @@ export function syncLesson(folder: string, id: string, isAccepted: boolean): boo
   }
   const { stale, lock } = compareLanguages(read, id);
   if (isAccepted || stale.length === 0) {
-    writeFileSync(join(folder, lockFile(id)), `${JSON.stringify(lock, null, 2)}\n`);
+    writeFileSync(folder.locate(lockFile(id)), `${JSON.stringify(lock, null, 2)}\n`);
     console.log(`${id}: the Chinese translation is up to date`);
     return true;
   }
-  const earlier = earlierTexts(join(folder, id));
+  const earlier = earlierTexts(folder.locate(id));
   for (const each of stale) {
     const { file, line } = each.zh.place;
     console.log(
-      `${folder}/${file}:${line}: "${each.key}" was translated from an older English text`,
+      `${folder.locate(file)}:${line}: "${each.key}" was translated from an older English text`,
     );
     for (const changed of differenceOf(each, earlier)) console.log(`    ${changed}`);
   }

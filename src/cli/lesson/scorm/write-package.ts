@@ -7,7 +7,7 @@ import { UsageError } from '../../command.ts';
 import { describeSystemError } from '../../files.ts';
 import { packLessons, warnOfBuiltInId } from '../author/pack.ts';
 import { loadLesson } from '../author/playthrough.ts';
-import { readerOf } from '../folder.ts';
+import { LessonFolder } from '../folder.ts';
 import {
   launchFileOf,
   launchPageOf,
@@ -57,13 +57,12 @@ export function scormFiles(
   if (language !== undefined && !isLanguage(language))
     throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
   const ids = [...new Set(requested.map((id) => id.replace(/^exams\//, '')))];
+  const builtIn = new LessonFolder(bundled);
   const isBuiltIn = (id: string): boolean =>
-    [`${id}/lesson.yaml`, `broken/${id}.yaml`, examFile(id)].some((path) =>
-      existsSync(join(bundled, path)),
-    );
+    builtIn.has(id) || existsSync(join(bundled, examFile(id)));
   const lessons = ids.map((id): ScormLesson => {
     if (existsSync(join(bundled, examFile(id)))) {
-      const { title } = valueOf(readExamEntry(readerOf(bundled), id));
+      const { title } = valueOf(readExamEntry(builtIn.read, id));
       return { id, title: title[lessonLanguageFor(language)], steps: [], isExam: true };
     }
     if (existsSync(join(folder, examFile(id))))
