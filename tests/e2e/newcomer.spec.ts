@@ -27,7 +27,7 @@ import {
 } from './page.ts';
 
 const solution = (name: string): string =>
-  readFileSync(`lessons/your-first-manifest/solutions/${name}`, 'utf8');
+  readFileSync(`lessons/01-basics/02-manifests/solutions/${name}`, 'utf8');
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -95,7 +95,8 @@ export class LessonFolder {
       }));
   }
 
-  private nameOf(file: string): string {
+  /** Returns a path on disk relative to the folder, with forward slashes. */
+  nameOf(file: string): string {
     return relative(this.root, file).replaceAll(sep, '/');
   }
 

@@ -3,7 +3,7 @@ import { byCourseOrder } from '../../../lesson/course.ts';
 import { exams } from '../../../lesson/exams-data.ts';
 import { readArticles } from '../../../lesson/read/articles.ts';
 import { type LessonSource, readCourse } from '../../../lesson/read/index.ts';
-import { type FolderContents, readerOf } from '../folder.ts';
+import { type FolderContents, LessonFolder, readerOf } from '../folder.ts';
 import { loadLesson } from './playthrough.ts';
 
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
@@ -15,11 +15,14 @@ const listOf = (ids: readonly string[]): string => ids.map((id) => `\`${id}\``).
 
 /** Returns the coverage tables as Markdown. */
 export function coverageOf(folder: string, contents: FolderContents): string {
+  const index = new LessonFolder(folder);
   const all = inOrder(folder, contents).filter(({ lesson }) => lesson.kind !== 'demo');
   const lessons = all
     .filter(({ lesson }) => lesson.teaches ?? lesson.curriculum ?? lesson.bullets)
     .map(({ lesson: { id, teaches = [], requires = [] }, words }) => [
-      listOf([id]),
+      index.has(id)
+        ? `[${listOf([id])}](${encodeURI(index.nameOf(index.locate(id)))})`
+        : listOf([id]),
       words.en.title,
       teaches.join(', '),
       listOf(requires),
