@@ -4,7 +4,7 @@
 </script>
 
 <a href="#challenges">
-  <b>{challengeMessages.current.broken}</b><span>{challengeMessages.current.about}</span>
+  <b>{challengeMessages.current.title}</b><span>{challengeMessages.current.about}</span>
 </a>
 
 <style>

@@ -58,7 +58,7 @@
 
 <header class="head">
   <PanelPlace
-    back={lesson.isChallenge ? challengeMessages.current.broken : messages.current.lessons}
+    back={lesson.isChallenge ? challengeMessages.current.title : messages.current.lessons}
     position={isLoaded && lesson.course
       ? messages.current.lessonOf(lesson.number, lesson.course.lessons.length)
       : undefined}
