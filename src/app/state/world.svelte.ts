@@ -205,7 +205,9 @@ class World {
     if (!update.reset && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
       this.browserOpenings += 1;
     if (update.reset || update.browser !== undefined) this.browser = update.browser;
-    if (update.panic !== undefined) offerBugReport(this, update.panic);
+    // A replay repeats old errors, which only a developer wants to see again.
+    if (update.panic !== undefined && (!update.reset || import.meta.env.DEV))
+      offerBugReport(this, update.panic);
     for (const text of update.terminals) this.#feed.take(text, update.reset);
   }
 

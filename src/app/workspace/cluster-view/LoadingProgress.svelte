@@ -68,7 +68,9 @@
       <p>{i18n.current.startingType}</p>
       <!-- The server may have a newer release by now, with other file names. -->
       {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
-        <button class="button" onclick={() => location.reload()}>{i18n.current.reload}</button>
+        <button class="button strong" onclick={() => location.reload()}>
+          {i18n.current.reload}
+        </button>
       {/if}
     </div>
   {:else if isLong && isLoading}
