@@ -1,7 +1,7 @@
 /**
  * Runs chaos with arbitrary fixed seeds. Any change to the simulation gives a seed another history,
  * so a seed is no regression test: when one finds a bug, write a scripted test for that bug.
- * Another seed or duration: `SEED=7 MINUTES=10 npx vitest run --project unit tests/world/chaos`.
+ * Another seed or duration: `SEED=7 MINUTES=10 npx vitest run tests/world/chaos`.
  */
 import { describe, expect, it } from 'vitest';
 import { minute } from '../../src/kernel/index.ts';

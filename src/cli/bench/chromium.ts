@@ -10,6 +10,8 @@ const paths = [
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
+  // `npm test` unpacks this one.
+  'node_modules/.kubarium/chromium/start',
 ];
 const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
 

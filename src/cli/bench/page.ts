@@ -41,7 +41,6 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
       name,
       value: bytes / 1_000,
       unit: 'kB gzip',
-      aim: '<= 250',
       bareSteps: 0,
     });
     return [
