@@ -148,3 +148,9 @@ function addEllipsis(line: string, columns: number): string {
   if (line.length < columns) return `${line}…`;
   return line.includes(' ') ? line.replace(/\S+$/, '…') : `${line.slice(0, -1)}…`;
 }
+
+/** Returns a Pod's name without its template's hash: `redis-leader-…tt4tv`. */
+export function shortPodName(name: string): string {
+  const hash = GENERATED.exec(name)?.[1];
+  return hash === undefined ? name : `${name.replace(GENERATED, '')}-…${name.slice(-5)}`;
+}

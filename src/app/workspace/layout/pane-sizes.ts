@@ -1,0 +1,80 @@
+/**
+ * Divides a laptop's or a desktop's window among the panes. All sizes are in pixels.
+ *
+ *     top bar, with the main pane's tabs
+ *     lesson panel | editor | main pane
+ *                  | playback bar
+ *                  | console
+ */
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The panes that have a divider. The main pane gets the rest. */
+export type SizedPane = 'panel' | 'editor' | 'console';
+
+/** The sizes that the user has chosen, as shares of the window's width or height. */
+export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
+
+export interface Arrangement {
+  readonly hasPanel: boolean;
+  readonly hasEditor: boolean;
+  readonly shares?: Shares;
+}
+
+/** A pane's width, or the console's height, and the range in which its divider moves. */
+export interface Extent {
+  readonly size: number;
+  readonly min: number;
+  readonly max: number;
+}
+
+export interface PaneSizes extends Readonly<Record<SizedPane, Extent>> {
+  readonly main: Size;
+}
+
+export const TOP_BAR_HEIGHT = 40;
+export const PLAYBACK_BAR_HEIGHT = 46;
+/** The console's character cell, and the room around its text for padding, scrollbar and buttons. */
+export const CONSOLE_CELL: Size = { width: 8, height: 18 };
+export const CONSOLE_FRAME: Size = { width: 62, height: 10 };
+
+const SMALLEST = { panel: 240, editor: 200, mainWidth: 200, mainHeight: 120, consoleRows: 3 };
+const CLOSED: Extent = { size: 0, min: 0, max: 0 };
+
+const clamp = (value: number, min: number, max: number): number =>
+  Math.round(Math.max(min, Math.min(max, value)));
+
+const consoleHeight = (rows: number): number => rows * CONSOLE_CELL.height + CONSOLE_FRAME.height;
+
+/** Returns 12 rows for a window of 650 px, and one more for each further 40 px. */
+const consoleRows = (height: number): number => 12 + Math.floor((height - 640) / 40);
+
+export function paneSizes(
+  { width, height }: Size,
+  { hasPanel, hasEditor, shares = {} }: Arrangement,
+): PaneSizes {
+  function extent(pane: SizedPane, usual: number, min: number, max: number): Extent {
+    const chosen = (shares[pane] ?? NaN) * (pane === 'console' ? height : width);
+    return { size: clamp(Number.isFinite(chosen) ? chosen : usual, min, max), min, max };
+  }
+  const widest = width - SMALLEST.mainWidth;
+  const panel = hasPanel
+    ? extent('panel', clamp(0.2635 * width, 290, 460), SMALLEST.panel, widest - SMALLEST.editor)
+    : CLOSED;
+  const rest = width - panel.size;
+  const editor = hasEditor
+    ? extent('editor', clamp(0.4075 * rest, 320, 680), SMALLEST.editor, widest - panel.size)
+    : CLOSED;
+  const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
+  const console = extent(
+    'console',
+    consoleHeight(consoleRows(height)),
+    consoleHeight(SMALLEST.consoleRows),
+    belowBars - SMALLEST.mainHeight,
+  );
+  const main = { width: rest - editor.size, height: belowBars - console.size };
+  return { panel, editor, console, main };
+}
