@@ -100,7 +100,12 @@ export interface Step extends Permissions {
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
   readonly diagram?: StepDiagram;
+  /** The main pane that opens when the step begins. Defaults to `nodes`. */
+  readonly pane?: LessonPane;
 }
+
+/** The main panes that a step can open. */
+export type LessonPane = 'nodes' | 'application' | 'diagram' | 'browser';
 
 export type DiagramKind =
   | 'request-path'
@@ -114,7 +119,7 @@ export type DiagramKind =
   | 'statechart'
   | 'image-layers';
 
-/** The diagram that the cluster view shows during a step. */
+/** The diagram that the pane `diagram` shows during a step. */
 export interface StepDiagram {
   readonly show: DiagramKind;
   /** Its subject, written as a cue's target. Without one, it shows the latest of its kind. */

@@ -1,5 +1,5 @@
 /** Compiles the expressions of a step's camera cues and scripted faults. */
-import type { Cue, ScriptedFault, Step, StepDiagram } from '../lesson.ts';
+import type { Cue, LessonPane, ScriptedFault, Step, StepDiagram } from '../lesson.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledScene {
@@ -13,11 +13,12 @@ export interface CompiledScene {
     readonly when: CompiledExpression | undefined;
   }[];
   readonly diagram: StepDiagram | undefined;
+  readonly pane: LessonPane;
 }
 
 export function compileScene(
   scope: LessonScope,
-  { camera = [], faults = [], diagram }: Step,
+  { camera = [], faults = [], diagram, pane = 'nodes' }: Step,
 ): CompiledScene {
   const compiled = (expression: string | undefined): CompiledExpression | undefined =>
     expression === undefined ? undefined : scope.compile(expression);
@@ -31,5 +32,6 @@ export function compileScene(
     })),
     faults: faults.map((fault) => ({ fault, when: compiled(fault.when) })),
     diagram,
+    pane,
   };
 }

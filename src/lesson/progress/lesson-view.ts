@@ -1,5 +1,5 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
-import type { DiagramKind, StepCost, Quiz } from '../lesson.ts';
+import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
 
 export interface LessonView {
   readonly id: string;
@@ -25,6 +25,8 @@ export interface LessonView {
   readonly cue?: CueView;
   /** The diagram of the current step. */
   readonly diagram?: DiagramKind;
+  /** The main pane of the current step. */
+  readonly pane?: LessonPane;
   /** The times of the lesson's scripted faults in all steps. The learner did not cause these. */
   readonly troubleAt?: readonly number[];
   /** The current value of each name used in commands: `{stray}` → `web-7f8c-x2k9p`. */

@@ -35,7 +35,12 @@ const lesson: Lesson = {
         { id: 'asked-help', when: 'typed.exists(line, line.contains("--help"))' },
       ],
     },
-    { id: 'next', goals: [{ id: 'off', cel: '!machines[home.metadata.name].isOn' }], hints: [] },
+    {
+      id: 'next',
+      pane: 'application',
+      goals: [{ id: 'off', cel: '!machines[home.metadata.name].isOn' }],
+      hints: [],
+    },
   ],
 };
 
@@ -83,7 +88,9 @@ describe("a learner's progress", () => {
     expect(progress.view.steps[0]?.solvedAt).toBeGreaterThan(0);
     // The name stays bound to its Pod, although the Pod no longer matches the expression.
     expect(progress.view.names['web']).toBe(web);
+    expect(progress.view.pane).toBe('nodes');
     move('next');
+    expect(progress.view.pane).toBe('application');
     expect(met()).toEqual([]);
     player.fault(`power-off ${progress.view.names['home']}`);
     expect(met()).toEqual(['off']);

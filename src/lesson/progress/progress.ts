@@ -273,7 +273,7 @@ export class Progress {
           ...(effort === undefined ? {} : { effort }),
         };
       }),
-      ...(current === undefined ? {} : { step: current.step.id }),
+      ...(current === undefined ? {} : { step: current.step.id, pane: current.step.scene.pane }),
       ...(current?.isShown === true ? { isShown: true } : {}),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
       goals: current?.goals ?? [],

@@ -1,5 +1,6 @@
 /** Parses `lesson.yaml`: the steps, their goals, and the solutions that test them. */
-import type { Lesson, LessonKind } from '../lesson.ts';
+import type { Lesson, LessonKind, Step } from '../lesson.ts';
+import { defaultPane, readPane } from './pane-part.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 import { type Proofs, readRejects, readSolutions, readWaivers } from './proofs.ts';
 import { readSetup } from './setup-part.ts';
@@ -32,7 +33,7 @@ export function readLessonFile(
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
     ['format', 'id', 'minutes', 'world', 'setup'],
-    ['kind', ...syllabusKeys, 'names', ...tasks, 'waive'],
+    ['kind', ...syllabusKeys, 'names', 'pane', ...tasks, 'waive'],
   );
   places.set('id', fields.id.place);
   if (fields.format.count() !== 1) fields.format.report('format must be 1');
@@ -75,7 +76,22 @@ export function readLessonFile(
     places.set(key, part.place);
     for (const [name, { place }] of part.entries()) places.set(`${key}/${name}`, place);
   }
-  return { lesson, proofs, places };
+  return {
+    lesson: { ...lesson, steps: withPanes(lesson.steps, fields.pane, proofs) },
+    proofs,
+    places,
+  };
+}
+
+/** Gives each step its own pane, or else the lesson's, or else the default. */
+function withPanes(steps: readonly Step[], part: YamlPart | undefined, proofs: Proofs): Step[] {
+  const inheriting = steps.filter(({ pane }) => pane === undefined);
+  const inherited = part && readPane(part, inheriting);
+  const [solution] = Object.values(proofs.solutions);
+  return steps.map((step) => ({
+    ...step,
+    pane: step.pane ?? inherited ?? defaultPane(step, solution?.[step.id] ?? []),
+  }));
 }
 
 const kinds: readonly string[] = ['lesson', 'challenge', 'demo', 'sandbox'] satisfies LessonKind[];

@@ -1,6 +1,7 @@
 /** Parses a step in `lesson.yaml`: its questions, goals, hints, cues and faults. */
 import type { Hint, Prediction, Step } from '../lesson.ts';
 import { readGoal } from './goal-part.ts';
+import { readPane } from './pane-part.ts';
 import type { SourceLocation } from './problems.ts';
 import { readQuiz } from './quiz-part.ts';
 import { readCue, readDiagram, readScriptedFault } from './scene-parts.ts';
@@ -23,7 +24,7 @@ export function readStep(
 ): { step: Step; waitMs: number } {
   const fields = part.fields(
     ['id'],
-    [...taskKeys, 'questions', 'edition', 'setup', 'hints', 'camera', 'diagram', 'wait'],
+    [...taskKeys, 'questions', 'edition', 'setup', 'hints', 'camera', 'diagram', 'pane', 'wait'],
   );
   const id = fields.id.id();
   claim(places, id, fields.id, 'step');
@@ -69,7 +70,11 @@ export function readStep(
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),
     ...(fields.deny && { deny: fields.deny.items().map((each) => each.text()) }),
   };
-  return { step, waitMs: fields.wait?.duration() ?? defaultWaitMs };
+  const pane = fields.pane && readPane(fields.pane, [step]);
+  return {
+    step: { ...step, ...(pane && { pane }) },
+    waitMs: fields.wait?.duration() ?? defaultWaitMs,
+  };
 }
 
 function readPrediction(part: YamlPart, step: string, places: SourceLocations): Prediction {
