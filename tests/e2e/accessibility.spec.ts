@@ -43,7 +43,7 @@ test('the page, a lesson, the catalogue and the editor have no serious axe viola
   await expect(page.getByRole('button', { name: 'Surprise me' })).toBeVisible();
   await check('catalogue');
   await page.keyboard.press('Escape');
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
   await check('editor');
   expect(found).toEqual({});

@@ -27,7 +27,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
 }) => {
   const errors = collectErrors(page);
   await openHeld(page);
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Deployment');
@@ -47,7 +47,7 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
   // The unsaved draft survives a reload.
   await waitUntilStored(page, 'minReadx: 1');
   await reloadHeld(page);
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(lines).toContainText('Deployment');
   await lines.click();
   await page.keyboard.press(keys.end);
@@ -136,7 +136,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   page,
 }) => {
   await openHeld(page);
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   const lines = page.locator('.monaco-editor .view-lines').first();
   const name = async (text: string): Promise<void> => {
@@ -180,7 +180,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   // The draft is kept even if the user switches to another file immediately.
   await waitUntilStored(page, 'name: yes');
   await reloadHeld(page);
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await page.locator('.editor select').first().selectOption('quota.yaml');
   await expect(lines).toContainText('kind: ResourceQuota');
 });
@@ -231,7 +231,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await page.keyboard.insertText('# unsaved');
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('button', { name: /^Your own cluster/ }).click();
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await editorShows(page, 'nginx-deployment.yaml');
   await expect(page.locator('.editor option', { hasText: 'web.yaml' })).toHaveCount(0);
   expect(errors).toEqual([]);
@@ -245,26 +245,26 @@ test('the console and the editor follow a theme change, even while hidden', asyn
       .first()
       .evaluate((element) => getComputedStyle(element).backgroundColor);
   const expectDockBackground = async (...all: string[]): Promise<void> => {
-    const dock = await backgroundOf('.dock');
+    const dock = await backgroundOf('.console-pane');
     for (const each of all) await expect.poll(() => backgroundOf(each), each).toBe(dock);
   };
   const terminal = '.screen .xterm-scrollable-element';
-  const dark = await backgroundOf('.dock');
+  const dark = await backgroundOf('.console-pane');
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-  await expect.poll(() => backgroundOf('.dock')).not.toBe(dark);
+  await expect.poll(() => backgroundOf('.console-pane')).not.toBe(dark);
   await expectDockBackground(terminal);
   // The editor loads after the theme change, and the console is now hidden.
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('button', { name: 'Switch to the dark theme' }).click();
-  await expect.poll(() => backgroundOf('.dock')).toBe(dark);
+  await expect.poll(() => backgroundOf('.console-pane')).toBe(dark);
   await expectDockBackground(terminal, '.monaco-editor');
   await page.getByRole('tab', { name: 'Console' }).click();
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   await expectDockBackground(terminal, '.monaco-editor');
   // The editor's context menu has the theme's background.
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await page.locator('.monaco-editor .view-lines').first().click({ button: 'right' });
   await expect
     .poll(() => backgroundOf('.monaco-menu-container .monaco-scrollable-element'))

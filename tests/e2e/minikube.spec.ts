@@ -15,7 +15,6 @@ test('minikube service opens the Browser tab, and minikube delete empties the cl
     'kubectl expose pod web --port=80 --type=NodePort; sleep 2; minikube service web; sleep 1',
   );
   await expect(page.frameLocator('iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
-  await page.getByRole('tab', { name: 'Console' }).click();
   await run(page, 'minikube delete');
   await expect(page.locator('[data-tree]', { hasText: 'Pod web' })).toHaveCount(0);
   await expect(page.locator('.stage')).toContainText('There is no cluster yet.');

@@ -69,7 +69,7 @@ test('Chrome 109 runs the cluster, its menus and the editor', async ({ page }) =
   await expect(menu).toBeFocused();
   await menu.click();
   await expect(choice).toBeVisible();
-  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('#toggle-editor').click();
   await expect(choice).toBeHidden();
   await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('Deployment');
 

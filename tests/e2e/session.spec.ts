@@ -67,12 +67,12 @@ test('language and theme change without touching anything else', async ({ page }
   await consoleField(page).focus();
   await page.keyboard.type('kubectl get no');
   await page.getByRole('button', { name: '切换到简体中文' }).click();
-  await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
+  await expect(page.getByRole('region', { name: '控制台' })).toBeVisible();
   await page.getByRole('button', { name: '浅色主题' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect.poll(() => consoleText(page)).toContain('kubectl get no');
   // The URL asked for English, but the user's later choice is the one that is stored.
   await page.goto('./');
-  await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
+  await expect(page.getByRole('region', { name: '控制台' })).toBeVisible();
 });

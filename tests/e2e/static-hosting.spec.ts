@@ -104,7 +104,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
       await reloadHeld(page);
       await run(page, 'ssh control-plane sudo kubeadm version');
       await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');
-      await page.getByRole('tab', { name: 'Editor' }).click();
+      await page.locator('#toggle-editor').click();
       await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
       await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
       await expect(page.locator('.reader .option').first()).toBeAttached();

@@ -156,12 +156,12 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await page.reload();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
   await expect(page.getByText('Replaying…', { exact: true })).toBeVisible();
-  await expect(page.locator('div.sea')).toHaveClass(/waiting/);
+  await expect(page.locator('#pane-main')).toHaveClass(/waiting/);
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/mine created');
   await startCommand(page, 'echo typed meanwhile');
   release();
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
-  await expect(page.locator('div.sea')).not.toHaveClass(/waiting/);
+  await expect(page.locator('#pane-main')).not.toHaveClass(/waiting/);
   await expect(page.getByLabel('Speed')).toHaveValue('5');
 
   // A paused session stays paused.

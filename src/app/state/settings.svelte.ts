@@ -1,6 +1,7 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
 import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
+import type { Shares } from '../workspace/layout/pane-sizes.ts';
 import { migrateStorage } from '../session/storage-format.ts';
 import { setLanguage } from '../locales/i18n.svelte.ts';
 import { isLanguage, type Language, nextLanguage, preferredLanguage } from '../../lib/languages.ts';
@@ -13,15 +14,19 @@ interface Settings {
   hasSingleKeys: boolean;
   isMotionReduced: boolean;
   isPlainConsole: boolean;
-  /** The dock's height as a share of the window. The editor has its own, larger value. */
-  dockShare: number;
-  editorShare: number;
+  paneShares: Shares;
+  maximisedPane?: string | undefined;
+  /** The main pane's views that the user chose: for the sandbox, and for one step of a lesson. */
+  sandboxView?: string;
+  stepView?: { readonly step: string; readonly view: string };
   isReaderFolded: boolean;
   /** Whether the welcome screen has been dismissed. */
   hasLookedAround: boolean;
 }
 
 const KEY = 'kubarium.settings';
+/** Earlier releases stored the console's height as `dockShare`, also when it was this default. */
+const OLD_DOCK_SHARE = 0.28;
 
 function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
@@ -31,8 +36,7 @@ function initial(): Settings {
     hasSingleKeys: true,
     isMotionReduced: matchMedia('(prefers-reduced-motion: reduce)').matches,
     isPlainConsole: matchMedia(NARROW).matches,
-    dockShare: 0.28,
-    editorShare: 0.44,
+    paneShares: {},
     isReaderFolded: false,
     hasLookedAround: false,
   };
@@ -43,9 +47,16 @@ function initial(): Settings {
 function read(): Partial<Settings> {
   try {
     migrateStorage(localStorage);
-    const { language, ...others } = JSON.parse(
-      localStorage.getItem(KEY) ?? '{}',
-    ) as Partial<Settings>;
+    const {
+      language,
+      dockShare = OLD_DOCK_SHARE,
+      ...others
+    } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Settings> & {
+      readonly dockShare?: number;
+    };
+    others.paneShares ??= dockShare === OLD_DOCK_SHARE ? {} : { console: dockShare };
+    // A frame has another size, and could never save a change.
+    if (isEmbedded()) Object.assign(others, { paneShares: {}, maximisedPane: undefined });
     // Another release may have stored a language that this one lacks.
     return { ...others, ...(isLanguage(language) && { language }) };
   } catch {

@@ -54,11 +54,12 @@
 </div>
 
 <style>
+  /* This corner has no buttons, and the console's text rarely reaches it. */
   .place {
     position: fixed;
-    inset: 54px 0 auto;
+    inset: auto 28px 36px 0;
     display: grid;
-    justify-items: center;
+    justify-items: end;
     padding: 0 12px;
     pointer-events: none;
     z-index: 50;
@@ -67,7 +68,7 @@
     display: flex;
     align-items: center;
     gap: var(--s3);
-    max-width: 620px;
+    max-width: 520px;
     padding: 8px 8px 8px 16px;
     border: 1px solid var(--hairline);
     border-radius: 12px;
@@ -84,5 +85,20 @@
   }
   .notice[data-kind='bad'] {
     border-color: var(--warning);
+  }
+  /* On a phone the prompt and the buttons are at the bottom. */
+  @media (max-width: 640px) {
+    .place {
+      inset: 112px 0 auto;
+      justify-items: center;
+    }
+    .notice {
+      flex-wrap: wrap;
+      justify-content: end;
+      row-gap: 4px;
+    }
+    span {
+      flex: 1 1 240px;
+    }
   }
 </style>

@@ -38,7 +38,7 @@
 </script>
 
 <main>
-  <section class="column" aria-labelledby="task-title">
+  <section class="column" data-pane="panel" aria-labelledby="task-title">
     <Grid {sitting} />
     {#key task}
       <div class="body">

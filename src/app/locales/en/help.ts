@@ -11,6 +11,7 @@ export const messages = {
   keysOnStage: 'In the cluster view (reach it with F6 or Tab)',
   keyNextStep: 'Next step of the lesson',
   keyArea: 'Go to the next part of the page',
+  keyMaximise: 'Maximise the current pane, or show all panes',
   keyInspect: 'Open the inspector; arrow keys move',
   keyPlay: 'Play or pause',
   keyStep: 'Step back, step forward',

@@ -103,7 +103,6 @@ export const messages = {
   closeUnsaved: 'Close without saving',
   tabMoves: 'Ctrl+M makes Tab move out of the editor.',
   line: (number: number) => `Line ${number}:`,
-  enlargeEditor: 'Enlarge the editor',
   closeEditor: 'Close the editor',
   emptyFile: 'This file is empty. Write your manifest here.',
   applying: 'Applying…',

@@ -10,6 +10,7 @@ export const messages: typeof english = {
   keysOnStage: '在集群视图中（用 F6 或 Tab 键到达后）',
   keyNextStep: '课程的下一步',
   keyArea: '到页面的下一个区域',
+  keyMaximise: '最大化当前面板，或显示所有面板',
   keyInspect: '打开详情面板；方向键移动',
   keyPlay: '播放或暂停',
   keyStep: '后退一步、前进一步',

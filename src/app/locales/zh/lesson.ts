@@ -93,7 +93,6 @@ export const messages: LessonMessages = {
   closeUnsaved: '不保存并关闭',
   tabMoves: '按 Ctrl+M 后，Tab 键可移出编辑器。',
   line: (number) => `第 ${number} 行：`,
-  enlargeEditor: '放大编辑器',
   closeEditor: '关闭编辑器',
   emptyFile: '文件是空的，请在这里编写清单。',
   applying: '正在应用……',

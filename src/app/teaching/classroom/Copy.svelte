@@ -2,7 +2,7 @@
   /** A read-only copy of a learner's cluster and console, with the timeline and the inspector. */
   import { onMount } from 'svelte';
   import type { LearnerDetails } from '../../../lib/classroom.ts';
-  import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
+  import MainPane from '../../workspace/layout/MainPane.svelte';
   import LoadingProgress from '../../workspace/cluster-view/LoadingProgress.svelte';
   import type { Action } from '../../state/actions.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
@@ -20,7 +20,7 @@
   // oxlint-disable-next-line no-control-regex -- a terminal's escape sequences
   const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
 
-  let clusterView: ClusterView;
+  let mainPane: MainPane;
   let output: HTMLElement;
   let learner = $state.raw<LearnerDetails>();
   let problem = $state<'needsSecret' | 'failed' | 'noSession'>();
@@ -52,7 +52,7 @@
   }
 
   const act = ({ look }: Action): void =>
-    look === undefined ? void refuseChange() : clusterView.lookAt(look);
+    look === undefined ? void refuseChange() : mainPane.lookAt(look);
 </script>
 
 <svelte:window onkeydown={({ key }) => key === 'Escape' && (world.selected = undefined)} />
@@ -77,9 +77,7 @@
   </header>
   <main class:failed={problem}>
     <div class="sea">
-      <div class="views">
-        <ClusterView bind:this={clusterView} covered={0} onmenu={refuseChange} />
-      </div>
+      <MainPane bind:this={mainPane} view="nodes" onmenu={refuseChange} />
       {#if !problem}<LoadingProgress />{/if}
     </div>
     <Timeline />
@@ -93,7 +91,7 @@
           <Inspector
             key={world.selected}
             onact={act}
-            onzoom={(key) => clusterView.zoomTo(key)}
+            onzoom={(key) => mainPane.zoomTo(key)}
             onedit={refuseChange}
           />
         {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Embedded mode, in another page's frame. It hides the top bar, since the host chooses language
-   * and theme, and exchanges messages with the parent window only. If the address names an origin
+   * Embedded mode, in another page's frame. The host chooses the language and the theme.
+   * It exchanges messages with the parent window only. If the address names an origin
    * (`?embed=https://school.example`), the parent must have that origin.
    */
   import { onMount } from 'svelte';
@@ -146,21 +146,14 @@
 <!-- Another window would have neither this session nor a host that records the progress. -->
 {#if !isReview() && profile() === ''}
   <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}>
-    <Icon name="fit" /><span class="unseen">{ownWindow}</span>
+    <Icon name="external" /><span class="unseen">{ownWindow}</span>
   </a>
 {/if}
 
 <style>
-  :global(.page .head:has(.bar)) {
-    display: none;
-  }
-  /* Leaves room for this link in the corner of the large editor. */
-  :global(.page.covered .editor.large .row) {
-    padding-right: 40px;
-  }
   a {
     position: fixed;
-    top: 6px;
+    top: 4px;
     right: 6px;
     color: var(--quiet);
     z-index: 6;

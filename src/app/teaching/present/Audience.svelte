@@ -10,7 +10,7 @@
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
-  import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
+  import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Caption from './Caption.svelte';
@@ -20,7 +20,7 @@
   import { remoteCommandOf } from './remote.ts';
   import { messages } from './messages.ts';
 
-  let clusterView: ClusterView;
+  let mainPane: MainPane;
   let isFull = $state(false);
   /** The state of the presenter's page. */
   let presenter = $state.raw<PresenterState | undefined>();
@@ -58,7 +58,7 @@
   });
 
   function act({ look }: Action): void {
-    if (look !== undefined) clusterView.lookAt(look);
+    if (look !== undefined) mainPane.lookAt(look);
   }
 
   function toggleFullScreen(): void {
@@ -85,14 +85,12 @@
 
 <div class="class" style:--rows={rows}>
   {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
-  <div class="views">
-    <ClusterView bind:this={clusterView} covered={0} onmenu={() => undefined} />
-    {#if presenter?.diagram}
-      {#await import('../../workspace/diagrams/Frame.svelte') then { default: Frame }}{#if presenter?.diagram}<Frame
-            {...presenter.diagram}
-          />{/if}{/await}
-    {/if}
-  </div>
+  <MainPane
+    bind:this={mainPane}
+    view={presenter?.view ?? 'nodes'}
+    diagram={presenter?.diagram}
+    isReadOnly
+  />
   <div class="typed" id="pane-console">
     <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
   </div>

@@ -26,24 +26,22 @@
     --sentence: calc(2.9 * var(--story-size) + 12px);
     --typed: calc(3 * 1.74 * var(--letter) + 14px);
   }
-  :global(.page.presenting .head:has(.bar)) {
-    display: none;
+  :global(.page.presenting) {
+    --presented-console: calc(4 * 1.4 * var(--letter) + 14px);
   }
-  :global(.page.presenting > main) {
-    position: relative;
-    grid-template-rows: minmax(0, 1fr) var(--typed);
+  /* The tabs are for the presenter, so they stay small and at the end of the prompt's line. */
+  :global(.page.presenting .top .only-tabs) {
+    position: fixed;
+    inset: auto 36px 0 auto;
+    padding: 0;
+    border: 0;
+    background: var(--screen);
+    z-index: 9;
   }
   :global(.page.presenting .stage),
   :global(.page.presenting .screen),
   :global(.page.presenting .plain) {
     font-size: var(--letter);
-  }
-  /* Panes other than the console need their full height and their tabs. */
-  :global(.page.presenting > main:has(#pane-console[hidden])) {
-    grid-template-rows: minmax(0, 1fr) var(--dock);
-  }
-  :global(.page.presenting .dock:has(#pane-console:not([hidden])) > :is(.head, .grip)) {
-    display: none;
   }
 
   :global(.page.presenting .timeline) {

@@ -2,6 +2,7 @@
 import type { UpdateMessage } from '../../../worker/protocol.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+import { panes } from '../../workspace/layout/panes.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../../session/view-snapshot.ts';
 import { settings } from '../../state/settings.svelte.ts';
@@ -78,6 +79,8 @@ class Audience {
     const { isBlack } = demo;
     const { isAtEnd } = lesson;
     const { hovered } = world;
+    // The list of events needs the simulation, which an audience window lacks.
+    const view = panes.main === 'events' ? 'nodes' : panes.main;
     return {
       ...{ language: i18n.language, theme: settings.theme },
       ...{
@@ -85,6 +88,7 @@ class Audience {
         isAtEnd,
         hovered,
         line: this.#line,
+        view: shownDiagram.enlarged ? 'diagram' : view,
         diagram: shownDiagram.enlarged ?? shownDiagram.current,
       },
     };
@@ -112,11 +116,14 @@ class Audience {
 
 /** Returns the whole state as one update, for a window that has just connected. */
 function fullUpdate(): UpdateMessage {
-  const { model, playback, terminal, transcript, isAtPrompt } = world;
+  const { model, playback, terminal, transcript, isAtPrompt, browser } = world;
   const text = { terminal, text: transcript, isAtPrompt };
   const { update } = viewSnapshotOf(model, playback, text, world.lesson);
   const { flights, cards } = model;
-  return { update: { ...update, flights, cards: [...cards.values()] }, playback };
+  return {
+    update: { ...update, flights, cards: [...cards.values()], ...(browser && { browser }) },
+    playback,
+  };
 }
 
 function readChannelName(): string | undefined {

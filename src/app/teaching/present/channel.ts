@@ -4,7 +4,7 @@
  * BroadcastChannel, so each can be closed, reloaded or opened by hand, and there can be several
  * projectors.
  */
-import type { UpdateMessage } from '../../../worker/protocol.ts';
+import type { LessonPane, UpdateMessage } from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
@@ -18,6 +18,7 @@ export interface PresenterState {
   readonly isAtEnd: boolean;
   /** The key that the presenter's pointer is over. */
   readonly hovered: string | undefined;
+  readonly view: LessonPane;
   readonly diagram: OpenDiagram | undefined;
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };

@@ -5,6 +5,4 @@ export const choices = $state({
   preferred: undefined as DiagramKind | undefined,
   option: undefined as string | undefined,
   isText: false,
-  /** Whether the user opened or closed the diagram, by lesson step; the sandbox has the key ''. */
-  isOpen: {} as Record<string, boolean>,
 });

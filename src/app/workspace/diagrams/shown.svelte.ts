@@ -4,6 +4,9 @@ import type { DiagramView } from '../../../worker/protocol.ts';
 export interface OpenDiagram {
   readonly view: DiagramView;
   readonly option: string | undefined;
+  readonly title?: string;
+  /** Whether it only explains a drawing on the nodes, which then stay in view. */
+  readonly isLegend?: boolean;
 }
 
 class ShownDiagram {

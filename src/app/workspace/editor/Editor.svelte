@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The editor: writes files on the laptop and applies them, and serves `kubectl edit`. */
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
@@ -19,21 +19,19 @@
     request = $bindable(),
     hasSchema = true,
     isVisible,
-    isLarge,
-    onapply,
     onapplied,
-    onresize,
+    onclose,
+    children,
   }: {
     request: EditorRequest | undefined;
     /** Whether manifests are checked and completed. */
     hasSchema?: boolean;
     isVisible: boolean;
-    isLarge: boolean;
-    onapply: () => void;
     /** Called unless kubectl reports an error, which is shown in the editor. */
-    onapplied: () => void;
-    /** Enlarges the editor, or closes the large one. */
-    onresize: () => void;
+    onapplied?: () => void;
+    onclose?: () => void;
+    /** Further buttons for the toolbar. */
+    children?: Snippet;
   } = $props();
 
   /** Real ms between two reads of the file on the laptop. */
@@ -113,7 +111,7 @@
     if (!isReady) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
-      const isKept = before !== opened || (isLarge && requested === files.path);
+      const isKept = before !== opened || (isVisible && requested === files.path);
       if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
     });
   });
@@ -206,13 +204,12 @@
     leaveComparison();
     const clusters = [...world.model.machines.values()].flatMap(({ cluster }) => cluster ?? []);
     const applied = { key, command: applyCommand(files.path, clusters) };
-    onapply();
     await save();
     const output = await shell.run(applied.command, { takesFocus: false });
     isApplying = false;
     if (key !== applied.key) return;
     answer = output === undefined ? undefined : answerIn(output);
-    if (answer?.isError !== true) onapplied();
+    if (answer?.isError !== true) onapplied?.();
   }
 
   async function compare(): Promise<void> {
@@ -248,8 +245,8 @@
 
 <svelte:window onpagehide={files.store} />
 
-<!-- svelte-ignore a11y_no_static_element_interactions -->
-<div class="editor" class:large={isLarge} onkeydown={press}>
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<section class="editor" aria-label={i18n.current.editor} onkeydown={press}>
   {#if files.edited}
     <div class="row">
       <code class="path">{files.edited.path}</code>
@@ -259,6 +256,7 @@
       <button class="button strong" onclick={() => void files.closeEdited(true)}>
         {messages.current.saveAndClose}
       </button>
+      {@render children?.()}
     </div>
   {:else}
     <div class="row">
@@ -316,13 +314,14 @@
         >
           <Icon name="play" />{i18n.current.apply}
         </button>{/if}
+      {@render children?.()}
       <button
-        class="button resize"
-        aria-label={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
-        title={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
-        onclick={onresize}
+        class="button close"
+        aria-label={messages.current.closeEditor}
+        title={messages.current.closeEditor}
+        onclick={onclose}
       >
-        <Icon name={isLarge ? 'close' : 'fit'} />
+        <Icon name="close" />
       </button>
     </div>
   {/if}
@@ -356,7 +355,7 @@
     ongo={(found) => editor?.goTo(found)}
   />
   <p class="unseen">{messages.current.tabMoves}</p>
-</div>
+</section>
 
 <style>
   .editor {
@@ -364,18 +363,21 @@
     inset: 0;
     display: flex;
     flex-direction: column;
+    background: var(--screen);
   }
   .row {
     display: flex;
     align-items: center;
-    gap: 4px;
     flex: none;
-    padding: 2px 10px 4px;
+    flex-wrap: wrap;
+    padding: 3px 4px 3px 6px;
+    border-bottom: 1px solid var(--hairline);
     background: var(--paper);
   }
   select {
     height: 28px;
-    max-width: 260px;
+    flex: 100 1 70px;
+    max-width: max-content;
     border: 0;
     border-radius: 7px;
     background: transparent;
@@ -392,16 +394,10 @@
   }
   .row .button {
     flex: none;
+    padding-inline: 6px;
   }
-  .large .row {
-    height: 46px;
-    padding: 0 8px 0 10px;
-    border-bottom: 1px solid var(--hairline);
-  }
-  .large .strong {
-    height: 32px;
-    padding: 0 14px;
-    font-size: 14px;
+  .row .strong {
+    padding-inline: 9px;
   }
   .apply :global(svg) {
     width: 13px;
@@ -412,14 +408,16 @@
   }
   .empty {
     position: absolute;
-    inset: 8px 12px auto 50px;
+    inset: 4px 12px auto 50px;
     margin: 0;
     color: var(--quiet);
-    font: 13px/20px var(--mono);
+    font: 13px/18px var(--mono);
     pointer-events: none;
   }
-  @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
-    .resize {
+  /* The switch above the editor closes it too. */
+  @media (max-width: 1279px) {
+    .close,
+    .apply :global(svg) {
       display: none;
     }
   }
@@ -477,6 +475,6 @@
     z-index: 1;
   }
   .strong {
-    margin-left: 4px;
+    margin-inline: 4px;
   }
 </style>

@@ -23,7 +23,8 @@
     if (files.edited !== undefined) return messages.current.editWaits;
     if (files.isReadOnly) return messages.current.shownFile;
     if (files.isOutdated) return messages.current.fileChanged;
-    return message || (files.isUnsaved ? messages.current.unsaved : '');
+    // kubectl's answer implies that the file was saved.
+    return (answer ? '' : message) || (files.isUnsaved ? messages.current.unsaved : '');
   });
 </script>
 
@@ -59,9 +60,9 @@
     font-size: var(--type-small);
   }
   .answer {
-    max-height: min(9.5em, 18vh);
+    max-height: min(9.5em, 10vh);
     margin: 0;
-    padding: 8px 14px;
+    padding: 3px 11px;
     border-left: 3px solid var(--ready);
     background: color-mix(in srgb, var(--ready) 10%, transparent);
     font-size: 12px;
@@ -77,7 +78,7 @@
   .slip {
     display: block;
     width: 100%;
-    padding: 5px 14px 1px;
+    padding: 2px 14px;
     color: var(--failed);
     text-align: left;
     overflow: hidden;
@@ -92,7 +93,7 @@
     align-items: center;
     justify-content: space-between;
     gap: 8px;
-    min-height: 28px;
+    line-height: 22px;
     padding: 0 6px 0 14px;
     color: var(--quiet);
   }

@@ -86,7 +86,7 @@ const EDITOR_OPTIONS = {
   minimap: { enabled: false },
   fontFamily: '"JetBrains Mono Variable", ui-monospace, Menlo, monospace',
   fontSize: 13,
-  lineHeight: 20,
+  lineHeight: 18,
   scrollBeyondLastLine: false,
   renderLineHighlight: 'none',
   overviewRulerBorder: false,
@@ -98,7 +98,7 @@ const EDITOR_OPTIONS = {
   renderFinalNewline: 'on',
   stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
-  padding: { top: 8, bottom: 8 },
+  padding: { top: 4, bottom: 4 },
   quickSuggestions: { other: true, comments: false, strings: true },
   // No suggestion is preselected, so Enter always inserts a new line.
   suggest: { selectionMode: 'never' },

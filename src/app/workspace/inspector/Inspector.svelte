@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The inspector: details of the selected object, and its actions. */
-  import { onMount } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
   import type { Action } from '../../state/actions.ts';
   import { actionsFor } from '../../state/actions.ts';
@@ -23,11 +23,14 @@
     onact,
     onzoom,
     onedit,
+    children,
   }: {
     key: string;
     onact: (action: Action) => void;
     onzoom: (key: string) => void;
     onedit: (name: string, text: string) => void;
+    /** Further buttons for the heading. */
+    children?: Snippet;
   } = $props();
 
   type Tab = 'summary' | 'why' | 'events' | 'chart' | 'yaml';
@@ -145,6 +148,7 @@
     >
       <Icon name="fit" />
     </button>
+    {@render children?.()}
     <button
       class="button"
       aria-label={i18n.current.close}
@@ -313,6 +317,12 @@
   .scrolls .body {
     flex: none;
     overflow: visible;
+  }
+  @media (max-width: 640px), (max-height: 500px) {
+    .inspector {
+      display: block;
+      overflow: hidden auto;
+    }
   }
   ul {
     list-style: none;

@@ -18,6 +18,7 @@
   const EVERYWHERE: Keys = [
     [isApple ? '⌘ Z' : 'Ctrl Z', 'keyUndo'],
     ['F6', 'keyArea'],
+    [isApple ? '⌥ M' : 'Alt M', 'keyMaximise'],
     ['F8', 'sentenceNext'],
     ['Shift F8', 'sentenceBefore'],
     ['F9', 'keyNextStep'],

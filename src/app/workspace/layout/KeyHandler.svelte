@@ -5,27 +5,32 @@
    * input method has a field. Otherwise the first character shows the console and is delivered to
    * it.
    */
-  import { focusNextArea } from './focus-areas.ts';
+  import { isNarrow } from './breakpoints.ts';
+  import { focusNextArea, paneOf } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
   import { stepDirectionOf } from '../narration/narration-keys.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import type { Pane } from './pane-areas.ts';
   import * as keys from './shortcuts.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let {
     actions,
     onescape,
+    onmaximise,
     ontype,
   }: {
     /** Absent in an exam, which has no shortcuts, undo or steps. */
     actions?: Readonly<Record<keys.Shortcut, () => void>>;
     onescape: () => void;
+    onmaximise?: (pane: Pane) => void;
     /** Shows the console synchronously, before a character is delivered to it. */
     ontype: () => void;
   } = $props();
 
   /** Whether the focus was set by a mouse. After a touch, focusing would open the keyboard. */
   let isByMouse = false;
+  let clickedPane: Pane | undefined;
 
   /** Whether nothing else is waiting for input: no dialog, and no file opened by a program. */
   const isFree = (): boolean =>
@@ -68,6 +73,19 @@
     event.preventDefault();
   }
 
+  /** Handles the keys that must not reach the terminal or the editor. */
+  function capture(event: KeyboardEvent): void {
+    if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
+    const direction = actions && stepDirectionOf(event);
+    if (direction !== undefined) world.step(direction);
+    else if (onmaximise && keys.isMaximiseKey(event)) {
+      const focused = shell.hasBorrowedFocus ? undefined : paneOf(event.target as Element);
+      if (!event.repeat) onmaximise(focused ?? clickedPane ?? 'main');
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
   function paste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text') ?? '';
     if (event.defaultPrevented || text === '' || !wantsConsole(event.target as Element)) return;
@@ -78,6 +96,8 @@
 
   /** Lends the focus to the console after a click. Anything that the click opens takes it later. */
   function lendFocus(event: Event): void {
+    // In a phone's layout, the console's focus would take the lesson's place.
+    if (isNarrow()) return;
     if (!isByMouse || (event.type === 'click' && keys.keepsFocus(event.target as Element))) return;
     setTimeout(() => {
       const isSelecting = getSelection()?.isCollapsed === false;
@@ -92,17 +112,10 @@
 <svelte:window
   onpointerdowncapture={(event) => {
     isByMouse = event.pointerType === 'mouse';
+    clickedPane = paneOf(event.target as Element);
     shell.hasBorrowedFocus = false;
   }}
-  onkeydowncapture={(event) => {
-    if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
-    const direction = actions && stepDirectionOf(event);
-    if (direction === undefined) return;
-    // Handled in the capture phase, before the terminal or the editor gets it.
-    event.preventDefault();
-    event.stopPropagation();
-    world.step(direction);
-  }}
+  onkeydowncapture={capture}
   onkeydown={press}
   onpaste={paste}
   onclick={lendFocus}

@@ -6,6 +6,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Welcome from '../../learning/free-play/Welcome.svelte';
+  import MaximiseButton from './MaximiseButton.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -53,6 +54,7 @@
   >
     <Icon name="column" />
   </button>
+  <MaximiseButton pane="panel" />
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->
   {:else if isNew}<Welcome />
@@ -73,6 +75,12 @@
     height: 100%;
     background: var(--paper);
     font-size: var(--type-large);
+  }
+  .reader > :global(.maximise) {
+    position: absolute;
+    top: 7px;
+    right: 40px;
+    z-index: 1;
   }
   .fold {
     position: absolute;

@@ -1,5 +1,6 @@
 <script lang="ts">
-  /** The top bar: the app's name, the session menu, sharing, language, theme and help. */
+  /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
+  import type { Snippet } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
   import { settings, switchLanguage } from '../../state/settings.svelte.ts';
@@ -7,7 +8,11 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
-  let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
+  let {
+    onhelp,
+    onpresent,
+    children,
+  }: { onhelp: () => void; onpresent: () => void; children: Snippet } = $props();
 
   /** Each world's name, and the message keys of its title and its description. */
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
@@ -50,125 +55,154 @@
 </script>
 
 <header class="bar">
-  {#if settings.isReaderFolded}
+  <div class="start">
+    {#if settings.isReaderFolded}
+      <button
+        class="button"
+        aria-label={i18n.current.readerShow}
+        title={i18n.current.readerShow}
+        onclick={() => (settings.isReaderFolded = false)}
+      >
+        <Icon name="column" />
+      </button>
+    {/if}
+    <h1>
+      <svg viewBox="0 0 24 24" aria-hidden="true">
+        <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
+        <path
+          class="sea"
+          d="M2 13q3-2.200 6.700 0t6.700 0 6.600 0v2.500a5.500 5.500 0 0 1-5.500 5.500h-9A5.500 5.500 0 0 1 2 15.500z"
+        />
+        <rect class="capsule" x="6" y="7.500" width="12" height="6" rx="3" />
+      </svg>
+      {i18n.current.appName}
+    </h1>
+    <a class="button" href="#lessons" title={i18n.current.catalogue}>
+      <Icon name="book" /><span class="word">{i18n.current.catalogue}</span>
+    </a>
+    <Popover
+      label={i18n.current.session}
+      text={i18n.current.session}
+      side="below"
+      onopen={() => void world.sessions.listEarlier()}
+    >
+      {#if world.playback.isServed}
+        <p class="served">{i18n.current.servedAbout}</p>
+        <hr />
+        <button class="item" onclick={() => void world.exportSession()}>
+          {i18n.current.exportFile}
+        </button>
+      {:else}
+        <h3>{i18n.current.newWorld}</h3>
+        {#each WORLDS as [name, word, purpose] (name)}
+          <button class="item" onclick={() => void world.sessions.openFresh(name)}>
+            <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
+          </button>
+        {/each}
+        <hr />
+        <button class="item" onclick={() => void world.exportSession()}>
+          {i18n.current.exportFile}
+        </button>
+        <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
+        <button
+          class="item"
+          onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
+        >
+          {i18n.current.makeAssignment}
+        </button>
+      {/if}
+      <hr />
+      <h3>{i18n.current.homeFolder}</h3>
+      <button class="item" onclick={() => choose({ multiple: true }, addFiles)}>
+        {i18n.current.addFiles}
+      </button>
+      <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
+        {i18n.current.addFolder}
+      </button>
+      <button class="item" onclick={async () => (await transfer()).downloadHome()}>
+        {i18n.current.downloadHome}
+      </button>
+      {#if !world.playback.isServed && world.sessions.earlier.length > 0}
+        <hr />
+        <h3>{i18n.current.earlierSessions}</h3>
+        {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+          <button class="item" onclick={() => void world.sessions.openEarlier(each)}>
+            <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
+          </button>
+        {/each}
+      {/if}
+    </Popover>
+    {#if world.playback.isServed}
+      <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
+    {/if}
+  </div>
+  <div class="tabs">{@render children()}</div>
+  <div class="end">
+    {#if !world.playback.isServed}
+      <button class="button" onclick={share} title={i18n.current.share}>
+        <Icon name="share" /><span class="word">{i18n.current.share}</span>
+      </button>
+    {/if}
+    <button class="button wide" onclick={onpresent} title={i18n.current.present}>
+      <Icon name="present" /><span class="word">{i18n.current.present}</span>
+    </button>
     <button
       class="button"
-      aria-label={i18n.current.readerShow}
-      title={i18n.current.readerShow}
-      onclick={() => (settings.isReaderFolded = false)}
+      lang={i18n.next.tag}
+      aria-label={i18n.next.buttonLabel}
+      title={i18n.next.buttonLabel}
+      onclick={switchLanguage}
     >
-      <Icon name="column" />
+      {i18n.next.button}
     </button>
-  {/if}
-  <h1>
-    <svg viewBox="0 0 24 24" aria-hidden="true">
-      <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
-      <path
-        class="sea"
-        d="M2 13q3-2.200 6.700 0t6.700 0 6.600 0v2.500a5.500 5.500 0 0 1-5.500 5.500h-9A5.500 5.500 0 0 1 2 15.500z"
-      />
-      <rect class="capsule" x="6" y="7.500" width="12" height="6" rx="3" />
-    </svg>
-    {i18n.current.appName}
-  </h1>
-  <a class="button" href="#lessons" title={i18n.current.catalogue}>
-    <Icon name="book" /><span class="word">{i18n.current.catalogue}</span>
-  </a>
-  <Popover
-    label={i18n.current.session}
-    text={i18n.current.session}
-    side="below"
-    onopen={() => void world.sessions.listEarlier()}
-  >
-    {#if world.playback.isServed}
-      <p class="served">{i18n.current.servedAbout}</p>
-      <hr />
-      <button class="item" onclick={() => void world.exportSession()}>
-        {i18n.current.exportFile}
-      </button>
-    {:else}
-      <h3>{i18n.current.newWorld}</h3>
-      {#each WORLDS as [name, word, purpose] (name)}
-        <button class="item" onclick={() => void world.sessions.openFresh(name)}>
-          <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
-        </button>
-      {/each}
-      <hr />
-      <button class="item" onclick={() => void world.exportSession()}>
-        {i18n.current.exportFile}
-      </button>
-      <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
-      <button
-        class="item"
-        onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
-      >
-        {i18n.current.makeAssignment}
-      </button>
-    {/if}
-    <hr />
-    <h3>{i18n.current.homeFolder}</h3>
-    <button class="item" onclick={() => choose({ multiple: true }, addFiles)}>
-      {i18n.current.addFiles}
+    <button
+      class="button"
+      aria-label={settings.theme === 'abyss'
+        ? i18n.current.themeToChart
+        : i18n.current.themeToAbyss}
+      title={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
+      onclick={() => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss')}
+    >
+      <Icon name={settings.theme === 'abyss' ? 'sun' : 'moon'} />
     </button>
-    <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
-      {i18n.current.addFolder}
+    <button
+      class="button"
+      aria-label={i18n.current.help}
+      title={i18n.current.help}
+      onclick={onhelp}
+    >
+      <Icon name="help" />
     </button>
-    <button class="item" onclick={async () => (await transfer()).downloadHome()}>
-      {i18n.current.downloadHome}
-    </button>
-    {#if !world.playback.isServed && world.sessions.earlier.length > 0}
-      <hr />
-      <h3>{i18n.current.earlierSessions}</h3>
-      {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
-        <button class="item" onclick={() => void world.sessions.openEarlier(each)}>
-          <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
-        </button>
-      {/each}
-    {/if}
-  </Popover>
-  {#if world.playback.isServed}
-    <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
-  {/if}
-  <span class="space"></span>
-  {#if !world.playback.isServed}
-    <button class="button" onclick={share} title={i18n.current.share}>
-      <Icon name="share" /><span class="word">{i18n.current.share}</span>
-    </button>
-  {/if}
-  <button class="button wide" onclick={onpresent} title={i18n.current.present}>
-    <Icon name="present" /><span class="word">{i18n.current.present}</span>
-  </button>
-  <button
-    class="button"
-    lang={i18n.next.tag}
-    aria-label={i18n.next.buttonLabel}
-    title={i18n.next.buttonLabel}
-    onclick={switchLanguage}
-  >
-    {i18n.next.button}
-  </button>
-  <button
-    class="button"
-    aria-label={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
-    title={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
-    onclick={() => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss')}
-  >
-    <Icon name={settings.theme === 'abyss' ? 'sun' : 'moon'} />
-  </button>
-  <button class="button" aria-label={i18n.current.help} title={i18n.current.help} onclick={onhelp}>
-    <Icon name="help" />
-  </button>
+  </div>
 </header>
 
 <style>
+  /* The tabs start where the panes below them do. */
   .bar {
+    display: grid;
+    grid-template: 'start tabs end' 39px / auto minmax(0, 1fr) auto;
+    background: var(--paper);
+    border-bottom: 1px solid var(--hairline);
+  }
+  .start,
+  .end {
     display: flex;
     align-items: center;
     gap: 2px;
-    height: 44px;
-    padding: 0 var(--s2) 0 var(--s4);
-    background: var(--paper);
-    border-bottom: 1px solid var(--hairline);
+  }
+  .start {
+    padding-left: var(--s4);
+  }
+  .end {
+    padding-right: var(--s2);
+  }
+  .tabs {
+    grid-area: tabs;
+  }
+  @media (min-width: 1200px) {
+    .start {
+      min-width: min(26.35vw, 460px);
+    }
   }
   h1 {
     display: inline-flex;
@@ -200,9 +234,6 @@
   a {
     text-decoration: none;
   }
-  .space {
-    flex: 1;
-  }
   .world i {
     color: var(--quiet);
     font-size: var(--type-small);
@@ -221,12 +252,29 @@
     color: var(--accent);
     font-size: var(--type-small);
   }
+  @media (max-width: 1279px) {
+    .end .word {
+      display: none;
+    }
+  }
+  @media (min-width: 641px) and (max-width: 999px) {
+    .word {
+      display: none;
+    }
+    h1 {
+      gap: 0;
+      font-size: 0;
+    }
+  }
   @media (max-width: 640px) {
     .word,
     .wide {
       display: none;
     }
     .bar {
+      grid-template: 'start end' 36px 'tabs tabs' 34px / minmax(0, 1fr) auto;
+    }
+    .start {
       padding-left: var(--s3);
     }
   }
@@ -247,9 +295,6 @@
   @media (max-width: 1000px) and (max-height: 500px) {
     .wide {
       display: none;
-    }
-    .bar {
-      height: 38px;
     }
   }
 </style>

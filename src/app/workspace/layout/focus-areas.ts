@@ -1,29 +1,37 @@
-/** The page areas that F6 cycles through, each as selectors to focus in order of preference. */
-const AREAS = [
-  ['#stage-tree [tabindex="0"]'],
-  ['aside [role=tab][aria-selected=true]'],
-  // Skipped while the inspector covers the lesson panel.
-  ['.option:enabled', '.command:enabled', '.big', '.button'].map(
-    (each) => `.column:not([inert]) ${each}:not([data-off], [data-off] *)`,
-  ),
-  ['.pane.large select', '.pane.large .strong'],
-  ['.screen textarea', '.plain input', '.dock [role=tab][aria-selected=true]'],
-];
+import { type Pane, PANES } from './pane-areas.ts';
 
-const PARTS = 'section, aside, .pane.large';
+/** The panes that F6 cycles through, each as selectors to focus in order of preference. */
+const AREAS = [
+  [
+    '#pane-main [role=tree] [tabindex="0"]',
+    '#pane-main [tabindex="0"]',
+    '#pane-main input',
+    '.pane-tabs [aria-selected=true]',
+  ],
+  ['aside [role=tab][aria-selected=true]'],
+  ['.option:enabled', '.command:enabled', '.big', '.button'].map(
+    (each) => `[data-pane=panel] ${each}`,
+  ),
+  ['.editor select', '.editor .strong'],
+  ['.screen textarea', '.plain input'],
+] as const;
+
+export const paneOf = (element: Element | null): Pane | undefined =>
+  PANES.find((pane) => element?.closest(`[data-pane=${pane}]`));
 
 const isVisible = (element: Element | null): boolean =>
   element !== null &&
   element.getClientRects().length > 0 &&
   getComputedStyle(element).visibility === 'visible';
 
-/** Moves the focus to the next or previous visible area. */
+const firstVisible = (selectors: readonly string[]): HTMLElement | undefined =>
+  selectors.flatMap((each) => [...document.querySelectorAll<HTMLElement>(each)]).find(isVisible);
+
+/** Moves the focus to the next or previous visible pane. */
 export function focusNextArea(by: 1 | -1): void {
-  const stops = AREAS.flatMap(
-    (area) => area.map((each) => document.querySelector<HTMLElement>(each)).find(isVisible) ?? [],
-  );
-  const here = document.activeElement;
-  const at = stops.findIndex((stop) => stop.closest(PARTS)?.contains(here) === true);
+  const stops = AREAS.flatMap((area) => firstVisible(area) ?? []);
+  const here = paneOf(document.activeElement);
+  const at = stops.findIndex((stop) => paneOf(stop) === here);
   const from = at === -1 && by === -1 ? 0 : at;
   stops[(from + by + stops.length) % stops.length]?.focus();
 }
@@ -43,9 +51,9 @@ export function onInspectorMounted(): void {
   isFocusPending = false;
 }
 
-/** Returns the focus to the cluster view when the inspector is about to close. */
+/** Returns the focus to the main pane when the inspector is about to close. */
 export function leaveInspector(): void {
   isFocusPending = false;
   if (document.activeElement?.closest('.inspector') == null) return;
-  document.querySelector<HTMLElement>('#stage-tree [tabindex="0"]')?.focus();
+  firstVisible(AREAS[0])?.focus();
 }

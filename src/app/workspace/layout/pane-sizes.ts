@@ -2,9 +2,9 @@
  * Divides a laptop's or a desktop's window among the panes. All sizes are in pixels.
  *
  *     top bar, with the main pane's tabs
- *     lesson panel | editor | main pane
- *                  | playback bar
- *                  | console
+ *     lesson panel | editor | main pane | inspector
+ *                  | playback bar       |
+ *                  | console            |
  */
 
 export interface Size {
@@ -13,7 +13,7 @@ export interface Size {
 }
 
 /** The panes that have a divider. The main pane gets the rest. */
-export type SizedPane = 'panel' | 'editor' | 'console';
+export type SizedPane = 'panel' | 'editor' | 'console' | 'inspector';
 
 /** The sizes that the user has chosen, as shares of the window's width or height. */
 export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
@@ -21,6 +21,7 @@ export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
 export interface Arrangement {
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
+  readonly hasInspector?: boolean;
   readonly shares?: Shares;
 }
 
@@ -41,7 +42,15 @@ export const PLAYBACK_BAR_HEIGHT = 46;
 export const CONSOLE_CELL: Size = { width: 8, height: 18 };
 export const CONSOLE_FRAME: Size = { width: 62, height: 10 };
 
-const SMALLEST = { panel: 240, editor: 200, mainWidth: 200, mainHeight: 120, consoleRows: 3 };
+const SMALLEST = {
+  panel: 240,
+  editor: 280,
+  inspector: 260,
+  mainWidth: 200,
+  mainHeight: 120,
+  barWidth: 380,
+  consoleRows: 3,
+};
 const CLOSED: Extent = { size: 0, min: 0, max: 0 };
 
 const clamp = (value: number, min: number, max: number): number =>
@@ -54,19 +63,25 @@ const consoleRows = (height: number): number => 12 + Math.floor((height - 640) /
 
 export function paneSizes(
   { width, height }: Size,
-  { hasPanel, hasEditor, shares = {} }: Arrangement,
+  { hasPanel, hasEditor, hasInspector = false, shares = {} }: Arrangement,
 ): PaneSizes {
   function extent(pane: SizedPane, usual: number, min: number, max: number): Extent {
     const chosen = (shares[pane] ?? NaN) * (pane === 'console' ? height : width);
     return { size: clamp(Number.isFinite(chosen) ? chosen : usual, min, max), min, max };
   }
-  const widest = width - SMALLEST.mainWidth;
+  const forEditor = hasEditor ? SMALLEST.editor : 0;
+  const forMiddle = Math.max(SMALLEST.barWidth, SMALLEST.mainWidth + forEditor);
+  const forSides = width - forMiddle;
+  const forInspector = hasInspector ? SMALLEST.inspector : 0;
   const panel = hasPanel
-    ? extent('panel', clamp(0.2635 * width, 290, 460), SMALLEST.panel, widest - SMALLEST.editor)
+    ? extent('panel', clamp(0.2635 * width, 290, 460), SMALLEST.panel, forSides - forInspector)
     : CLOSED;
-  const rest = width - panel.size;
+  const inspector = hasInspector
+    ? extent('inspector', clamp(0.25 * width, 300, 400), forInspector, forSides - panel.size)
+    : CLOSED;
+  const rest = width - panel.size - inspector.size;
   const editor = hasEditor
-    ? extent('editor', clamp(0.4075 * rest, 320, 680), SMALLEST.editor, widest - panel.size)
+    ? extent('editor', clamp(0.4075 * rest, 320, 680), forEditor, rest - SMALLEST.mainWidth)
     : CLOSED;
   const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
   const console = extent(
@@ -76,5 +91,5 @@ export function paneSizes(
     belowBars - SMALLEST.mainHeight,
   );
   const main = { width: rest - editor.size, height: belowBars - console.size };
-  return { panel, editor, console, main };
+  return { panel, editor, console, inspector, main };
 }

@@ -46,6 +46,10 @@ export const isCharacterKey = (event: KeyboardEvent): boolean =>
 export const isUndo = (event: KeyboardEvent): boolean =>
   isCommand(event) && !event.shiftKey && !event.altKey && event.key.toLowerCase() === 'z';
 
+/** Whether it is Alt+M, which a Mac reports as `µ`. */
+export const isMaximiseKey = ({ altKey, ctrlKey, metaKey, key }: KeyboardEvent): boolean =>
+  altKey && !ctrlKey && !metaKey && ['m', 'M', 'µ'].includes(key);
+
 /** Whether an element consumes typed text: a field, an editor or a dialog. */
 export const takesText = (element: Element): boolean =>
   element.closest(
@@ -55,5 +59,6 @@ export const takesText = (element: Element): boolean =>
 /** Whether an element needs the keyboard after a click, for arrows, scrolling or choosing. */
 export const keepsFocus = (element: Element): boolean =>
   takesText(element) ||
-  element.closest('select, label, [role=tab], [role=tabpanel], [role=slider], [role=separator]') !==
-    null;
+  element.closest(
+    'select, label, [role=tab], #pane-console, aside [role=tabpanel], [data-view=events], [data-view=browser], [role=slider], [role=separator]',
+  ) !== null;

@@ -1,0 +1,66 @@
+<script lang="ts">
+  /** The main pane: the nodes, the application, a diagram, the browser or the events. */
+  import ClusterView from '../cluster-view/ClusterView.svelte';
+  import type { OpenDiagram } from '../diagrams/shown.svelte.ts';
+  import type { MainView } from './panes.svelte.ts';
+
+  let {
+    view,
+    diagram,
+    isReadOnly = false,
+    onmenu = () => undefined,
+  }: {
+    view: MainView;
+    diagram?: OpenDiagram | undefined;
+    /** Whether it is shown to an audience, without controls. */
+    isReadOnly?: boolean;
+    onmenu?: (key: string, at: { x: number; y: number }) => void;
+  } = $props();
+
+  let nodeView: ClusterView;
+
+  const hasLegend = $derived(view === 'diagram' && diagram?.isLegend === true);
+
+  export const lookAt = (keys: readonly string[]): void => nodeView.lookAt(keys);
+  export const zoomTo = (key: string): void => nodeView.zoomTo(key);
+  export const showAll = (): void => nodeView.showAll();
+</script>
+
+<div class="main-pane" data-view={view}>
+  <!-- It stays mounted, so that it keeps its camera. -->
+  <div class="view" hidden={view !== 'nodes' && !hasLegend}>
+    <ClusterView bind:this={nodeView} covered={0} {onmenu} />
+  </div>
+  {#if view !== 'nodes'}
+    <div class="view">
+      {#if view === 'diagram'}
+        {#await import('../diagrams/Frame.svelte') then { default: Frame }}
+          {#if diagram}<Frame view={diagram.view} option={diagram.option} {isReadOnly} />{/if}
+        {/await}
+      {:else if view === 'browser'}
+        <div id="pane-browser" inert={isReadOnly}>
+          {#await import('../browser/Browser.svelte') then { default: Browser }}<Browser />{/await}
+        </div>
+      {:else if view === 'events'}
+        {#await import('../timeline/Events.svelte') then { default: Events }}<Events />{/await}
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .main-pane,
+  .view {
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .main-pane {
+    height: 100%;
+    background: var(--paper);
+  }
+  .view[hidden] {
+    display: none;
+  }
+</style>

@@ -1,0 +1,134 @@
+<script lang="ts">
+  /** The page's grid. Panes only change their area, so they keep their state in every layout. */
+  import type { Snippet } from 'svelte';
+  import { world } from '../../state/world.svelte.ts';
+  import { isNarrow } from './breakpoints.ts';
+  import Divider from './Divider.svelte';
+  import type { Pane } from './pane-areas.ts';
+  import { panes } from './panes.svelte.ts';
+
+  let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar', Snippet>> = $props();
+
+  const { areas, sizes } = $derived(panes.layout);
+</script>
+
+{#snippet place(pane: Pane)}
+  {@const area = panes.areaOf(pane)}
+  <div class="pane" data-pane={pane} data-area={area} style:grid-area={area} hidden={!area}>
+    {@render content[pane]()}
+  </div>
+  {#if pane !== 'main' && areas[pane] && !isNarrow() && !(panes.isPresenting && pane === 'console')}
+    <Divider {pane} />
+  {/if}
+{/snippet}
+
+<div
+  class="page"
+  class:presenting={panes.isPresenting}
+  class:lesson={panes.hasPanel && world.lessonId !== undefined}
+  class:tall={!isNarrow()}
+  class:maximised={panes.maximised}
+  class:editing={areas.main === 'editor'}
+  style:--panel="{sizes.panel.size}px"
+  style:--editor="{sizes.editor.size}px"
+  style:--inspector="{sizes.inspector.size}px"
+  style:--console="{sizes.console.size}px"
+>
+  <div class="top">{@render content.head()}</div>
+  <main>
+    {@render place('panel')}
+    {@render place('editor')}
+    {@render place('main')}
+    <div class="overlay">{@render content.overlay()}</div>
+    <div class="playback">{@render content.bar()}</div>
+    {@render place('console')}
+    {@render place('inspector')}
+  </main>
+  {#if isNarrow()}
+    {#await import('./PhoneTabs.svelte') then { default: PhoneTabs }}<PhoneTabs />{/await}
+  {/if}
+</div>
+
+<style>
+  .page {
+    display: grid;
+    height: 100dvh;
+    grid-template-areas:
+      'top top top top'
+      'panel editor main inspector'
+      'panel bar bar inspector'
+      'panel console console inspector';
+    grid-template-rows: auto minmax(0, 1fr) auto var(--presented-console, var(--console));
+    grid-template-columns: var(--panel) var(--editor) minmax(0, 1fr) var(--inspector);
+  }
+  .maximised {
+    grid-template-rows: auto minmax(0, 1fr) auto 0;
+  }
+  main {
+    display: contents;
+  }
+  .top {
+    grid-area: top;
+    min-width: 0;
+  }
+  /* It is above whichever pane has the main area. */
+  .overlay {
+    grid-area: main;
+    position: relative;
+    pointer-events: none;
+  }
+  .overlay :global(:is(button, a)) {
+    pointer-events: auto;
+  }
+  .playback {
+    grid-area: bar;
+    min-width: 0;
+  }
+  .pane {
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    background: var(--paper);
+  }
+  .tall :is([data-area='panel'], [data-area='editor']) {
+    border-right: 1px solid var(--hairline);
+  }
+  [data-area='inspector'] {
+    border-left: 1px solid var(--hairline);
+  }
+
+  /* A phone has two panes. Their heights are fixed, so that the picture stays put when text changes. */
+  .page:not(.tall) {
+    --second: 1.2fr;
+    grid-template:
+      'top' auto 'main' minmax(0, 1fr) 'bar' auto 'panel' minmax(0, var(--second))
+      'tabs' minmax(41px, auto) / minmax(0, 1fr);
+  }
+  .page.editing:not(.tall) {
+    --second: 0.7fr;
+  }
+  .page.maximised:not(.tall) {
+    --second: 0fr;
+  }
+  /* In landscape, they are side by side. */
+  @media (min-width: 561px) and (max-height: 500px) {
+    .page:not(.tall) {
+      --second: 0.8fr;
+      grid-template:
+        'top top' auto 'panel main' minmax(0, 1fr) 'tabs bar' auto
+        / minmax(0, var(--second)) minmax(0, 1fr);
+    }
+    .page.maximised:not(.tall) > :global(nav) {
+      display: none;
+    }
+    [data-area='panel'] {
+      border-right: 1px solid var(--hairline);
+    }
+  }
+  /* The on-screen keyboard is open, and the bars give their room to the panes. */
+  @media (max-width: 560px) and (max-height: 500px) and (pointer: coarse) {
+    .page:has(:global(:is(input, textarea, .native-edit-context):focus)) :is(.top, .playback) {
+      display: none;
+    }
+  }
+</style>

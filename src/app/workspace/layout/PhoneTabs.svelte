@@ -1,0 +1,76 @@
+<script lang="ts">
+  /** On a phone: chooses the pane below the main pane. A dot marks a pane with something new. */
+  import { onMount } from 'svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import type { PhoneTab } from './pane-areas.ts';
+  import { panes } from './panes.svelte.ts';
+
+  const TABS: readonly PhoneTab[] = ['panel', 'console', 'inspector'];
+
+  const hasNews = $state({ panel: false, console: false, inspector: false });
+  const progress = $derived(
+    [world.lesson?.goals.map(({ isMet }) => isMet), world.lesson?.advice].join(),
+  );
+
+  onMount(() =>
+    world.onTerminal(({ text }, isWhole) => {
+      if (!isWhole && text !== '' && world.isOpen) hasNews.console = true;
+    }),
+  );
+  $effect(() => {
+    void progress;
+    hasNews.panel = world.lessonId !== undefined;
+  });
+  $effect(() => {
+    hasNews.inspector = world.selected !== undefined;
+  });
+  $effect(() => {
+    for (const tab of TABS) if (hasNews[tab] && panes.isShown(tab)) hasNews[tab] = false;
+  });
+
+  function choose(tab: PhoneTab): void {
+    if (tab === 'panel') settings.isReaderFolded = false;
+    panes.reveal(tab);
+  }
+</script>
+
+<nav aria-label={i18n.current.appName}>
+  {#each TABS as tab (tab)}
+    <button
+      class="button"
+      class:news={hasNews[tab]}
+      aria-pressed={tab === (panes.maximised ?? panes.layout.areas.panel)}
+      disabled={tab === 'inspector' && world.selected === undefined}
+      onclick={() => choose(tab)}
+    >
+      {i18n.current[tab === 'panel' ? 'reader' : tab]}
+    </button>
+  {/each}
+</nav>
+
+<style>
+  nav {
+    grid-area: tabs;
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: 4px;
+    padding: 2px 8px max(2px, env(safe-area-inset-bottom));
+    background: var(--paper);
+    border-top: 1px solid var(--hairline);
+  }
+  .button {
+    height: 36px;
+  }
+  .news {
+    color: var(--accent);
+  }
+  .news::after {
+    content: '';
+    width: 7px;
+    height: 7px;
+    border-radius: 50%;
+    background: currentColor;
+  }
+</style>

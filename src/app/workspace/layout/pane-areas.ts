@@ -1,0 +1,85 @@
+/** Decides which panes are shown, and in which area of the page's grid. */
+import { type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.ts';
+
+export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
+export type Pane = (typeof PANES)[number];
+
+/** What a phone shows below the main pane. */
+export type PhoneTab = 'panel' | 'console' | 'inspector';
+
+export interface Wishes {
+  readonly hasPanel: boolean;
+  readonly hasEditor: boolean;
+  readonly hasInspector: boolean;
+  readonly isInLesson: boolean;
+  readonly maximised?: Pane | undefined;
+  readonly shares?: Shares;
+  /** Set on a phone. With `isOutputAbove`, the console replaces the main pane above the lesson. */
+  readonly phone?: { readonly tab: PhoneTab; readonly isOutputAbove: boolean } | undefined;
+}
+
+/** The pane that each area shows. An area is named after its usual pane, and is closed if empty. */
+export type Areas = Readonly<Partial<Record<Pane, Pane | undefined>>>;
+
+export interface Layout {
+  readonly areas: Areas;
+  readonly sizes: PaneSizes;
+}
+
+/** The widths in pixels that two and three panes need side by side, next to the lesson panel. */
+const TWO_PANES = 700;
+const THREE_PANES = 1280;
+
+export function layoutFor(window: Size, wishes: Wishes): Layout {
+  const { hasPanel, shares = {}, phone } = wishes;
+  const room = paneSizes(window, { hasPanel, hasEditor: false }).main.width;
+  const areas =
+    maximisedAreas(wishes) ?? (phone ? phoneAreas(wishes, phone) : desktopAreas(wishes, room));
+  const sizes = paneSizes(window, {
+    hasPanel: areas.panel !== undefined,
+    hasEditor: areas.editor !== undefined,
+    hasInspector: areas.inspector !== undefined,
+    shares,
+  });
+  return { areas, sizes };
+}
+
+/** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */
+function maximisedAreas(wishes: Wishes): Areas | undefined {
+  const { maximised: main, hasPanel, hasEditor, hasInspector, isInLesson, phone } = wishes;
+  const isOpen = { panel: hasPanel, editor: hasEditor, inspector: hasInspector };
+  if (main === undefined || (main !== 'main' && main !== 'console' && !isOpen[main]))
+    return undefined;
+  if (phone || main === 'panel') return { main };
+  return {
+    main,
+    panel: hasPanel && isInLesson ? 'panel' : undefined,
+    inspector: hasInspector && main === 'main' ? 'inspector' : undefined,
+  };
+}
+
+function phoneAreas(
+  { hasPanel, hasEditor, hasInspector }: Wishes,
+  { tab, isOutputAbove }: NonNullable<Wishes['phone']>,
+): Areas {
+  const wanted = tab === 'inspector' && !hasInspector ? 'panel' : tab;
+  const panel = wanted === 'panel' && !hasPanel ? 'console' : wanted;
+  if (hasEditor) return { main: 'editor', panel };
+  return { main: isOutputAbove && panel !== 'console' ? 'console' : 'main', panel };
+}
+
+/** Without room for all, the inspector replaces the sandbox's panel, or a lesson's editor. */
+function desktopAreas(
+  { hasPanel, hasEditor, hasInspector, isInLesson }: Wishes,
+  room: number,
+): Areas {
+  const isInPanel = hasInspector && hasPanel && room < (isInLesson ? TWO_PANES : THREE_PANES);
+  const inspector = hasInspector && !isInPanel ? 'inspector' : undefined;
+  const editor = hasEditor && (!inspector || room >= THREE_PANES) ? 'editor' : undefined;
+  return {
+    ...(hasPanel && { panel: isInPanel ? 'inspector' : 'panel' }),
+    ...(room >= TWO_PANES ? { editor, main: 'main' } : { main: editor ?? 'main' }),
+    console: 'console',
+    inspector,
+  };
+}

@@ -1,0 +1,177 @@
+/** The workspace's state: which panes are open, and what the main pane shows. */
+import { tick } from 'svelte';
+import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+import type { LessonPane } from '../../../worker/protocol.ts';
+import { settings } from '../../state/settings.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { shell } from '../console/console.svelte.ts';
+import { shownDiagram } from '../diagrams/shown.svelte.ts';
+import type { EditorRequest } from '../editor/request.ts';
+import { isNarrow } from './breakpoints.ts';
+import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
+
+export type MainView = LessonPane | 'events';
+
+export const MAIN_VIEWS: readonly MainView[] = [
+  'nodes',
+  'application',
+  'browser',
+  'events',
+  'diagram',
+];
+
+const parseView = (name: string | null | undefined): MainView | undefined =>
+  MAIN_VIEWS.find((view) => view === name?.toLowerCase());
+
+const isClusterView = (view: MainView | undefined): view is 'nodes' | 'application' =>
+  view === 'nodes' || view === 'application';
+
+class Panes {
+  isPresenting = $state(false);
+  isEditorOpen = $state(false);
+  /** Waits here until the editor has loaded. */
+  editorRequest = $state.raw<EditorRequest | undefined>();
+  #phoneTab = $state<PhoneTab>('panel');
+  #isOutputAbove = $state(false);
+  /** The view of `?view=`. It holds until the user chooses another, or goes on to another step. */
+  #linked = $state(parseView(new URLSearchParams(location.search).get('view')));
+  /** A view that an action opened for the moment, such as the browser for an address. */
+  #opened = $state<MainView | undefined>();
+  #followed: { lesson: string | undefined; step: string | undefined } | undefined;
+
+  /** Names the lesson's step. It is empty in the sandbox. */
+  readonly step = $derived(world.lesson ? `${world.lesson.id}/${world.lesson.step ?? ''}` : '');
+  readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
+
+  readonly main = $derived.by((): MainView => {
+    const { stepView, sandboxView } = settings;
+    const chosen = stepView?.step === this.step ? parseView(stepView.view) : undefined;
+    const usual = world.lesson ? world.lesson.pane : parseView(sandboxView);
+    const views = [this.#opened, this.#linked, chosen, usual];
+    return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
+  });
+
+  readonly #wishes = $derived({
+    hasPanel: this.hasPanel,
+    hasEditor: this.isEditorOpen,
+    hasInspector: world.selected !== undefined,
+    isInLesson: world.lessonId !== undefined,
+    maximised: PANES.find((pane) => pane === settings.maximisedPane),
+    shares: settings.paneShares,
+    phone: isNarrow() ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove } : undefined,
+  });
+  readonly layout = $derived(
+    layoutFor({ width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 }, this.#wishes),
+  );
+
+  get hasDiagram(): boolean {
+    return (world.lesson?.diagram ?? shownDiagram.current) !== undefined;
+  }
+
+  get maximised(): Pane | undefined {
+    const { maximised } = this.#wishes;
+    return this.layout.areas.main === maximised ? maximised : undefined;
+  }
+
+  /** Returns the grid area that shows a pane, or undefined if the pane is hidden. */
+  areaOf(pane: Pane): Pane | undefined {
+    return PANES.find((area) => this.layout.areas[area] === pane);
+  }
+
+  isShown(pane: Pane): boolean {
+    return this.areaOf(pane) !== undefined;
+  }
+
+  /** Maximises a pane, or restores the layout if any pane is maximised. */
+  toggleMaximised(pane: Pane): void {
+    settings.maximisedPane = this.maximised === undefined ? pane : undefined;
+  }
+
+  /** Makes an open pane visible, and closes as little as possible for it. */
+  reveal(pane: Pane): void {
+    if (!this.isShown(pane)) settings.maximisedPane = undefined;
+    if (pane === 'main') {
+      this.#isOutputAbove = false;
+      if (!this.isShown(pane)) this.closeEditor();
+    } else if (pane === 'editor') {
+      if (!this.isShown(pane)) world.selected = undefined;
+    } else {
+      this.#phoneTab = pane;
+      if (pane === 'console') this.#isOutputAbove = false;
+    }
+  }
+
+  /** Shows a view until the next step, or the next change of the cluster by a button. */
+  show(view: MainView): void {
+    this.#opened = view;
+    this.reveal('main');
+  }
+
+  /** Shows the view that the user chose, and remembers it for this step or for the sandbox. */
+  choose(view: MainView): void {
+    this.#linked = this.#opened = undefined;
+    const isForSelection = view === 'diagram' && world.lesson?.diagram === undefined;
+    if (world.lesson && !isForSelection) settings.stepView = { step: this.step, view };
+    else if (isClusterView(view)) settings.sandboxView = view;
+    else this.#opened = view;
+    this.reveal('main');
+  }
+
+  /** Returns to the view that shows the effect of a change. */
+  showEffect(): void {
+    if (this.#opened !== 'diagram') this.#opened = undefined;
+    if (this.maximised !== 'console') this.reveal('main');
+  }
+
+  /** Called when nothing has a diagram any more, so that the next one does not open by itself. */
+  closeDiagram(): void {
+    if (this.#opened === 'diagram') this.#opened = undefined;
+  }
+
+  /** Shows the console's output. On a phone, the lesson stays in view below it. */
+  showOutput(): void {
+    if (!this.isShown('console')) settings.maximisedPane = undefined;
+    if (this.isShown('console')) return;
+    this.#isOutputAbove = true;
+    this.closeEditor();
+  }
+
+  focusConsole(): void {
+    this.reveal('console');
+    void tick().then(() => shell.view?.focus());
+  }
+
+  openAddress(url: string): void {
+    this.show('browser');
+    void world.act({ type: 'visit', url });
+  }
+
+  openEditor(asked: EditorRequest): void {
+    this.editorRequest = asked.path === undefined ? { ...this.editorRequest, ...asked } : asked;
+    if (asked.staysHidden === true) return;
+    this.isEditorOpen = true;
+    this.reveal('editor');
+  }
+
+  /** A file that a program waits for stays open. */
+  closeEditor(): void {
+    if (world.openFiles.length === 0) this.isEditorOpen = false;
+  }
+
+  /** Forgets what was opened for the previous step. Another lesson starts with all its panes. */
+  followLesson(): void {
+    if (!world.isOpen) return;
+    const before = this.#followed;
+    this.#followed = { lesson: world.lessonId, step: world.lesson?.step };
+    if (before === undefined) return;
+    if (before.lesson !== world.lessonId) {
+      settings.maximisedPane = undefined;
+      this.closeEditor();
+    } else if (before.step === undefined) return;
+    this.#linked = this.#opened = world.selected = undefined;
+    this.#isOutputAbove = false;
+    this.#phoneTab = 'panel';
+  }
+}
+
+export const panes = new Panes();
