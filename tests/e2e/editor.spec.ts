@@ -84,7 +84,7 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
   await expect(waiting).toBeVisible();
-  expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
+  await expect(page.locator('.sheets')).toBeInViewport({ ratio: 1 });
   // The editor takes the focus, like an editor in a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 
@@ -189,7 +189,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   page,
 }) => {
   const errors = collectErrors(page);
-  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.setViewportSize({ width: 960, height: 768 });
   await openLesson(page, 'your-first-manifest');
   await editorShows(page, 'web.yaml');
   const lines = page.locator('.monaco-editor .view-lines').first();
@@ -244,25 +244,25 @@ test('the console and the editor follow a theme change, even while hidden', asyn
       .locator(of)
       .first()
       .evaluate((element) => getComputedStyle(element).backgroundColor);
-  const expectDockBackground = async (...all: string[]): Promise<void> => {
-    const dock = await backgroundOf('.console-pane');
-    for (const each of all) await expect.poll(() => backgroundOf(each), each).toBe(dock);
+  const expectPaneBackground = async (...all: string[]): Promise<void> => {
+    const pane = await backgroundOf('.console-pane');
+    for (const each of all) await expect.poll(() => backgroundOf(each), each).toBe(pane);
   };
   const terminal = '.screen .xterm-scrollable-element';
   const dark = await backgroundOf('.console-pane');
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   await expect.poll(() => backgroundOf('.console-pane')).not.toBe(dark);
-  await expectDockBackground(terminal);
-  // The editor loads after the theme change, and the console is now hidden.
+  await expectPaneBackground(terminal);
+  // The editor loads after the theme change.
   await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
-  await expectDockBackground(terminal, '.monaco-editor');
+  await expectPaneBackground(terminal, '.monaco-editor');
   await page.getByRole('button', { name: 'Switch to the dark theme' }).click();
   await expect.poll(() => backgroundOf('.console-pane')).toBe(dark);
-  await expectDockBackground(terminal, '.monaco-editor');
-  await page.getByRole('tab', { name: 'Console' }).click();
+  await expectPaneBackground(terminal, '.monaco-editor');
+  await page.getByRole('button', { name: 'Close the editor' }).click();
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-  await expectDockBackground(terminal, '.monaco-editor');
+  await expectPaneBackground(terminal, '.monaco-editor');
   // The editor's context menu has the theme's background.
   await page.locator('#toggle-editor').click();
   await page.locator('.monaco-editor .view-lines').first().click({ button: 'right' });

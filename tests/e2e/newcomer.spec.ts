@@ -68,11 +68,11 @@ for (const [language, network] of [
     await expect(inPanel(page, '.listing')).toContainText('kubectl get nodes');
     await inPanel(page, '.foot .next').click();
 
-    // The manifest opens by itself, with room for 25 lines.
+    // The manifest opens by itself.
     await expect(page).toHaveURL(/#lesson=your-first-manifest$/);
     await editorShows(page, 'web.yaml');
     await expect(editorLines(page)).toContainText('Deployment');
-    expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
+    await expect(page.locator('.sheets')).toBeInViewport({ ratio: 1 });
     expect(await apply(page)).toBe('deployment.apps/web created');
     await finishStep(page);
     await atStep(page, 1);

@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+import { layoutFor, PANES } from './pane-areas.ts';
+import { CONSOLE_CELL, CONSOLE_FRAME } from './pane-sizes.ts';
+
+const range = (from, to, step) =>
+  Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step);
+const windows = range(1024, 1920, 2).flatMap((width) =>
+  range(600, 950, 10).map((height) => ({ width, height })),
+);
+const lesson = { hasPanel: true, hasEditor: false, hasInspector: false, isInLesson: true };
+const laptop = { width: 1366, height: 650 };
+
+/** Returns the first window whose layout breaks a rule. */
+const firstBreaking = (wishes, rule) =>
+  windows.find((window) => !rule(layoutFor(window, { ...lesson, ...wishes }), window));
+
+const rowsOf = (sizes) => (sizes.console.size - CONSOLE_FRAME.height) / CONSOLE_CELL.height;
+const columnsOf = (sizes) =>
+  (sizes.main.width + sizes.editor.size - CONSOLE_FRAME.width) / CONSOLE_CELL.width;
+
+test.each([false, true])(
+  'every window has a usable console and main pane (editor: %s)',
+  (hasEditor) => {
+    const breaking = (rule) => firstBreaking({ hasEditor }, rule);
+    expect(
+      breaking(({ sizes }, { height }) => rowsOf(sizes) >= (height < 650 ? 11 : 12)),
+    ).toBeUndefined();
+    expect(
+      breaking(({ sizes }, { width }) => columnsOf(sizes) >= (width < 1200 ? 80 : 100)),
+    ).toBeUndefined();
+    expect(
+      breaking(
+        ({ sizes: { main } }) => main.height >= 300 && main.width >= (hasEditor ? 410 : 730),
+      ),
+    ).toBeUndefined();
+    expect(
+      breaking(({ areas }) => areas.main === 'main' && (areas.editor === 'editor') === hasEditor),
+    ).toBeUndefined();
+  },
+);
+
+test('a larger window has more rows', () => {
+  const rows = [650, 730, 950].map((height) =>
+    rowsOf(layoutFor({ width: 1536, height }, lesson).sizes),
+  );
+  expect(rows).toEqual([12, 14, 19]);
+});
+
+test('the inspector leaves the task, the main pane and the console in view', () => {
+  const isWhole = ({ areas, sizes }) =>
+    ['panel', 'main', 'console', 'inspector'].every((pane) => areas[pane] === pane) &&
+    sizes.main.width >= 410;
+  expect(firstBreaking({ hasEditor: true, hasInspector: true }, isWhole)).toBeUndefined();
+});
+
+test.each([0, 0.9, -3, 40, NaN, 'wide', null])('a stored share of %s hides no pane', (share) => {
+  const shares = { panel: share, editor: share, console: share, inspector: share };
+  const isUsable = ({ sizes: { main, panel, console } }) =>
+    main.width >= 200 && main.height >= 120 && panel.size >= 240 && console.size >= 60;
+  for (const hasInspector of [false, true])
+    expect(firstBreaking({ hasEditor: true, hasInspector, shares }, isUsable)).toBeUndefined();
+});
+
+test.each(PANES)(
+  'the maximised %s gets the main area, and a lesson keeps its task',
+  (maximised) => {
+    const wishes = {
+      ...lesson,
+      hasEditor: true,
+      hasInspector: maximised === 'inspector',
+      maximised,
+    };
+    expect(layoutFor(laptop, { ...wishes, isInLesson: false }).areas).toEqual({ main: maximised });
+    expect(Object.values(layoutFor(laptop, wishes).areas)).toContain('panel');
+  },
+);
+
+test('closing a maximised pane restores the others', () => {
+  expect(layoutFor(laptop, { ...lesson, maximised: 'editor' })).toEqual(layoutFor(laptop, lesson));
+});
+
+test.each([
+  ['reading', { tab: 'panel' }, {}, ['main', 'panel']],
+  ['typing', { tab: 'console', isOutputAbove: true }, {}, ['main', 'console']],
+  ['a tapped command prints', { tab: 'panel', isOutputAbove: true }, {}, ['console', 'panel']],
+  ['editing', { tab: 'panel' }, { hasEditor: true }, ['editor', 'panel']],
+  ['the inspector was closed', { tab: 'inspector' }, {}, ['main', 'panel']],
+  ['the panel is hidden', { tab: 'panel' }, { hasPanel: false }, ['main', 'console']],
+])('a phone shows two panes: %s', (_, phone, wishes, [main, panel]) => {
+  const { areas } = layoutFor({ width: 390, height: 750 }, { ...lesson, ...wishes, phone });
+  expect(areas).toEqual({ main, panel });
+});
