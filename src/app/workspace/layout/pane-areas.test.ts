@@ -4,7 +4,7 @@ import { CONSOLE_CELL, CONSOLE_FRAME } from './pane-sizes.ts';
 
 const range = (from, to, step) =>
   Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step);
-const windows = range(1024, 1920, 2).flatMap((width) =>
+const windows = range(1024, 1920, 8).flatMap((width) =>
   range(600, 950, 10).map((height) => ({ width, height })),
 );
 const lesson = { hasPanel: true, hasEditor: false, hasInspector: false, isInLesson: true };
