@@ -82,7 +82,7 @@
 <style>
   .screen {
     position: absolute;
-    inset: 8px 4px 4px 14px;
+    inset: 4px 2px 0 12px;
     overflow: hidden;
     /* For screen readers xterm measures each line that it writes. This limits the layout work. */
     contain: strict;

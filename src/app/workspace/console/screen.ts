@@ -6,6 +6,7 @@ import { LABEL_HUES } from '../../../scene/text.ts';
 import { isInputMethodKey } from '../layout/shortcuts.ts';
 import { blinkCursor } from './cursor.ts';
 import type { Line } from '../../../lib/tab-completion.ts';
+import { moveToRowEnd, resize, setFontSize } from './geometry.ts';
 import { linkAddresses } from './links.ts';
 
 export interface Screen {
@@ -34,6 +35,13 @@ export interface ScreenHandlers {
 
 const FONT = '"JetBrains Mono Variable"';
 const FALLBACK_FONTS = '"Mono Stand-in", ui-monospace, Menlo, monospace';
+/** In fewer columns, wrapped lines would push the output out of the scrollback. */
+const COLUMNS_MIN = 10;
+
+const RESET = '\x1bc';
+const SAVE_CURSOR = '\x1b7';
+const RESTORE_CURSOR = '\x1b8';
+const ERASE_TYPED = `${RESTORE_CURSOR}\x1b[J`;
 
 export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Screen {
   const terminal = new Terminal({
@@ -42,27 +50,53 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     cursorWidth: 2,
     fontFamily: FALLBACK_FONTS,
     fontSize: 13,
-    lineHeight: 1.3,
+    reflowCursorLine: true,
     scrollback: 5000,
     screenReaderMode: true,
     theme: themeOf(host),
   });
   const fitting = new FitAddon();
-  /** Fits the terminal to its container, at the container's font size. */
-  const fit = (): void => {
-    const size = parseFloat(getComputedStyle(host).fontSize);
-    if (size > 0) terminal.options.fontSize = size;
-    const { viewportY, baseY } = terminal.buffer.active;
-    fitting.fit();
-    // Keep the last line in view if it was visible before.
-    if (viewportY >= baseY) terminal.scrollToBottom();
-  };
   terminal.loadAddon(fitting);
   terminal.open(host);
   terminal.textarea?.setAttribute('aria-describedby', 'console-keys');
   let tail = '';
   /** Whether the cursor is at the end of the typed line. */
   let isAtEnd = true;
+  /** The sequence that draws the whole typed line. */
+  let drawing = '';
+  /** Text that waits for a resize. Undefined while none is under way. */
+  let held: string | undefined;
+  /** The font and the pixel ratio for which the row height was set. */
+  let fittedFont = '';
+
+  function send(text: string): void {
+    if (held !== undefined) held += text;
+    else if (text !== '') terminal.write(text);
+  }
+
+  /** Fits the terminal to its container, at the container's font size. A hidden one keeps its size. */
+  function fit(): void {
+    if (held !== undefined) return;
+    // xterm rewraps the text, but moves neither the cursor nor the saved start of the typed line.
+    held = tail === '' ? '' : drawing;
+    terminal.write(tail === '' ? SAVE_CURSOR : ERASE_TYPED, () => {
+      const columns = terminal.cols;
+      if (host.clientWidth > 0 && host.clientHeight > 0) applySize();
+      const text = (terminal.cols === columns ? '' : moveToRowEnd(terminal)) + held;
+      held = undefined;
+      send(text);
+    });
+  }
+
+  function applySize(): void {
+    const size = parseFloat(getComputedStyle(host).fontSize);
+    const font = [size, devicePixelRatio, terminal.options.fontFamily].join();
+    if (font !== fittedFont) setFontSize(terminal, size);
+    fittedFont = font;
+    const { cols = 0, rows = 0 } = fitting.proposeDimensions() ?? {};
+    if (cols >= COLUMNS_MIN) resize(terminal, cols, rows);
+  }
+
   /** Switches to the web font once it has loaded. Changing the option makes xterm measure it. */
   const measure = (): void => {
     // `document.fonts.check` returns true for a family that no stylesheet has declared yet.
@@ -86,7 +120,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   function eraseLine(): string {
     if (tail === '') return '';
     tail = '';
-    return '\x1b8\x1b[J';
+    return ERASE_TYPED;
   }
 
   return {
@@ -95,8 +129,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     },
     write(text, isWhole) {
       const erased = eraseLine();
-      if (isWhole) terminal.reset();
-      terminal.write((isWhole ? '' : erased) + text);
+      send((isWhole ? RESET : erased) + text);
     },
     showLine({ text, cursor }, prefix) {
       const shown = prefix + text;
@@ -104,21 +137,13 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       if (shown !== '' && shown !== tail) terminal.scrollToBottom();
       const wasAtEnd = isAtEnd;
       isAtEnd = cursor === text.length;
+      // Place the cursor by rewriting the text before it, since only xterm knows character widths.
+      const head = isAtEnd ? '' : RESTORE_CURSOR + prefix + text.slice(0, cursor);
+      drawing = shown === '' ? '' : SAVE_CURSOR + shown + head;
       // Write only the appended text: it is faster, and a screen reader does not repeat the line.
-      if (tail !== '' && wasAtEnd && isAtEnd && shown.startsWith(tail)) {
-        if (shown !== tail) terminal.write(shown.slice(tail.length));
-        tail = shown;
-        return;
-      }
-      let out = eraseLine();
-      if (shown !== '') {
-        // Place the cursor by rewriting the text before it, since only xterm knows character
-        // widths.
-        const head = cursor < text.length ? `\x1b8${prefix}${text.slice(0, cursor)}` : '';
-        out += `\x1b7${shown}${head}`;
-        tail = shown;
-      }
-      if (out !== '') terminal.write(out);
+      const isAppended = tail !== '' && wasAtEnd && isAtEnd && shown.startsWith(tail);
+      send(isAppended ? shown.slice(tail.length) : eraseLine() + drawing);
+      tail = shown;
     },
     clear() {
       terminal.clear();
