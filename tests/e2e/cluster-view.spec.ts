@@ -57,10 +57,10 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
   await expect(page.locator('section.line')).toBeVisible();
   await expect.poll(() => smallestFontSize(page)).toBeGreaterThanOrEqual(24);
   const timeline = page.getByRole('region', { name: 'Timeline' });
-  await expect(timeline).toHaveCSS('opacity', '0');
+  await expect(timeline.locator('.playback')).toHaveCSS('opacity', '0');
   const { x, y, width, height } = (await timeline.boundingBox()) as NonNullable<
     Awaited<ReturnType<typeof timeline.boundingBox>>
   >;
   await page.mouse.move(x + width / 2, y + height - 6);
-  await expect(timeline).toHaveCSS('opacity', '1');
+  await expect(timeline.locator('.playback')).toHaveCSS('opacity', '1');
 });

@@ -85,10 +85,10 @@ test('a command after a rewind creates a branch, and the old branch stays reacha
   await expect(inClusterView(page, /^Deployment one/)).toHaveCount(0);
   await run(page, 'kubectl create deployment two --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment two/)).toBeAttached();
-  // The old branch is drawn under the timeline and named after its command.
+  // The old branch is drawn above the timeline and named after its command.
   const branches = page.getByRole('list', { name: 'Branches' }).getByRole('button');
   await expect(branches).toHaveText('kubectl create deployment one --image=nginx:1.27');
-  // The timeline is taller now, but the machines still fill the width of the cluster view.
+  // The machines still fill the width of the cluster view.
   const edges = async (): Promise<readonly number[]> => {
     const first = await page.locator('[data-key="machine/laptop"]').first().boundingBox();
     const last = await page.locator('[data-key="machine/worker-2"]').first().boundingBox();
@@ -97,6 +97,7 @@ test('a command after a rewind creates a branch, and the old branch stays reacha
     return [left, 1440 - (last?.x ?? NaN) - (last?.width ?? NaN)].map(Math.round);
   };
   await expect.poll(async () => (await edges()).every((edge) => edge > 4 && edge < 30)).toBe(true);
+  await page.getByRole('slider', { name: 'Position on the timeline' }).hover();
   await branches.click();
   await expect(inClusterView(page, /^Deployment one/)).toBeAttached();
   await expect(inClusterView(page, /^Deployment two/)).toHaveCount(0);
@@ -116,11 +117,11 @@ test('hovering over the timeline previews a time without moving there', async ({
   // position.
   await expect(async () => {
     await advance(page, 10_000);
-    await line.hover({ position: { x: width - 41, y: 24 } });
-    await line.hover({ position: { x: width - 40, y: 24 } });
+    await line.hover({ position: { x: width - 41, y: 8 } });
+    await line.hover({ position: { x: width - 40, y: 8 } });
     await expect(page.locator('.peek')).toContainText('web 1/1', { timeout: 3_000 });
   }).toPass();
-  await line.hover({ position: { x: 12, y: 24 } });
+  await line.hover({ position: { x: 12, y: 8 } });
   await expect(page.locator('.peek .tank')).toHaveCount(3);
   await expect(page.locator('.peek')).not.toContainText('web');
   await advanceToCount(page, readyPods(page, 'web'), 1);

@@ -128,8 +128,6 @@ export const messages = {
   goOn: 'Continue',
   inPast: 'You are looking at an earlier moment.',
   toNow: 'Back to now',
-  narrationMore: 'Show everything that happened',
-  narrationLess: 'Show only the latest event',
   // The end of a lesson
   ended: 'Lesson finished',
   stepsSolved: (count: number) => `You solved ${count === 1 ? 'its step' : `all ${count} steps`}.`,

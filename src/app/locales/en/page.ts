@@ -118,6 +118,8 @@ export const messages = {
   // Narration
   narration: 'What is happening',
   you: 'you',
+  narrationMore: 'Show everything that happened',
+  narrationLess: 'Show only the latest event',
   sentenceBefore: 'Previous explanation',
   sentenceNext: 'Next explanation',
   colon: ': ',

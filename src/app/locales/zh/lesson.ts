@@ -116,8 +116,6 @@ export const messages: LessonMessages = {
   goOn: '继续',
   inPast: '你正在查看过去的时刻。',
   toNow: '回到现在',
-  narrationMore: '显示全部经过',
-  narrationLess: '只显示最新一条',
   ended: '这一课学完了',
   stepsSolved: (count) => `你完成了全部 ${count} 个步骤。`,
   recap: '小结',

@@ -137,6 +137,8 @@ export const messages: PageMessages = {
   restarts: (count) => `重启 ${count} 次`,
   narration: '正在发生什么',
   you: '你',
+  narrationMore: '显示全部经过',
+  narrationLess: '只显示最新一条',
   sentenceBefore: '上一条讲解',
   sentenceNext: '下一条讲解',
   colon: '：',

@@ -1,79 +1,83 @@
 <script lang="ts">
-  /**
-   * The narration below the cluster view: its newest sentence, or all of them on request. In a lesson it
-   * takes no room until something has happened.
-   */
+  /** The narration in the playback bar: its newest sentence, and on request all of them above it. */
   import Icon from '../../ui/Icon.svelte';
-  import { isNarrow } from '../layout/breakpoints.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import NarrationList from './NarrationList.svelte';
   import CurrentSentence from './CurrentSentence.svelte';
-  import { visibleNarration } from './visible-narration.ts';
-  import WaitCountdown from './WaitCountdown.svelte';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { messages } from '../../learning/lesson/messages.ts';
 
-  let { isPresenting }: { isPresenting: boolean } = $props();
+  let {
+    isOpen = $bindable(),
+    isSmall,
+  }: {
+    isOpen: boolean;
+    /** In a small bar, the sentence leaves its room to more buttons while the list is open. */
+    isSmall: boolean;
+  } = $props();
 
-  let isOpen = $state(false);
-  const newest = $derived((void world.version, visibleNarration().at(-1)));
-  const label = $derived(isOpen ? messages.current.narrationLess : messages.current.narrationMore);
+  let button: HTMLElement;
+  let sheet = $state<HTMLElement>();
+  /** The height between the window's top and the bar, in pixels. */
+  let room = $state(0);
+  const label = $derived(isOpen ? i18n.current.narrationLess : i18n.current.narrationMore);
+
+  /** With less room, as above a maximised console, the list opens downwards. */
+  const ROOM_MIN = 150;
+
+  function toggle(): void {
+    room = button.getBoundingClientRect().top;
+    isOpen = !isOpen;
+  }
+
+  function closeOnEscape({ key }: KeyboardEvent): void {
+    if (key !== 'Escape') return;
+    if (sheet?.contains(document.activeElement)) button.focus();
+    isOpen = false;
+  }
 </script>
 
-{#if isPresenting}<CurrentSentence />
-{:else if newest !== undefined || lesson.isInPast || world.lessonId === undefined}
-  {#if isNarrow()}<CurrentSentence />
-  {:else}
-    <div class="narration" class:open={isOpen}>
-      {#if isOpen}<NarrationList />
-      {:else}
-        <CurrentSentence />
-        {#if newest?.dueAt !== undefined}<div class="wait">
-            <WaitCountdown activity={newest} />
-          </div>{/if}
-      {/if}
-      <button
-        class="button"
-        aria-expanded={isOpen}
-        aria-label={label}
-        title={label}
-        onclick={() => (isOpen = !isOpen)}
-      >
-        <Icon name="down" />
-      </button>
-    </div>
-  {/if}
+<svelte:window onkeydown={closeOnEscape} />
+
+{#if !isSmall || !isOpen}<CurrentSentence hasCountdown={!isSmall} />{/if}
+<button
+  class="button"
+  aria-expanded={isOpen}
+  aria-label={label}
+  title={label}
+  bind:this={button}
+  onclick={toggle}
+>
+  <Icon name="down" />
+</button>
+{#if isOpen}
+  <div class="earlier" class:below={room < ROOM_MIN} style:--room="{room}px" bind:this={sheet}>
+    <NarrationList />
+  </div>
 {/if}
 
 <style>
-  .narration {
-    --story-size: 15px;
-    display: flex;
-    align-items: center;
-    min-width: 0;
-    padding-right: 8px;
-    border-top: 1px solid var(--hairline);
-    background: var(--paper);
-  }
-  .narration > :global(section) {
-    flex: 1;
-    min-width: 0;
-    border: 0;
-  }
-  .wait:has(:global(p)) {
-    flex: none;
-    width: 150px;
-    margin: -4px 8px 0 0;
-  }
-  .open {
-    align-items: start;
-    height: clamp(130px, 22vh, 240px);
-    padding: 8px 8px 6px 18px;
-  }
   .button {
     flex: none;
+    margin-left: auto;
+    padding: 0;
   }
   .button[aria-expanded='false'] :global(svg) {
     transform: scaleY(-1);
+  }
+  .earlier {
+    --lines: none;
+    position: absolute;
+    inset: auto 6px calc(100% + 6px) auto;
+    width: min(560px, 100% - 12px);
+    height: min(260px, var(--room) - 24px);
+    padding: 6px 8px 8px 14px;
+    border: 1px solid var(--hairline);
+    border-radius: 11px;
+    background: var(--raised);
+    box-shadow: 0 4px 20px -4px var(--shade);
+    z-index: 18;
+  }
+  .below {
+    inset: calc(100% + 6px) 6px auto auto;
+    height: min(260px, 50vh);
   }
 </style>

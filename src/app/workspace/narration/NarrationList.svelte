@@ -23,6 +23,7 @@
    */
   const SETTLED_MS = 700;
 
+  const id = $props.id();
   let activities = $state.raw<readonly Activity[]>(visibleNarration());
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
@@ -78,9 +79,9 @@
   }
 </script>
 
-<section class="story" aria-labelledby="story">
+<section class="story" aria-labelledby={id}>
   <header>
-    <h3 id="story">{i18n.current.narration}</h3>
+    <h3 {id}>{i18n.current.narration}</h3>
     <NarrationSteps onstep={() => (isAtEnd = true)} />
   </header>
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
@@ -89,7 +90,7 @@
     bind:clientHeight={height}
     onscroll={scroll}
     onkeydown={onKey}
-    aria-labelledby="story"
+    aria-labelledby={id}
   >
     {#each activities as activity (activity.id)}
       <li class:newest={activity === newest}>

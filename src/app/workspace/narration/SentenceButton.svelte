@@ -22,17 +22,26 @@
   onpointerover={(event) => (world.hovered = keyAt(event))}
   onpointerleave={() => (world.hovered = undefined)}
 >
-  <SentenceText {activity} />
+  <span><SentenceText {activity} /></span>
 </button>
 
 <style>
   .sentence {
     display: block;
     width: 100%;
+    min-width: 0;
     text-align: left;
     text-wrap: pretty;
     color: inherit;
     font: inherit;
+  }
+  /* The playback bar limits the number of lines. */
+  span {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines, none);
+    line-clamp: var(--lines, none);
+    overflow: hidden;
   }
   :global(:lang(zh)) .sentence {
     text-wrap: wrap;

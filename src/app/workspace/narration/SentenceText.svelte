@@ -35,7 +35,7 @@
   span[data-thing] {
     font-weight: 560;
     text-decoration: underline dotted var(--owner-line) 1px;
-    text-underline-offset: 3px;
+    text-underline-offset: 2px;
     white-space: nowrap;
   }
   span[data-thing]:hover {
@@ -51,6 +51,7 @@
   }
   code {
     font-size: 0.92em;
+    line-height: 1;
     overflow-wrap: anywhere;
   }
   mark {
@@ -58,7 +59,7 @@
     border-radius: 3px;
     background: var(--hue);
     color: var(--on-hue);
-    font: 600 0.84em var(--mono);
+    font: 600 0.84em / 1 var(--mono);
     white-space: nowrap;
   }
 </style>

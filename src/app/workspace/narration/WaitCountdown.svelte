@@ -5,14 +5,14 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
-  let { activity }: { activity: Activity } = $props();
+  let { activity, isStacked = false }: { activity: Activity; isStacked?: boolean } = $props();
 
   const left = $derived((activity.dueAt ?? 0) - world.now);
   const share = $derived(left / ((activity.dueAt ?? 0) - activity.at));
 </script>
 
 {#if left > 0}
-  <p aria-hidden="true">
+  <p class:stacked={isStacked} aria-hidden="true">
     <span class="bar"><span style:transform="scaleX({share})"></span></span>
     <span class="number">{i18n.current.timeLeft(formatClock(left + 999))}</span>
   </p>
@@ -26,6 +26,12 @@
     margin: 4px 0 0;
     color: var(--quiet);
     font-size: var(--type);
+  }
+  .stacked {
+    display: grid;
+    flex: none;
+    gap: 3px;
+    font-size: var(--type-small);
   }
   .bar {
     flex: 1;

@@ -34,9 +34,9 @@
     return `M${from} ${rail}c${BEND * 0.6} 0 ${BEND * 0.3} ${y - rail} ${BEND} ${y - rail}H${to}`;
   }
 
-  /** Up and Down move between branches. Up from the first returns to the track. */
+  /** Up and Down move between branches. Down from the first returns to the track. */
   function press(event: KeyboardEvent): void {
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
     event.stopPropagation();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The timeline: play, step, speed, and the track of events. */
+  /** The playback bar: play, step, speed, the clock, the narration and the timeline's track. */
   import type { Breakpoint, Pace } from '../../../worker/protocol.ts';
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -10,6 +10,12 @@
   import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
 
+  let { isPresenting = false }: { isPresenting?: boolean } = $props();
+
+  /** Below this width in pixels, the speed goes under the clock. */
+  const COMPACT = 900;
+  /** Below this width, the rarer buttons show only while the narration's list is open. */
+  const SMALL = 620;
   const PACES: readonly Pace[] = ['explain', 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
   const BREAKS: readonly (readonly [Breakpoint, keyof PageMessages])[] = [
     ['pod-failed', 'breakPodFailed'],
@@ -18,6 +24,9 @@
     ['warning-event', 'breakWarning'],
   ];
 
+  let width = $state(innerWidth);
+  let isListOpen = $state(false);
+  const isSmall = $derived(width < SMALL && !isPresenting);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
@@ -29,10 +38,11 @@
     world.playback.isPlaying && world.playback.factor !== world.playback.pace,
   );
 
-  /** Formats slow motion as "N times slower", rounded so that it does not flicker. */
+  /** Formats the actual speed, rounded so that it does not flicker. Real speed has no text. */
   function paceText(factor: number): string {
-    if (factor >= 1 || factor <= 0) return formatSpeed(factor);
-    return i18n.current.slower(formatSpeed(Number((1 / factor).toPrecision(1))));
+    const times = factor > 0 ? Number((1 / factor).toPrecision(1)) : 0;
+    if (times === 1) return '';
+    return times > 1 ? i18n.current.slower(formatSpeed(times)) : formatSpeed(factor);
   }
 
   function toggleBreak(breakpoint: Breakpoint): void {
@@ -42,140 +52,190 @@
   }
 </script>
 
-<section class="timeline" aria-label={i18n.current.timeline}>
-  <div class="controls">
-    <button
-      class="button step"
-      aria-label={i18n.current.stepBack}
-      title="{i18n.current.stepBack} (Shift+F8)"
-      onclick={() => world.step(-1)}
-    >
-      <Icon name="back" />
-    </button>
-    <button
-      class="button play"
-      aria-label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
-      title={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
-      onclick={world.toggle}
-    >
-      <Icon name={world.playback.isPlaying ? 'pause' : 'play'} />
-    </button>
-    <button
-      class="button step"
-      aria-label={i18n.current.stepForward}
-      title="{i18n.current.stepForward} (F8)"
-      onclick={() => world.step(1)}
-    >
-      <Icon name="forward" />
-    </button>
-    <label class="pace" title={i18n.current.explainHint}>
-      <span class="unseen">{i18n.current.speed}</span>
-      <select
-        value={String(world.playback.pace)}
-        onchange={(event) => {
-          const { value } = event.currentTarget;
-          world.setPace(value === 'explain' ? 'explain' : Number(value));
-        }}
-      >
-        {#each paces as pace (pace)}
-          <option value={String(pace)}>
-            {pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}
-          </option>
-        {/each}
-      </select>
-    </label>
-    <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
-      <b>{formatClock(world.now, 1)}</b>
-      {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
-    </output>
-  </div>
-  <Track />
-  <div class="controls">
-    {#if world.playback.isSeeking}<span class="said">{i18n.current.seeking}</span>
-    {:else if stateHit}
-      {#await import('../statecharts/StatePause.svelte') then { default: StatePause }}
-        {#if stateHit}<StatePause hit={stateHit} />{/if}
-      {/await}
-    {:else if world.playback.stoppedBy}<span class="said">
-        {i18n.current.stoppedBy(world.playback.stoppedBy)}
-      </span>
-    {:else if isBehind}
+<section
+  class="timeline"
+  class:compact={width < COMPACT}
+  class:small={isSmall}
+  class:folded={isSmall && !isListOpen}
+  class:projected={isPresenting}
+  aria-label={i18n.current.timeline}
+  bind:clientWidth={width}
+>
+  <div class="playback">
+    <div class="controls">
       <button
-        class="button"
-        aria-label={i18n.current.toNow}
-        title="{i18n.current.toNow}. {world.playback.isServed
-          ? i18n.current.servedPast
-          : i18n.current.inPast}"
-        onclick={() => world.seek(world.playback.until)}
+        class="button step"
+        aria-label={i18n.current.stepBack}
+        title="{i18n.current.stepBack} (Shift+F8)"
+        onclick={() => world.step(-1)}
       >
-        <Icon name="latest" />
+        <Icon name="back" />
       </button>
-    {/if}
-    {#if world.playback.canUndo}
       <button
-        class="button"
-        aria-label={i18n.current.undo}
-        title={i18n.current.undo}
-        onclick={world.undo}
+        class="button play"
+        aria-label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
+        title={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
+        onclick={world.toggle}
       >
-        <Icon name="undo" />
+        <Icon name={world.playback.isPlaying ? 'pause' : 'play'} />
       </button>
-    {/if}
-    {#if world.playback.branches.length > 1}
-      <Popover label={i18n.current.branches} icon="branch">
-        <h3>{i18n.current.branches}</h3>
-        {#each world.playback.branches as branch (branch.id)}
-          {@const isHere = branch.id === world.playback.branch}
-          <button
-            class="item"
-            aria-current={isHere}
-            onclick={() => void world.switchBranch(branch.id)}
-          >
-            <span class="when number">{formatClock(branch.forkedAt)}</span>
-            <code>{nameOfBranch(branch, i18n.current)}</code>
-            {#if isHere}<small>{i18n.current.branchHere}</small>{/if}
-          </button>
-        {/each}
-      </Popover>
-    {/if}
-    {#if !world.playback.isServed || hasArmedStates}
-      <Popover label={i18n.current.breakpoints} icon="stop" isMarked={world.breakpoints.length > 0}>
-        <h3>{i18n.current.breakpoints}</h3>
-        {#each world.playback.isServed ? [] : BREAKS as [breakpoint, word] (breakpoint)}
-          <label class="item">
-            <input
-              type="checkbox"
-              checked={world.breakpoints.includes(breakpoint)}
-              onchange={() => toggleBreak(breakpoint)}
-            />
-            <span>{i18n.current[word]}</span>
-          </label>
-        {/each}
-        {#if hasArmedStates}
-          {#await import('../statecharts/ArmedStates.svelte') then { default: ArmedStates }}<ArmedStates
-            />{/await}
-        {/if}
-      </Popover>
-    {/if}
+      <button
+        class="button step"
+        aria-label={i18n.current.stepForward}
+        title="{i18n.current.stepForward} (F8)"
+        onclick={() => world.step(1)}
+      >
+        <Icon name="forward" />
+      </button>
+    </div>
+    <div class="time">
+      <label class="pace" title={i18n.current.explainHint}>
+        <span class="unseen">{i18n.current.speed}</span>
+        <select
+          value={String(world.playback.pace)}
+          onchange={(event) => {
+            const { value } = event.currentTarget;
+            world.setPace(value === 'explain' ? 'explain' : Number(value));
+          }}
+        >
+          {#each paces as pace (pace)}
+            <option value={String(pace)}>
+              {pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}
+            </option>
+          {/each}
+        </select>
+      </label>
+      <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
+        <b>{formatClock(world.now, 1)}</b>
+        {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
+      </output>
+    </div>
+    <Track />
+    <div class="narration">
+      {#if !isPresenting && (world.isOpen || world.lesson !== undefined)}
+        {#await import('../narration/Narration.svelte') then { default: Narration }}
+          <Narration bind:isOpen={isListOpen} {isSmall} />
+        {/await}
+      {/if}
+    </div>
+    <div class="controls">
+      {#if world.playback.isSeeking}<span class="said">{i18n.current.seeking}</span>
+      {:else if stateHit}
+        {#await import('../statecharts/StatePause.svelte') then { default: StatePause }}
+          {#if stateHit}<StatePause hit={stateHit} />{/if}
+        {/await}
+      {:else if world.playback.stoppedBy}<span class="said">
+          {i18n.current.stoppedBy(world.playback.stoppedBy)}
+        </span>
+      {:else if isBehind}
+        <button
+          class="button"
+          aria-label={i18n.current.toNow}
+          title="{i18n.current.toNow}. {world.playback.isServed
+            ? i18n.current.servedPast
+            : i18n.current.inPast}"
+          onclick={() => world.seek(world.playback.until)}
+        >
+          <Icon name="latest" />
+        </button>
+      {/if}
+      {#if world.playback.canUndo}
+        <button
+          class="button"
+          aria-label={i18n.current.undo}
+          title={i18n.current.undo}
+          onclick={world.undo}
+        >
+          <Icon name="undo" />
+        </button>
+      {/if}
+    </div>
+    <div class="controls rare">
+      {#if world.playback.branches.length > 1}
+        <Popover label={i18n.current.branches} icon="branch">
+          <h3>{i18n.current.branches}</h3>
+          {#each world.playback.branches as branch (branch.id)}
+            {@const isHere = branch.id === world.playback.branch}
+            <button
+              class="item"
+              aria-current={isHere}
+              onclick={() => void world.switchBranch(branch.id)}
+            >
+              <span class="when number">{formatClock(branch.forkedAt)}</span>
+              <code>{nameOfBranch(branch, i18n.current)}</code>
+              {#if isHere}<small>{i18n.current.branchHere}</small>{/if}
+            </button>
+          {/each}
+        </Popover>
+      {/if}
+      {#if !world.playback.isServed || hasArmedStates}
+        <Popover
+          label={i18n.current.breakpoints}
+          icon="stop"
+          isMarked={world.breakpoints.length > 0}
+        >
+          <h3>{i18n.current.breakpoints}</h3>
+          {#each world.playback.isServed ? [] : BREAKS as [breakpoint, word] (breakpoint)}
+            <label class="item">
+              <input
+                type="checkbox"
+                checked={world.breakpoints.includes(breakpoint)}
+                onchange={() => toggleBreak(breakpoint)}
+              />
+              <span>{i18n.current[word]}</span>
+            </label>
+          {/each}
+          {#if hasArmedStates}
+            {#await import('../statecharts/ArmedStates.svelte') then { default: ArmedStates }}<ArmedStates
+              />{/await}
+          {/if}
+        </Popover>
+      {/if}
+    </div>
   </div>
+  {#if isPresenting}
+    {#await import('../narration/CurrentSentence.svelte') then { default: CurrentSentence }}
+      <CurrentSentence />
+    {/await}
+  {/if}
 </section>
 
 <style>
   .timeline {
-    display: flex;
-    align-items: center;
-    gap: var(--s3);
-    min-height: 52px;
-    padding: 4px var(--s3);
-    background: var(--paper);
-    border-top: 1px solid var(--hairline);
-    min-width: 0;
-  }
-  .controls {
-    display: flex;
-    align-items: center;
-    gap: 2px;
+    --lines: 2;
+    position: relative;
     flex: none;
+    min-width: 0;
+    background: var(--paper);
+  }
+  .playback {
+    position: relative;
+    display: flex;
+    align-items: center;
+    height: 46px;
+    /* The track lies in the upper padding. */
+    padding: 11px 3px 2px 6px;
+    border-top: 1px solid var(--hairline);
+    background: var(--paper);
+  }
+  .controls,
+  .time {
+    display: flex;
+    align-items: center;
+    flex: none;
+  }
+  .controls > :global(.button) {
+    padding: 0;
+  }
+  .narration {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: var(--s1);
+    min-width: 0;
+    margin-left: var(--s2);
+    font-size: 14px;
+    line-height: 16px;
   }
   .play {
     color: var(--accent);
@@ -197,9 +257,9 @@
   .clock {
     display: inline-flex;
     flex-direction: column;
-    line-height: 1.2;
-    min-width: 76px;
-    text-align: right;
+    min-width: 72px;
+    line-height: 16px;
+    text-align: center;
   }
   .clock b {
     font-weight: 600;
@@ -209,7 +269,7 @@
     white-space: nowrap;
     font-size: 11px;
     color: var(--quiet);
-    min-height: 13px;
+    line-height: 12px;
   }
   .when {
     color: var(--quiet);
@@ -217,22 +277,92 @@
   .said {
     color: var(--quiet);
     font-size: var(--type-small);
-    max-width: 220px;
+    max-width: 170px;
+    max-height: 30px;
+    margin: 0 var(--s1);
+    line-height: 15px;
     overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
-  /* One row without step buttons: on a small screen the user drags the track. */
-  @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
-    .timeline {
-      gap: var(--s2);
-      min-height: 44px;
-      padding: 0 var(--s2);
+
+  .compact .time {
+    position: relative;
+    width: 68px;
+    height: 32px;
+  }
+  /* The whole box, with the clock on it, opens the list of speeds. */
+  .compact select {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    padding: 16px 0 0;
+    color: var(--quiet);
+    font-size: var(--type-small);
+    line-height: 14px;
+  }
+  .compact .clock {
+    align-self: start;
+    min-width: 0;
+    padding: 1px 0 0 4px;
+  }
+  .compact .clock b,
+  .compact .narration {
+    font-size: var(--type);
+  }
+  .small .narration {
+    gap: 0;
+    margin-left: var(--s1);
+    font-size: var(--type-small);
+  }
+  .compact .factor,
+  .small :is(.said, .step),
+  .folded .rare {
+    display: none;
+  }
+  @media (max-width: 640px) {
+    .small .playback {
+      --lines: 3;
+      height: 56px;
+      padding-left: 2px;
     }
-    .said,
-    .factor,
-    .step {
-      display: none;
+    .small .narration {
+      line-height: 14px;
     }
+  }
+
+  /* On a projector the sentence has the whole bar, and the controls appear above it. */
+  .projected {
+    min-height: 14px;
+    border-top: 1px solid var(--hairline);
+  }
+  .projected > :global(.line) {
+    height: calc(2.6em + 14px);
+    padding: 0 18px;
+    font-size: calc(1.17 * var(--letter, 14px));
+    line-height: 1.3;
+  }
+  .projected .playback {
+    position: absolute;
+    inset: auto 0 100%;
+    opacity: 0;
+    pointer-events: none;
+    transition: opacity 200ms var(--ease);
+    z-index: 8;
+  }
+  .projected:is(:hover, :focus-within) .playback {
+    opacity: 1;
+    pointer-events: auto;
+  }
+  /* A handle that shows where they appear. */
+  .projected::before {
+    content: '';
+    position: absolute;
+    top: 3px;
+    left: calc(50% - 28px);
+    width: 56px;
+    height: 4px;
+    border-radius: 2px;
+    background: var(--rim);
+    opacity: 0.6;
   }
 </style>

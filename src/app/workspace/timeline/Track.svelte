@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The timeline's track: ticks, a preview on hover, a handle for dragging and keys, and the other
-   * branches below it.
+   * The timeline's track: a strip with ticks, and a handle for dragging and keys. While it is in
+   * use, the times, the other branches and a preview appear above it.
    */
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -11,12 +11,13 @@
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, timeScale } from './scale.ts';
   import type BranchLines from './BranchLines.svelte';
-  import { BEND, LANE, nameOfBranch, layOutBranches } from './branch-lines.ts';
+  import { BEND, LANE, RULER, nameOfBranch, layOutBranches } from './branch-lines.ts';
 
   let width = $state(600);
   let peekX = $state<number | undefined>();
   let peekedBranch = $state.raw<Branch | undefined>();
   let preview = $state.raw<ClusterPreview | undefined>();
+  let hasKeyboardFocus = $state(false);
   let isDragging = $state(false);
   /** The time under the pointer while dragging. The simulation follows as fast as it can. */
   let draggedTo = $state(0);
@@ -29,8 +30,8 @@
   let branchList = $state<BranchLines | undefined>();
 
   const PAD = 8;
-  const RAIL = 24;
-  const HEIGHT = 44;
+  const RAIL = 9;
+  const HEIGHT = 14;
   /** Real ms between two redraws. Many ticks take longer to draw, and add to it. */
   const REFRESH_MS = 160;
   /** How long the pointer must rest before a preview is requested. */
@@ -55,16 +56,11 @@
     return { from: first, until: Math.max(world.playback.until, world.now, first + 1) };
   }
 
-  let height = $state(innerHeight);
   const room = $derived(Math.max(40, width - 2 * PAD));
-  /** Each branch takes height from the cluster view, so small screens show fewer. */
-  const maxBranchLines = $derived(
-    width < 240 ? 0 : width < 500 || height < 800 ? 1 : MAX_BRANCH_LINES,
-  );
   const others = $derived(
     world.playback.branches
       .filter((branch) => branch.id !== world.playback.branch)
-      .filter((_, at, all) => at >= all.length - maxBranchLines),
+      .slice(-MAX_BRANCH_LINES),
   );
   /** The right end of the scale. Other branches may be longer than this one. */
   const end = $derived(Math.max(until, ...others.map((branch) => branch.until)));
@@ -90,6 +86,8 @@
   function widthOf(branch: Branch): number {
     return nameOfBranch(branch, i18n.current).length * 6.7 + 11;
   }
+
+  const peekLeft = (x: number): number => Math.max(PAD, Math.min(x - 80, width - 300));
 
   function peekAt(x: number): { at: number; ticks: readonly Tick[] } {
     const near = buckets.filter((bucket) => Math.abs(bucket.x - x) <= 5);
@@ -140,7 +138,7 @@
       End: last,
     };
     const at = moves[event.key];
-    if (at === undefined && event.key !== 'ArrowDown') return;
+    if (at === undefined && event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
     event.stopPropagation();
     if (at === undefined) branchList?.focus();
@@ -148,9 +146,19 @@
   }
 </script>
 
-<svelte:window bind:innerHeight={height} />
-
-<div class="line" bind:clientWidth={width} style:height="{HEIGHT + lanes * LANE}px">
+<div
+  class="track"
+  class:open={isDragging || hasKeyboardFocus}
+  bind:clientWidth={width}
+  style:--above="{RULER + lanes * LANE + 2}px"
+  onfocusin={({ target }) => (hasKeyboardFocus = (target as Element).matches(':focus-visible'))}
+  onfocusout={() => (hasKeyboardFocus = false)}
+>
+  <div class="ruler number" class:branched={lanes > 0} aria-hidden="true">
+    {#each marks as at (at)}
+      <span style:left="{Math.max(18, PAD + Math.round(scale.toX(at)))}px">{formatClock(at)}</span>
+    {/each}
+  </div>
   <div
     class="slider"
     role="slider"
@@ -183,16 +191,14 @@
       <g transform="translate({PAD},0)">
         <path class="rail" d="M0 {RAIL}H{Math.round(scale.toX(until))}" />
         <path class="played" d="M0 {RAIL}H{handle}" />
-        {#each marks as at (at)}
-          {@const x = Math.round(scale.toX(at))}
-          <path class="mark" d="M{x} 22v4" />
-          <text {x} y="40">{formatClock(at)}</text>
+        {#each strands as strand (strand.branch.id)}
+          <circle class="fork" cx={strand.from} cy={RAIL} r="3" />
         {/each}
         {#each shapes as { kind, d } (kind)}
           <path class="tick" data-kind={kind} {d} />
         {/each}
-        <circle class="handle" cx={handle} cy={RAIL} r="6" />
-        {#if peekX !== undefined}<path class="cursor" d="M{peekX} 4V32" />{/if}
+        <circle class="handle" cx={handle} cy={RAIL} r="5" />
+        {#if peekX !== undefined}<path class="cursor" d="M{peekX} 0V{HEIGHT}" />{/if}
       </g>
     </svg>
   </div>
@@ -211,14 +217,14 @@
     </div>
   {/if}
   {#if peeked}
-    <div class="peek" style:left="{Math.min(Math.max(peekX ?? 0, 90), width - 260)}px">
+    <div class="peek" style:left="{peekLeft(peekX ?? 0)}px">
       {#await import('./Preview.svelte') then { default: Preview }}
         <Preview at={peeked.at} ticks={peeked.ticks} {preview} />
       {/await}
     </div>
   {:else if peekedBranch}
     {@const x = scale.toX(peekedBranch.forkedAt)}
-    <div class="peek" style:left="{Math.min(Math.max(x, 90), width - 260)}px">
+    <div class="peek" style:left="{peekLeft(x)}px">
       {#each peekedBranch.done as action, index (index)}
         <div class="action"><span class="number">{formatClock(action.at)}</span> {action.what}</div>
       {/each}
@@ -228,24 +234,59 @@
 </div>
 
 <style>
-  .line {
-    position: relative;
-    flex: 1;
-    min-width: 0;
+  .track {
+    position: absolute;
+    inset: 0 0 auto;
   }
   .slider {
     position: relative;
-    height: 44px;
+    outline-offset: -2px;
     cursor: ew-resize;
     touch-action: none;
   }
+  @media (pointer: coarse) {
+    .slider::before {
+      content: '';
+      position: absolute;
+      inset: -10px 0 -2px;
+    }
+  }
+  .ruler,
   .strands {
     position: absolute;
-    inset: 0 auto;
+    opacity: 0;
     pointer-events: none;
+    z-index: 19;
   }
-  .strands :global(button) {
-    pointer-events: auto;
+  .ruler {
+    inset: auto 0 100%;
+    height: var(--above);
+    border-top: 1px solid var(--hairline);
+    background: var(--paper);
+    color: var(--quiet);
+    font-size: 11px;
+  }
+  .ruler span {
+    position: absolute;
+    bottom: 0;
+    transform: translateX(-50%);
+  }
+  .strands {
+    top: 0;
+    height: 1px;
+  }
+  .open :is(.ruler, .strands) {
+    opacity: 1;
+  }
+  @media (hover: hover) {
+    .track:hover :is(.ruler, .strands) {
+      opacity: 1;
+      /* A pointer that only crosses the track does not show them. */
+      transition: opacity 150ms var(--ease) 120ms;
+    }
+    .track:is(:hover, .open) :is(.branched, .strands) {
+      pointer-events: auto;
+    }
   }
   svg {
     display: block;
@@ -262,17 +303,12 @@
   .played {
     stroke: var(--accent);
     stroke-width: 2;
-    opacity: 0.7;
+    opacity: 0.5;
   }
-  .mark {
-    stroke: var(--rim);
-    stroke-width: 1;
-  }
-  text {
-    font-size: 11px;
-    fill: var(--quiet);
-    text-anchor: middle;
-    font-feature-settings: 'tnum';
+  .fork {
+    fill: var(--paper);
+    stroke: var(--quiet);
+    stroke-width: 1.5;
   }
   .handle {
     fill: var(--accent);
@@ -308,9 +344,8 @@
   }
   .peek {
     position: absolute;
-    bottom: calc(100% + 2px);
-    transform: translateX(-80px);
-    width: max-content;
+    bottom: calc(100% + var(--above) + 4px);
+    margin-right: 8px;
     max-width: min(380px, 90vw);
     padding: 6px 10px;
     border-radius: var(--radius);

@@ -16,7 +16,7 @@ const lay = (...spans: readonly (readonly [from: number, until: number])[]): Bra
 const lanesOf = (lines: readonly BranchLine[]) =>
   Object.fromEntries(lines.map(({ branch, lane }) => [branch.id, lane]));
 
-describe('branches under the timeline', () => {
+describe('branches above the timeline', () => {
   it('a branch starts at its fork and ends where it was left', () => {
     expect(lay([300, 700])).toMatchObject([{ lane: 0, from: 300, to: 700 }]);
   });

@@ -1,4 +1,4 @@
-/** Lays out the other branches below the timeline's track, each starting at its fork. */
+/** Lays out the other branches above the timeline's track, each starting at its fork. */
 import type { Branch } from '../../../worker/protocol.ts';
 import type { PageMessages } from '../../locales/en/page.ts';
 import type { TimeScale } from './scale.ts';
@@ -17,9 +17,11 @@ export interface BranchLine {
 /** The width of the curve at a fork. */
 export const BEND = 20;
 export const LANE = 18;
-const LANES_TOP = 45;
+/** The height of the row of times between the track and the first lane. */
+export const RULER = 18;
 
-export const laneY = (lane: number): number => LANES_TOP + lane * LANE + LANE / 2;
+/** Returns the y of a lane's middle. The track's top edge is at 0. */
+export const laneY = (lane: number): number => -RULER - lane * LANE - LANE / 2;
 const GAP = 10;
 /** The minimum useful width of a name, in pixels. */
 const NAME_MIN = 60;

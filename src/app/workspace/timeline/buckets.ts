@@ -43,10 +43,10 @@ export function bucketsOf(ticks: readonly Tick[], scale: TimeScale): Bucket[] {
 
 /** Returns a bucket's path: a flag for an input, a bolt for a fault, or else a stroke. */
 function shapeOf({ x, kind, ticks }: Bucket, rail: number): string {
-  if (kind === 'input') return `M${x} ${rail - 3}v-12h7l-2 2.5 2 2.5h-7`;
-  if (kind === 'fault') return `M${x + 2} ${rail - 16}l-4 6h4l-4 6`;
-  const height = 4 + Math.max(0, 8 - rankOf(kind)) + Math.min(4, ticks.length / 4);
-  return `M${x} ${rail - 3}v${-height}`;
+  if (kind === 'input') return `M${x} ${rail - 1}v-7h6l-1.5 2 1.5 2h-6`;
+  if (kind === 'fault') return `M${x + 2} ${rail - 9}l-4 4h4l-4 4`;
+  const height = 2 + (RANK.length - rankOf(kind)) * 0.7 + Math.min(1.5, ticks.length / 8);
+  return `M${x} ${rail - 1}v${-height}`;
 }
 
 /** Returns one path per kind, because hundreds of moving elements would slow every frame. */
