@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import {
   advanceToCount,
   advanceUntil,
@@ -233,4 +233,124 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
   await expect.poll(() => consoleText(page)).toContain('$ echo 你');
   await page.keyboard.press('Enter');
   await waitForOutput('你');
+});
+
+test.describe('on a laptop', () => {
+  test.use({ viewport: { width: 1366, height: 650 }, deviceScaleFactor: 1.25 });
+
+  test('long output has a cue that leads to its start and back', async ({ page }) => {
+    await openHeld(page);
+    const rows = page.locator('.xterm-rows > div');
+    const back = page.getByRole('button', { name: 'Back to the prompt' });
+    await expect(rows).toHaveCount(12);
+    await run(page, 'echo first');
+    await expect(page.locator('.leave-tip')).toBeVisible();
+    await run(page, 'seq 48');
+    await page.getByRole('button', { name: '37 more lines above' }).click();
+    await expect(rows.first()).toHaveText(/\$ seq 48/);
+    await expect(page.locator('.leave-tip')).toBeHidden();
+    await back.click();
+    await expect(rows.first()).toHaveText('38');
+    await page.keyboard.press('Alt+ArrowUp');
+    await expect(rows.first()).toHaveText(/\$ seq 48/);
+    await run(page, 'echo short');
+    await expect(page.locator('.scroll-cue')).toHaveCount(0);
+
+    await run(page, 'seq 700');
+    await page.getByRole('button', { name: 'Plain text' }).click();
+    await page.getByRole('button', { name: /69\d more lines above/ }).click();
+    await expect(page.getByRole('log').getByText('$ seq 700')).toBeInViewport();
+    await page.getByLabel('Command').press('Alt+ArrowDown');
+    await expect(page.getByRole('log').getByText('700', { exact: true })).toBeInViewport();
+  });
+
+  test('resizing keeps the output and the typed line', async ({ page }) => {
+    await openHeld(page);
+    // Without a final line break, the prompt is on the output's wrapped line.
+    const output = 'abcdefghij'.repeat(15);
+    await run(page, `seq 30; printf ${output}`);
+    let typed = '0123456789'.repeat(14);
+    await page.keyboard.insertText(typed);
+    const screen = page.locator('.xterm-screen');
+    for (const [width, height] of [
+      [1024, 600],
+      [1920, 950],
+      [1366, 650],
+    ] as const) {
+      const before = await screen.boundingBox();
+      await page.setViewportSize({ width, height });
+      await expect.poll(async () => (await screen.boundingBox())?.width).not.toBe(before?.width);
+      await page.keyboard.press('Backspace');
+      typed = typed.slice(0, -1);
+      await expect
+        .poll(async () => (await consoleText(page)).replaceAll(/\s/g, ''))
+        .toMatch(new RegExp(`2930${output}learner@laptop:~\\$${typed}$`));
+    }
+  });
+});
+
+/** Returns the kind of the highlighted Service or workload, or else the highlighted key. */
+const highlighted = (page: Page): Promise<string | undefined> =>
+  page.evaluate(`{
+    const { hovered, model } = kubarium.world;
+    model.services.has(hovered) ? 'Service' : (model.owners.get(hovered)?.kind ?? hovered);
+  }`);
+
+/** Returns a point on the first letters of an element. */
+async function startOf(text: Locator): Promise<[x: number, y: number]> {
+  const { x = NaN, y = NaN } = (await text.boundingBox()) ?? {};
+  return [x + 10, y + 9];
+}
+
+test('pointing at a name or a label in the console or the lesson highlights it', async ({
+  page,
+}) => {
+  await openHeld(page, '#lesson=a-pod-drifts-away');
+  const label = page.locator('.reader .label', { hasText: 'app=web' }).first();
+  await advanceUntil(page, label);
+  await label.hover();
+  await expect.poll(() => highlighted(page)).toBe('label/app=web');
+  await run(page, 'kubectl expose deploy web --port=80; clear');
+  await run(page, 'kubectl get svc web');
+  await run(page, 'kubectl get deploy web');
+  const row = (hasText: RegExp): Locator => page.locator('.xterm-rows > div', { hasText });
+  await page.mouse.move(...(await startOf(row(/^web\s+\d\/\d/))));
+  await expect.poll(() => highlighted(page)).toBe('Deployment');
+  await page.mouse.move(...(await startOf(row(/^web\s+ClusterIP/))));
+  await expect.poll(() => highlighted(page)).toBe('Service');
+  await page.mouse.move(1, 1);
+  await expect.poll(() => highlighted(page)).toBeUndefined();
+  await page.locator('.reader p code', { hasText: /^web$/ }).first().hover();
+  await expect.poll(() => highlighted(page)).toBe('Deployment');
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 750 }, hasTouch: true });
+
+  test('buttons replace keys, only tables stay unwrapped, and a tap highlights', async ({
+    page,
+  }) => {
+    await page.goto('./?lang=en');
+    await holdClock(page);
+    await page.getByRole('navigation').getByRole('button', { name: 'Console' }).tap();
+    const field = page.getByLabel('Command');
+    await field.fill('kubectl descr');
+    await page.getByRole('button', { name: 'Tab: complete' }).tap();
+    await expect(field).toHaveValue('kubectl describe ');
+    await expect(field).toBeFocused();
+    const command = 'kubectl get nodes worker-1 missing -o wide';
+    await field.fill(command);
+    await untilFinished(page, () => field.press('Enter'));
+    const row = page.getByRole('log').getByText(/^worker-1\s+Ready/);
+    const error = page.getByRole('log').getByText('"missing" not found');
+    expect((await row.boundingBox())?.height).toBeCloseTo(18, 0);
+    expect(await error.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
+    await page.touchscreen.tap(...(await startOf(row)));
+    await expect.poll(() => highlighted(page)).toBe('machine/worker-1');
+    await page.getByRole('button', { name: 'Older line' }).tap();
+    await expect(field).toHaveValue(command);
+    expect(await highlighted(page)).toBeUndefined();
+    await page.getByRole('button', { name: 'Ctrl+C' }).tap();
+    await expect(field).toHaveValue('');
+  });
 });

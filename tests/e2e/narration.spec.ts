@@ -1,13 +1,24 @@
 /** The narration under "What is happening", sentence by sentence. */
 import { expect, test } from '@playwright/test';
-import { collectErrors, consoleField, consoleText, openPage, startCommand } from './page.ts';
+import {
+  advanceUntil,
+  collectErrors,
+  consoleField,
+  consoleText,
+  openHeld,
+  openPage,
+  run,
+  startCommand,
+} from './page.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
 test("a Pod's creation is narrated, and F8 steps through it from the console", async ({ page }) => {
   const errors = collectErrors(page);
   await openPage(page);
-  const narration = page.getByRole('list', { name: 'What is happening' });
+  const bar = page.getByRole('region', { name: 'Timeline' });
+  await bar.getByRole('button', { name: 'Show everything that happened' }).click();
+  const narration = bar.getByRole('list', { name: 'What is happening' });
   const newest = narration.locator('.newest');
   await startCommand(page, 'kubectl run web --image=nginx');
   await expect(narration).toContainText('You created the Pod web: it uses the image nginx.');
@@ -34,4 +45,33 @@ test("a Pod's creation is narrated, and F8 steps through it from the console", a
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
   expect(await consoleText(page)).not.toContain('~\n');
   expect(errors).toEqual([]);
+});
+
+test('the playback bar shows a whole sentence at any width, and keeps its height', async ({
+  page,
+}) => {
+  await openHeld(page);
+  const bar = page.getByRole('region', { name: 'Timeline' });
+  const sentence = bar.locator('.line .sentence > span', { hasText: 'reported the Pod web ready' });
+  await run(page, 'kubectl run web --image=nginx');
+  await advanceUntil(page, sentence);
+  for (const [width, height] of [
+    [1920, 46],
+    [1024, 46],
+    [390, 56],
+  ] as const) {
+    await page.setViewportSize({ width, height: 750 });
+    await expect(bar).toHaveCSS('height', `${height}px`);
+    await expect(bar.getByRole('button', { name: 'Undo' })).toBeInViewport({ ratio: 1 });
+    await expect
+      .poll(() => sentence.evaluate((text) => text.scrollHeight - text.clientHeight))
+      .toBeLessThan(4);
+  }
+  // On a phone, the list brings the buttons that have no room beside the sentence.
+  await bar.getByRole('button', { name: 'Show everything that happened' }).click();
+  await expect(bar.getByRole('list')).toContainText('You created the Pod web');
+  await expect(bar.getByRole('button', { name: 'Stop when' })).toBeInViewport({ ratio: 1 });
+  await expect(bar).toHaveCSS('height', '56px');
+  await page.keyboard.press('Escape');
+  await expect(bar.getByRole('list')).toHaveCount(0);
 });

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A command as text. Its labels have the same colours as in the cluster view. */
+  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { lesson } from './lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';
 
@@ -14,7 +15,7 @@
   };
 </script>
 
-<code>
+<code {@attach pointInText('code')}>
   {#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
       class:whole={isWhole(word)}
     >

@@ -3,6 +3,7 @@
   import { textOfSpan } from '../../../worker/for-lessons.ts';
   import type { Span } from '../../../worker/protocol.ts';
   import { hueOf } from '../../../scene/text.ts';
+  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { lesson } from './lesson.svelte.ts';
   import Term from './Term.svelte';
 
@@ -18,6 +19,10 @@
   /** Code up to this length is not broken at its hyphens. */
   const LONGEST_WHOLE = 20;
 
+  /** In plain prose, only a word such as `worker-1` is taken for a name; `web` may be just a word. */
+  const HYPHENATED = /\b([a-z\d]+(?:-[a-z\d]+)+)/;
+  const point = pointInText('p, li, dd, td, label, button, div');
+
   const hue = (pair: string): number => {
     const [key = '', value = ''] = pair.split('=');
     return hueOf(key, value);
@@ -30,13 +35,22 @@
 
 {#snippet piece(span: Span)}
   {@const text = lesson.fillNames(textOfSpan(span))}
-  {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong>
+  {#if typeof span === 'string' || 'mention' in span}{#each text.split(HYPHENATED) as part, index (index)}{#if index % 2 === 1}<span
+          {@attach point}
+        >
+          {part}
+        </span>{:else}{part}{/if}{/each}{:else if 'strong' in span}<strong {@attach point}>
       {text}
     </strong>{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code
+      {@attach point}
       class:whole={text.length <= LONGEST_WHOLE}
     >
       {text}
-    </code>{:else if 'label' in span}<span class="label" style:--hue="var(--hue-{hue(text)})">
+    </code>{:else if 'label' in span}<span
+      class="label"
+      {@attach point}
+      style:--hue="var(--hue-{hue(text)})"
+    >
       {text}
     </span>{:else if isInControl}{text}{:else}<a href={span.href} target="_blank" rel="noopener">
       {text}

@@ -8,50 +8,121 @@
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { splitAtAddresses, TOKEN } from './addresses.ts';
   import { PASTE_MAX, shell } from './console.svelte.ts';
+  import { pointInText } from '../pointing/point-in-text.ts';
+  import { messages } from './messages.ts';
+  import {
+    markTableRows,
+    outputStart,
+    type ScrollPosition,
+    type ScrollTarget,
+    scrollTargetOf,
+  } from './output.ts';
+  import ScrollCue from './ScrollCue.svelte';
 
   let { onopen }: { onopen: (address: string) => void } = $props();
 
   let log: HTMLElement;
   let field: HTMLInputElement;
-  let value = $state('');
+  let value = $state(shell.editor.line.text);
   let lines = $state.raw<readonly { id: number; text: string }[]>([]);
+  let position = $state.raw<ScrollPosition>({ above: 0, isAtEnd: true });
+  const isTableRow = $derived(markTableRows(lines.map(({ text }) => text)));
+  /** The index of the first line of the last command's output. */
+  const start = $derived(
+    outputStart((index) => lines[index]?.text ?? '', lines.length - 1, shell.prompt),
+  );
 
-  /** The number of lines kept. The terminal view has a longer scrollback. */
-  const LINES_MAX = 600;
+  /** The number of lines kept, and the limit for a last output that is longer. */
+  const LINES_KEPT = 600;
+  const LINES_MAX = 5_000;
+  /** The keys that an on-screen keyboard lacks: caption, description and what a terminal sends. */
+  const TOUCH_KEYS = [
+    ['Tab', 'complete', '\t'],
+    ['↑', 'older', '\x1b[A'],
+    ['↓', 'newer', '\x1b[B'],
+    ['Ctrl+C', 'interrupt', '\x03'],
+  ] as const;
   // oxlint-disable-next-line no-control-regex
   const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
 
   function read(transcript: string): void {
     // Lines that were sent are shown before the shell echoes them.
     const all = (transcript + shell.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
-    const first = Math.max(0, all.length - LINES_MAX);
+    const command = outputStart((index) => all[index] ?? '', all.length - 1, shell.prompt) - 1;
+    const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
     lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
-    void tick().then(() => log?.scrollTo({ top: log.scrollHeight }));
+    void tick().then(follow);
+  }
+
+  const topOf = (index: number): number =>
+    (log.children[index] as HTMLElement | undefined)?.offsetTop ?? 0;
+
+  function measure(): void {
+    if (!log?.clientHeight) return;
+    const { scrollTop, scrollHeight, clientHeight } = log;
+    const row = parseFloat(getComputedStyle(log).lineHeight);
+    position = {
+      above: Math.max(0, Math.round((scrollTop - topOf(start)) / row)),
+      isAtEnd: scrollHeight - scrollTop - clientHeight < row / 2,
+    };
+  }
+
+  /** Keeps the end in view, unless the user has scrolled up. */
+  function follow(): void {
+    if (position.isAtEnd) log?.scrollTo({ top: log.scrollHeight });
+    measure();
+  }
+
+  function jump(target: ScrollTarget): void {
+    position = { ...position, isAtEnd: target === 'prompt' };
+    log.scrollTo({ top: target === 'start' ? topOf(start - 1) : log.scrollHeight, left: 0 });
+    measure();
+  }
+
+  function jumpByKey(event: KeyboardEvent): void {
+    const target = scrollTargetOf(event);
+    if (target === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    jump(target);
   }
 
   onMount(() => {
     shell.view = {
       redraw: () => {
         value = shell.editor.line.text;
-        if (shell.sent.length > 0) read(world.transcript);
+        if (shell.sent.length === 0) return;
+        jump('prompt');
+        read(world.transcript);
       },
-      clear: () => (lines = lines.slice(-1)),
+      clear: () => {
+        lines = lines.slice(-1);
+        void tick().then(follow);
+      },
       note: (text) => {
         const id = (lines.at(-1)?.id ?? 0) + 0.5;
         lines = [...lines, { id, text }];
+        void tick().then(follow);
       },
       focus: () => field.focus(),
-      columns: 60,
+      get columns() {
+        // A character is 0.6 em wide, and the padding takes about four.
+        return Math.floor(log.clientWidth / (0.6 * parseFloat(getComputedStyle(log).fontSize))) - 4;
+      },
     };
     let later: ReturnType<typeof setTimeout> | undefined;
     const unsubscribe = world.onTerminal((_, isWhole) => {
-      if (!isWhole) shell.sent = [];
+      if (isWhole) position = { above: 0, isAtEnd: true };
+      else shell.sent = [];
       later ??= setTimeout(() => {
         later = undefined;
         read(world.transcript);
       }, 60);
     });
+    const observer = new ResizeObserver(follow);
+    observer.observe(log);
     return () => {
+      observer.disconnect();
       unsubscribe();
       clearTimeout(later);
     };
@@ -68,6 +139,11 @@
         : keys[event.key];
     if (data === undefined) return;
     event.preventDefault();
+    sendKey(data);
+  }
+
+  function sendKey(data: string): void {
+    jump('prompt');
     shell.editor.set(value, field.selectionStart ?? value.length);
     shell.handleInput(data);
     value = shell.editor.line.text;
@@ -86,7 +162,7 @@
   }
 </script>
 
-<div class="plain">
+<div class="plain" onkeydowncapture={jumpByKey}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="log"
@@ -95,8 +171,10 @@
     aria-label={i18n.current.consoleLog}
     tabindex="0"
     bind:this={log}
+    onscroll={measure}
+    {@attach pointInText('.log > div')}
   >
-    {#each lines as line (line.id)}<div>
+    {#each lines as line, number (line.id)}<div class:row={isTableRow[number]}>
         {#each splitAtAddresses(line.text || '\u00a0') as text, index (index)}{#if index % 2 === 1}<button
               class="address"
               onclick={() => onopen(text)}
@@ -130,25 +208,81 @@
     />
     <button class="button" type="submit">{i18n.current.run}</button>
   </form>
+  <div class="keys">
+    {#each TOUCH_KEYS as [caption, description, data] (data)}
+      <!-- Pressing one leaves the focus, and so the on-screen keyboard, as it is. -->
+      <button
+        class="button key"
+        aria-label={messages.current[description]}
+        onmousedown={(event) => event.preventDefault()}
+        onclick={() => sendKey(data)}
+      >
+        {caption}
+      </button>
+    {/each}
+    <ScrollCue {position} onjump={jump} />
+  </div>
 </div>
 
 <style>
   .plain {
     position: absolute;
     inset: 0;
-    display: flex;
-    flex-direction: column;
-    font: 1em / 1.5 var(--mono);
+    display: grid;
+    grid-template: 'log log' minmax(0, 1fr) 'form keys' auto / minmax(0, 1fr) auto;
+    font: 1em / 1.385 var(--mono);
+    font-variant-ligatures: none;
   }
   .log {
-    flex: 1;
-    min-height: 0;
+    grid-area: log;
+    position: relative;
     overflow: auto;
-    padding: 8px 14px;
-    white-space: pre;
+    padding: 4px 4px 4px 12px;
+    border-bottom: 1px solid var(--hairline);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
     user-select: text;
   }
+  .row {
+    white-space: pre;
+  }
+  .keys {
+    grid-area: keys;
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+  }
+  .keys > :global(.scroll-cue) {
+    min-height: 26px;
+    margin: 0 var(--s1) 0 auto;
+  }
+  .key {
+    display: none;
+    flex: none;
+    min-width: 36px;
+    height: 32px;
+    padding: 0 6px;
+    border: 1px solid var(--hairline);
+    background: var(--raised);
+    color: var(--ink);
+    font-family: var(--sans);
+    touch-action: manipulation;
+  }
+  @media (any-pointer: coarse), (max-width: 640px) {
+    .key {
+      display: inline-flex;
+    }
+  }
+  @media (max-width: 640px) {
+    .plain {
+      grid-template: 'log' minmax(0, 1fr) 'keys' auto 'form' auto / minmax(0, 1fr);
+    }
+    .keys {
+      padding: 4px 0 0 8px;
+    }
+  }
   .address {
+    text-align: left;
     text-decoration: underline;
     text-underline-offset: 3px;
     user-select: text;
@@ -157,8 +291,8 @@
     display: flex;
     align-items: center;
     gap: var(--s2);
-    padding: 4px 8px 4px 14px;
-    border-top: 1px solid var(--hairline);
+    grid-area: form;
+    padding: 3px 4px 3px 12px;
   }
   .sign {
     color: var(--accent);
@@ -166,7 +300,9 @@
   input {
     flex: 1;
     min-width: 0;
-    height: 34px;
+    height: 32px;
+    padding: 0 6px;
+    outline-offset: -2px;
     border: 0;
     background: transparent;
     font: inherit;

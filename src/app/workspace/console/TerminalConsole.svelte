@@ -1,17 +1,19 @@
 <script lang="ts">
   /** The console as a terminal. It is loaded right after the first render. */
   import { onMount } from 'svelte';
-  import { isEmbedded } from '../../state/page-mode.ts';
+  import { isAudience, isEmbedded } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import { tintLabels } from './tint.ts';
   import type { Screen } from './screen.ts';
+  import type { TerminalPosition } from './scrollback.ts';
 
   let { onleave, onopen }: { onleave: () => void; onopen: (address: string) => void } = $props();
 
   let host: HTMLElement;
   let screen: Screen | undefined;
+  let position = $state.raw<TerminalPosition>();
   let isReady = $state(false);
 
   onMount(() => {
@@ -32,6 +34,8 @@
       isPageKey: (event) => shell.isPageKey(event),
       leave: onleave,
       open: onopen,
+      currentPrompt: () => shell.prompt,
+      scrolled: (now) => (position = now),
     });
     screen = made;
     made.fit();
@@ -77,7 +81,14 @@
   });
 </script>
 
-<div class="screen" bind:this={host} data-ready={isReady}></div>
+<div class="screen" data-ready={isReady}>
+  <div class="host" bind:this={host}></div>
+  {#if position && !isAudience()}
+    {#await import('./TerminalTips.svelte') then { default: TerminalTips }}
+      <TerminalTips {position} onjump={(target) => screen?.scrollTo(target)} />
+    {/await}
+  {/if}
+</div>
 
 <style>
   .screen {
@@ -87,6 +98,7 @@
     /* For screen readers xterm measures each line that it writes. This limits the layout work. */
     contain: strict;
   }
+  .host,
   .screen :global(.xterm) {
     height: 100%;
   }
@@ -101,7 +113,7 @@
     background: var(--screen);
     color: var(--ink);
   }
-  .screen:global([data-unseen-cursor] .xterm-cursor) {
+  .host:global([data-unseen-cursor] .xterm-cursor) {
     box-shadow: none !important;
   }
   .screen :global(.xterm-viewport) {

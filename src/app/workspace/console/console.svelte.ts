@@ -84,6 +84,12 @@ class Console {
     return !this.#typing && !this.#running && world.isAtPrompt && !/\n> $/.test(world.transcript);
   }
 
+  /** The prompt at which the shell waits, or '' while a command runs. */
+  get prompt(): string {
+    const { transcript, isAtPrompt } = world;
+    return isAtPrompt ? transcript.slice(transcript.lastIndexOf('\n') + 1) : '';
+  }
+
   get isIdle(): boolean {
     return this.#isFree && this.waiting.length === 0;
   }

@@ -8,6 +8,9 @@ import { blinkCursor } from './cursor.ts';
 import type { Line } from '../../../lib/tab-completion.ts';
 import { moveToRowEnd, resize, setFontSize } from './geometry.ts';
 import { linkAddresses } from './links.ts';
+import { linkMentions } from './mention-links.ts';
+import { type ScrollTarget, scrollTargetOf } from './output.ts';
+import { type TerminalPosition, watchScrollback } from './scrollback.ts';
 
 export interface Screen {
   readonly columns: number;
@@ -17,6 +20,7 @@ export interface Screen {
    * Shows the typed line after the output. `prefix` is the search prompt or lines not yet echoed.
    */
   showLine(line: Line, prefix: string): void;
+  scrollTo(target: ScrollTarget): void;
   clear(): void;
   focus(): void;
   restyle(): void;
@@ -29,6 +33,9 @@ export interface ScreenHandlers {
   /** Whether a key should go to the page instead of the terminal. */
   isPageKey(event: KeyboardEvent): boolean;
   leave(): void;
+  currentPrompt(): string;
+  /** Called after the visible rows have changed. */
+  scrolled(position: TerminalPosition): void;
   /** Called when an address is clicked. */
   open(address: string): void;
 }
@@ -112,9 +119,15 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
 
   const stopBlinking = blinkCursor(host, terminal);
   terminal.onData((data) => handlers.data(data));
-  terminal.attachCustomKeyEventHandler(keyGuard(terminal, handlers));
+  const scrollTo = watchScrollback(
+    terminal,
+    () => handlers.currentPrompt(),
+    (position) => handlers.scrolled(position),
+  );
+  terminal.attachCustomKeyEventHandler(keyGuard(terminal, handlers, scrollTo));
   handleKeylessInput(terminal, handlers);
   linkAddresses(terminal, (address) => handlers.open(address));
+  linkMentions(terminal);
 
   /** Returns the sequence that erases the typed line, so that output continues after the prompt. */
   function eraseLine(): string {
@@ -145,6 +158,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       send(isAppended ? shown.slice(tail.length) : eraseLine() + drawing);
       tail = shown;
     },
+    scrollTo,
     clear() {
       terminal.clear();
     },
@@ -212,9 +226,19 @@ function handleKeylessInput(terminal: Terminal, handlers: ScreenHandlers): void 
 }
 
 /** Returns xterm's key filter, which leaves Tab navigation, copying and pasting to the page. */
-function keyGuard(terminal: Terminal, handlers: ScreenHandlers): (event: KeyboardEvent) => boolean {
+function keyGuard(
+  terminal: Terminal,
+  handlers: ScreenHandlers,
+  scrollTo: (target: ScrollTarget) => void,
+): (event: KeyboardEvent) => boolean {
   let isTabFree = false;
   return (event) => {
+    const target = scrollTargetOf(event);
+    if (target !== undefined) {
+      if (event.type === 'keydown') scrollTo(target);
+      event.preventDefault();
+      return false;
+    }
     if (event.type === 'keydown' && (isInputMethodKey(event) || handlers.isPageKey(event)))
       return false;
     // Ctrl+M releases Tab, so that the console is not a keyboard trap.

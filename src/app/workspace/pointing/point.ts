@@ -1,0 +1,16 @@
+/** Highlights the object or label whose name is under the pointer, or was tapped. */
+import { world } from '../../state/world.svelte.ts';
+import type { Passage } from './clues.ts';
+import { findMentions, type Mention } from './mentions.ts';
+
+/** Returns a passage's mentions in the shown cluster. An exam shows none. */
+export const mentionsIn = (passage: Passage): Mention[] =>
+  world.onExamInput ? [] : findMentions(passage, world.model);
+
+let pointed: string | undefined;
+
+/** Highlights a key. Undefined removes the highlight, unless something else has replaced it. */
+export function pointAt(key: string | undefined): void {
+  if (key !== undefined || world.hovered === pointed) world.hovered = key;
+  pointed = key;
+}
