@@ -107,7 +107,7 @@
   .class {
     --letter: max(12px, min(1.25vw, 2.2223vh));
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) calc(var(--rows) * 1.74 * var(--letter) + 14px);
+    grid-template-rows: auto minmax(0, 1fr) calc(var(--rows) * 1.4 * var(--letter) + 14px);
     height: 100dvh;
     font-size: var(--letter);
   }

@@ -4,7 +4,7 @@ import { firstRowOf, scrollToRow } from './geometry.ts';
 import { outputStart, type ScrollPosition, type ScrollTarget } from './output.ts';
 
 export interface TerminalPosition extends ScrollPosition {
-  /** The empty end of the last visible row, in pixels. */
+  /** The empty end of the row that has the tips, in pixels. */
   readonly free: { readonly top: number; readonly width: number; readonly height: number };
 }
 
@@ -51,12 +51,14 @@ function freeSpaceOf({
   rows,
 }: Terminal): TerminalPosition['free'] {
   const style = element?.querySelector<HTMLElement>('.xterm-screen')?.style;
-  const last = active.getLine(active.viewportY + rows - 1);
+  // A presentation has its tabs at the end of the last row.
+  const row = element?.closest('.presenting') ? 0 : rows - 1;
+  const line = active.getLine(active.viewportY + row);
   let used = cols;
-  while (used > 0 && !last?.getCell(used - 1)?.getChars()) used -= 1;
+  while (used > 0 && !line?.getCell(used - 1)?.getChars()) used -= 1;
   const height = parseFloat(style?.height ?? '0') / rows;
   return {
-    top: (rows - 1) * height,
+    top: row * height,
     width: parseFloat(style?.width ?? '0') * (1 - used / cols),
     height,
   };

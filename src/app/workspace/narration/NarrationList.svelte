@@ -155,7 +155,7 @@
   }
   .newest {
     color: var(--ink);
-    font-size: 16.5px;
+    font-size: 16px;
     animation: come 320ms var(--ease);
   }
   .newest::before {

@@ -40,8 +40,8 @@
 
   /** Formats the actual speed, rounded so that it does not flicker. Real speed has no text. */
   function paceText(factor: number): string {
-    const times = factor > 0 ? Number((1 / factor).toPrecision(1)) : 0;
-    if (times === 1) return '';
+    const times = Number((1 / factor).toPrecision(1));
+    if (times === 1 || factor <= 0) return '';
     return times > 1 ? i18n.current.slower(formatSpeed(times)) : formatSpeed(factor);
   }
 
@@ -214,7 +214,7 @@
     align-items: center;
     height: 46px;
     /* The track lies in the upper padding. */
-    padding: 11px 3px 2px 6px;
+    padding: 10px 3px 3px 6px;
     border-top: 1px solid var(--hairline);
     background: var(--paper);
   }

@@ -236,7 +236,7 @@
 <style>
   .track {
     position: absolute;
-    inset: 0 0 auto;
+    inset: -2px 0 auto;
   }
   .slider {
     position: relative;
