@@ -20,6 +20,7 @@ export const messages = {
   keyPresent: 'Present',
   keyLooks: 'Theme, language',
   keyHelp: 'This help',
+  keyOutput: 'In the console: start of the output, back to the prompt',
   keyEscape: 'Close, or clear the selection',
   keyActions: 'Actions for the selected object',
   settings: 'Settings',

@@ -19,6 +19,7 @@ export const messages: typeof english = {
   keyPresent: '演示',
   keyLooks: '主题、语言',
   keyHelp: '打开本帮助',
+  keyOutput: '在控制台中：跳到输出开头、回到提示符',
   keyEscape: '关闭、取消选择',
   keyActions: '所选对象的操作',
   settings: '设置',

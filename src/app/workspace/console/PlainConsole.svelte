@@ -303,8 +303,9 @@
     height: 32px;
     padding: 0 6px;
     outline-offset: -2px;
-    border: 0;
-    background: transparent;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--raised);
     font: inherit;
     /* Phones zoom in on a focused field with a smaller font. */
     font-size: 16px;

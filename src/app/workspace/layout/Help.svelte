@@ -22,6 +22,7 @@
     ['F8', 'sentenceNext'],
     ['Shift F8', 'sentenceBefore'],
     ['F9', 'keyNextStep'],
+    ['Alt ↑  ↓', 'keyOutput'],
     ['Esc', 'keyEscape'],
   ];
   const IN_CLUSTER_VIEW: Keys = [

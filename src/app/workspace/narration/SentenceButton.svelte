@@ -22,7 +22,8 @@
   onpointerover={(event) => (world.hovered = keyAt(event))}
   onpointerleave={() => (world.hovered = undefined)}
 >
-  <span><SentenceText {activity} /></span>
+  <!-- Directly in the clamped box, a space between two words could be dropped. -->
+  <span class="lines"><span><SentenceText {activity} /></span></span>
 </button>
 
 <style>
@@ -36,7 +37,7 @@
     font: inherit;
   }
   /* The playback bar limits the number of lines. */
-  span {
+  .lines {
     display: -webkit-box;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: var(--lines, none);

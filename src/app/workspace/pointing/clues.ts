@@ -70,7 +70,7 @@ export function cluesAt(context: Context, start: number, end: number, kindOf: Ki
   const commandKind = wordsOf(command).map(kindOf).find(Boolean);
   const previous = /([\w.-]+)(?:[/=]|"?:\s+| )["']?$/.exec(before)?.[1];
   // In a manifest, the line above says what `name` names.
-  const parent = previous === 'name' ? /(\w+):$|kind: (\w+)/.exec(output.at(-1) ?? '') : null;
+  const parent = previous === 'name' ? /\b(\w+):$|kind: (\w+)/.exec(output.at(-1) ?? '') : null;
   return {
     kind:
       kindOf(previous) ??

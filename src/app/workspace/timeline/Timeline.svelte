@@ -314,6 +314,10 @@
     margin-left: var(--s1);
     font-size: var(--type-small);
   }
+  /* The rarer buttons take the sentence's place, so that the others do not move. */
+  .small :is(.narration, .narration + .controls) {
+    order: 1;
+  }
   .compact .factor,
   .small :is(.said, .step),
   .folded .rare {
