@@ -102,6 +102,7 @@ label:
     definition: "A key and a value on an object, such as app=web, used to group and find objects."
   zh:
     name: 标签
+    except: [标签页]
     definition: 附在对象上的键值对，例如 app=web，用来分组和查找对象。
 service:
   en:

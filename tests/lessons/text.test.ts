@@ -81,6 +81,13 @@ it('marks bold terms, and the first use of the others', () => {
   expect(Object.keys(terms)).toEqual(['node', 'pause', 'zh']);
 });
 
+it('does not find a term inside one of its exceptions', () => {
+  const label = { id: 'label', name: '标签', definition: '', forms: [], except: ['标签页'] };
+  expect(new Glossary([label]).find('标签页里的标签')).toEqual([
+    { id: 'label', index: 5, text: '标签' },
+  ]);
+});
+
 it('accepts the earlier glossary, a list of translations', () => {
   const earlier = new TextEncoder().encode('keep: [Pod]\nterms: {node: 节点}');
   const read = (path) => (path === 'glossary.yaml' ? earlier : readSample(path));

@@ -15,6 +15,8 @@ interface Entry extends Term {
   readonly id: string;
   /** Other spellings of its name. */
   readonly forms: readonly string[];
+  /** Longer words that contain its name and mean something else. */
+  readonly except?: readonly string[];
 }
 
 /** The terms of one language. */
@@ -30,17 +32,17 @@ export class Glossary {
       for (const spelling of [name, ...forms].flatMap(spellingsOf)) this.ids.set(spelling, id);
     }
     // The longest wins: "pause container" is not "container".
-    const spellings = [...this.ids.keys()].toSorted((a, b) => b.length - a.length);
+    const exceptions = entries.flatMap(({ except = [] }) => except.flatMap(spellingsOf));
+    const spellings = [...this.ids.keys(), ...exceptions].toSorted((a, b) => b.length - a.length);
     if (spellings.length > 0) this.pattern = patternOfAll(spellings);
   }
 
   find(text: string): TermMatch[] {
     if (this.pattern === undefined) return [];
-    return [...text.matchAll(this.pattern)].map(({ 0: found, index }) => ({
-      id: this.ids.get(found) ?? '',
-      index,
-      text: found,
-    }));
+    return [...text.matchAll(this.pattern)].flatMap(({ 0: found, index }) => {
+      const id = this.ids.get(found);
+      return id === undefined ? [] : [{ id, index, text: found }];
+    });
   }
 }
 
@@ -90,11 +92,15 @@ export function readGlossary(read: ReadFile, problems: Problems): Glossaries {
 }
 
 function readEntry(id: string, part: YamlPart): Entry {
-  const { name, definition, forms } = part.fields(['name', 'definition'], ['forms']);
+  const { name, definition, forms, except } = part.fields(
+    ['name', 'definition'],
+    ['forms', 'except'],
+  );
   return {
     id,
     name: name.text() || id,
     definition: definition.text(),
     forms: (forms?.items() ?? []).map((each) => each.text() || id),
+    except: (except?.items() ?? []).map((each) => each.text() || id),
   };
 }

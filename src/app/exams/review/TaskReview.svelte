@@ -16,6 +16,7 @@
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
   import PastBanner from '../../learning/lesson/PastBanner.svelte';
+  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../practice/judge.ts';
   import { loadExam } from '../practice/library.ts';
@@ -113,18 +114,17 @@
 {/snippet}
 
 <header class="head">
+  <h2>{texts?.title ?? '…'}</h2>
   <PanelPlace
     back={result ? words.review : words.exam}
     position={exam && task && words.taskOf(exam.tasks.indexOf(task) + 1, exam.tasks.length)}
     onback={() => visit.leave(name, result)}
   />
-  <h2>{texts?.title ?? '…'}</h2>
 </header>
 
 {#if lesson.isInPast && (missed === undefined || isShown)}<PastBanner />{/if}
 {#key isShown}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="body" tabindex="0">
+  <ScrollingText>
     {#if task && isShown}
       <h3>{words.showing}</h3>
       <SolutionSteps />
@@ -164,7 +164,7 @@
       {/if}
       {#if result}<p class="quiet">{words.noEffect}</p>{/if}
     {/if}
-  </div>
+  </ScrollingText>
 {/key}
 <div class="foot">
   {#if isShown}
@@ -193,9 +193,6 @@
 </div>
 
 <style>
-  .body {
-    font-size: 14px;
-  }
   [role='status']:empty {
     position: absolute;
   }

@@ -2,6 +2,7 @@
   /** The tasks of a running exam: the text of one, beside its console. */
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../../worker/for-lessons.ts';
+  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Confirm from './Confirm.svelte';
@@ -42,48 +43,54 @@
     <Grid {sitting} />
     {#key task}
       <div class="body">
-        <div>
-          <div class="position number">
-            <span aria-live="polite">
-              {words.position(words.task(sitting.index + 1), sitting.ids.length)} · {words.points(
-                task.points,
-              )}
-            </span>
-            <button class="button" aria-expanded={isListed} onclick={() => (isListed = !isListed)}>
-              {words.allTasks}
-            </button>
+        <ScrollingText>
+          <div>
+            <div class="position number">
+              <span aria-live="polite">
+                {words.position(words.task(sitting.index + 1), sitting.ids.length)} · {words.points(
+                  task.points,
+                )}
+              </span>
+              <button
+                class="button"
+                aria-expanded={isListed}
+                onclick={() => (isListed = !isListed)}
+              >
+                {words.allTasks}
+              </button>
+            </div>
+            <h2 id="task-title" class:unseen={isListed}>{titleOf(task)}</h2>
           </div>
-          <h2 id="task-title" class:unseen={isListed}>{titleOf(task)}</h2>
-        </div>
-        {#if isListed}
-          <ol>
-            {#each sitting.exam.tasks as each, index (each.id)}
-              <li>
-                <button
-                  aria-current={each === task ? 'step' : undefined}
-                  onclick={() => choose(index)}
-                >
-                  <small class="number">{index + 1}</small>
-                  <span>{titleOf(each)}</span>
-                  {#if sitting.isFlagged(each.id)}<Flag /><span class="unseen">
-                      {words.flagged}
-                    </span>{/if}
-                  <small class="number">{words.points(each.points)}</small>
-                </button>
-              </li>
-            {/each}
-          </ol>
-        {:else}
-          <TaskText {task} />
-          <div class="tools">
-            <a href={words.documentationAddress} target="_blank" rel="noopener">
-              {words.documentation}
-            </a>
-            <button class="button danger" onclick={() => (isResetting = true)}>
-              {words.reset}
-            </button>
-          </div>
-        {/if}
+          {#if isListed}
+            <ol>
+              {#each sitting.exam.tasks as each, index (each.id)}
+                <li>
+                  <button
+                    aria-current={each === task ? 'step' : undefined}
+                    onclick={() => choose(index)}
+                  >
+                    <small class="number">{index + 1}</small>
+                    <span>{titleOf(each)}</span>
+                    {#if sitting.isFlagged(each.id)}<Flag /><span class="unseen">
+                        {words.flagged}
+                      </span>{/if}
+                    <small class="number">{words.points(each.points)}</small>
+                  </button>
+                </li>
+              {/each}
+            </ol>
+          {:else}
+            <TaskText {task} />
+            <div class="tools">
+              <a href={words.documentationAddress} target="_blank" rel="noopener">
+                {words.documentation}
+              </a>
+              <button class="button danger" onclick={() => (isResetting = true)}>
+                {words.reset}
+              </button>
+            </div>
+          {/if}
+        </ScrollingText>
       </div>
     {/key}
     {#if runner.ready}<NotSimulated />{/if}
@@ -126,15 +133,10 @@
     border-right: 1px solid var(--hairline);
   }
   .body {
-    position: relative;
     display: flex;
     flex: 1;
-    flex-direction: column;
-    gap: 12px;
-    padding: 6px 20px 8px;
-    overflow: auto;
+    min-height: 0;
     border-top: 1px solid var(--hairline);
-    scrollbar-width: thin;
   }
   .position,
   .tools {
@@ -187,9 +189,6 @@
     .column {
       border-right: 0;
       border-bottom: 1px solid var(--hairline);
-    }
-    .body {
-      padding-inline: 16px;
     }
   }
 </style>

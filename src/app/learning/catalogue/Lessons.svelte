@@ -56,6 +56,16 @@
     jumpedTo = main.scrollTop;
   }
 
+  /** The arrow keys move between the results, and from the first one back to the search field. */
+  function moveInResults(event: KeyboardEvent): void {
+    if (!isFiltered || (event.key !== 'ArrowDown' && event.key !== 'ArrowUp')) return;
+    const stops = [...main.querySelectorAll<HTMLElement>('[type=search], a.title')];
+    const at = stops.indexOf(event.target as HTMLElement);
+    if (at < 1) return;
+    event.preventDefault();
+    stops[at + (event.key === 'ArrowDown' ? 1 : -1)]?.focus();
+  }
+
   function track(): void {
     // A scroll event can arrive after the page was left.
     if (!main) return;
@@ -84,6 +94,8 @@
   });
 </script>
 
+<svelte:document onkeydown={moveInResults} />
+
 <main tabindex="-1" bind:this={main} onscroll={track}>
   <div class="hero">
     <div class="columns">
@@ -99,6 +111,7 @@
           bind:value={filters.query}
           label={messages.current.search}
           placeholder={messages.current.searchExample}
+          firstResult={() => main.querySelector('a.title')}
         />
         <Filters {entries} />
       </div>

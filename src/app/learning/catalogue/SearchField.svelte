@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A search field. `/` focuses it; Escape empties it before it closes the catalogue. */
   import Icon from '../../ui/Icon.svelte';
+  import { isInputMethodKey } from '../../workspace/layout/shortcuts.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import { messages } from './messages.ts';
 
@@ -8,9 +9,11 @@
     value: string;
     label: string;
     placeholder: string;
+    /** Returns the first result, which ArrowDown and Enter move to. */
+    firstResult?: () => HTMLElement | null;
   }
 
-  let { value = $bindable(), label, placeholder }: Props = $props();
+  let { value = $bindable(), label, placeholder, firstResult }: Props = $props();
   let input: HTMLInputElement;
   /** While an input method composes, the field holds pinyin, which is not searched. */
   let typed = $derived(value);
@@ -21,9 +24,11 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isInputMethodKey(event) || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === '/' && event.target !== input) input.focus();
     else if (event.key === 'Escape' && event.target === input && value !== '') clear();
+    else if (['ArrowDown', 'Enter'].includes(event.key) && event.target === input)
+      firstResult?.()?.focus();
     else return;
     event.preventDefault();
   }

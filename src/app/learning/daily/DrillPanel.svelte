@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The lesson panel while a drill is open: its task, the result of a check, and the way on. */
-  import '../lesson/lesson.css';
   import { onMount, untrack } from 'svelte';
   import { taskStep } from '../../../worker/for-lessons.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
@@ -13,6 +12,8 @@
   import NextButton from '../lesson/NextButton.svelte';
   import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
+  import { reveal } from '../lesson/reveal.ts';
+  import ScrollingText from '../lesson/ScrollingText.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import type { Action } from '../../state/actions.ts';
@@ -30,6 +31,7 @@
   const HOME = '/home/learner/';
 
   const drill = new OpenDrill(untrack(() => id));
+  let scroller = $state<ScrollingText>();
 
   const words = $derived(dailyMessages.current);
   const { task, score, attempt, isReady, isRight, isChecking, problem } = $derived(drill);
@@ -85,30 +87,29 @@
     openNext();
   }
 
-  function reveal(element: HTMLElement): void {
-    if (score !== undefined || problem !== undefined) element.scrollIntoView({ block: 'nearest' });
+  function revealResult(element: HTMLElement): void {
+    if (score !== undefined || problem !== undefined) reveal(element);
   }
 </script>
 
 <header class="head">
+  <h2>{texts?.title ?? '…'}</h2>
   <PanelPlace
     back={words.title}
     position={attempt && words.drillOf(attempts.indexOf(attempt) + 1, attempts.length)}
     onback={() => showCatalogue('review')}
   />
-  <h2>{texts?.title ?? '…'}</h2>
 </header>
 
 {#if step && isReady && world.lesson?.isShown}<Demonstration words={step} {onact} />
 {:else}
   {#if lesson.isInPast}<PastBanner />{/if}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="body drill" tabindex="0">
+  <ScrollingText bind:this={scroller}>
     {#if task?.host}<p>{words.host} <code>ssh {task.host}</code></p>{/if}
     <Blocks blocks={step?.task ?? []} {onact} />
     {#if task && !attempt}<p class="quiet">{words.notCounted}</p>{/if}
     {#if reviews.isUnsaved}<p class="quiet warning" role="alert">{words.unsaved}</p>{/if}
-    <div class="result" class:stale={isChecking} {@attach reveal}>
+    <div class="result" class:stale={isChecking} {@attach revealResult}>
       <p class="status" class:right={isRight} class:verdict={status === words.notYet} role="status">
         {status}
       </p>
@@ -127,9 +128,9 @@
         </p>
       {/if}
     </div>
-  </div>
+  </ScrollingText>
   <div class="foot drill">
-    {#if isRight}<NextButton text={nextText} onclick={openNext} />
+    {#if isRight}<NextButton {scroller} text={nextText} onclick={openNext} />
     {:else}
       <div class="others">
         <button class="button" disabled={!canAct} onclick={show}>{words.showMe}</button>

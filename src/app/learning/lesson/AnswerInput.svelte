@@ -2,27 +2,15 @@
   /**
    * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
    */
-  import { onMount } from 'svelte';
   import type { GoalView } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './reveal.ts';
   import { objectNameOf } from './object-name.ts';
   import { messages } from './messages.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
-  /**
-   * A question that appears this many simulated ms after the step started is scrolled into view.
-   */
-  const LATE_MS = 1_000;
-
   let text = $state('');
-  let place = $state<HTMLElement>();
-  onMount(() => {
-    if (world.now < lesson.begunAt + LATE_MS) return;
-    reveal(place);
-  });
   const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
 
   function submit(event: SubmitEvent): void {
@@ -42,9 +30,9 @@
 </script>
 
 {#if goal.asks === 'object'}
-  <span class="pick" bind:this={place}>{messages.current.pick}</span>
+  <span class="pick">{messages.current.pick}</span>
 {:else}
-  <form onsubmit={submit} bind:this={place}>
+  <form onsubmit={submit}>
     <input
       bind:value={text}
       aria-labelledby={labelledby}

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  /** Whether a button can be used now, after a prediction, or belongs to a step that is solved. */
-  export type ButtonState = 'ready' | 'waiting' | 'over';
+  /** Whether a button can be used now, after a prediction, or belongs to a solved or an earlier step. */
+  export type ButtonState = 'ready' | 'waiting' | 'over' | 'earlier';
 </script>
 
 <script lang="ts">

@@ -18,7 +18,7 @@
   const filled = $derived(lesson.fillNames(command));
   /** A read-only command can still be run after the step is solved. */
   const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
-  const needsGuess = $derived(look === 'waiting' && lesson.isAsking);
+  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(
     look === 'waiting' || isOver || lesson.isInPast || lesson.isMissing(command),
   );
@@ -32,6 +32,7 @@
   });
 
   function type({ detail }: MouseEvent): void {
+    if (needsGuess) return lesson.guessAgain();
     // A double click runs it once.
     if (isWaiting || detail > 1) return;
     isClicked = true;
@@ -41,9 +42,10 @@
 
 <button
   class="command lesson-button"
-  class:typed={isTyped}
+  class:typed={isTyped || look === 'earlier'}
   class:waits={isWaiting}
-  disabled={isOff}
+  class:locked={needsGuess}
+  disabled={isOff && !needsGuess}
   onclick={type}
 >
   <CommandText {command} />

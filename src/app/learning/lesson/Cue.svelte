@@ -8,7 +8,6 @@
   import type { Action } from '../../state/actions.ts';
   import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
   import { keyOf } from './object-name.ts';
   import { messages } from './messages.ts';
@@ -18,8 +17,6 @@
     words,
     onact,
   }: { cue: CueView; words: StepWords['cues']; onact: (action: Action) => void } = $props();
-
-  let place: HTMLElement;
 
   const keys = $derived([cue.follow, ...cue.highlight].flatMap((one) => (one && keyOf(one)) ?? []));
   const look = (at: readonly string[]): void => onact({ id: 'look', text: '', look: at });
@@ -34,7 +31,6 @@
     const { pace } = world.playback;
     const isNear = view === 'near' && keys.length > 0;
     look(isNear ? keys : []);
-    reveal(place);
     if (speed !== undefined) world.setPace(speed);
     return () => {
       if (isNear) look([]);
@@ -48,7 +44,7 @@
   });
 </script>
 
-<div class="cue" bind:this={place}>
+<div class="cue">
   <p role="status"><RichText spans={words[cue.id] ?? []} /></p>
   {#if pausedAt !== undefined && !world.playback.isPlaying}
     <p class="still">

@@ -12,6 +12,8 @@
   import OpenFile from './OpenFile.svelte';
   import RichText from './RichText.svelte';
   import { demonstration } from './demonstration.svelte.ts';
+  import ScrollingText from './ScrollingText.svelte';
+  import { reveal } from './reveal.ts';
   import { messages } from './messages.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
@@ -23,8 +25,7 @@
   const isOver = $derived(!demonstration.isRunning && !isWaiting);
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="body" tabindex="0">
+<ScrollingText>
   <div>
     <p><strong>{messages.current.showing}</strong></p>
     <p class="about">{messages.current.showAbout}</p>
@@ -33,7 +34,7 @@
     {#each demonstration.actions as action, index (index)}
       <li
         class:now={demonstration.isRunning && index === demonstration.actions.length - 1}
-        {@attach (item) => item.scrollIntoView({ block: 'nearest' })}
+        {@attach reveal}
       >
         {#if 'command' in action}<div class="typed">
             <CommandText command={action.command.trimEnd()} />
@@ -68,8 +69,8 @@
         {messages.current.showWaits}
       </li>{/if}
   </ol>
-</div>
-{#if lesson.goals.length > 0}<div class="pinned"><Goals {words} /></div>{/if}
+</ScrollingText>
+{#if lesson.goals.length > 0}<Goals {words} />{/if}
 <div class="foot">
   {#if isOver}
     {#if demonstration.hasAnother}

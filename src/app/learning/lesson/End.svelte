@@ -9,6 +9,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './route.svelte.ts';
   import { resetLesson } from '../progress/resets.ts';
+  import ScrollingText from './ScrollingText.svelte';
   import { messages } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
@@ -16,11 +17,12 @@
 
   const next = $derived(lesson.nextLesson);
   const recap = $derived(lesson.words?.recap);
-  $effect(() => heading.focus());
+  $effect(() => {
+    if (lesson.rereadIndex === undefined) heading.focus();
+  });
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="body roomy" tabindex="0">
+<ScrollingText>
   <div class="banner">
     <svg viewBox="0 0 48 48" aria-hidden="true">
       <circle class="ripple" cx="24" cy="24" r="20" />
@@ -51,7 +53,7 @@
     <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
     <button class="button" onclick={() => void resetLesson()}>{messages.current.anew}</button>
   </div>
-</div>
+</ScrollingText>
 <div class="foot">
   {#if next}
     <button class="big next" onclick={() => goToLesson(next.id)}>
@@ -114,6 +116,7 @@
   .ways {
     grid-column: 1 / -1;
     display: flex;
+    flex-wrap: wrap;
     gap: 8px;
   }
   .ways .button {

@@ -6,6 +6,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
+  import { messages } from './messages.ts';
 
   let {
     fault,
@@ -13,6 +14,7 @@
     onact,
   }: { fault: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
+  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(look !== 'ready' || lesson.isMissing(fault));
   /**
    * The fault as it was run. Its placeholder may now name another machine, such as a new leader.
@@ -39,14 +41,16 @@
   });
 
   function act(): void {
+    if (needsGuess) return lesson.guessAgain();
     done = filled;
     onact({ id: 'lesson', text: text.name, fault: parseFault(done) });
   }
 </script>
 
-<button class="fault" disabled={isOff} onclick={act}>
+<button class="fault" class:locked={needsGuess} disabled={isOff && !needsGuess} onclick={act}>
   <Icon name="bolt" />
   <span>{text.name} <code>{text.to}</code></span>
+  {#if needsGuess}<small>{messages.current.guessFirst}</small>{/if}
 </button>
 
 <style>
@@ -76,6 +80,12 @@
     stroke-width: 1.6;
     stroke-linejoin: round;
   }
+  small {
+    margin-left: auto;
+    color: var(--accent);
+    font-size: 13px;
+  }
+  .locked,
   .fault:disabled {
     border-color: var(--hairline);
     color: var(--quiet);

@@ -6,6 +6,7 @@
   import type { GoalView, StepWords } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
   import AnswerInput from './AnswerInput.svelte';
   import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
@@ -16,24 +17,33 @@
     goal,
     words,
     isExplained,
+    isHidden,
   }: {
     goal: GoalView;
     words: Pick<StepWords, 'goals' | 'fails'>;
+    /** Whether it says why it is not met without being asked. */
     isExplained: boolean;
+    isHidden: boolean;
   } = $props();
 
   const uid = $props.id();
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
-  const why = $derived(
-    isMet || !isExplained ? undefined : explainGoal(goal, words, messages.current),
-  );
+  const reason = $derived(isMet ? undefined : explainGoal(goal, words, messages.current));
+  /** The learner's own choice to show or hide the reason. */
+  let isWanted = $state<boolean>();
+  const why = $derived(brokenAt !== undefined || (isWanted ?? isExplained) ? reason : undefined);
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
 
-<li class:met={isMet} class:broken={brokenAt !== undefined} class:later={isWaiting}>
+<li
+  hidden={isHidden}
+  class:met={isMet}
+  class:broken={brokenAt !== undefined}
+  class:later={isWaiting}
+>
   <svg viewBox="0 0 18 18" aria-hidden="true">
     <circle cx="9" cy="9" r="7.250" />
     {#if brokenAt !== undefined}<path d="m6.300 6.300 5.400 5.400m0-5.400-5.400 5.400" />
@@ -57,19 +67,32 @@
     {:else if why}<small><RichText spans={why} /></small>{/if}
     {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
+  {#if reason && brokenAt === undefined}
+    <button
+      class="button why"
+      aria-label={messages.current.whyNot}
+      title={messages.current.whyNot}
+      aria-describedby={uid}
+      aria-expanded={why !== undefined}
+      onclick={() => (isWanted = why === undefined)}
+    >
+      <Icon name="help" />
+    </button>
+  {/if}
 </li>
 
 <style>
-  li {
+  li:not([hidden]) {
     display: grid;
-    grid-template-columns: 18px minmax(0, 1fr);
-    gap: 10px;
-    line-height: 1.45;
+    grid-template-columns: 24px minmax(0, 1fr) auto;
+    min-height: 24px;
+    padding-bottom: 5px;
+    line-height: 1.4;
     transition: color 300ms var(--ease);
   }
   svg {
-    width: 18px;
-    height: 18px;
+    width: 16px;
+    height: 16px;
     margin-top: 0.1em;
     fill: none;
     stroke: var(--rim);
@@ -106,6 +129,14 @@
   }
   .broken small {
     color: var(--failed);
+  }
+  .button.why {
+    min-width: 24px;
+    height: 24px;
+    margin: -3px -4px -3px 0;
+    padding: 0;
+    background: none;
+    outline-offset: -3px;
   }
   .there {
     padding: 2px 0;

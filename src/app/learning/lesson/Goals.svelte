@@ -1,58 +1,133 @@
 <script lang="ts">
-  /** The step's goals, which are ticked off as the cluster changes. */
+  /** The step's goals, pinned below its text. Folded, only those that need attention are shown. */
+  import { untrack } from 'svelte';
   import type { GoalView, StepWords } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { hasAttempted } from './attempts.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 
   let { words }: { words: Pick<StepWords, 'goals' | 'fails'> } = $props();
 
-  /** Whether the learner has acted in this step. Before that, unmet goals need no explanation. */
-  const hasActed = $derived.by(() => {
+  let list: HTMLElement;
+  let isFolded = $derived(isNarrow());
+
+  const metCount = $derived(lesson.goals.filter(({ isMet }) => isMet).length);
+  const current = $derived(
+    lesson.goals.find(({ why }) => why && why.is !== 'waiting') ??
+      lesson.goals.find(({ isMet }) => !isMet),
+  );
+  const currentIndex = $derived(current ? lesson.goals.indexOf(current) : -1);
+
+  /** When the learner first got as far as the current goal, by its index. */
+  const reachedAt: Record<number, number> = { [untrack(() => currentIndex)]: 0 };
+  const isAttempted = $derived.by(() => {
     void world.version;
+    const { now, model } = world;
     const from = lesson.begunAt;
-    const isAction = (kind: string): boolean => kind === 'input' || kind === 'fault';
-    return world.model.ticks.some(
-      ({ at, kind }) => at >= from && at <= world.now && isAction(kind),
+    const since = (reachedAt[currentIndex] = Math.min(reachedAt[currentIndex] ?? now, now));
+    const actions = model.ticks.filter(
+      ({ at, kind }) => at >= from && at <= now && (kind === 'input' || kind === 'fault'),
     );
+    return current !== undefined && hasAttempted(current, actions, since);
   });
 
-  /** The first two unmet goals are explained. Wrong answers and failed goals always are. */
-  const next = $derived(lesson.goals.filter(({ why }) => why && why.is !== 'waiting').slice(0, 2));
-  const isExplained = (goal: GoalView): boolean =>
-    next.includes(goal) || goal.why?.is === 'wrong' || goal.brokenAt !== undefined;
+  const hasFailed = ({ why, brokenAt }: GoalView): boolean =>
+    why?.is === 'wrong' || brokenAt !== undefined;
+
+  // A list that is too long scrolls to the goal that needs attention.
+  const failedIndex = $derived(lesson.goals.findIndex(hasFailed));
+  $effect(() => {
+    void [isAttempted, isFolded];
+    const item = list.children[failedIndex === -1 ? currentIndex : failedIndex];
+    if (!(item instanceof HTMLElement)) return;
+    list.scrollTop = item.offsetTop + Math.min(0, item.offsetHeight + 8 - list.clientHeight);
+  });
 </script>
 
-<h3>
-  {messages.current.goals}
-  {#if lesson.goals.length > 1}
-    <span class="number" aria-hidden="true">
-      {lesson.goals.filter(({ isMet }) => isMet).length}/{lesson.goals.length}
-    </span>
-  {/if}
-</h3>
-<ul class="goals" aria-live="polite" aria-relevant="text additions">
-  {#each lesson.goals as goal (goal.id)}<Goal
-      {goal}
-      {words}
-      isExplained={hasActed && isExplained(goal)}
-    />{/each}
-</ul>
+<div class="pinned" class:folded={isFolded && current !== undefined}>
+  <h3>
+    <button aria-expanded={!isFolded} onclick={() => (isFolded = !isFolded)}>
+      {messages.current.goals}
+      <span class="number">{metCount}/{lesson.goals.length}</span>
+      <Icon name="down" />
+    </button>
+  </h3>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <ul class="goals" tabindex="0" aria-live="polite" aria-relevant="text additions" bind:this={list}>
+    {#each lesson.goals as goal (goal.id)}
+      <Goal
+        {goal}
+        {words}
+        isExplained={hasFailed(goal) || (goal === current && isAttempted)}
+        isHidden={isFolded && goal !== current && !hasFailed(goal)}
+      />
+    {/each}
+  </ul>
+</div>
 
 <style>
-  h3 {
+  .pinned {
     display: flex;
-    justify-content: space-between;
+    flex: none;
+    flex-direction: column;
+    max-height: 33cqh;
+    padding: 2px var(--inset) 0;
+    border-top: 1px solid var(--hairline);
+    background: var(--sunken);
+    font-size: max(13px, 0.92em);
+  }
+  .folded {
+    flex-direction: row-reverse;
+    gap: 10px;
+  }
+  div.pinned h3 {
+    flex: none;
+    margin: 0;
+    font-size: var(--type-small);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    width: 100%;
+    height: 24px;
+  }
+  button:hover {
+    color: var(--ink);
   }
   .number {
+    margin-right: auto;
     font-weight: 400;
   }
+  button :global(svg) {
+    width: 16px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.6;
+    stroke-linecap: round;
+  }
+  [aria-expanded='false'] :global(svg) {
+    transform: scaleY(-1);
+  }
   ul {
-    display: grid;
-    gap: 6px;
-    margin: 0;
-    padding: 0;
+    position: relative;
+    flex: 1 1 auto;
+    margin: 0 -4px;
+    padding: 0 4px 3px;
+    /* A shadow at the lower edge, which the end of the list covers. */
+    background:
+      linear-gradient(var(--sunken), var(--sunken)) bottom / 100% 12px no-repeat local,
+      radial-gradient(farthest-side at bottom, var(--rim), transparent) bottom / 100% 8px no-repeat;
     list-style: none;
+    overflow: auto;
+    outline-offset: -2px;
+    scrollbar-width: thin;
+  }
+  .folded ul {
+    padding-block: 3px 0;
   }
 </style>

@@ -6,7 +6,7 @@
   import Blocks from './Blocks.svelte';
   import Command from './Command.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './reveal.ts';
+  import Note from './Note.svelte';
   import { watchStuck } from '../free-play/stuck-watch.svelte.ts';
   import { suggestionForStuck } from '../free-play/stuck.ts';
   import { messages } from './messages.ts';
@@ -20,58 +20,30 @@
   const wouldSpoil = $derived(lesson.isChallenge || lesson.isAsking || lesson.awaitsOutcome);
 </script>
 
-<div class="spread hints" aria-live="polite">
+<div class="hints" aria-live="polite">
   {#each lesson.hints as hint, index (hint)}
-    <div class="spread together hint">
-      <h4 class="numbered" {@attach reveal}>{messages.current.hintOf(index + 1, count)}</h4>
+    <Note kind="hint" title={messages.current.hintOf(index + 1, count)}>
       <Blocks blocks={words[hint] ?? []} {onact} />
-    </div>
+    </Note>
   {/each}
   {#if advice !== undefined}
     {#key advice}
-      <div class="advice" {@attach reveal}>
-        <h4>{messages.current.advice}</h4>
+      <Note kind="advice" title={messages.current.advice}>
         <Blocks blocks={words[advice] ?? []} {onact} />
-      </div>
+      </Note>
     {/key}
   {:else if stuck.current !== undefined && !wouldSpoil}
     {@const { text, command = '' } = suggestionForStuck(stuck.current, messages.current)}
-    <div class="stuck" {@attach reveal}>
+    <Note kind="stuck" title={messages.current.advice}>
       <p>{text}</p>
       {#key command}<Command {command} look="over" {onact} />{/key}
-    </div>
+    </Note>
   {/if}
 </div>
 
 <style>
-  .advice,
-  .stuck {
-    display: grid;
-    gap: 12px;
-    padding: 2px 0 2px 13px;
-    border-left: 2px solid var(--warning);
-    animation: come 260ms var(--ease);
-  }
-  h4 {
-    margin: 0 0 -8px;
-    color: var(--warning);
-    font-size: var(--type-small);
-    font-weight: 620;
-  }
-  .numbered {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    color: var(--accent);
-  }
-  .numbered::after {
-    content: '';
-    flex: 1;
-    border-top: 1px solid var(--hairline);
-  }
-  @keyframes come {
-    from {
-      opacity: 0;
-    }
+  /* A docked note can move only within its parent's box. */
+  .hints {
+    display: contents;
   }
 </style>

@@ -7,10 +7,11 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { challengeMessages } from '../challenges/messages.ts';
+  import EarlierStep from './EarlierStep.svelte';
   import End from './End.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import HandInButton from '../progress/HandInButton.svelte';
-  import { isReview } from '../../state/page-mode.ts';
+  import { isEmbedded, isReview } from '../../state/page-mode.ts';
   import { lesson } from './lesson.svelte.ts';
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
@@ -42,6 +43,16 @@
     else if (lesson.isChallenge) untrack(() => markFinished(id));
   });
 
+  // Progress in the current step ends the rereading of an earlier one.
+  $effect(() => {
+    void [stepId, isSolved];
+    lesson.rereadIndex = undefined;
+  });
+  const isRereading = $derived(lesson.rereadIndex !== undefined);
+  const position = $derived(
+    lesson.course && messages.current.lessonOf(lesson.number, lesson.course.lessons.length),
+  );
+
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
   const file = $derived(step === undefined || lesson.isAtEnd ? undefined : lesson.file);
   $effect(() => {
@@ -57,38 +68,66 @@
 </script>
 
 <header class="head">
-  <PanelPlace
-    back={lesson.isChallenge ? challengeMessages.current.title : messages.current.lessons}
-    position={isLoaded && lesson.course
-      ? messages.current.lessonOf(lesson.number, lesson.course.lessons.length)
-      : undefined}
-    onback={() => showCatalogue(lesson.isChallenge ? 'challenges' : 'lessons')}
-  />
-  <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
-  {#if !lesson.isSandbox && !lesson.isChallenge}<StepProgress />{/if}
-  {#if isLoaded && !lesson.isSandbox && !isReview()}<HandInButton />{/if}
+  <h2 title={position}>{(isLoaded && lesson.words?.title) || '…'}</h2>
+  <div class="row">
+    {#if lesson.isChallenge}
+      <PanelPlace
+        back={challengeMessages.current.title}
+        onback={() => showCatalogue('challenges')}
+      />
+    {:else if isEmbedded()}
+      <!-- An embedded page has no top bar. -->
+      <PanelPlace back={messages.current.lessons} onback={() => showCatalogue()} />
+    {/if}
+    {#if !lesson.isSandbox && !lesson.isChallenge}
+      <StepProgress canReread />
+      {#if step}
+        <span class="number" aria-hidden="true">
+          {(lesson.rereadIndex ?? lesson.stepIndex) + 1}/{lesson.steps.length}
+        </span>
+      {/if}
+    {/if}
+    {#if isLoaded && !lesson.isSandbox && !isReview()}<HandInButton />{/if}
+  </div>
 </header>
 
-{#if lesson.hasFailed}
-  <div class="body">
-    <p role="alert">{messages.current.fetchFailed}</p>
-    <button class="big" onclick={() => void lesson.fetch(id)}>{messages.current.fetchAgain}</button>
+<div class="layers">
+  {#if lesson.rereadIndex !== undefined}<EarlierStep index={lesson.rereadIndex} {onact} />{/if}
+  <div class="layer" class:covered={isRereading}>
+    {#if lesson.hasFailed}
+      <div class="body">
+        <p role="alert">{messages.current.fetchFailed}</p>
+        <button class="big" onclick={() => void lesson.fetch(id)}>
+          {messages.current.fetchAgain}
+        </button>
+      </div>
+    {:else if lesson.isAtEnd}<End {onact} />
+    {:else if isLoaded && step === undefined}
+      <!-- Before the first step: it is being set up, or the timeline is before it. -->
+      {#if lesson.isInPast}<PastBanner />{/if}
+      <div class="body">
+        <p>{lesson.words?.about}</p>
+        {#if !lesson.isInPast}<p class="quiet" role="status">{messages.current.preparing}</p>{/if}
+      </div>
+    {:else if step && world.lesson?.isShown}<Demonstration words={step} {onact} />
+    {:else if step}
+      {#if lesson.isInPast && !lesson.isPreparing}<PastBanner />{/if}
+      {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
+    {/if}
   </div>
-{:else if lesson.isAtEnd}<End {onact} />
-{:else if isLoaded && step === undefined}
-  <!-- Before the first step: it is being set up, or the timeline is before it. -->
-  {#if lesson.isInPast}<PastBanner />{/if}
-  <div class="body">
-    <p>{lesson.words?.about}</p>
-    {#if !lesson.isInPast}<p class="quiet" role="status">{messages.current.preparing}</p>{/if}
-  </div>
-{:else if step && world.lesson?.isShown}<Demonstration words={step} {onact} />
-{:else if step}
-  {#if lesson.isInPast && !lesson.isPreparing}<PastBanner />{/if}
-  {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
-{/if}
+</div>
 
 <style>
+  .row {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px;
+  }
+  .number {
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
   .quiet {
     color: var(--quiet);
   }

@@ -3,7 +3,7 @@
   import { SCRIPTED_FAULT_USER } from '../../workspace/narration/phrases.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './reveal.ts';
+  import Note from './Note.svelte';
   import { visibleNarration } from '../../workspace/narration/visible-narration.ts';
   import SentenceText from '../../workspace/narration/SentenceText.svelte';
 
@@ -15,11 +15,8 @@
   });
 </script>
 
-{#if latest}<p role="status" {@attach reveal}><SentenceText activity={latest} /></p>{/if}
-
-<style>
-  p {
-    padding-left: 13px;
-    border-left: 2px solid var(--failed);
-  }
-</style>
+{#if latest}
+  {#key latest.at}<Note kind="trouble">
+      <p role="status"><SentenceText activity={latest} /></p>
+    </Note>{/key}
+{/if}

@@ -4,19 +4,9 @@
 
   let { listing, language }: { listing: string; language: 'yaml' | 'sh' | 'text' } = $props();
 
-  /** In lines. */
-  const WHOLE_MAX = 10;
-  const PART_MAX = 8;
-
   const lines = $derived(highlight(listing.trimEnd(), language));
   /** Columns of output must stay aligned; everything else wraps. */
   const isTable = $derived(language === 'text' && lines.length > 1 && /\S {2,}\S/.test(listing));
-  /** A long listing is cut into parts that look like one, so that a page can end between them. */
-  const parts = $derived.by(() => {
-    const count = lines.length > WHOLE_MAX && !isTable ? Math.ceil(lines.length / PART_MAX) : 1;
-    const size = Math.ceil(lines.length / count);
-    return Array.from({ length: count }, (_, at) => lines.slice(at * size, (at + 1) * size));
-  });
 
   /** The spaces before a comment stay outside of it, so that they do not wrap with it. */
   const gapBefore = ({ text, kind }: Token): string =>
@@ -25,26 +15,22 @@
     kind === 'comment' ? text.replace(language === 'sh' ? /^\s*#\s*/ : /^\s*/, '') : text;
 </script>
 
-<div class="spread together">
-  {#each parts as part, at (at)}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div
-      class="listing"
-      class:table={isTable}
-      class:commands={language === 'sh'}
-      tabindex={isTable ? 0 : undefined}
-    >
-      {#each part as tokens, number (number)}
-        <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch">
-          {#each tokens as token, index (index)}{gapBefore(token)}<span
-              class={token.kind}
-              style:color={token.hue === undefined ? undefined : `var(--hue-${token.hue})`}
-            >
-              {textOf(token)}
-            </span>{/each}
-        </code>
-      {/each}
-    </div>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div
+  class="listing"
+  class:table={isTable}
+  class:commands={language === 'sh'}
+  tabindex={isTable ? 0 : undefined}
+>
+  {#each lines as tokens, number (number)}
+    <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch">
+      {#each tokens as token, index (index)}{gapBefore(token)}<span
+          class={token.kind}
+          style:color={token.hue === undefined ? undefined : `var(--hue-${token.hue})`}
+        >
+          {textOf(token)}
+        </span>{/each}
+    </code>
   {/each}
 </div>
 
@@ -54,20 +40,6 @@
     border-radius: 8px;
     background: var(--screen);
     overflow-x: auto;
-  }
-  .listing:not(:last-child) {
-    padding-bottom: 0;
-    border-bottom-left-radius: 0;
-    border-bottom-right-radius: 0;
-  }
-  .listing + .listing {
-    padding-top: 0;
-    border-top-left-radius: 0;
-    border-top-right-radius: 0;
-  }
-  /* Closes the gap that the Pager puts between blocks. */
-  :global(.flow) .listing:not(:global([data-off])) + .listing {
-    margin-top: -12px;
   }
   code {
     display: block;
@@ -84,8 +56,7 @@
     white-space: pre;
   }
   /* A comment stands below its command, where it has the whole width. */
-  .commands code + code,
-  .commands + .commands code {
+  .commands code + code {
     margin-top: 0.6em;
   }
   .commands .comment {

@@ -1,24 +1,48 @@
 <script lang="ts">
   /** The button that continues the lesson. Its shortcut is F9, also from the console. */
-  let {
-    text,
-    onclick,
-    isWaiting = false,
-  }: { text: string; onclick: () => void; isWaiting?: boolean } = $props();
+  import { messages } from './messages.ts';
+  import type ScrollingText from './ScrollingText.svelte';
+
+  interface Props {
+    text: string;
+    onclick: () => void;
+    isWaiting?: boolean;
+    /** A text to read first. Until its end has been in view, the button scrolls it. */
+    scroller?: ScrollingText | undefined;
+  }
+
+  let { text, onclick, isWaiting = false, scroller }: Props = $props();
+
+  let button: HTMLElement;
+  const hasUnread = $derived(scroller?.hasUnread() === true);
+
+  function proceed({ detail }: UIEvent): void {
+    if (hasUnread) scroller?.readOn();
+    // A double click must not leave the text that its first half has shown.
+    else if (scroller === undefined || detail <= 1) onclick();
+  }
 
   function press(event: KeyboardEvent): void {
-    if (event.key !== 'F9' || event.repeat) return;
+    if (event.key !== 'F9' || event.repeat || event.defaultPrevented) return;
+    if (button.closest('.layer.covered') !== null) return;
     event.preventDefault();
     event.stopPropagation();
-    onclick();
+    proceed(event);
   }
 </script>
 
 <!-- Captured before the terminal gets the key. -->
 <svelte:window onkeydowncapture={press} />
 
-<button class="big" aria-keyshortcuts="F9" aria-disabled={isWaiting || undefined} {onclick}>
-  {text} <kbd aria-hidden="true">F9</kbd>
+<button
+  class="big"
+  aria-keyshortcuts="F9"
+  aria-disabled={isWaiting || undefined}
+  class:unread={hasUnread}
+  onclick={proceed}
+  bind:this={button}
+>
+  {hasUnread ? messages.current.readOn : text} <kbd aria-hidden="true">F9</kbd>
 </button>
 
 <style>
@@ -26,9 +50,14 @@
     opacity: 0.5;
     cursor: default;
   }
+  button.big.unread {
+    background: var(--raised);
+    box-shadow: inset 0 0 0 1px var(--accent);
+    color: var(--accent);
+  }
   kbd {
     padding: 1px 6px;
-    border: 1px solid color-mix(in srgb, var(--on-accent) 45%, transparent);
+    border: 1px solid color-mix(in srgb, currentColor 45%, transparent);
     border-radius: 5px;
     font-size: 11px;
     font-weight: 500;

@@ -14,8 +14,8 @@
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>
 
-<div class="spread outcome" aria-live="polite">
-  <div class="solved" data-section {@attach reveal}>
+<div class="blocks outcome" aria-live="polite" {@attach reveal}>
+  <div class="solved">
     <h3>
       <svg viewBox="0 0 18 18" aria-hidden="true">
         <circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" />
@@ -36,7 +36,7 @@
   .solved {
     display: grid;
     gap: 6px;
-    padding: 10px 13px 11px;
+    padding: 7px 12px 8px;
     border-radius: 10px;
     background: color-mix(in srgb, var(--ready) 11%, transparent);
     animation: come 360ms var(--ease);

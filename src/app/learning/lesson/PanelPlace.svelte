@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The line above a panel's title: the way back, and a position such as "Lesson 2 of 9". */
+  /** The line below a panel's title: the way back, and a position such as "Drill 2 of 5". */
   import Icon from '../../ui/Icon.svelte';
 
   let {
     back,
     position,
     onback,
-  }: { back: string; position: string | undefined; onback: () => void } = $props();
+  }: { back: string; position?: string | undefined; onback: () => void } = $props();
 </script>
 
 <div class="place">
@@ -46,16 +46,5 @@
   .number::before {
     content: '·';
     margin-right: 10px;
-  }
-  :global(.page:not(.tall)) .number {
-    display: none;
-  }
-  /* Only the arrow is left; screen readers keep the word. */
-  :global(.page:not(.tall)) .course span {
-    position: absolute;
-    clip-path: inset(50%);
-  }
-  :global(.page:not(.tall)) .place {
-    margin-right: -10px;
   }
 </style>

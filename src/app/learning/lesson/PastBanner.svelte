@@ -44,7 +44,7 @@
     align-items: center;
     gap: 4px 8px;
     flex: none;
-    margin: 12px 20px 2px;
+    margin: 8px var(--inset) 2px;
     padding: 7px 10px 8px 13px;
     border: 1px dashed var(--rim);
     border-radius: 10px;

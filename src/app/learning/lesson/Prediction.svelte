@@ -5,6 +5,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
+  import { offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
@@ -14,14 +15,19 @@
 
   $effect(() => {
     if (lesson.guessRequests > 0) reveal(card);
+    offerFocus(card);
   });
 </script>
 
-<div class="ask prediction roomy" role="group" aria-labelledby={uid} bind:this={card}>
-  <header>
-    {messages.current.guess}
-    <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
-  </header>
+<div
+  class="ask prediction"
+  tabindex="-1"
+  data-below={messages.current.guessBelow}
+  role="group"
+  aria-labelledby={uid}
+  bind:this={card}
+>
+  <header>{messages.current.guess}</header>
   <p class="question" id={uid}><RichText spans={question.question} /></p>
   {#each lesson.prediction?.options ?? [] as option (option)}
     <button
@@ -33,6 +39,7 @@
       <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>
     </button>
   {/each}
+  <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
 </div>
 
 <style>
@@ -40,13 +47,20 @@
     border-color: var(--accent);
   }
   .skip {
-    margin: -4px;
+    position: absolute;
+    top: 5px;
+    right: 8px;
     padding: 4px;
     color: var(--quiet);
-    font-weight: 400;
+    font-size: var(--type-small);
   }
   .skip:hover {
     color: var(--ink);
     text-decoration: underline;
+  }
+  @container (max-width: 299px) {
+    .skip {
+      position: static;
+    }
   }
 </style>

@@ -8,6 +8,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
+  import { offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
 
   let {
@@ -19,7 +20,7 @@
     quiz: QuizView;
     words: QuizWords;
     label: string;
-    /** Whether the panel turns to its page at once. */
+    /** Whether the panel scrolls to it at once. */
     isRevealed?: boolean;
   } = $props();
 
@@ -41,10 +42,11 @@
   const withFeedback = $derived((quiz.answer ?? []).filter((option) => words.feedback[option]));
 
   let card: HTMLElement;
-  // Feedback makes the card taller, which may move it to another page.
+  let verdict: HTMLElement;
   const tries = $derived(quiz.tries);
   $effect(() => {
-    if (isRevealed || tries > 0) reveal(card);
+    if (tries > 0) reveal(verdict);
+    else if (isRevealed) reveal(card);
   });
 
   const answer = (options: readonly string[]): void =>
@@ -67,7 +69,15 @@
   }
 </script>
 
-<div class="ask roomy" role="group" aria-labelledby={uid} bind:this={card}>
+<div
+  class="ask"
+  tabindex="-1"
+  data-below={messages.current.questionBelow}
+  {@attach offerFocus}
+  role="group"
+  aria-labelledby={uid}
+  bind:this={card}
+>
   <header>{label}</header>
   <p class="question" id={uid}><RichText spans={words.question} /></p>
   {#if quiz.type === 'single'}
@@ -137,7 +147,7 @@
       {messages.current.answer}
     </button>
   {/if}
-  <div class="verdict" role="status">
+  <div class="verdict" role="status" bind:this={verdict}>
     {#if quiz.answer !== undefined}
       <p class="word" class:good={quiz.isRight}>
         {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}

@@ -1,9 +1,10 @@
 <script lang="ts">
   /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../state/actions.ts';
-  import { hasLessonColumn } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { shell } from '../../workspace/console/console.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Blocks, { type ButtonState } from './Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';
@@ -16,7 +17,7 @@
   import NextButton from './NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
   import Outcome from './Outcome.svelte';
-  import Pager from './Pager.svelte';
+  import Note from './Note.svelte';
   import Prediction from './Prediction.svelte';
   import Quiz from './Quiz.svelte';
   import Prerequisite from './Prerequisite.svelte';
@@ -24,6 +25,8 @@
   import { reveal } from './reveal.ts';
   import { demonstration } from './demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
+  import ScrollingText from './ScrollingText.svelte';
+  import { canTakeFocus, isFocusLost, offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
@@ -57,69 +60,94 @@
       : messages.current.finish;
   });
 
+  const helpLabel = $derived.by(() => {
+    if (!lesson.hasMoreHints) return messages.current.showMe;
+    return lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint;
+  });
+
+  function help({ detail }: MouseEvent): void {
+    if (lesson.hasMoreHints) lesson.askForHint();
+    // A double click on the last hint must not start Show me.
+    else if (detail <= 1) void demonstration.start(onact);
+  }
+
   function passQuestion(): void {
     const isLast = questionAt === questions.length - 1;
     if (isLast && step.done.length === 0 && quiz === undefined) void lesson.advance();
     else passed = questionAt + 1;
   }
 
+  let scroller = $state<ScrollingText>();
   let task = $state<HTMLElement>();
+  let foot = $state<HTMLElement>();
+
+  /** Leads from the guess to the action that it was about. */
+  function returnToTask(): void {
+    const button = task?.querySelector<HTMLElement>(':is(.lesson-button, .fault):enabled');
+    reveal(button ?? task?.lastElementChild);
+    if (button) offerFocus(button);
+    // On a phone, the keyboard would cover the task.
+    else if (!isNarrow() && canTakeFocus()) shell.view?.focus();
+  }
+
   let wasAsking = false;
-  // After the guess, back to the action that it was about.
   $effect(() => {
-    if (wasAsking && !isAsking && !isSolved) {
-      reveal(task?.querySelector('.lesson-button, .fault') ?? task?.lastElementChild);
-    }
+    if (wasAsking && !isAsking && !isSolved) untrack(returnToTask);
     wasAsking = isAsking;
+  });
+
+  /** Replaces a lost focus: with Next if it is offered, or else with the text. */
+  function restoreFocus(): void {
+    if (!isFocusLost()) return;
+    const next = foot?.querySelector<HTMLElement>('.big');
+    if (next) next.focus({ preventScroll: true });
+    else scroller?.focus();
+  }
+
+  // Each of these changes removes or disables a control.
+  const isAnswered = $derived((question ?? quiz)?.isRight);
+  $effect(() => {
+    void [isAsking, isAnswered, hasOutcome, lesson.rereadIndex];
+    void tick().then(restoreFocus);
   });
 </script>
 
-{#snippet status()}
-  {#if !isAsking && lesson.goals.length > 0}
-    <div class="pinned">
-      {#if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
-      <Goals words={step} />
-    </div>
+<ScrollingText bind:this={scroller}>
+  {#if lesson.stepIndex === 0}<Prerequisite />{#if !isSolved}<NewSteps />{/if}{/if}
+  <div class="blocks task" bind:this={task}>
+    <Blocks blocks={step.task} {onact} {look} />
+    {#if lesson.file !== undefined && (questions.length === 0 || isNarrow())}
+      <OpenFile path={lesson.file} {onact} />
+    {/if}
+  </div>
+  {#if step.predict && isAsking}<Prediction question={step.predict} />
+  {:else if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
+  {#if question}
+    {@const words = step.questions?.[question.id]}
+    {#key question.id}
+      {#if words}
+        <Quiz
+          quiz={question}
+          {words}
+          label={messages.current.questionOf(questionAt + 1, questions.length)}
+          isRevealed={questionAt > 0}
+        />
+      {/if}
+    {/key}
   {/if}
-{/snippet}
+  {#if world.lesson?.troubleAt}<LessonFault />{/if}
+  {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+  {#if cue && !lesson.isInPast}
+    {#key cue.id}<Note kind="caption"><Cue {cue} words={step.cues} {onact} /></Note>{/key}
+  {/if}
+  {#if hasOutcome}<Outcome {step} {onact} />{/if}
+  {#if isInQuiz && quiz && step.quiz}
+    <Quiz {quiz} words={step.quiz} label={messages.current.quiz} isRevealed />
+  {/if}
+</ScrollingText>
+{#if !isAsking && !isInQuiz && lesson.goals.length > 0}<Goals words={step} />{/if}
 
-{#if isInQuiz && quiz && step.quiz}
-  <Pager><Quiz {quiz} words={step.quiz} label={messages.current.quiz} /></Pager>
-{:else}
-  <Pager>
-    {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite /><NewSteps />{/if}
-    {#if questions.length === 0 || !hasOutcome}
-      <div class="spread task" bind:this={task}>
-        <Blocks blocks={step.task} {onact} {look} />
-        {#if lesson.file !== undefined}<OpenFile path={lesson.file} {onact} />{/if}
-      </div>
-    {/if}
-    {#if step.predict && isAsking}<Prediction question={step.predict} />{/if}
-    {#if question}
-      {@const words = step.questions?.[question.id]}
-      {#key question.id}
-        {#if words}
-          <Quiz
-            quiz={question}
-            {words}
-            label={messages.current.questionOf(questionAt + 1, questions.length)}
-            isRevealed={questionAt > 0}
-          />
-        {/if}
-      {/key}
-    {/if}
-    {#if world.lesson?.troubleAt}<LessonFault />{/if}
-    {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
-    {#if cue && !lesson.isInPast}
-      {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
-    {/if}
-    {#if !hasLessonColumn()}{@render status()}{/if}
-    {#if hasOutcome}<Outcome {step} {onact} />{/if}
-  </Pager>
-  {#if hasLessonColumn()}{@render status()}{/if}
-{/if}
-
-<div class="foot">
+<div class="foot" bind:this={foot}>
   {#if lesson.isPreparing}
     <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
@@ -127,26 +155,25 @@
       {messages.current.sandboxAnew}
     </button>
   {:else if question?.isRight && !lesson.isInPast}
-    {#key question.id}<NextButton text={messages.current.next} onclick={passQuestion} />{/key}
+    {#key question.id}<NextButton
+        {scroller}
+        text={messages.current.next}
+        onclick={passQuestion}
+      />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
-    <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
     <span class="space"></span>
     <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}>
       {messages.current.skip}
     </button>
   {:else if hasOutcome && !lesson.isInPast}
-    {#if isQuizNext}<NextButton text={messages.current.next} onclick={() => (wantsQuiz = true)} />
-    {:else}<NextButton text={nextLabel} onclick={() => void lesson.advance()} />{/if}
+    {#if isQuizNext}<NextButton
+        {scroller}
+        text={messages.current.next}
+        onclick={() => (wantsQuiz = true)}
+      />
+    {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
-    {#if lesson.hasMoreHints}
-      <button class="button help" onclick={() => lesson.askForHint()}>
-        {lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}
-      </button>
-    {:else}
-      <button class="button help" onclick={() => void demonstration.start(onact)}>
-        {messages.current.showMe}
-      </button>
-    {/if}
+    <button class="button help" onclick={help}>{helpLabel}</button>
     <span class="space"></span>
     <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}>
       {messages.current.again}

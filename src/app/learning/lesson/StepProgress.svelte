@@ -1,20 +1,30 @@
 <script lang="ts">
-  /** The lesson's progress bar, with one segment per step. */
+  /** The lesson's progress, with one bar per step. The bar of an earlier step opens its text. */
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
+
+  let { canReread = false }: { canReread?: boolean } = $props();
 </script>
 
 <ol>
   {#each lesson.steps as { id, solvedAt }, index (id)}
     {@const isHere = index === lesson.stepIndex && !lesson.isAtEnd}
     {@const isSolved = solvedAt !== undefined && !(isHere && world.lesson?.isShown)}
+    {@const position = messages.current.stepOf(index + 1, lesson.steps.length)}
+    {@const name = isSolved ? `${position}, ${messages.current.solved}` : position}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
-      <span class="unseen">
-        {messages.current.stepOf(index + 1, lesson.steps.length)}{isSolved
-          ? `, ${messages.current.solved}`
-          : ''}
-      </span>
+      {#if canReread && index <= lesson.stepIndex}
+        <button
+          class="segment"
+          title={isHere ? position : messages.current.reread(index + 1)}
+          aria-pressed={isHere ? undefined : lesson.rereadIndex === index}
+          onclick={() =>
+            (lesson.rereadIndex = isHere || lesson.rereadIndex === index ? undefined : index)}
+        >
+          <span class="unseen">{name}</span>
+        </button>
+      {:else}<span class="segment"><span class="unseen">{name}</span></span>{/if}
     </li>
   {/each}
 </ol>
@@ -22,35 +32,42 @@
 <style>
   ol {
     display: flex;
-    gap: 4px;
-    margin: 9px -28px 0 0;
+    flex: 1;
+    margin: 0 -2px;
     padding: 0;
     list-style: none;
-  }
-  :global(.page:not(.tall)) ol {
-    flex: none;
-    gap: 3px;
-    /* Leaves room for the title. */
-    max-width: 15vw;
-    margin: 0;
-  }
-  :global(.page:not(.tall)) li {
-    width: 11px;
   }
   li {
     position: relative;
     flex: 1;
-    height: 4px;
-    border-radius: 2px;
+  }
+  .segment {
+    display: flex;
+    align-items: center;
+    width: 100%;
+    height: 24px;
+    padding: 0 2px;
+    outline-offset: -2px;
+  }
+  .segment::before {
+    content: '';
+    flex: 1;
+    height: 5px;
+    border-radius: 5px;
     background: linear-gradient(90deg, var(--accent) 50%, var(--hairline) 50%);
     background-size: 204% 100%;
     background-position: 100% 0;
-    transition: background-position 500ms var(--ease);
+    transition:
+      background-position 500ms var(--ease),
+      height 150ms var(--ease);
   }
-  .here {
+  .here .segment::before {
     background-position: 50% 0;
   }
-  .solved {
+  .solved .segment::before {
     background-position: 0 0;
+  }
+  button.segment:is(:hover, [aria-pressed='true'])::before {
+    height: 11px;
   }
 </style>

@@ -13,14 +13,17 @@
   }: { address: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
   const url = $derived(lesson.fillNames(address));
+  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(look === 'waiting' || lesson.isInPast || lesson.isMissing(address));
 </script>
 
 <button
   class="visit lesson-button"
-  disabled={isOff}
-  onclick={() => onact({ id: 'lesson', text: url, visit: url })}
+  class:locked={needsGuess}
+  disabled={isOff && !needsGuess}
+  onclick={() =>
+    needsGuess ? lesson.guessAgain() : onact({ id: 'lesson', text: url, visit: url })}
 >
   <code>{url}</code>
-  <span class="do">{messages.current.visit}</span>
+  <span class="do">{needsGuess ? messages.current.guessFirst : messages.current.visit}</span>
 </button>

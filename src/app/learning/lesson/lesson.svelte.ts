@@ -10,6 +10,7 @@ import type {
   PredictionView,
   StepWords,
 } from '../../../worker/protocol.ts';
+import { plainText } from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
@@ -38,6 +39,8 @@ class OpenLesson {
   isPreparing = $state(false);
   /** How often the learner asked to see the open prediction. */
   guessRequests = $state(0);
+  /** The index of the earlier step that the learner is reading again. */
+  rereadIndex = $state<number | undefined>();
   /** The prediction whose answer is being changed. */
   #reopened = $state<string | undefined>();
   /** The ids of the skipped predictions. */
@@ -68,6 +71,7 @@ class OpenLesson {
   /** Resets the panel's own state, for a lesson that starts again. */
   reset(): void {
     this.isAtEnd = false;
+    this.rereadIndex = undefined;
     this.guessRequests = 0;
     this.#reopened = undefined;
     this.#skipped = new Set();
@@ -75,9 +79,15 @@ class OpenLesson {
     this.#names = {};
   }
 
-  /** The manifest that the step is about. */
+  /** The manifest that the step is about. Questions that name the previous step's file keep it. */
   get file(): string | undefined {
-    return this.module?.lesson.steps.find(({ id }) => id === world.lesson?.step)?.open;
+    const steps = this.module?.lesson.steps ?? [];
+    const at = steps.findIndex(({ id }) => id === world.lesson?.step);
+    const previous = steps[at - 1]?.open;
+    const isNamed = Object.values(this.step?.questions ?? {}).some(
+      ({ question }) => previous !== undefined && plainText(question).includes(previous),
+    );
+    return steps[at]?.open ?? (isNamed ? previous : undefined);
   }
 
   /** Ids of the steps that were added since the learner finished this lesson, and are not solved. */
@@ -195,6 +205,10 @@ class OpenLesson {
     if (prediction?.isOpen !== true || this.isOver) return false;
     if (this.#reopened === prediction.id) return true;
     return prediction.answer === undefined && !this.#skipped.has(prediction.id);
+  }
+
+  get canGuess(): boolean {
+    return this.isAsking && !this.isInPast;
   }
 
   /** Shows the prediction, also if it was answered or skipped. */

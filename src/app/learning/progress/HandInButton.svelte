@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The lesson panel's button for handing in. It fits into the first line of the header. */
+  /** The lesson panel's button for handing in. */
   import { mount, unmount } from 'svelte';
   import { messages } from '../lesson/messages.ts';
 
@@ -17,15 +17,7 @@
   button {
     flex: none;
     height: 24px;
+    font-size: var(--type-small);
     border: 1px solid var(--hairline);
-  }
-  :global(.page.tall) button {
-    position: absolute;
-    top: 9px;
-    right: 42px;
-  }
-  :global(.page:not(.tall)) button {
-    margin: 0 -8px 0 -4px;
-    padding: 0 6px;
   }
 </style>

@@ -12,6 +12,7 @@
   import NextButton from '../../learning/lesson/NextButton.svelte';
   import { showCatalogue } from '../../learning/lesson/route.svelte.ts';
   import RichText from '../../learning/lesson/RichText.svelte';
+  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import StepProgress from '../../learning/lesson/StepProgress.svelte';
   import { addressOfHandout } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -64,6 +65,7 @@
 <Remote onpress={press} />
 
 <header class="head">
+  <h2>{lesson.words?.title ?? '…'}</h2>
   <div class="row">
     <button class="course" onclick={() => showCatalogue('demos')}>{messages.current.demo}</button>
     <a href={addressOfHandout(id, i18n.language)} target="_blank" rel="noopener">
@@ -71,26 +73,24 @@
     </a>
     <Clock startedAt={demo.startedAt} />
   </div>
-  <h2>{lesson.words?.title ?? '…'}</h2>
   <StepProgress />
 </header>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="body" tabindex="0">
-  {#if demo.isBlack}<p class="black" role="status">{messages.current.isBlack}</p>{/if}
-  {#if step === undefined}
-    <p>{lesson.words?.about}</p>
-    <p class="quiet" role="status">{messages.current.preparing}</p>
-  {:else}
-    {#if phase !== 'end'}
-      <h3>{messages.current.say}</h3>
-      <div class="notes"><Blocks blocks={notes} {onact} /></div>
+{#key step}<ScrollingText>
+    {#if demo.isBlack}<p class="black" role="status">{messages.current.isBlack}</p>{/if}
+    {#if step === undefined}
+      <p>{lesson.words?.about}</p>
+      <p class="quiet" role="status">{messages.current.preparing}</p>
+    {:else}
+      {#if phase !== 'end'}
+        <h3>{messages.current.say}</h3>
+        <div class="notes"><Blocks blocks={notes} {onact} /></div>
+      {/if}
+      {#if cue && phase !== 'end' && !lesson.isInPast}
+        {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+      {/if}
     {/if}
-    {#if cue && phase !== 'end' && !lesson.isInPast}
-      {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
-    {/if}
-  {/if}
-</div>
+  </ScrollingText>{/key}
 
 {#if step}
   <section class="then">
@@ -181,7 +181,7 @@
     display: grid;
     flex: none;
     gap: 8px;
-    padding: 10px 20px 12px;
+    padding: 10px var(--inset) 12px;
     border-top: 1px solid var(--hairline);
     color: var(--quiet);
     font-size: 14px;
@@ -230,7 +230,7 @@
       gap: 8px;
       font-size: var(--type-large);
     }
-    .body h3 {
+    h3 {
       display: none;
     }
   }

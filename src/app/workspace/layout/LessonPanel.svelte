@@ -5,6 +5,8 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { lessonInAddress } from '../../session/address.ts';
+  import LessonPreview from '../../learning/lesson/LessonPreview.svelte';
   import Welcome from '../../learning/free-play/Welcome.svelte';
   import MaximiseButton from './MaximiseButton.svelte';
 
@@ -39,6 +41,11 @@
   }
 </script>
 
+{#snippet preview()}
+  {@const id = lessonInAddress()}
+  {#if id !== undefined}<LessonPreview {id} />{/if}
+{/snippet}
+
 <section class="reader" class:up={isUp} aria-label={i18n.current.reader} onclickcapture={guard}>
   <button
     class="grip"
@@ -57,9 +64,10 @@
   <MaximiseButton pane="panel" />
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->
+    {@render preview()}
   {:else if isNew}<Welcome />
   {:else}
-    {#await import('./PanelContent.svelte') then { default: PanelContent }}<PanelContent
+    {#await import('./PanelContent.svelte')}{@render preview()}{:then { default: PanelContent }}<PanelContent
         {onact}
       />{/await}
   {/if}
@@ -74,7 +82,11 @@
     min-height: 0;
     height: 100%;
     background: var(--paper);
-    font-size: var(--type-large);
+    container-type: size;
+    /* The margin beside the text. In a wide panel, it limits the length of a line. */
+    --inset: max(16px, 50cqw - 310px);
+    font-size: 14px;
+    overflow-wrap: break-word;
   }
   .reader > :global(.maximise) {
     position: absolute;
@@ -94,7 +106,19 @@
   /* Styles shared by all contents of the panel. */
   .reader :global(.head) {
     flex: none;
-    padding: 10px 48px 0 20px;
+    padding: 0 var(--inset) 4px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .reader :global(.head h2) {
+    /* Leaves 68 px for the panel's buttons. */
+    margin: 0 max(0px, 68px - var(--inset)) 0 0;
+    padding: 9px 0 5px;
+    font-size: 15px;
+  }
+  @container (min-width: 420px) and (min-height: 400px) {
+    .reader :global(:is(.body, .layers, .scrolling)) {
+      font-size: var(--type-large);
+    }
   }
   .reader :global(.course) {
     color: var(--quiet);
@@ -122,7 +146,7 @@
     display: flex;
     flex-direction: column;
     gap: 12px;
-    padding: 14px 20px 12px;
+    padding: 14px var(--inset) 12px;
     mask-image: linear-gradient(transparent, #000 12px);
     scroll-padding-top: 14px;
     scrollbar-width: thin;
@@ -131,7 +155,7 @@
     flex: none;
     scroll-margin: 12px;
   }
-  .reader :global(:where(.body p)) {
+  .reader :global(:where(.body p, .flow p)) {
     margin: 0;
     line-height: var(--reading);
     text-wrap: pretty;
@@ -141,8 +165,8 @@
     display: flex;
     align-items: center;
     gap: 4px;
-    min-height: 55px;
-    padding: 6px 12px;
+    min-height: 47px;
+    padding: 5px calc(var(--inset) - 4px);
     border-top: 1px solid var(--hairline);
   }
   .reader :global(.big) {
@@ -160,22 +184,16 @@
     font-weight: 640;
     text-decoration: none;
   }
+  .reader :global(.foot .big:not(.next)) {
+    min-height: 36px;
+    padding-block: 2px;
+  }
   .reader :global(.big:hover) {
     filter: brightness(1.1);
   }
-  /* A short panel has a one-line header and smaller text. */
-  :global(.page:not(.tall)) .reader :global(.head) {
-    display: flex;
-    align-items: center;
-    gap: 12px;
-    height: 40px;
-    padding: 0 48px 0 16px;
-  }
+  /* A short panel has a one-line title. */
   :global(.page:not(.tall)) .reader :global(.head h2) {
-    flex: 1;
-    margin: 0;
     overflow: hidden;
-    font-size: var(--type-large);
     text-overflow: ellipsis;
     white-space: nowrap;
   }
@@ -183,8 +201,8 @@
     padding: 8px 16px 12px;
   }
   :global(.page:not(.tall)) .reader :global(.foot) {
-    min-height: 40px;
-    padding: 4px 8px;
+    min-height: 41px;
+    padding-block: 2px;
   }
   @media (max-width: 640px) {
     .grip {

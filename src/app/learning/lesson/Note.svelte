@@ -1,0 +1,54 @@
+<script lang="ts">
+  /** A hint, a warning or a caption below the task. It comes into view without moving the task. */
+  import type { Snippet } from 'svelte';
+  import { dock } from './reveal.ts';
+
+  interface Props {
+    kind: 'hint' | 'advice' | 'stuck' | 'trouble' | 'caption';
+    title?: string;
+    children: Snippet;
+  }
+
+  let { kind, title, children }: Props = $props();
+</script>
+
+<div class="lesson-note {kind}" {@attach dock}>
+  {#if title}<h3>{title}</h3>{/if}
+  {@render children()}
+</div>
+
+<style>
+  .lesson-note {
+    --tint: var(--accent);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+    padding: 7px 10px 9px;
+    border-left: 3px solid var(--tint);
+    border-radius: 3px 9px 9px 3px;
+    background: var(--raised);
+    outline: 1px solid var(--hairline);
+    animation: come 320ms var(--ease);
+  }
+  .advice,
+  .stuck {
+    --tint: var(--warning);
+  }
+  .trouble {
+    --tint: var(--failed);
+  }
+  div.lesson-note h3 {
+    margin: 0 0 -7px;
+    color: var(--tint);
+    font-size: var(--type-small);
+  }
+  .caption > :global(div.cue) {
+    padding: 0;
+    border: 0;
+  }
+  @keyframes come {
+    from {
+      opacity: 0;
+    }
+  }
+</style>
