@@ -10,6 +10,7 @@ curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-buil
 world: {name: three-nodes, seed: 1}
 setup:
   files: [web.yaml]
+pane: application
 steps:
   - id: apply-a-manifest
     open: web.yaml

@@ -15,6 +15,7 @@ names:
   stray: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "")'
   # The Pod that the last task asks to isolate.
   faulty: 'pods.filter(p, p.metadata.generateName.startsWith("shop-"))'
+pane: application
 steps:
   - id: set-one-adrift
     predict:

@@ -14,6 +14,7 @@ names:
   # A Pod that no ReplicaSet created or owns.
   yours: 'pods.filter(p, p.metadata.generateName == "" && size(p.metadata.ownerReferences) == 0)'
   nights: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night"))'
+pane: application
 steps:
   - id: one-more
     predict:

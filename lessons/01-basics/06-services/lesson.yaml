@@ -18,6 +18,7 @@ names:
   # The client Pods, found by their command. They must address the Service, not a Pod.
   pinger: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("ping")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
   guest: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("wget")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
+pane: application
 steps:
   - id: an-address-that-stays
     predict:
@@ -39,6 +40,7 @@ steps:
         when: 'size(door.spec.selector) > 0 && deploy["web"].spec.template.metadata.labels["app"] != door.spec.selector["app"]'
     wait: 30s
   - id: ring-the-bell
+    pane: nodes
     predict:
       id: what-they-get
       done: 'pinger.status.containerStatuses.exists(c, has(c.state.terminated)) && guest.status.containerStatuses.exists(c, has(c.state.terminated))'

@@ -18,6 +18,7 @@ names:
   gren: 'replicasets.filter(r, r.spec.template.spec.containers[0].image.contains("gren"))'
   blue: 'replicasets.filter(r, r.spec.template.spec.containers[0].image.contains("blue"))'
   stuck: 'pods.filter(p, p.spec.containers[0].image.contains("gren"))'
+pane: application
 steps:
   - id: another-colour
     open: web.yaml

@@ -9,6 +9,7 @@ setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'
   serving: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size()'
+pane: application
 steps:
   - id: new-version
     predict:

@@ -42,6 +42,7 @@ steps:
       - id: started-again
         cel: 'size(pods) == 3 && pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && c.ready))'
   - id: who-counts
+    pane: application
     predict:
       id: what-becomes-of-three
       done: '!start.replicasets.exists(r, replicasets.exists(n, n.metadata.uid == r.metadata.uid))'

@@ -6,3 +6,4 @@ topic: workloads
 difficulty: beginner
 world: {name: three-nodes, seed: 1}
 setup: {apply: [shop.yaml], until: 'size(deployments) == 2 && deployments.all(d, d.status.readyReplicas == d.spec.replicas)'}
+pane: application

@@ -39,6 +39,7 @@ steps:
     diagram: {show: image-layers}
     wait: 5s
   - id: pass-an-argument
+    diagram: {show: image-layers}
     goals:
       - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello,? *jane *$")'}}
     hints:

@@ -47,6 +47,7 @@ steps:
       - {id: more-replicas, when: 'deploy["shop"].spec.replicas > 2 && damaged > 0'}
     wait: 15s
   - id: choose-a-model
+    diagram: {show: machine, of: machine/worker-1}
     questions:
       - id: match-the-offers
         type: match

@@ -19,6 +19,7 @@ names:
   shopTasks: 'dockerContainers.filter(c, c.name.startsWith("shop.") && "com.docker.swarm.task.id" in c.labels).size()'
   serving: 'pods.filter(p, p.metadata.name.startsWith("web-") && p.status.containerStatuses.exists(c, c.ready) && machines[p.spec.nodeName].isOn).size()'
   exposed: 'pods.filter(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-2").size()'
+pane: nodes
 steps:
   - id: run-with-docker
     open: start.sh

@@ -12,6 +12,7 @@ setup: {}
 names:
   served: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "shop").map(e, e.endpoints.filter(p, p.conditions.ready).size())'
   oldPod: 'po["shop-by-hand"]'
+pane: nodes
 steps:
   - id: many-projects
     goals:
@@ -52,6 +53,7 @@ steps:
         type: order
         answer: [proposal, alpha, beta, stable]
   - id: your-turn
+    pane: application
     setup:
       apply: [by-hand.yaml]
       run: ['kubectl delete pod web --ignore-not-found', 'rm by-hand.yaml']

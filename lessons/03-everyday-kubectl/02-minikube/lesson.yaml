@@ -21,6 +21,7 @@ steps:
       - {id: find-the-server}
     wait: 10s
   - id: ask-for-a-load-balancer
+    pane: application
     predict:
       id: which-address
       done: '"web" in svc'
@@ -35,6 +36,7 @@ steps:
       - {id: run-both}
     wait: 30s
   - id: open-the-service
+    pane: application
     goals:
       - {id: page-loaded, traffic: {to: svc/web, success: '>0'}}
     hints:
@@ -42,6 +44,7 @@ steps:
       - {id: not-on-the-laptop, when: 'typed.exists(t, t.contains("localhost"))'}
     wait: 5s
   - id: run-the-tunnel
+    pane: application
     goals:
       - {id: has-address, eventually: 'size(svc["web"].status.loadBalancer.ingress) > 0'}
       - id: reached-by-address

@@ -20,8 +20,10 @@ setup:
 names:
   address: 'allServices.filter(s, s.metadata.namespace == "shop")[0].spec.clusterIP'
   client: 'allPods.filter(p, p.metadata.namespace == "test" && p.spec.containers[0].args.exists(a, a.contains(address)))'
+pane: application
 steps:
   - id: find-a-pod
+    pane: nodes
     goals:
       - {id: which-namespace, answer: {type: text, cel: 'answer == "finance"'}}
     hints:

@@ -20,6 +20,7 @@ setup:
   until: '"web" in svc'
 names:
   starts: 'size(files["web.log"].split("Configuration complete")) - 1'
+pane: application
 steps:
   - id: log-of-a-deployment
     predict:

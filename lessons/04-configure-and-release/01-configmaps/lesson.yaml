@@ -11,6 +11,7 @@ world: {name: three-nodes, seed: 1}
 setup:
   apply: [shop.yaml]
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'
+pane: application
 steps:
   - id: create-a-configmap
     goals:
@@ -30,6 +31,7 @@ steps:
         when: 'size(deploy["shop"].spec.template.spec.volumes) > 0 && deploy["shop"].spec.template.spec.containers[0].volumeMounts.all(m, m.mountPath != "/etc/shop")'
     wait: 20s
   - id: change-the-value
+    pane: diagram
     predict:
       id: what-follows
       done: 'cm["shop"].data["greeting"] == "bonjour"'
@@ -50,6 +52,7 @@ steps:
     diagram: {show: config, of: cm/shop}
     wait: 95s
   - id: update-the-variable
+    pane: diagram
     goals:
       - id: variable-changed
         cel: 'containers.exists(c, c.name == "shop") && containers.filter(c, c.name == "shop").all(c, c.env["GREETING"] == "bonjour") && deploy["shop"].spec.template.spec.containers[0].env.all(e, e.value != "bonjour")'

@@ -12,6 +12,7 @@ setup:
   apply: [db.yaml]
   run: ['kubectl create secret generic mail --from-literal=user=postmaster --from-literal=password=maple-river-7']
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'
+pane: application
 steps:
   - id: create-a-secret
     goals:
@@ -27,6 +28,7 @@ steps:
       - {id: two-keys}
     wait: 5s
   - id: look-into-etcd
+    pane: nodes
     setup: {files: [read-etcd.sh]}
     predict:
       id: stored-form

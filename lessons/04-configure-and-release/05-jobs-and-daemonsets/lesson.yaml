@@ -9,6 +9,7 @@ teaches: [job, job.backoff-limit, cronjob, daemonset]
 curriculum: {CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
 world: {name: three-nodes, seed: 1}
 setup: {files: [resize.yaml]}
+pane: application
 steps:
   - id: run-a-job
     open: resize.yaml
@@ -44,6 +45,7 @@ steps:
       - {id: suspended-early, when: 'cronjobs.exists(c, c.spec.suspend) && size(jobs) == 0'}
     wait: 10s
   - id: one-per-node
+    pane: nodes
     setup: {files: [agent.yaml], run: ['kubectl delete cronjobs --all']}
     open: agent.yaml
     predict:
@@ -59,6 +61,7 @@ steps:
       - {id: apply-agent}
     wait: 15s
   - id: your-turn
+    pane: nodes
     setup:
       apply: [monitor.yaml]
       run: ['kubectl delete daemonset agent --ignore-not-found']

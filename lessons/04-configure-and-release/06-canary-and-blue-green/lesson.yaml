@@ -12,6 +12,7 @@ setup:
   apply: [shop-v1.yaml]
   files: [shop-v2.yaml]
   until: 'deploy["shop-v1"].status.readyReplicas == 3'
+pane: application
 steps:
   - id: add-a-canary
     open: shop-v2.yaml

@@ -16,6 +16,7 @@ setup:
 names:
   settings: 'configmaps.filter(c, c.metadata.name.startsWith("settings"))'
   production: 'allDeployments.filter(d, d.metadata.namespace == "production")'
+pane: application
 steps:
   - id: apply-a-folder
     goals:

@@ -12,6 +12,7 @@ setup:
   files: [values.yaml]
 names:
   catalog: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-apache")'
+pane: application
 steps:
   - id: install-a-chart
     goals:
@@ -58,6 +59,7 @@ steps:
       - {id: too-far-back, when: '!("web-nginx" in cm)'}
     wait: 30s
   - id: your-turn
+    pane: nodes
     setup:
       run:
         - 'helm repo add bitnami https://charts.bitnami.com/bitnami --force-update'

@@ -17,8 +17,11 @@ setup:
     - {path: shop/api/main.go, from: main.go}
     - {path: shop/k8s/web.yaml, from: web.yaml}
     - {path: shop/k8s/api.yaml, from: api.yaml}
+pane: application
 steps:
   - id: build-the-project
+    pane: diagram
+    diagram: {show: image-layers}
     deny: [standin]
     goals:
       - {id: web-built, cel: 'builds.exists(b, "learner/web:v1" in b.names)'}
@@ -73,6 +76,7 @@ steps:
       - {id: restart-again}
     wait: 10s
   - id: add-a-probe
+    pane: diagram
     open: shop/k8s/api.yaml
     goals:
       - id: has-a-probe
@@ -96,6 +100,7 @@ steps:
     diagram: {show: probes, of: deploy/api}
     wait: 40s
   - id: your-turn
+    pane: nodes
     setup:
       files: [{path: shop/k8s/orders.yaml, from: orders.yaml}]
       run: ['standin learner/api:v1']

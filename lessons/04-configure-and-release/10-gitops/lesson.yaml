@@ -16,6 +16,7 @@ setup:
   until: 'size(allDeployments.filter(d, d.metadata.namespace == "flux-system" && d.status.readyReplicas == 1)) == 2'
 names:
   sync: 'custom["Kustomization"].filter(k, k.metadata.namespace == "default")'
+pane: application
 steps:
   - id: clone
     goals:

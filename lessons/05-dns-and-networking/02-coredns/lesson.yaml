@@ -15,6 +15,7 @@ names:
   server: 'allDeployments.filter(d, d.metadata.name == "coredns")'
   settings: 'allConfigmaps.filter(c, c.metadata.name == "coredns")'
   corefile: 'settings.data["Corefile"]'
+pane: nodes
 steps:
   - id: find-the-server
     goals:
@@ -36,6 +37,7 @@ steps:
       - {id: read-the-log}
     wait: 10s
   - id: add-a-name
+    pane: diagram
     setup:
       files: [test-wiki.yaml]
       run: ['kubectl apply -f test-wiki.yaml', 'rm test-wiki.yaml']

@@ -63,6 +63,7 @@ steps:
       - {id: internal-policy, when: 'svc["web"].spec.internalTrafficPolicy == "Local" && svc["web"].spec.externalTrafficPolicy != "Local"'}
     wait: 3s
   - id: your-turn
+    pane: nodes
     setup:
       files: [shop.yaml]
       run:

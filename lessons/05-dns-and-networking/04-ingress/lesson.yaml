@@ -80,6 +80,7 @@ steps:
       - {id: where-tls-goes}
     wait: 5s
   - id: your-turn
+    pane: application
     setup:
       run:
         - 'openssl req -x509 -newkey rsa:2048 -nodes -keyout blog.key -out blog.crt -subj /CN=blog.example.com -addext subjectAltName=DNS:blog.example.com'

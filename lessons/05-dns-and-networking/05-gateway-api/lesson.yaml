@@ -17,8 +17,10 @@ setup:
     - 'kubectl expose deployment api --port=80 --target-port=5678'
     - 'echo 192.168.56.11 shop.example.com blog.example.com forms.example.com | sudo tee -a /etc/hosts'
   until: 'size(deployments) == 2 && deployments.all(d, d.status.readyReplicas == 1)'
+pane: application
 steps:
   - id: install
+    pane: nodes
     goals:
       - id: class-is-accepted
         cel: 'custom["GatewayClass"].exists(c, c.status.conditions.exists(s, s.type == "Accepted" && s.status == "True")) && size(custom["NginxProxy"]) > 0'

@@ -20,6 +20,7 @@ setup:
   until: 'deploy["notes"].status.readyReplicas == 1 && !no["worker-2"].spec.unschedulable'
 steps:
   - id: change-nodes
+    diagram: {show: volume, of: deploy/notes}
     predict:
       id: what-the-new-pod-finds
       done: 'containers.exists(c, c.labels["app"] == "notes" && c.node == "worker-2")'
@@ -45,6 +46,7 @@ steps:
       - {id: apply-both}
     wait: 20s
   - id: second-claim
+    pane: application
     open: claim.yaml
     predict:
       id: is-there-room
@@ -80,6 +82,7 @@ steps:
       answer: stays-pending
     wait: 20s
   - id: your-turn
+    diagram: {show: volume, of: pvc/shop}
     setup:
       files:
         - shop.yaml

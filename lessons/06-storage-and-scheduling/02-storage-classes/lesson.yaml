@@ -20,6 +20,7 @@ steps:
       - {id: second-column}
     wait: 20s
   - id: claim-storage
+    diagram: {show: volume, of: pvc/notes}
     open: claim.yaml
     predict:
       id: when-is-it-bound
@@ -55,6 +56,7 @@ steps:
       - {id: apply-the-deployment}
     wait: 20s
   - id: delete-the-claim
+    diagram: {show: volume, of: pvc/notes}
     predict:
       id: what-is-left
       done: '!("notes" in pvc)'
@@ -73,6 +75,7 @@ steps:
         when: '"notes" in deploy && persistentvolumeclaims.exists(c, has(c.metadata.deletionTimestamp))'
     wait: 20s
   - id: your-turn
+    diagram: {show: volume, of: pvc/db}
     setup:
       files: [db.yaml]
       run:

@@ -16,6 +16,7 @@ setup:
   until: 'po["client"].status.phase == "Running" && allDeployments.all(d, d.status.readyReplicas > 0)'
 names:
   address: 'po["cassandra-1"].status.podIP'
+pane: application
 steps:
   - id: start-the-members
     open: cassandra.yaml

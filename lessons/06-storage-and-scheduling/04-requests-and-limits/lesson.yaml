@@ -56,6 +56,7 @@ steps:
       - {id: apply-the-file}
     wait: 20s
   - id: meet-a-quota
+    pane: application
     setup:
       run:
         - 'kubectl delete pod cpu-test memory-test --ignore-not-found'
@@ -77,6 +78,7 @@ steps:
       - {id: in-the-namespace}
     wait: 10s
   - id: set-defaults
+    pane: application
     setup: {files: [defaults.yaml]}
     open: defaults.yaml
     goals:
@@ -86,6 +88,7 @@ steps:
       - {id: retries-slowly}
     wait: 20s
   - id: your-turn
+    pane: application
     setup:
       files: [reports.yaml]
       apply: [finance.yaml]

@@ -9,8 +9,10 @@ curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, A3.5]
 world: {name: three-nodes, seed: 1}
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
+pane: nodes
 steps:
   - id: select-a-node
+    pane: diagram
     diagram: {show: scheduling, of: deploy/db}
     predict:
       id: label-removed

@@ -55,6 +55,7 @@ steps:
       - {id: add-the-flag}
     wait: 2s
   - id: delete-the-request
+    diagram: {show: api-request}
     predict:
       id: locked-out
       done: '!("jane" in csr) && files["after.txt"] != ""'

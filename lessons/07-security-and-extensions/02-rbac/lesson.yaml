@@ -66,6 +66,7 @@ steps:
       - {id: bound-a-user, when: 'can("reporter", "list", "pods", "default") && !can("system:serviceaccount:default:reporter", "list", "pods", "default")'}
     wait: 10s
   - id: your-turn
+    pane: application
     setup:
       files: [monitor.yaml]
       run: ['kubectl delete deployment reporter', 'kubectl create namespace shop']

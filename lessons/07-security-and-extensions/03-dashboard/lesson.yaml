@@ -11,8 +11,10 @@ world: {name: three-nodes, seed: 1}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.27']
   until: 'deploy["web"].status.readyReplicas == 1'
+pane: browser
 steps:
   - id: install-it
+    pane: nodes
     goals:
       - {id: dashboard-runs, cel: 'allDeployments.exists(d, d.metadata.name == "kubernetes-dashboard" && d.status.readyReplicas > 0)'}
       - {id: login-page, cel: 'pages.exists(p, p.body.contains("<title>Sign in - Kubernetes Dashboard"))'}

@@ -17,6 +17,7 @@ names:
   uploads: 'deploy["uploads"].spec.template.spec.containers[0].securityContext'
   web: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "web")'
   enforced: 'ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"'
+pane: application
 steps:
   - id: choose-a-user
     open: tools.yaml

@@ -11,6 +11,7 @@ world: {name: three-nodes, seed: 1}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 1'}
 names:
   slice: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "web")'
+pane: application
 steps:
   - id: groups-and-versions
     goals:

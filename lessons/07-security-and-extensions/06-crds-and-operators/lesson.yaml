@@ -12,6 +12,7 @@ setup: {files: [site-crd.yaml, blog.yaml, operator.yaml]}
 names:
   backupCrd: 'customresourcedefinitions.filter(d, d.metadata.name == "backups.example.com")'
   backupSpec: 'backupCrd.spec.versions[0].schema.openAPIV3Schema.properties["spec"]'
+pane: application
 steps:
   - id: define-a-kind
     open: site-crd.yaml

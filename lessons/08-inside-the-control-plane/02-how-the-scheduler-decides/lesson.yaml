@@ -30,6 +30,7 @@ steps:
       - {id: apply-web}
     wait: 5s
   - id: bind-by-hand
+    pane: nodes
     setup: {apply: [manual.yaml], files: [binding.yaml]}
     open: binding.yaml
     diagram: *scheduler
