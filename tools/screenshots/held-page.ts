@@ -1,0 +1,157 @@
+/** The page with its clock held, driven through its test hooks and not through its markup. */
+import { writeFileSync } from 'node:fs';
+import type { Browser, CDPSession, Page, ViewportSize } from '@playwright/test';
+import type {
+  BrowserView,
+  Director,
+  Input,
+  LessonMove,
+  LessonView,
+  Playback,
+} from '../../src/worker/protocol.ts';
+
+/** The test hooks that src/app/main.ts exposes. */
+declare const kubarium: {
+  readonly prompts: number | undefined;
+  readonly world: {
+    readonly director: Director;
+    readonly opened: Promise<void>;
+    readonly playback: Playback;
+    readonly now: number;
+    readonly isOpening: boolean;
+    readonly isAtPrompt: boolean;
+    readonly lesson: LessonView | undefined;
+    readonly browser: BrowserView | undefined;
+    readonly crash: unknown;
+    browserOpenings: number;
+    openLesson(id: string, isAnew: boolean): Promise<void>;
+    act(input: Input): Promise<void>;
+    move(move: LessonMove): Promise<void>;
+  };
+};
+
+export interface PageStatus {
+  readonly lesson?: LessonView | undefined;
+  readonly browser?: BrowserView | undefined;
+  /** How many prompts the shell has shown. Undefined while a command runs. */
+  readonly prompts?: number | undefined;
+}
+
+/** Real ms without a download before a screenshot. Diagrams and the editor refresh in that time. */
+const settleMs = 350;
+
+export class HeldPage {
+  /** The page's state after the last `advance`. */
+  status: PageStatus = {};
+  private readonly page: Page;
+  private readonly devTools: CDPSession;
+  private downloads = 0;
+
+  private constructor(page: Page, devTools: CDPSession) {
+    this.page = page;
+    this.devTools = devTools;
+    page.on('request', () => (this.downloads += 1));
+    page.on('requestfinished', () => (this.downloads += 1));
+  }
+
+  static async create(
+    browser: Browser,
+    viewport: ViewportSize,
+    onError: (message: string) => void,
+  ): Promise<HeldPage> {
+    const page = await browser.newPage({
+      viewport,
+      reducedMotion: 'reduce',
+      serviceWorkers: 'block',
+    });
+    // The caller limits the time.
+    page.setDefaultTimeout(0);
+    page.on('pageerror', ({ message }) => onError(`page error: ${message}`));
+    page.on('console', (message) => {
+      if (message.type() === 'error') onError(`page error: ${message.text()}`);
+    });
+    return new HeldPage(page, await page.context().newCDPSession(page));
+  }
+
+  /** Starts a lesson from its beginning. Only the first call loads the page. */
+  async openLesson(url: URL, id: string): Promise<void> {
+    const { page } = this;
+    if (page.url() === 'about:blank') {
+      await page.goto(new URL(`#lesson=${id}`, url).href);
+      await page.waitForFunction(() => 'kubarium' in globalThis);
+      await page.evaluate(async () => {
+        await kubarium.world.opened;
+        await kubarium.world.director.setPace(kubarium.world.playback.pace, 0);
+      });
+    } else await page.evaluate((lesson) => kubarium.world.openLesson(lesson, true), id);
+    await this.advanceUntil(
+      'the lesson to begin',
+      ({ lesson }) => lesson?.id === id && lesson.step !== undefined,
+    );
+  }
+
+  /** Enters an input. Opening an address also shows the browser. */
+  act(input: Input): Promise<void> {
+    return this.page.evaluate((entered) => {
+      if (entered.type === 'visit') kubarium.world.browserOpenings += 1;
+      return kubarium.world.act(entered);
+    }, input);
+  }
+
+  move(move: LessonMove): Promise<void> {
+    return this.page.evaluate((made) => kubarium.world.move(made), move);
+  }
+
+  readFile(path: string): Promise<string | undefined> {
+    return this.page.evaluate((file) => kubarium.world.director.readFile(file), path);
+  }
+
+  /** Plays this many simulated ms, also past a cue that pauses. */
+  async advance(ms: number): Promise<void> {
+    this.status = await this.page.evaluate(async (allowance) => {
+      const { world } = kubarium;
+      const { director } = world;
+      const { now = 0 } = await director.stats();
+      await director.setPace(world.playback.pace, allowance);
+      while (world.isOpening || world.playback.isSeeking || world.now < now + allowance - 0.001) {
+        if (world.crash) throw new Error(`crashed: ${JSON.stringify(world.crash).slice(0, 200)}`);
+        if (!world.playback.isPlaying) await director.play();
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      }
+      const { lesson, browser, isAtPrompt } = world;
+      return { lesson, browser, prompts: isAtPrompt ? (kubarium.prompts ?? 0) : undefined };
+    }, ms);
+  }
+
+  /** Plays in growing intervals until a condition is true. Throws after `limitMs` of simulated time. */
+  async advanceUntil(
+    what: string,
+    isMet: (status: PageStatus) => boolean,
+    limitMs = 600_000,
+  ): Promise<void> {
+    for (let passed = 0; !isMet(this.status);) {
+      if (passed >= limitMs) throw new Error(`waited ${limitMs / 1_000} simulated s for ${what}`);
+      const ms = Math.min(15_000, 1_000 + Math.round(passed / 2));
+      await this.advance(ms);
+      passed += ms;
+    }
+  }
+
+  /** Waits until the editor is drawn, unless the layout hides it. It loads slowly the first time. */
+  async waitForEditor(): Promise<void> {
+    await this.page.locator('.sheet[data-ready=false]').first().waitFor({ state: 'hidden' });
+  }
+
+  async screenshot(path: string): Promise<void> {
+    for (let seen = -1; seen !== this.downloads;) {
+      seen = this.downloads;
+      await this.page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), settleMs);
+    }
+    const { data } = await this.devTools.send('Page.captureScreenshot', { optimizeForSpeed: true });
+    writeFileSync(path, data, 'base64');
+  }
+
+  close(): Promise<void> {
+    return this.page.close();
+  }
+}
