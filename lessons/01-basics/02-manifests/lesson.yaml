@@ -20,6 +20,7 @@ steps:
       - {id: by-command}
     wait: 30s
   - id: read-the-yaml
+    open: web.yaml
     questions:
       - {id: whose-image, options: [deployment, container, metadata], answer: container}
       - {id: what-must-match, options: [name, match-labels, nothing], answer: match-labels}

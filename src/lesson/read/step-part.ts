@@ -15,7 +15,7 @@ export type SourceLocations = Map<string, SourceLocation>;
 const defaultWaitMs = 60_000;
 
 /** Keys that have no meaning in a question-only step. */
-const taskKeys = ['goals', 'predict', 'quiz', 'open', 'faults', 'allow', 'deny'] as const;
+const taskKeys = ['goals', 'predict', 'quiz', 'faults', 'allow', 'deny'] as const;
 
 export function readStep(
   part: YamlPart,
@@ -24,7 +24,18 @@ export function readStep(
 ): { step: Step; waitMs: number } {
   const fields = part.fields(
     ['id'],
-    [...taskKeys, 'questions', 'edition', 'setup', 'hints', 'camera', 'diagram', 'pane', 'wait'],
+    [
+      ...taskKeys,
+      'questions',
+      'edition',
+      'setup',
+      'open',
+      'hints',
+      'camera',
+      'diagram',
+      'pane',
+      'wait',
+    ],
   );
   const id = fields.id.id();
   claim(places, id, fields.id, 'step');
