@@ -41,25 +41,32 @@ const isOnBorder = ({ x, y, width, height }: Box, point: { x: number; y: number 
 
 describe.each(shapes)('the chart $id', (shape) => {
   it.each([
-    ['en', false],
-    ['zh', true],
-  ])('is drawn without overlaps and with few crossings (%s, wide: %s)', (language, isWide) => {
-    const layout = layoutOf(shape, language, isWide);
-    const { states, edges, bounds } = layout;
-    const boxOf = (id: string) => states.find((state) => state.id === id)!;
-    const boxes = [...states, ...edges.flatMap(({ label }) => label ?? [])];
-    expect(pairsOf(boxes).filter(([a, b]) => overlaps(a, b))).toEqual([]);
-    const lines = edges.flatMap(({ points }) => segmentsOf(points));
-    expect(boxes.filter((box) => lines.some((line) => overlaps(box, line)))).toEqual([]);
-    for (const { from, to } of shape.arrows.filter((arrow) => arrow.from !== arrow.to)) {
-      const edge = edges.find((each) => each.to === to && [from, '*'].includes(each.from));
-      expect(isOnBorder(boxOf(to), edge!.points.at(-1)!), `${from} → ${to}`).toBe(true);
-      expect(edge!.from === '*' || isOnBorder(boxOf(from), edge!.points[0]!)).toBe(true);
-    }
-    expect(edges.filter(({ from, label }) => from === '*' && !label)).toEqual([]);
-    expect(crossingsOf(layout).size).toBeLessThanOrEqual(2);
-    if (!isWide) expect(bounds.width).toBeLessThanOrEqual(390);
-  });
+    ['en', false, false],
+    ['zh', true, false],
+    ['en', false, true],
+    ['zh', true, true],
+  ])(
+    'is drawn without overlaps and with few crossings (%s, wide: %s, low: %s)',
+    (language, isWide, isLow) => {
+      const layout = layoutOf(shape, language, isWide, isLow);
+      const { states, edges, bounds } = layout;
+      const boxOf = (id: string) => states.find((state) => state.id === id)!;
+      const boxes = [...states, ...edges.flatMap(({ label }) => label ?? [])];
+      expect(pairsOf(boxes).filter(([a, b]) => overlaps(a, b))).toEqual([]);
+      const lines = edges.flatMap(({ points }) => segmentsOf(points));
+      expect(boxes.filter((box) => lines.some((line) => overlaps(box, line)))).toEqual([]);
+      for (const { from, to } of shape.arrows.filter((arrow) => arrow.from !== arrow.to)) {
+        const edge = edges.find((each) => each.to === to && [from, '*'].includes(each.from));
+        expect(isOnBorder(boxOf(to), edge!.points.at(-1)!), `${from} → ${to}`).toBe(true);
+        expect(edge!.from === '*' || isOnBorder(boxOf(from), edge!.points[0]!)).toBe(true);
+      }
+      expect(edges.filter(({ from, label }) => from === '*' && !label)).toEqual([]);
+      expect(crossingsOf(layout).size).toBeLessThanOrEqual(2);
+      if (!isWide) expect(bounds.width).toBeLessThanOrEqual(390);
+      // The main pane's height in a 1366x650 window, below the frame's controls.
+      if (isLow) expect(bounds.height).toBeLessThanOrEqual(307);
+    },
+  );
 
   it('places every state, so that the first column can be read from the top', () => {
     const rows = placements[shape.id]!.map((row) => row.split(' '));

@@ -32,7 +32,7 @@ export const messages = {
   nominated: (machine: string) => `Pods on ${machine} are preempted to make room.`,
   tie: 'Equal scores: the choice is random.',
   same: (count: number) => (count === 1 ? '1 equal plugin' : `${count} equal plugins`),
-  bars: 'On each node: CPU above, memory below',
+  bars: 'CPU above, memory below',
   legend: {
     requested: 'requested before',
     own: 'this Pod',

@@ -17,7 +17,7 @@ export const messages = {
   lifetimes: {
     emptyDir: 'emptyDir: deleted with the Pod',
     memory: 'emptyDir in memory: deleted with the Pod',
-    hostPath: 'hostPath: each node has its own',
+    hostPath: 'hostPath: a directory of the node',
   },
   noDisk: 'No node has this directory yet',
   disk: 'Disk of',

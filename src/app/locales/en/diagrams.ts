@@ -3,7 +3,7 @@
 export const messages = {
   diagram: (title: string) => `Diagram: ${title}`,
   choose: 'Choose a diagram',
-  close: 'Close the diagram',
+  more: 'More',
   asText: 'Show as text',
   now: 'now',
   ago: (seconds: number) =>

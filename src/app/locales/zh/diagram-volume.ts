@@ -16,7 +16,7 @@ export const messages: typeof english = {
   lifetimes: {
     emptyDir: 'emptyDir：随 Pod 一起删除',
     memory: '内存中的 emptyDir：随 Pod 一起删除',
-    hostPath: 'hostPath：每个节点各有一份',
+    hostPath: 'hostPath：节点上的一个目录',
   },
   noDisk: '还没有节点有这个目录',
   disk: '磁盘',

@@ -3,7 +3,7 @@ import type { messages as english } from '../en/diagrams.ts';
 export const messages: typeof english = {
   diagram: (title) => `图解：${title}`,
   choose: '选择图解',
-  close: '关闭图解',
+  more: '更多',
   asText: '显示为文字',
   now: '现在',
   ago: (seconds) =>

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** Draws an API request as a line through the API server's three stages, down to its result. */
+  /** Draws an API request's result, and its way through the API server's three stages. */
   import type { ApiRequestData } from '../../../worker/protocol.ts';
   import { actionText, admissionVerdict, apiRequestMessages } from './api-request-messages.ts';
   import type { DrawingProps } from './definition.ts';
   import { chosenRequest } from './earlier.ts';
-  import { messages } from './messages.ts';
+  import Headline from './Headline.svelte';
   import RbacGrant from './RbacGrant.svelte';
   import Sign from './Sign.svelte';
 
@@ -20,30 +20,29 @@
     hasPassed === undefined ? 'idle' : hasPassed ? 'good' : 'bad';
   const isAllowed = $derived(authorization?.isAllowed);
   const resultTone = $derived(toneOf(request.isReview ? isAllowed : !result.isError));
-  /** Whether a stage above already says why the request failed. */
+  /** Whether a stage already says why the request failed. */
   const isExplained = $derived(isAllowed !== true || Boolean(admission?.refusedBy));
 </script>
 
 {#snippet heading(tone: string, title: string, verdict: string)}
-  <span class="station"><Sign {tone} /></span>
-  <div class="row">
-    <b>{title}</b><span class="end small" class:toned={tone !== 'idle'}>{verdict}</span>
+  <div class="heading">
+    <span class="station"><Sign {tone} /></span>
+    <b>{title}</b>
+    <div class="small" class:toned={tone !== 'idle'}>{verdict}</div>
   </div>
 {/snippet}
 
-<div class="box">
-  <div class="row small quiet">
-    <span class="cut">
-      {request.program}
-      {#if action.namespace}· {words.inNamespace(action.namespace)}{/if}
-    </span>
-    <span class="end">{messages.current.ago((now - request.at) / 1000)}</span>
-  </div>
-  <div class="row">
-    <b class="mono action">{actionText(request)}</b>
-    <span class="end"><Sign tone={resultTone} /></span>
-  </div>
-</div>
+<Headline
+  request={actionText(request)}
+  context={action.namespace
+    ? `${request.program} · ${words.inNamespace(action.namespace)}`
+    : request.program}
+  tone={resultTone}
+  result={request.isReview ? words.review(isAllowed === true) : result.status}
+  note={words.effects[result.effect]}
+  explanation={isExplained ? '' : result.message}
+  ageMs={now - request.at}
+/>
 
 <div class="stages">
   <div class="step {toneOf(authentication.caller !== '')}">
@@ -52,16 +51,18 @@
       words.stages.authentication,
       words.methods[authentication.method],
     )}
-    {#if authentication.caller}
-      <div class="mono">{authentication.caller}</div>
-      {#if authentication.actsAs}
-        <div>
-          <span class="quiet small">{words.actsAs}</span>
-          <b class="mono">{authentication.actsAs}</b>
-        </div>
-      {/if}
-      <div class="quiet small">{words.groups}: {authentication.groups.join(', ')}</div>
-    {:else}<div class="small">{words.rejected}</div>{/if}
+    <div class="facts">
+      {#if authentication.caller}
+        <div class="mono">{authentication.caller}</div>
+        {#if authentication.actsAs}
+          <div>
+            <span class="quiet small">{words.actsAs}</span>
+            <b class="mono">{authentication.actsAs}</b>
+          </div>
+        {/if}
+        <div class="quiet small">{words.groups}: {authentication.groups.join(', ')}</div>
+      {:else}<div class="small">{words.rejected}</div>{/if}
+    </div>
   </div>
 
   <div class="step {toneOf(isAllowed)}">
@@ -70,13 +71,15 @@
       words.stages.authorization,
       isAllowed === undefined ? words.notReached : isAllowed ? words.allowed : words.denied,
     )}
-    {#if authorization}
-      <div class="small">{words.decision(authorization)}</div>
-      {#each authorization.grants as grant, i (i)}<RbacGrant {grant} />{/each}
-      {#if authorization.moreGrants > 0 && authorization.grants.length > 0}
-        <div class="quiet small">{words.moreGrants(authorization.moreGrants)}</div>
+    <div class="facts">
+      {#if authorization}
+        <div class="small">{words.decision(authorization)}</div>
+        {#each authorization.grants as grant, i (i)}<RbacGrant {grant} />{/each}
+        {#if authorization.moreGrants > 0 && authorization.grants.length > 0}
+          <div class="quiet small">{words.moreGrants(authorization.moreGrants)}</div>
+        {/if}
       {/if}
-    {/if}
+    </div>
   </div>
 
   <div
@@ -88,67 +91,52 @@
       words.stages.admission,
       admissionVerdict(request),
     )}
-    {#if admission}
-      {#if admission.refusedBy}
-        <div class="toned"><Sign tone="bad" /> {admission.refusedBy}</div>
-        <div class="small message">{result.message}</div>
-      {:else}
-        {#each admission.changes as { plugin, paths } (plugin)}
-          <div class="small">
-            <b>{plugin}</b>
-            <span class="quiet">{words.changed}</span>
-            <span class="mono">
-              {paths.slice(0, MAX_PATHS).join(', ')}{paths.length > MAX_PATHS ? ', …' : ''}
-            </span>
-          </div>
+    <div class="facts">
+      {#if admission}
+        {#if admission.refusedBy}
+          <div class="toned"><Sign tone="bad" /> {admission.refusedBy}</div>
+          <div class="small">{result.message}</div>
+        {:else}
+          {#each admission.changes as { plugin, paths } (plugin)}
+            <div class="small">
+              <b>{plugin}</b>
+              <span class="quiet">{words.changed}</span>
+              <span class="mono">
+                {paths.slice(0, MAX_PATHS).join(', ')}{paths.length > MAX_PATHS ? ', …' : ''}
+              </span>
+            </div>
+          {/each}
+          {#if admission.passed > 0}<div class="quiet small">{words.passed(admission)}</div>{/if}
+        {/if}
+        {#each admission.warnings as warning, i (i)}
+          <div class="warn toned small">! {warning}</div>
         {/each}
-        {#if admission.passed > 0}<div class="quiet small">{words.passed(admission)}</div>{/if}
       {/if}
-      {#each admission.warnings as warning, i (i)}
-        <div class="warn toned small message">! {warning}</div>
-      {/each}
-    {/if}
+    </div>
   </div>
-</div>
-
-<div class="box result {resultTone}">
-  <div class="row">
-    <span class="toned">
-      <Sign tone={resultTone} />
-      {request.isReview ? words.review(isAllowed === true) : result.status}
-    </span>
-    <span class="end quiet small">{words.effects[result.effect]}</span>
-  </div>
-  {#if result.message && !isExplained}<div class="small message">{result.message}</div>{/if}
 </div>
 
 <style>
-  .action,
-  .stages,
-  .message {
-    overflow-wrap: anywhere;
-  }
   .stages {
-    margin-left: 0.75em;
+    margin: auto 0 auto 0.75em;
   }
-  .stages::before {
-    content: '';
-    display: block;
-    height: 0.6em;
-    border-left: 2px solid var(--hue-3);
-  }
-  /* The line below a stage is solid if the request went on. */
+  /* The line after a stage is solid if the request went on. */
   .step {
+    --line: 2px dotted var(--rim);
     position: relative;
-    padding: 0 0 0.55em 1.1em;
-    border-left: 2px dotted var(--rim);
+    padding: 0 0 0.5em 1.1em;
+    border-left: var(--line);
   }
   .step.good,
   .step.passed {
-    border-left: 2px solid var(--hue-3);
+    --line: 2px solid var(--hue-3);
   }
   .step.idle {
     color: var(--quiet);
+  }
+  .facts {
+    min-width: 0;
+    overflow-wrap: anywhere;
   }
   .station {
     position: absolute;
@@ -156,21 +144,53 @@
     left: calc(-0.75em - 1px);
     display: grid;
     place-items: center;
-    box-sizing: border-box;
     width: 1.5em;
     height: 1.5em;
     border: 1.5px solid var(--tone);
     border-radius: 50%;
     background: var(--paper);
   }
-  .message {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 5;
-    line-clamp: 5;
-    overflow: hidden;
+  @container (min-width: 40em) {
+    .step {
+      display: grid;
+      grid-template-columns: 8em minmax(0, 1fr);
+      column-gap: 0.5em;
+    }
   }
-  div.box.result {
-    border: 1.5px solid var(--tone);
+  @container (min-width: 62em) {
+    :global(.drawing:not([data-compact])) .stages {
+      display: grid;
+      grid-template-columns: minmax(14em, auto) minmax(36em, auto) minmax(12em, auto);
+      margin-left: 0;
+      padding-top: 0.9em;
+    }
+    :global(.drawing:not([data-compact])) .step {
+      display: block;
+      padding: 1em 1.5em 0 0;
+      border-top: var(--line);
+      border-left: 0;
+    }
+    :global(.drawing:not([data-compact])) .step:first-child .facts {
+      max-width: 19em;
+    }
+    :global(.drawing:not([data-compact])) .heading {
+      margin-bottom: 0.4em;
+    }
+    :global(.drawing:not([data-compact])) .station {
+      top: calc(-0.75em - 1px);
+      left: 0;
+    }
+  }
+  :global([data-compact]) .step {
+    display: flow-root;
+    padding-bottom: 0.25em;
+  }
+  :global([data-compact]) .heading {
+    display: flex;
+    float: left;
+    gap: 0.5em;
+    margin-right: 0.6em;
+    line-height: 1.15;
+    align-items: baseline;
   }
 </style>

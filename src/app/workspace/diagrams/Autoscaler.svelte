@@ -89,7 +89,7 @@
 {#if data.limit !== undefined}
   <p class="small" class:bad={data.limit === 'inactive'}>
     <span class="toned">{words.limits[data.limit]}</span>
-    <br /><span class="quiet">{data.message}</span>
+    <span class="quiet">{data.message}</span>
   </p>
 {/if}
 
@@ -106,7 +106,7 @@
   }
   .plot {
     position: relative;
-    height: clamp(6em, 12dvh, 9em);
+    flex: 1 0 3.6em;
     margin-top: 0.3em;
     border: solid var(--rim);
     border-width: 0 0 1px 1px;

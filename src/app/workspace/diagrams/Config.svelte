@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Draws a ConfigMap's values above the values that its Pods' containers see. */
+  /** Draws a ConfigMap's values beside the values that its Pods' containers see. */
   import type { ConfigData } from '../../../worker/protocol.ts';
   import { configMessages, hasValue, HIDDEN, updateNotes } from './config-messages.ts';
   import type { DrawingProps } from './definition.ts';
@@ -13,62 +13,64 @@
   const SIGNS = { current: '✓', outdated: '≠', missing: '≠', stopped: '' };
 </script>
 
-<div class="box">
-  <div class="row">
-    <span class="quiet small">{data.kind}</span>
-    <b class="mono cut">{data.name}</b>
-    {#if data.changedAt !== undefined}
-      <span class="end quiet small number">
-        {words.changed(messages.current.ago((now - data.changedAt) / 1000))}
-      </span>
-    {/if}
+<div class="flow">
+  <div class="box source">
+    <div class="row">
+      <span class="quiet small">{data.kind}</span>
+      <b class="mono">{data.name}</b>
+      {#if data.changedAt !== undefined}
+        <span class="end quiet small number">
+          {words.changed(messages.current.ago((now - data.changedAt) / 1000))}
+        </span>
+      {/if}
+    </div>
+    <div class="entries good">
+      {#each data.entries as { key, value } (key)}
+        <span class="mono">{key}</span>
+        <span class="value mono">{value === '' ? '""' : (value ?? HIDDEN)}</span>
+      {/each}
+    </div>
+    {#if data.moreKeys > 0}<div class="quiet small">{words.moreKeys(data.moreKeys)}</div>{/if}
+    {#if data.entries.length === 0}<div class="quiet small">{words.noKeys}</div>{/if}
   </div>
-  <div class="entries good">
-    {#each data.entries as { key, value } (key)}
-      <span class="mono cut">{key}</span>
-      <span class="value mono cut">{value === '' ? '""' : (value ?? HIDDEN)}</span>
-    {/each}
-  </div>
-  {#if data.moreKeys > 0}<div class="quiet small">{words.moreKeys(data.moreKeys)}</div>{/if}
-  {#if data.entries.length === 0}<div class="quiet small">{words.noKeys}</div>{/if}
-</div>
-{#if data.consumers.length === 0}
-  <div class="arrow dashed"></div>
-  <div class="box dashed quiet">{words.unused}</div>
-{:else}
-  <div class="arrow">{words.seen}</div>
-  <div class="pods">
-    {#each data.consumers as pod (pod.uid)}
-      {@const hasSeveral = new Set(pod.uses.map(({ container }) => container)).size > 1}
-      <PodBox {pod}>
-        {#each pod.uses as use, i (i)}
-          {@const before = pod.uses[i - 1]}
-          {#if before?.container !== use.container || before.via !== use.via}
-            <div class="via quiet small cut">
-              {hasSeveral ? `${use.container} · ` : ''}{words.via[use.via]}
-            </div>
-          {/if}
-          <div class="use {TONES[use.state]}">
-            <span class="name mono cut"><bdi>{use.name}</bdi></span>
-            {#if hasValue(use)}
-              <span class="value mono cut" class:old={use.state === 'outdated'}>
-                {use.value === '' ? '""' : (use.value ?? HIDDEN)}
-              </span>
+  {#if data.consumers.length === 0}
+    <div class="arrow dashed"></div>
+    <div class="box dashed quiet">{words.unused}</div>
+  {:else}
+    <div class="arrow">{words.seen}</div>
+    <div class="pods">
+      {#each data.consumers as pod (pod.uid)}
+        {@const hasSeveral = new Set(pod.uses.map(({ container }) => container)).size > 1}
+        <PodBox {pod}>
+          {#each pod.uses as use, i (i)}
+            {@const before = pod.uses[i - 1]}
+            {#if before?.container !== use.container || before.via !== use.via}
+              <div class="via quiet small cut">
+                {hasSeveral ? `${use.container} · ` : ''}{words.via[use.via]}
+              </div>
             {/if}
-            <span class="end toned small">{SIGNS[use.state]} {words.states[use.state]}</span>
-          </div>
-        {/each}
-        {#if pod.samePods > 0}<div class="same quiet small">
-            {words.samePods(pod.samePods)}
-          </div>{/if}
-      </PodBox>
-    {/each}
-    {#if data.morePods > 0}
-      <div class="quiet small">{messages.current.morePods(data.morePods)}</div>
-    {/if}
-  </div>
-  {#each updateNotes(data) as note (note)}<p class="warn toned small">≠ {note}</p>{/each}
-{/if}
+            <div class="use row {TONES[use.state]}">
+              <span class="mono">{use.name}</span>
+              {#if hasValue(use)}
+                <span class="value mono" class:old={use.state === 'outdated'}>
+                  {use.value === '' ? '""' : (use.value ?? HIDDEN)}
+                </span>
+              {/if}
+              <span class="end toned small">{SIGNS[use.state]} {words.states[use.state]}</span>
+            </div>
+          {/each}
+          {#if pod.samePods > 0}<div class="same quiet small">
+              {words.samePods(pod.samePods)}
+            </div>{/if}
+        </PodBox>
+      {/each}
+      {#if data.morePods > 0}
+        <div class="quiet small">{messages.current.morePods(data.morePods)}</div>
+      {/if}
+    </div>
+  {/if}
+</div>
+{#each updateNotes(data) as note (note)}<p class="warn toned small">≠ {note}</p>{/each}
 
 <style>
   .entries {
@@ -92,31 +94,24 @@
   }
   .pods {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
+    grid-template-columns: repeat(auto-fit, minmax(22em, 1fr));
     gap: 0.4em;
   }
   .via {
     margin-top: 0.2em;
   }
   .use {
-    display: flex;
-    align-items: baseline;
-    gap: 0.5em;
     margin-bottom: 0.2em;
-  }
-  /* A long path is cut at its start. */
-  .name {
-    flex-shrink: 2;
-    direction: rtl;
-  }
-  .use .value {
-    flex: none;
-    max-width: 48%;
   }
   .same {
     border-top: 1px solid var(--hairline);
   }
   p {
     margin: 0.4em 0 0;
+  }
+  @container (min-width: 40em) {
+    div.flow > .source {
+      flex: 0 0 28%;
+    }
   }
 </style>

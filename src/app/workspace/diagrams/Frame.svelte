@@ -1,34 +1,33 @@
 <script lang="ts">
   /**
-   * The frame of a diagram: its title or switch, the drawing, and the text form. It takes the left
-   * part of the cluster view's area, or the lower part if that area is narrow.
+   * The frame of a diagram: one row of controls, and the drawing or its text form. It fills its box.
+   * A legend is only as high as its content.
    */
   import type { DiagramView } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
   import { choices } from './choices.svelte.ts';
   import './diagram.css';
+  import { fitDrawing } from './fit.ts';
   import { diagrams } from './index.ts';
   import { messages } from './messages.ts';
-  import { BELOW_HEIGHT, BESIDE_WIDTH } from './room.ts';
+  import Scroller from './Scroller.svelte';
 
   let {
     view,
     option,
-    covered = 0,
-    onclose,
+    isReadOnly = false,
   }: {
     view: DiagramView;
     option: string | undefined;
-    covered?: number;
-    /** Without it, the frame has no controls. */
-    onclose?: () => void;
+    /** An audience's frame has no controls. */
+    isReadOnly?: boolean;
   } = $props();
 
   let width = $state(0);
   let height = $state(0);
-  let contentHeight = $state(0);
-  let drawingHeight = $state(0);
-  let closer = $state<HTMLElement | undefined>();
+  let body: HTMLElement;
+  let scroller = $state<Scroller | undefined>();
+  let drawing = $state<HTMLElement | undefined>();
 
   const definition = $derived(diagrams[view.kind]);
   const words = $derived(definition.messages.current);
@@ -38,100 +37,44 @@
     ),
   );
   const chosen = $derived(offered.some(([key]) => key === option) ? option : undefined);
-  const isText = $derived(choices.isText && onclose !== undefined);
-  /** In a low area, the user has opened it to see it instead of the cluster. */
-  const share = $derived(height >= BELOW_HEIGHT || definition.isLegend ? 0.5 : 0.82);
-  /** An audience cannot scroll, so a tall drawing shrinks. */
-  const scale = $derived(onclose ? 1 : Math.min(1, (0.96 * contentHeight) / (drawingHeight || 1)));
+  const isText = $derived(choices.isText && !isReadOnly);
 
-  export const focus = (): void => closer?.focus();
+  function fit(): void {
+    scroller?.keepPosition(() => drawing && fitDrawing(drawing, body, !isReadOnly));
+  }
+
+  $effect(() => {
+    void [view, chosen, words, width, height];
+    fit();
+  });
+  $effect(() => {
+    document.fonts.addEventListener('loadingdone', fit);
+    return () => document.fonts.removeEventListener('loadingdone', fit);
+  });
 </script>
 
-<div class="ruler" bind:clientWidth={width} bind:clientHeight={height}></div>
-{#if width > 0}
-  <section
-    class="diagram"
-    class:legend-only={definition.isLegend}
-    class:interactive={definition.isInteractive}
-    class:below={width - covered < BESIDE_WIDTH}
-    style:--room="{width - covered}px"
-    style:--height="{share * height}px"
-    data-diagram={view.kind}
-    aria-label={messages.current.diagram(words.title)}
-  >
-    <header>
-      {#if view.kinds.length > 1 && onclose}
-        <div class="switch" role="group" aria-label={messages.current.choose}>
-          {#each view.kinds as kind (kind)}
-            <button
-              class="button"
-              aria-pressed={kind === view.kind}
-              onclick={() => (choices.preferred = kind)}
-            >
-              {diagrams[kind].messages.current.title}
-            </button>
-          {/each}
-        </div>
-      {:else}<h2>{words.title}</h2>{/if}
-      {#if onclose}
-        <button
-          class="button"
-          aria-pressed={isText}
-          aria-label={messages.current.asText}
-          title={messages.current.asText}
-          onclick={() => (choices.isText = !isText)}
-        >
-          <Icon name="text" />
-        </button>
-        <button
-          class="button"
-          aria-label={messages.current.close}
-          title={messages.current.close}
-          bind:this={closer}
-          onclick={onclose}
-        >
-          <Icon name="close" />
-        </button>
-      {/if}
-    </header>
-    <!-- It can scroll, so the keyboard must reach it. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div
-      class="content"
-      class:fitted={scale < 1}
-      bind:clientHeight={contentHeight}
-      tabindex="0"
-      role="group"
-      aria-label={words.title}
-    >
-      {#if view.data === undefined}
-        <p class="empty">{words.empty}</p>
-      {:else if definition.isInteractive}
-        <definition.Drawing
-          data={view.data}
-          now={view.now}
-          frame={{ isText, isReadOnly: !onclose, maxHeight: Math.max(340, contentHeight - 16) }}
-        />
-      {:else}
-        {#if !isText}
-          <div
-            class="drawing"
-            aria-hidden="true"
-            style:scale={scale < 1 ? scale : undefined}
-            bind:offsetHeight={drawingHeight}
+<section
+  class="diagram"
+  class:legend-only={definition.isLegend}
+  data-diagram={view.kind}
+  aria-label={messages.current.diagram(words.title)}
+>
+  <header>
+    {#if view.kinds.length > 1 && !isReadOnly}
+      <div class="switch" role="group" aria-label={messages.current.choose}>
+        {#each view.kinds as kind (kind)}
+          <button
+            class="button"
+            aria-pressed={kind === view.kind}
+            onclick={() => (choices.preferred = kind)}
           >
-            <definition.Drawing data={view.data} now={view.now} option={chosen} />
-          </div>
-        {/if}
-        <ul class="text-form" class:unseen={!isText}>
-          {#each definition.describe(view.data, view.now, chosen) as line, i (i)}<li>
-              {line}
-            </li>{/each}
-        </ul>
-      {/if}
-    </div>
-    {#if words.options && offered.length > 0 && (onclose || chosen)}
-      <footer role="group" aria-label={words.options.label}>
+            {diagrams[kind].messages.current.title}
+          </button>
+        {/each}
+      </div>
+    {:else}<h2 class:unseen={definition.isLegend}>{words.title}</h2>{/if}
+    {#if words.options && offered.length > 0 && (!isReadOnly || chosen)}
+      <div class="options" role="group" aria-label={words.options.label}>
         <span class="quiet">{words.options.label}</span>
         {#each offered as [key, name] (key)}
           <button
@@ -142,111 +85,150 @@
             {name}
           </button>
         {/each}
-      </footer>
+      </div>
     {/if}
-  </section>
-{/if}
+    {#if !isReadOnly}
+      <button
+        class="button"
+        aria-pressed={isText}
+        aria-label={messages.current.asText}
+        title={messages.current.asText}
+        onclick={() => (choices.isText = !isText)}
+      >
+        <Icon name="text" />
+      </button>
+    {/if}
+  </header>
+  <div class="body" bind:this={body} bind:offsetWidth={width} bind:offsetHeight={height}>
+    {#key view.kind}
+      <Scroller bind:this={scroller} label={words.title}>
+        {#if view.data === undefined}
+          <p class="empty">{words.empty}</p>
+        {:else if definition.isInteractive}
+          <div class="interactive">
+            <definition.Drawing
+              data={view.data}
+              now={view.now}
+              frame={{ isText, isReadOnly, maxHeight: height - 1 }}
+            />
+          </div>
+        {:else}
+          {#if definition.isLegend}
+            <div class="strip" aria-hidden="true" hidden={isText}>
+              <definition.Drawing data={view.data} now={view.now} />
+            </div>
+          {:else if !isText}
+            <div class="drawing" aria-hidden="true" bind:this={drawing}>
+              <definition.Drawing data={view.data} now={view.now} option={chosen} />
+            </div>
+          {/if}
+          <ul class="text-form" class:unseen={!isText}>
+            {#each definition.describe(view.data, view.now, chosen) as line, i (i)}<li>
+                {line}
+              </li>{/each}
+          </ul>
+        {/if}
+      </Scroller>
+    {/key}
+  </div>
+</section>
 
 <style>
-  .ruler {
-    position: absolute;
-    inset: 0;
-    pointer-events: none;
-  }
   .diagram {
-    grid-area: beside;
+    position: relative;
     display: flex;
     flex-direction: column;
-    width: clamp(min(290px, var(--room)), 0.44 * var(--room), 36em);
-    min-height: 0;
-    border-right: 1px solid var(--hairline);
+    min-width: 0;
     background: var(--paper);
     font-size: var(--letter, 13px);
-    line-height: 1.35;
+    line-height: 1.3;
   }
-  .interactive {
-    width: clamp(min(350px, var(--room)), 0.58 * var(--room), 52em);
-  }
-  .legend-only {
-    width: min(21em, 0.44 * var(--room));
-  }
-  .below {
-    grid-area: below;
-    width: var(--room);
-    height: var(--height);
-    border-top: 1px solid var(--hairline);
-    border-right: 0;
-  }
-  .legend-only.below {
-    max-height: 16dvh;
+  .diagram:not(.legend-only) {
+    height: 100%;
+    contain: size;
   }
   header,
-  footer {
+  .switch,
+  .options {
     display: flex;
     align-items: center;
-    gap: 2px;
-    padding: 4px 4px 4px 0.9em;
+    gap: 0 2px;
   }
   header {
-    align-items: start;
-  }
-  footer {
+    flex: none;
     flex-wrap: wrap;
-    border-top: 1px solid var(--hairline);
+    justify-content: flex-end;
+    padding: 2px 4px;
   }
-  footer span {
-    margin-right: 0.4em;
-  }
-  footer .button,
-  .switch .button {
-    height: 2.15em;
+  .button {
+    height: 2em;
+    padding: 0 0.5em;
     font-size: 1em;
   }
   .button[aria-pressed='true'] {
     font-weight: 600;
   }
   h2 {
-    flex: 1;
-    margin: 0;
-    font-size: 1.08em;
+    margin: 0 auto 0 0.6em;
+    font-size: 1em;
     font-weight: 600;
     line-height: 2;
   }
   .switch {
+    flex-wrap: wrap;
+    margin-right: auto;
+  }
+  .options span {
+    margin-right: 0.2em;
+  }
+  .body {
     display: flex;
     flex: 1;
-    flex-wrap: wrap;
-    margin-left: -0.5em;
-  }
-  .content {
-    position: relative;
-    flex: 1;
+    min-width: 0;
     min-height: 0;
-    padding: 0.2em 0.9em 0.7em;
-    overflow: hidden auto;
-    outline-offset: -2px;
-    container-type: inline-size;
-    /* A shadow at the lower edge while there is more to scroll to. */
-    background:
-      linear-gradient(transparent, var(--paper) 60%) bottom / 100% 30px no-repeat local,
-      linear-gradient(transparent, var(--shade)) bottom / 100% 8px no-repeat;
-  }
-  .fitted {
-    overflow: hidden;
-    background: none;
   }
   .drawing {
-    transform-origin: top;
+    display: flex;
+    flex: 1 0 auto;
+    flex-direction: column;
+    justify-content: center;
+    padding: 0.1em 12px 0.5em;
+    overflow-wrap: break-word;
+    container-type: inline-size;
+  }
+  .interactive {
+    padding: 0 8px;
   }
   .empty {
-    margin: 0.5em 0;
+    max-width: 44em;
+    margin: auto;
+    padding: 0.5em 12px;
     color: var(--quiet);
     line-height: var(--leading);
+    text-align: center;
   }
-  .text-form {
+  .text-form:not(.unseen) {
     margin: 0;
-    padding-left: 1.2em;
+    padding: 0.2em 12px 0.5em 2.2em;
     line-height: var(--leading);
     overflow-wrap: anywhere;
+  }
+  .legend-only {
+    --small: 1em;
+    flex-direction: row-reverse;
+    border-top: 1px solid var(--hairline);
+    font-size: var(--letter, 12px);
+  }
+  .legend-only header {
+    flex-wrap: nowrap;
+    max-width: 36%;
+  }
+  .legend-only .body {
+    min-height: 4em;
+    max-height: 7.4em;
+  }
+  .strip {
+    margin-block: auto;
+    padding: 2px 0 2px 12px;
   }
 </style>

@@ -31,7 +31,7 @@
   <div class={place.kind === 'registry' ? 'box' : 'machine'} class:dashed={!place.hasImage}>
     <div class="row wrap">
       {#if place.kind !== 'node'}<span class="quiet small">{words.places[place.kind]}</span>{/if}
-      <b class="cut">{place.name}</b>
+      <b>{place.name}</b>
       <span class="chips">
         {#each place.has as isThere, index (index)}{@render chip(index, isThere)}{/each}
       </span>
@@ -41,7 +41,7 @@
       {placeStatus(data, place)}
     </div>
     {#if place.pod}
-      <div class="small cut">
+      <div class="small">
         Pod
         <span
           class="toned"
@@ -55,44 +55,60 @@
   </div>
 {/snippet}
 
-<div class="row">
-  <b class="mono cut" title={data.name}>{data.name}</b>
-  <span class="mono quiet id">{data.id}</span>
-  <b class="end">{formatLayerSize(data.sizeBytes)}</b>
-</div>
-<div class="layers">
-  {#each data.layers as layer, index (index)}
-    <div class="layer {TONES[layer.origin]}">
-      <div class="row">
-        {@render chip(index, true)}
-        <span class="mono cut" title={layer.instruction}>{layer.instruction}</span>
-        <span class="end toned small">
-          {layer.origin === 'base' ? layerNote(layer) : words.origins[layer.origin]}
-        </span>
-        <span class="size small">{formatLayerSize(layer.sizeBytes)}</span>
-      </div>
-      {#if layer.deleted}<div class="quiet small note">{layerNote(layer)}</div>{/if}
+<div class="halves">
+  <div>
+    <div class="row">
+      <b class="mono">{data.name}</b>
+      <span class="mono quiet id">{data.id}</span>
+      <b class="end">{formatLayerSize(data.sizeBytes)}</b>
     </div>
-  {/each}
-</div>
-<div class="places">
-  {#each placesOf('builder') as place (place.name)}{@render store(place)}{/each}
-</div>
-<div class="arrow" class:dashed={!isPushed}>push</div>
-<div class="places">
-  {#each placesOf('registry') as place (place.name)}{@render store(place)}{:else}
-    <div class="box dashed quiet small">{words.notPushed}</div>
-  {/each}
-</div>
-{#if placesOf('node').length > 0}
-  <div class="arrow" class:dashed={!isPulled}>pull</div>
-  <div class="places">
-    {#each placesOf('node') as place (place.name)}{@render store(place)}{/each}
+    <div class="layers">
+      {#each data.layers as layer, index (index)}
+        <div class="layer {TONES[layer.origin]}">
+          <div class="row">
+            {@render chip(index, true)}
+            <span class="mono instruction">{layer.instruction}</span>
+            <span class="end toned small">
+              {layer.origin === 'base' ? layerNote(layer) : words.origins[layer.origin]}
+            </span>
+            <span class="size small">{formatLayerSize(layer.sizeBytes)}</span>
+          </div>
+          {#if layer.deleted}<div class="quiet small note">{layerNote(layer)}</div>{/if}
+        </div>
+      {/each}
+    </div>
   </div>
-{/if}
-{#if data.moreNodes > 0}<div class="quiet small">{words.moreNodes(data.moreNodes)}</div>{/if}
+  <div>
+    <div class="places">
+      {#each placesOf('builder') as place (place.name)}{@render store(place)}{/each}
+    </div>
+    <div class="arrow" class:dashed={!isPushed}>push</div>
+    <div class="places">
+      {#each placesOf('registry') as place (place.name)}{@render store(place)}{:else}
+        <div class="box dashed quiet small">{words.notPushed}</div>
+      {/each}
+    </div>
+    {#if placesOf('node').length > 0}
+      <div class="arrow" class:dashed={!isPulled}>pull</div>
+      <div class="places">
+        {#each placesOf('node') as place (place.name)}{@render store(place)}{/each}
+      </div>
+    {/if}
+    {#if data.moreNodes > 0}<div class="quiet small">{words.moreNodes(data.moreNodes)}</div>{/if}
+  </div>
+</div>
 
 <style>
+  .halves {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(20em, 1fr));
+    align-items: center;
+    gap: 0.8em 2.5cqw;
+  }
+  .instruction {
+    flex: 1 1 9em;
+    min-width: 0;
+  }
   .id {
     flex: none;
   }
@@ -100,13 +116,13 @@
     display: flex;
     flex-direction: column-reverse;
     gap: 2px;
-    margin: 0.3em 0 0.8em;
+    margin-top: 0.3em;
   }
   .layer {
-    padding: 0.2em 0.5em 0.2em 0.3em;
-    border: 1px solid var(--rim);
+    padding: 0.6cqw 0.5em;
+    border: 1px solid var(--tone);
     border-radius: 0.3em;
-    background: var(--float);
+    background: color-mix(in srgb, var(--tone) 7%, var(--float));
   }
   .size {
     flex: none;
@@ -120,11 +136,10 @@
   }
   .places {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(9em, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(7em, 1fr));
     gap: 0.4em;
   }
   .places .wrap {
-    flex-wrap: wrap;
     gap: 0.15em 0.5em;
   }
   .chips {
@@ -149,5 +164,8 @@
     color: var(--quiet);
     font-weight: 400;
     text-decoration: line-through;
+  }
+  :global([data-compact]) .layer {
+    padding-block: 0.1em;
   }
 </style>

@@ -43,15 +43,12 @@
         {:else}<div class="box dashed quiet small">{words.noContainers}</div>{/each}
       </div>
     </div>
-    <div class="inner box host" style:grid-row="2">
-      <div class="row quiet small">
-        <span class="label">{words.host}</span><span class="cut right">{data.distribution}</span>
-      </div>
+    <div class="inner box host row" style:grid-row="2">
+      <span class="quiet small">{words.host}</span>
       <div class="daemons">
-        {#each data.daemons as { name, pid } (pid)}
-          <span class="mono">{name}</span>
-        {/each}
+        {#each data.daemons as { name, pid } (pid)}<span class="mono">{name}</span>{/each}
       </div>
+      <span class="end quiet small">{data.distribution}</span>
     </div>
     <div class="inner kernel row" style:grid-row="3">
       <b class="label">{words.kernel}</b><span class="cut right small">
@@ -131,11 +128,12 @@
   .pid {
     display: flex;
     justify-content: space-between;
+    max-width: 10em;
     gap: 0.3em;
     white-space: nowrap;
   }
   /* Without room for columns, each container is a row. */
-  @container (max-width: 26em) {
+  @container (max-width: 36em) {
     .containers {
       grid-auto-flow: row;
     }

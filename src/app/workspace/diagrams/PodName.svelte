@@ -1,17 +1,8 @@
 <script lang="ts">
-  /** A Pod's name, cut in the middle if necessary, because its end tells it from its siblings. */
-  let { name }: { name: string } = $props();
+  /** A Pod's name without its template's hash. It wraps, so the workload's name is never cut. */
+  import { shortPodName } from '../../../scene/text.ts';
 
-  const END_LENGTH = 5;
+  let { name }: { name: string } = $props();
 </script>
 
-<b class="mono"><span class="cut">{name.slice(0, -END_LENGTH)}</span>{name.slice(-END_LENGTH)}</b>
-
-<style>
-  b {
-    display: flex;
-    align-items: baseline;
-    min-width: 0;
-    white-space: nowrap;
-  }
-</style>
+<b class="mono" title={name}>{shortPodName(name)}</b>

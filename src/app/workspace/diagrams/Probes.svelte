@@ -47,49 +47,49 @@
         {#each container.probes as track (track.type)}
           {@const { failures, failureThreshold: threshold } = track}
           <div class="probe {TONES[track.state] ?? ''}">
-            <div class="row">
-              <b>{words.types[track.type]}</b>
-              <span class="mono cut quiet">{track.check}</span>
-              <span class="end quiet small">{words.every(track.periodSeconds)}</span>
+            <div class="row type">
+              <b>{words.types[track.type]}</b><span class="quiet small">
+                {words.every(track.periodSeconds)}
+              </span>
             </div>
-            <div class="track">
-              <div class="axis" style:--slots={(now - data.from) / 1000 / track.periodSeconds}>
-                {#each container.starts as { at }, i (i)}
-                  <span class="start" style:left={left(at)}></span>
-                {/each}
-                {#each track.attempts as { at, result } (at)}
-                  <span class="attempt" style:left={left(at)}>{@render mark(result)}</span>
-                {/each}
-              </div>
-              <div class="counter" class:toned={failures > 0} class:quiet={failures === 0}>
-                <span class="cells">
-                  {#if threshold > MAX_CELLS}
-                    <i style:--filled="{(100 * failures) / threshold}%"></i>
-                  {:else}
-                    {#each { length: threshold }, i (i)}
-                      <i style:--filled={i < failures ? '100%' : '0%'}></i>
-                    {/each}
-                  {/if}
-                </span>
-                <span class="small number">
-                  {words.failures}
-                  {Math.min(failures, threshold)}/{threshold}
-                </span>
-              </div>
+            <span class="check mono cut quiet" title={track.check}>{track.check}</span>
+            <div class="axis" style:--slots={(now - data.from) / 1000 / track.periodSeconds}>
+              {#each container.starts as { at }, i (i)}
+                <span class="start" style:left={left(at)}></span>
+              {/each}
+              {#each track.attempts as { at, result } (at)}
+                <span class="attempt" style:left={left(at)}>{@render mark(result)}</span>
+              {/each}
             </div>
-            {#if words.state(track)}<div class="toned small">{words.state(track)}</div>{/if}
-            {#if track.message}<div class="quiet small cut" title={track.message}>
-                {track.message}
-              </div>{/if}
+            <div class="counter" class:toned={failures > 0} class:quiet={failures === 0}>
+              <span class="cells">
+                {#if threshold > MAX_CELLS}
+                  <i style:--filled="{(100 * failures) / threshold}%"></i>
+                {:else}
+                  {#each { length: threshold }, i (i)}
+                    <i style:--filled={i < failures ? '100%' : '0%'}></i>
+                  {/each}
+                {/if}
+              </span>
+              <span class="small number">
+                {words.failures}
+                {Math.min(failures, threshold)}/{threshold}
+              </span>
+            </div>
+            <div class="verdict row small">
+              {#if words.state(track)}<span class="toned">{words.state(track)}</span>{/if}
+              {#if track.message}<span class="quiet cut" title={track.message}>
+                  {track.message}
+                </span>{/if}
+            </div>
           </div>
         {/each}
       {/each}
-      <div class="scale quiet small">
-        <span>{messages.current.ago((now - data.from) / 1000)}</span>
-        <span>{messages.current.now}</span>
-      </div>
     </PodBox>
   {/each}
+  <div class="scale quiet small">
+    <span>{messages.current.ago((now - data.from) / 1000)}</span><span>{messages.current.now}</span>
+  </div>
   <div class="legend quiet small">
     <span>{@render mark('success')}{words.results.success}</span>
     <span>{@render mark('failure')}{words.results.failure}</span>
@@ -106,25 +106,36 @@
     --counter: 6.4em;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.5em;
+    gap: 0.25em;
   }
   .probe {
-    margin-top: 0.3em;
-    padding-top: 0.3em;
+    display: grid;
+    grid-template: 'type type' 'check check' 'axis counter' 'verdict verdict' / minmax(0, 1fr) var(
+        --counter
+      );
+    align-items: baseline;
+    margin-top: 0.15em;
+    padding-top: 0.15em;
     border-top: 1px solid var(--hairline);
   }
   b {
     flex: none;
     font-weight: 600;
   }
-  .track {
-    display: flex;
-    align-items: center;
+  .type {
+    grid-area: type;
+  }
+  .check {
+    grid-area: check;
+  }
+  .verdict {
+    grid-area: verdict;
   }
   .axis {
     position: relative;
-    flex: 1;
-    height: 1.6em;
+    grid-area: axis;
+    align-self: center;
+    height: 1.3em;
     margin: 0 0.8em 0 0.3em;
     background: linear-gradient(var(--rim), var(--rim)) center / 100% 1px no-repeat;
   }
@@ -159,8 +170,8 @@
     position: absolute;
   }
   .counter {
-    flex: none;
-    width: var(--counter);
+    grid-area: counter;
+    align-self: start;
     line-height: 1.2;
     text-align: right;
     white-space: nowrap;
@@ -180,7 +191,7 @@
   .scale {
     display: flex;
     justify-content: space-between;
-    margin-right: calc(var(--counter) + 0.8em);
+    margin: 0 calc(var(--counter) + 2.3em) 0 1.2em;
   }
   .legend,
   .legend > span {
@@ -197,5 +208,15 @@
   }
   .legend .start {
     height: 1em;
+  }
+  @container (min-width: 40em) {
+    .probe {
+      grid-template: 'type axis counter' 'check verdict counter' / 26cqw minmax(0, 1fr) var(
+          --counter
+        );
+    }
+    .scale {
+      margin-left: calc(26cqw + 1.2em);
+    }
   }
 </style>

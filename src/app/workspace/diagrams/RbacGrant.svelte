@@ -11,7 +11,7 @@
 
 {#snippet card({ kind, name }: NamedObject, isWrong: boolean)}
   <div class="box card" class:dashed={isWrong} class:wrong={isWrong}>
-    <div class="quiet kind cut">{kind}</div>
+    <div class="quiet small kind">{kind}</div>
     <b class="mono">{name}</b>
   </div>
 {/snippet}
@@ -34,7 +34,11 @@
   <div class="bad toned small"><Sign tone="bad" /> {grant.role.kind} {words.missing}</div>
 {/if}
 {#each grant.rules as fields, i (i)}
-  <div class="rule">
+  <div
+    class="rule"
+    class:elsewhere={grant.otherNamespace}
+    class:refusing={fields.some(({ matches }) => !matches)}
+  >
     {#each fields as field (field.name)}
       <span class="field mono" class:bad={!field.matches}>
         <Sign tone={field.matches ? 'good' : 'bad'} />
@@ -42,9 +46,11 @@
         <span class:toned={!field.matches}>{valuesText(field)}</span>
       </span>
     {/each}
+    {#if i === grant.rules.length - 1 && grant.moreRules > 0}<span class="end quiet small">
+        {words.moreRules(grant.moreRules)}
+      </span>{/if}
   </div>
 {/each}
-{#if grant.moreRules > 0}<div class="quiet small">{words.moreRules(grant.moreRules)}</div>{/if}
 
 <style>
   .chain {
@@ -57,19 +63,19 @@
     flex: 1 1 auto;
     padding: 0.15em 0.4em;
     line-height: 1.2;
-    overflow-wrap: anywhere;
+    min-width: min-content;
   }
   .chain div.box.wrong {
     border-color: var(--failed);
   }
   .kind {
-    font-size: 0.85em;
+    white-space: nowrap;
   }
   .to {
     align-self: center;
     color: var(--quiet);
   }
-  @container (max-width: 27em) {
+  @container (max-width: 30em) {
     .chain {
       flex-direction: column;
       gap: 0;
@@ -95,5 +101,31 @@
     padding: 0.1em 0.4em;
     border-radius: 0.4em;
     background: var(--sunken);
+  }
+  /* In the compact layout, a chain is one line, followed only by what decides the request. */
+  :global([data-compact]) .chain {
+    clear: left;
+    flex-flow: wrap;
+    margin: 0.25em 0 0;
+  }
+  :global([data-compact]) .chain div.box.card {
+    display: flex;
+    flex: 0 1 auto;
+    align-items: baseline;
+    gap: 0.4em;
+    padding-block: 0;
+  }
+  :global([data-compact]) .to {
+    align-self: center;
+    margin: 0;
+    transform: none;
+  }
+  :global([data-compact]) .rule {
+    margin-top: 1px;
+    padding-block: 0;
+  }
+  :global([data-compact]) .elsewhere,
+  :global([data-compact]) .refusing .field:not(.bad) {
+    display: none;
   }
 </style>

@@ -1,12 +1,13 @@
 <script lang="ts">
-  /** Draws a request from top to bottom: its result, then its steps inside the machines that it passed. */
+  /** Draws a request's result, and its steps inside the machines that it passed. */
+  import { shortPodName } from '../../../scene/text.ts';
   import type { PathStep, RequestPathData } from '../../../worker/protocol.ts';
   import type { DrawingProps } from './definition.ts';
   import { chosenRequest } from './earlier.ts';
+  import Headline from './Headline.svelte';
   import { messages } from './messages.ts';
   import { requestPathMessages, resultText, tallyTotal } from './request-path-messages.ts';
   import RequestStep from './RequestStep.svelte';
-  import Sign from './Sign.svelte';
 
   let { data, now, option }: DrawingProps<RequestPathData> = $props();
 
@@ -34,90 +35,136 @@
   });
 </script>
 
-<div class="row">
-  <b class="mono cut">{request.title}</b>
-  <span class="end quiet small">{messages.current.ago((now - request.at) / 1000)}</span>
-</div>
-<div class="result {tone}">
-  <div class="row">
-    <span class="toned status"><Sign {tone} /> {resultText(request)}</span>
-    {#if result.type === 'answered' && result.by}
-      <span class="quiet small cut">{words.by(result.by)}</span>
-    {/if}
-  </div>
-  {#if problem}<div class="small">{words.problem(problem, problem.machine)[1]}</div>{/if}
-</div>
+<Headline
+  request={request.title}
+  {tone}
+  result={resultText(request)}
+  note={result.type === 'answered' && result.by ? words.by(shortPodName(result.by)) : ''}
+  explanation={problem ? words.problem(problem, problem.machine)[1] : ''}
+  ageMs={now - request.at}
+/>
 
-{#each visits as visit, i (i)}
-  <div class="machine">
-    <span class="name small">{visit.machine}</span>
-    <div class="steps">
-      {#each visit.steps as step, j (j)}<RequestStep {step} isFirst={j === 0} />{/each}
+<div class="path">
+  {#each visits as visit, i (i)}
+    <div class="machine">
+      <b class="name small">{visit.machine}</b>
+      <div class="steps">
+        {#each visit.steps as step, j (j)}
+          <div class="hop">
+            {#if j > 0}<span class="join"></span>{/if}<RequestStep {step} />
+          </div>
+        {/each}
+      </div>
     </div>
-  </div>
-  {#if visit.link}
-    <div class="arrow link" class:tunnel={/overlay|forward/.test(visit.link)}>
-      {words.links[visit.link]}
-    </div>
-  {/if}
-{/each}
+    {#if visit.link}
+      <div class="arrow link" class:dashed={/overlay|forward/.test(visit.link)}>
+        {words.links[visit.link]}
+      </div>
+    {/if}
+  {/each}
+</div>
 
 {#if total > 1}
   <div class="tally small">
-    <div class="caption quiet">{words.tally(total)}</div>
+    <span class="quiet">{words.tally(total)}</span>
     {#each tally.slice(0, 8) as { name, count } (name)}
-      <span class="cut" class:mono={name}>{name || words.failed}</span>
       <span class="bar {name ? 'good' : 'bad'}">
-        <i style:width="{(80 * count) / total}%"></i><b class="number">{count}</b>
+        <span class:mono={name}>{shortPodName(name) || words.failed}</span>
+        <i style:width="{(8 * count) / total}em"></i><b class="number">{count}</b>
       </span>
     {/each}
-    {#if tally.length > 8}
-      <div class="caption quiet">{messages.current.morePods(tally.length - 8)}</div>
-    {/if}
+    {#if tally.length > 8}<span class="quiet">
+        {messages.current.morePods(tally.length - 8)}
+      </span>{/if}
   </div>
 {/if}
 
 <style>
-  .result {
-    margin: 0.2em 0 0.9em;
-    padding-left: 0.6em;
-    border-left: 3px solid var(--tone);
-    overflow-wrap: anywhere;
+  .path,
+  .machine,
+  .steps,
+  .hop {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
   }
-  .status {
-    max-width: 100%;
-    flex: none;
+  .path {
+    margin-block: auto;
   }
-  .machine {
-    position: relative;
+  .path > div.machine {
+    gap: 0.2em 0.4em;
+    padding: 0.25em 0.5em;
+    border-radius: 0.6em;
   }
-  .name {
-    position: absolute;
-    top: -0.75em;
-    right: 0.9em;
-    padding: 0 0.4em;
-    border-radius: 0.4em;
-    background: var(--paper);
-    font-weight: 600;
-  }
-  .steps {
-    padding-top: 0.3em;
-  }
-  .link {
+  .path > div.link {
     --tone: var(--hue-3);
+    min-height: 0;
+    padding-block: 0;
   }
-  .arrow.link.tunnel {
-    border-left-style: dashed;
+  .join {
+    flex: none;
+    align-self: center;
+    width: 0.9em;
+    height: 0.9em;
+    background: var(--hue-3);
+    clip-path: polygon(0 43%, 50% 43%, 50% 15%, 100% 50%, 50% 85%, 50% 57%, 0 57%);
+    rotate: 90deg;
+  }
+  /* Each machine is a column. In the compact layout, it is a row. */
+  @container (min-width: 40em) {
+    :global([data-compact]) :is(.machine, .steps, .hop) {
+      flex-direction: row;
+      align-items: center;
+    }
+    :global([data-compact]) .name {
+      flex: 0 0 4.8em;
+      min-width: 0;
+    }
+    :global([data-compact]) .steps {
+      flex: 1;
+      flex-wrap: wrap;
+      row-gap: 0.25em;
+    }
+    :global([data-compact]) .join {
+      rotate: none;
+    }
+    :global(.drawing:not([data-compact])) .path {
+      flex-direction: row;
+    }
+    :global(.drawing:not([data-compact])) .path > .machine {
+      flex: 1 1 auto;
+      min-width: min-content;
+      padding-bottom: 0.5em;
+    }
+    :global(.drawing:not([data-compact])) .steps {
+      margin-inline: auto;
+    }
+    :global(.drawing:not([data-compact])) .hop :global(:is(b, .endpoint, .lookup)) {
+      white-space: nowrap;
+    }
+    :global(.drawing:not([data-compact])) .path > div.link {
+      flex: none;
+      align-self: start;
+      width: min-content;
+      margin: 1em 0 0;
+      padding: 0.3em 0.4em 0;
+      border-width: 1.5px 0 0;
+      border-top-style: solid;
+      text-align: center;
+    }
+    :global(.drawing:not([data-compact])) .path > div.link.dashed {
+      border-top-style: dashed;
+    }
+    :global(.drawing:not([data-compact])) .link::after {
+      inset: calc(-0.25em - 0.75px) -0.1em auto auto;
+      rotate: -90deg;
+    }
   }
   .tally {
-    display: grid;
-    grid-template-columns: minmax(0, auto) minmax(35%, 1fr);
-    align-items: center;
-    gap: 0 0.6em;
-    margin-top: 0.6em;
-  }
-  .caption {
-    grid-column: 1 / -1;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1.2em;
+    margin-top: 0.4em;
   }
   .bar {
     display: flex;

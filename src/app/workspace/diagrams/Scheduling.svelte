@@ -7,7 +7,7 @@
   import { requestDraw } from '../cluster-view/render-loop.ts';
   import type { DrawingProps } from './definition.ts';
   import { messages } from './messages.ts';
-  import PodBox from './PodBox.svelte';
+  import PodName from './PodName.svelte';
   import {
     filterCounts,
     outcomeText,
@@ -23,10 +23,9 @@
   const { ranking } = $derived(data);
   const plugins = $derived(Object.keys(ranking[0]?.scores ?? {}));
   /** The plugins whose scores differ between the nodes. Only they decide. */
-  const differing = $derived(
+  const deciding = $derived(
     plugins.filter((plugin) => new Set(ranking.map(({ scores }) => scores[plugin])).size > 1),
   );
-  const deciding = $derived(differing.length > 0 ? differing : plugins);
   const partsOf = ({ total, scores }: SchedulingData['ranking'][number]): number[] => {
     const parts = deciding.map((plugin) => scores[plugin] ?? 0);
     return [parts.reduce((rest, part) => rest - part, total), ...parts];
@@ -51,98 +50,86 @@
   });
 </script>
 
-<div class="subject">
-  <PodBox pod={data.pod}><div class="small quiet">{requestsText(data)}</div></PodBox>
-</div>
-
-<div class="row heading">
-  <b>{words.filter}</b>
-  <span class="end quiet small">{messages.current.ago((now - data.at) / 1000)}</span>
-</div>
-{#each filterCounts(data) as { reason, count } (reason)}
-  <div class="row small">
-    <Sign tone={reason ? 'bad' : 'good'} /><b class="number">{count}</b>
-    <span class="reason">{reason || words.passed}</span>
+<div class="parts">
+  <div class="part">
+    <span><PodName name={data.pod.name} /> {data.pod.status}</span>
+    <span class="quiet">{requestsText(data)}</span>
+    <span class="quiet number">{messages.current.ago((now - data.at) / 1000)}</span>
   </div>
-{/each}
-
-{#if data.chosen}<div class="heading"><b>{words.score}</b></div>{/if}
-{#each ranking as node (node.machine)}
-  <div class="row small" class:good={node.machine === data.chosen}>
-    <span class="cut" class:toned={node.machine === data.chosen}>{node.machine}</span>
-    <b class="end number">{node.total}</b>
-  </div>
-  <div class="stack" style:width="{(100 * node.total) / (ranking[0]?.total || 1)}%">
-    {#each partsOf(node) as part, i (i)}
-      {#if part > 0}<i style:flex={part} style:background={colourOf(i)}></i>{/if}
+  <div class="part">
+    <b>{words.filter}</b>
+    {#each filterCounts(data) as { reason, count } (reason)}
+      <span>
+        <Sign tone={reason ? 'bad' : 'good'} /><b class="number">{count}</b>{reason || words.passed}
+      </span>
     {/each}
   </div>
-{/each}
-{#each deciding as plugin, i (plugin)}
-  <div class="row small plugin">
-    <i class="swatch" style:background={colourOf(i + 1)}></i>
-    <span class="cut">{plugin.replace('NodeResourcesBalanced', 'Balanced')}</span>
-    <span class="end quiet number">{ranking.map(({ scores }) => scores[plugin]).join(' · ')}</span>
-  </div>
-{/each}
-{#if deciding.length > 0 && deciding.length < plugins.length}
-  <div class="row small quiet">
-    <i class="swatch" style:background={colourOf(0)}></i>{words.same(
-      plugins.length - deciding.length,
-    )}
-  </div>
-{/if}
-{#if outcomeText(data)}
-  <div class="small outcome" class:bad={!data.chosen} class:toned={!data.chosen}>
-    {outcomeText(data)}
-  </div>
-{/if}
-
-<div class="heading quiet small">{words.bars}</div>
-<div class="legend small">
-  {#each Object.entries(words.legend) as [part, name] (part)}
-    {#if part !== 'used' || data.nodes[0]?.used}<span>
-        <i class="swatch {part}"></i>{name}
+  <div class="part">
+    {#if data.chosen}<b>{words.score}</b>{/if}
+    {#each ranking as node (node.machine)}
+      <span class="good" class:toned={node.machine === data.chosen}>
+        {node.machine}
+        <span class="stack" style:width="{(3 * node.total) / (ranking[0]?.total || 1)}em">
+          {#each partsOf(node) as part, i (i)}
+            {#if part > 0}<i style:flex={part} style:background={colourOf(i)}></i>{/if}
+          {/each}
+        </span>
+        <b class="number">{node.total}</b>
+      </span>
+    {/each}
+    {#each deciding as plugin, i (plugin)}
+      <span class="quiet number">
+        <i class="swatch" style:background={colourOf(i + 1)}></i>
+        {plugin.replace('NodeResourcesBalanced', 'Balanced')}
+        {ranking.map(({ scores }) => scores[plugin]).join(' · ')}
+      </span>
+    {/each}
+    {#if deciding.length < plugins.length}
+      <span class="quiet">
+        <i class="swatch" style:background={colourOf(0)}></i>{words.same(
+          plugins.length - deciding.length,
+        )}
+      </span>
+    {/if}
+    {#if outcomeText(data)}<span class="bad" class:toned={!data.chosen}>
+        {outcomeText(data)}
       </span>{/if}
-  {/each}
+  </div>
+  <div class="part quiet">
+    <span>{words.bars}</span>
+    {#each Object.entries(words.legend) as [part, name] (part)}
+      {#if part !== 'used' || data.nodes[0]?.used}<span>
+          <i class="swatch {part}"></i>{name}
+        </span>{/if}
+    {/each}
+  </div>
 </div>
 
 <style>
-  /* Below the cluster there is room only for a few lines, so the filter comes first. */
-  :global(.below) .subject {
-    display: none;
+  .parts,
+  .part {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.8em;
   }
-  .heading {
-    margin-top: 0.6em;
+  .parts {
+    column-gap: 2em;
   }
-  .reason {
-    min-width: 0;
-    overflow-wrap: anywhere;
+  .part > span {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
   }
   .stack {
     display: flex;
     gap: 1px;
     height: 0.6em;
-    margin-bottom: 0.3em;
-  }
-  .outcome {
-    margin-top: 0.2em;
   }
   .swatch {
     flex: none;
     width: 0.8em;
     height: 0.7em;
     border-radius: 2px;
-  }
-  .legend {
-    display: grid;
-    grid-template-columns: auto auto;
-    gap: 0 0.8em;
-  }
-  .legend span {
-    display: flex;
-    align-items: center;
-    gap: 0.4em;
   }
   .requested {
     background: var(--waterline);

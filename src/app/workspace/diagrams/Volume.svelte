@@ -1,8 +1,9 @@
 <script lang="ts">
   /** Draws the way from a Pod through its claim and PersistentVolume to the files on a node. */
-  import type { VolumeData } from '../../../worker/protocol.ts';
+  import type { VolumeChain, VolumeData } from '../../../worker/protocol.ts';
   import type { DrawingProps } from './definition.ts';
   import { messages } from './messages.ts';
+  import NodeDirectory from './NodeDirectory.svelte';
   import PodBox from './PodBox.svelte';
   import { diskNote, volumeMessages } from './volume-messages.ts';
 
@@ -19,90 +20,90 @@
 </script>
 
 {#snippet heading(kind: string, name: string, status: string)}
+  <div class="quiet small">{kind}</div>
   <div class="row">
-    <span class="kind quiet small">{kind}</span>
-    <b class="mono cut">{name}</b>
+    <b class="mono">{name}</b>
     <span class="end toned small {TONES[status] ?? 'warn'}">
       {status === 'Missing' ? words.missing : status}
     </span>
   </div>
 {/snippet}
 
+{#snippet users({ pods, morePods, mountPaths }: VolumeChain)}
+  <div class="stack">
+    {#each pods as pod (pod.uid)}<PodBox {pod} />{:else}
+      <div class="box dashed quiet small">{words.noPod}</div>
+    {/each}
+    {#if morePods > 0}<div class="quiet small">{messages.current.morePods(morePods)}</div>{/if}
+  </div>
+  <div class="arrow" class:dashed={mountPaths.length === 0}>
+    {#if mountPaths.length > 0}
+      <span>{words.mounts} <b class="mono">{mountPaths.join(', ')}</b></span>
+    {:else if pods.length > 0}{words.notMounted}{/if}
+  </div>
+{/snippet}
+
 {#each data.chains as chain, i (i)}
-  {@const { type, pods, claim, volume, path, disks } = chain}
+  {@const { type, claim, volume, path, disks } = chain}
+  <!-- Without a claim, the Pod mounts its node's directory directly, and is drawn on that node. -->
+  {@const isOnNode = type !== 'claim' && disks.some(({ hasPod }) => hasPod)}
   <div class="chain">
-    <div class="stack">
-      {#each pods as pod (pod.uid)}<PodBox {pod} />{:else}
-        <div class="box dashed quiet small none">{words.noPod}</div>
-      {/each}
-      {#if chain.morePods > 0}
-        <div class="quiet small">{messages.current.morePods(chain.morePods)}</div>
-      {/if}
-    </div>
-    <div class="arrow" class:dashed={chain.mountPaths.length === 0}>
-      {#if chain.mountPaths.length > 0}
-        <span class="cut">{words.mounts} <b class="mono">{chain.mountPaths.join(', ')}</b></span>
-      {:else if pods.length > 0}{words.notMounted}{/if}
-    </div>
-    {#if type !== 'claim'}<div class="box">{words.lifetimes[type]}</div>
-    {:else}
-      {#if claim}
-        <div class="box" class:dashed={claim.status === 'Missing'}>
-          {@render heading('PersistentVolumeClaim', claim.name, claim.status)}
-          <div class="quiet small cut">{claim.details}</div>
-        </div>
-      {:else}<div class="box dashed quiet small">{words.noClaim}</div>{/if}
-      <div class="arrow" class:dashed={!claim || !volume || claim.status === 'Missing'}>
-        {#if claim && volume}{claim.status === 'Missing' ? words.released : words.bound}{/if}
-      </div>
-      {#if volume}
-        <div class="box">
-          {@render heading('PersistentVolume', volume.name, volume.status)}
-          <div class="quiet small cut">
-            {volume.capacity} · {words.policy(volume.reclaimPolicy)}
+    {#if type === 'claim'}
+      <div class="flow">
+        {@render users(chain)}
+        {#if claim}
+          <div class="box" class:dashed={claim.status === 'Missing'}>
+            {@render heading('PersistentVolumeClaim', claim.name, claim.status)}
+            <div class="quiet small">{claim.details}</div>
           </div>
+        {:else}<div class="box dashed quiet small">{words.noClaim}</div>{/if}
+        <div class="arrow" class:dashed={!claim || !volume || claim.status === 'Missing'}>
+          {#if claim && volume}{claim.status === 'Missing' ? words.released : words.bound}{/if}
         </div>
-      {:else}
-        <div class="box dashed small">
-          {words.noVolume}
-          <div class="quiet">{claim?.message}</div>
-        </div>
-      {/if}
+        {#if volume}
+          <div class="box volume">
+            {@render heading('PersistentVolume', volume.name, volume.status)}
+            <div class="quiet small">{volume.capacity} · {words.policy(volume.reclaimPolicy)}</div>
+          </div>
+        {:else}
+          <div class="box volume dashed small">
+            {words.noVolume}
+            <div class="quiet">{claim?.message}</div>
+          </div>
+        {/if}
+      </div>
+    {:else if isOnNode}<div class="lifetime">{words.lifetimes[type]}</div>
+    {:else}
+      <div class="flow">
+        {@render users(chain)}
+        <div class="box volume">{words.lifetimes[type]}</div>
+      </div>
     {/if}
     {#if path !== ''}
-      <div class="arrow" class:dashed={disks.length === 0}>
-        <span class="cut" title={path}>{words.storedIn} <b class="mono">{path}</b></span>
-      </div>
+      {#if !isOnNode}<div class="arrow stored" class:dashed={disks.length === 0}>
+          {words.storedIn}
+        </div>{/if}
       <div class="disks">
         {#each disks as disk (disk.node)}
           {@const note = diskNote(chain, disk)}
-          <div class="machine" class:dashed={!disk.isOn || (note !== '' && !disk.hasPod)}>
-            <div class="row">
-              <span class="kind quiet small">{type === 'memory' ? words.memory : words.disk}</span>
-              <b class="cut">{disk.node}</b>
+          <div class="machine" class:dashed={!disk.isOn}>
+            <div class="row node">
+              {#if !isOnNode}<span class="quiet small">
+                  {type === 'memory' ? words.memory : words.disk}
+                </span>{/if}
+              <b>{disk.node}</b>
+              {#if !disk.isOn}<span class="bad toned small">{words.off}</span>{/if}
+              {#if note}<span class="end toned small {disk.hasPod ? 'good' : 'warn'}">
+                  {note}
+                </span>{/if}
             </div>
-            {#if !disk.isOn}<div class="bad toned small">{words.off}</div>{/if}
-            {#each disk.directory?.files ?? [] as { name, lastLine } (name)}
-              <div class="file">
-                <svg viewBox="0 0 12 12">
-                  <path
-                    d={name.endsWith('/')
-                      ? 'M1 2.500h4l1 1.500h5v6H1z'
-                      : 'M2.500 1h4.500l2.500 2.500V11h-7zM7 1v2.500h2.500'}
-                  />
-                </svg>
-                <b class="mono cut">{name}</b>
-                <span class="text mono quiet cut">{lastLine}</span>
-              </div>
-            {:else}
-              <div class="quiet small">{disk.directory ? words.noFiles : words.noDirectory}</div>
-            {/each}
-            {#if disk.directory?.moreFiles}
-              <div class="quiet small">{words.moreFiles(disk.directory.moreFiles)}</div>
-            {/if}
-            {#if note}<div class="toned small" class:good={disk.hasPod}>{note}</div>{/if}
+            {#if isOnNode && disk.hasPod}{@render users(chain)}{/if}
+            <NodeDirectory {path} directory={disk.directory} />
           </div>
-        {:else}<div class="box dashed quiet small">{words.noDisk}</div>{/each}
+        {:else}<div class="box dashed quiet small">
+            <div class="mono">{path}</div>
+            {words.noDisk}
+          </div>{/each}
       </div>
     {/if}
   </div>
@@ -111,8 +112,8 @@
 
 <style>
   .chain + .chain {
-    margin-top: 0.8em;
-    padding-top: 0.8em;
+    margin-top: 0.4em;
+    padding-top: 0.4em;
     border-top: 1px solid var(--hairline);
   }
   .stack {
@@ -120,43 +121,41 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 0.25em;
   }
-  .box.none {
-    border-radius: 1.1em;
-  }
-  .kind {
-    flex: none;
-  }
   .arrow b {
     color: var(--ink);
-    font-size: 1em;
     font-weight: 500;
+  }
+  .lifetime {
+    margin-bottom: 0.4em;
+    font-weight: 600;
   }
   .disks {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(9em, 1fr));
-    gap: 0.4em;
+    grid-template-columns: repeat(auto-fit, minmax(13em, 1fr));
+    gap: 0.6em;
   }
-  .file {
+  .machine {
     display: flex;
-    align-items: center;
-    gap: 0.4em;
-    margin-top: 0.2em;
-    padding: 0.1em 0.4em;
-    border: 1px solid var(--rim);
-    border-radius: 0.3em;
-    background: var(--raised);
+    flex-direction: column;
   }
-  .text {
-    flex: 1;
-  }
-  svg {
-    flex: none;
-    width: 1em;
-    fill: none;
-    stroke: var(--quiet);
-    stroke-linejoin: round;
+  .node {
+    margin-bottom: auto;
+    padding-bottom: 0.3em;
   }
   p {
     margin: 0.4em 0 0;
+  }
+  @container (min-width: 40em) {
+    .chain .flow > .box {
+      min-width: min-content;
+    }
+    .chain .flow > .volume {
+      flex: 0 0 28%;
+      align-self: stretch;
+      overflow-wrap: anywhere;
+    }
+    .chain .arrow.stored {
+      margin-left: 78%;
+    }
   }
 </style>

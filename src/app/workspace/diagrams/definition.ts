@@ -20,7 +20,7 @@ export interface DiagramMessages<Data> {
   readonly title: string;
   /** One sentence that says what to do, while there is nothing to draw. */
   readonly empty: string;
-  /** The labels of buttons below the drawing, of which the user can choose one or none. */
+  /** The labels of buttons above the drawing, of which the user can choose one or none. */
   readonly options?: {
     readonly label: string;
     readonly names: Readonly<Record<string, string>>;
@@ -30,7 +30,7 @@ export interface DiagramMessages<Data> {
 }
 
 interface DiagramBehavior<Data> {
-  /** Whether it is only the legend of a drawing in the cluster view, and needs little width. */
+  /** Whether it is only the legend of a drawing in the cluster view, shown as a strip below it. */
   readonly isLegend?: boolean;
   /** Whether the drawing has its own controls and text form, so that screen readers must reach it. */
   readonly isInteractive?: boolean;

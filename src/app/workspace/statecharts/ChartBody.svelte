@@ -4,6 +4,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Scroller from '../diagrams/Scroller.svelte';
   import {
     armedStates,
     isSameScope,
@@ -32,13 +33,13 @@
     isText?: boolean;
     /** An audience window has no controls. */
     isReadOnly?: boolean;
-    /** The height that the drawing should fill when it is beside the text. */
+    /** The height that the drawing should fill. With it, the drawing comes first. */
     maxHeight?: number | undefined;
     onenlarge?: (() => void) | undefined;
   } = $props();
 
   /** From this width in pixels on, the text is beside the drawing. */
-  const BESIDE_WIDTH = 520;
+  const BESIDE_WIDTH = 560;
 
   let width = $state(0);
   let pointed = $state<string | undefined>();
@@ -71,7 +72,8 @@
       .filter((each) => isSameScope(each.scope, scope))
       .map(({ state }) => state),
   );
-  const isBeside = $derived(width >= BESIDE_WIDTH && !isText);
+  const hasHeight = $derived(maxHeight !== undefined);
+  const isBeside = $derived(hasHeight && width >= BESIDE_WIDTH && !isText);
   const explained = $derived(
     shape.states.find(({ id }) => id === pointed) ?? shape.states.find(({ id }) => id === last?.to),
   );
@@ -91,7 +93,7 @@
   }
 </script>
 
-<div class="statechart" class:beside={isBeside} data-chart={shape.id} bind:clientWidth={width}>
+{#snippet controls()}
   <div class="controls">
     {#if owner.scopes.length > 1 && !isReadOnly}
       <div class="charts" role="group" aria-label={text.chooseChart}>
@@ -137,6 +139,9 @@
       </label>
     {/if}
   </div>
+{/snippet}
+
+{#snippet lastTransition()}
   <div class="last" class:paused={hit}>
     <p role="status">
       {#if hit}
@@ -153,19 +158,9 @@
       </p>
     {:else}<p class="quiet">{scope.isOwnOnly ? text.nothingOfMine : text.nothingYet}</p>{/if}
   </div>
-  <div class="picture">
-    {#if !isText}
-      <StateGraph
-        {data}
-        {words}
-        {armed}
-        steps={instance?.steps ?? []}
-        maxHeight={isBeside ? maxHeight : undefined}
-        onpoint={(state) => (pointed = state)}
-        ontoggle={toggle}
-      />
-    {/if}
-  </div>
+{/snippet}
+
+{#snippet details()}
   <div class="details">
     {#if !isText}
       <p class="legend quiet">
@@ -193,42 +188,65 @@
       {#each describeChart(data, instance, words) as line, index (index)}<li>{line}</li>{/each}
     </ul>
   </div>
+{/snippet}
+
+{#snippet explanation()}
+  <div class="explanation">
+    {@render lastTransition()}{#if hasHeight}{@render controls()}{/if}{@render details()}
+  </div>
+{/snippet}
+
+<div class="statechart" class:beside={isBeside} data-chart={shape.id} bind:clientWidth={width}>
+  {#if !hasHeight}{@render controls()}{/if}
+  <div class="picture">
+    {#if !isText}
+      <StateGraph
+        {data}
+        {words}
+        {armed}
+        steps={instance?.steps ?? []}
+        {maxHeight}
+        onpoint={(state) => (pointed = state)}
+        ontoggle={toggle}
+      />
+    {/if}
+  </div>
+  {#if isBeside}
+    <div class="side" style:height="{maxHeight}px">
+      <Scroller label={words.name}>{@render explanation()}</Scroller>
+    </div>
+  {:else}{@render explanation()}{/if}
 </div>
 
 <style>
+  .statechart,
+  .explanation,
+  .controls {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.4em 0.6em;
+  }
   .statechart {
     position: relative;
-    display: grid;
-    grid-template: 'controls' 'picture' 'last' 'details' / minmax(0, 1fr);
-    gap: 0.5em 1em;
     line-height: var(--leading);
   }
   .beside {
-    grid-template:
-      'picture controls' auto
-      'picture last' auto
-      'picture details' 1fr / minmax(330px, 3fr) minmax(0, 2fr);
-  }
-  .controls {
-    grid-area: controls;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.3em;
+    grid-template-columns: minmax(390px, 3fr) minmax(0, 2fr);
   }
   .picture {
-    grid-area: picture;
-    align-self: start;
+    align-self: center;
   }
-  .beside .picture {
-    position: sticky;
-    top: 0;
+  .side {
+    --leading: 1.35;
+    display: flex;
+    line-height: var(--leading);
   }
-  .details {
-    grid-area: details;
+  .side label {
+    flex-wrap: wrap;
+    gap: 0 0.5em;
   }
   /* A minimum height, so that the list below stays in place while sentences change. */
   .last {
-    grid-area: last;
     min-height: calc(4em * var(--leading));
     padding-left: 0.6em;
     border-left: 3px solid var(--accent);
@@ -254,6 +272,7 @@
   .last code {
     display: block;
     color: var(--quiet);
+    font-size: 0.86em;
   }
   .charts {
     display: flex;
@@ -286,6 +305,7 @@
     white-space: nowrap;
   }
   select {
+    max-width: 100%;
     min-width: 0;
     padding: 0.2em;
     border: 1px solid var(--rim);
@@ -307,7 +327,7 @@
     border-radius: 1em;
     background: var(--ink);
     color: var(--paper);
-    font-size: 0.85em;
+    font-size: 0.94em;
     font-weight: 700;
   }
   .text-form:not(.unseen) {

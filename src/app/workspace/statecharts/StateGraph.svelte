@@ -3,7 +3,7 @@
   import type { ChartStep, StatechartData } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { eventOf } from './describe.ts';
-  import { type Edge, headOf, pathOf } from './layout.ts';
+  import { type ChartLayout, type Edge, headOf, pathOf } from './layout.ts';
   import { layoutOf } from './layouts.ts';
   import { messages } from './messages.ts';
   import type { ChartDictionary } from './dictionary.ts';
@@ -31,22 +31,30 @@
   /** The font size for which the layout's pixels are meant. */
   const BASE_SIZE = 13;
   const MAX_SCALE = 2.4;
+  /** The scale at which a state's id has 11 px. */
+  const ID_SCALE = 11 / 9.5;
 
   let width = $state(0);
   let tenLetters = $state(130);
 
-  const narrow = $derived(layoutOf(data.shape, i18n.language, false));
-  const limit = $derived(maxHeight < Infinity ? MAX_SCALE : tenLetters / 10 / BASE_SIZE);
-  const scaleOf = ({ bounds }: typeof narrow): number =>
-    Math.min(limit, width / bounds.width, maxHeight / bounds.height);
+  const fontScale = $derived(tenLetters / 10 / BASE_SIZE);
+  const limit = $derived(maxHeight < Infinity ? MAX_SCALE : fontScale);
+  const scaleOf = ({ bounds }: ChartLayout): number =>
+    Math.min(limit, width / bounds.width, Math.max(1, maxHeight / bounds.height));
+  const isLow = $derived(
+    layoutOf(data.shape, i18n.language, false).bounds.height * fontScale > maxHeight,
+  );
+  const narrow = $derived(layoutOf(data.shape, i18n.language, false, isLow));
   /** The wide layout has room for more labels. It is used unless that makes the text smaller. */
   const layout = $derived.by(() => {
     if (width < 1.2 * narrow.bounds.width * scaleOf(narrow)) return narrow;
-    const wide = layoutOf(data.shape, i18n.language, true);
-    return scaleOf(wide) >= 0.9 * scaleOf(narrow) ? wide : narrow;
+    const wide = layoutOf(data.shape, i18n.language, true, isLow);
+    const fits = wide.bounds.height <= Math.max(maxHeight, narrow.bounds.height);
+    return fits && scaleOf(wide) >= Math.max(1, 0.9 * scaleOf(narrow)) ? wide : narrow;
   });
   const { bounds } = $derived(layout);
   const scale = $derived(scaleOf(layout));
+  const hasIds = $derived(!isLow && (maxHeight === Infinity || scale >= ID_SCALE));
   const last = $derived(steps.at(-1));
   const visited = $derived(new Set(steps.flatMap(({ from, to }) => [from, to])));
 
@@ -142,7 +150,7 @@
           <b>{name}{hasLoop ? ' ↻' : ''}</b>
           {#if entries > 0}<span class="entries number">×{shorten(entries)}</span>{/if}
         </span>
-        <code>{id}</code>
+        {#if hasIds}<code>{id}</code>{/if}
         {#if count > 0}<span class="count number">{shorten(count)}</span>{/if}
         {#if armed.includes(id)}<span class="mark"></span>{/if}
       </button>
@@ -193,8 +201,9 @@
   .label {
     position: absolute;
     overflow: hidden;
-    font-size: 10.5px;
+    font-size: 11px;
     line-height: 13px;
+    letter-spacing: -0.025em;
     text-overflow: ellipsis;
     white-space: nowrap;
     pointer-events: none;
@@ -237,7 +246,7 @@
     font-weight: 600;
   }
   .entries {
-    font-size: 10.5px;
+    font-size: 11px;
   }
   code {
     display: block;
@@ -262,7 +271,7 @@
     padding: 0 4px;
     background: var(--ink);
     color: var(--paper);
-    font-size: 10.5px;
+    font-size: 11px;
     font-weight: 700;
     line-height: 15px;
     text-align: center;

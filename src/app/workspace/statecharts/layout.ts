@@ -8,8 +8,11 @@ import { PORT_X, routeLinks } from './router.ts';
 const UNIT = 8;
 const BOX = { width: 18, height: 4 };
 const ROW_GAP = 3;
+/** A low layout's boxes have one line, without the state's id. */
+const LOW = { height: 3, rowGap: 2, stub: 1.375 };
 const MARGIN = 3;
 const GUTTER = { narrow: 5, wide: 14 };
+/** A label has 11 px, but its letters are set as closely as at this size. */
 const LABEL = { size: 10.5, height: 13, padding: 4 };
 
 export interface StateBox extends Box {
@@ -44,8 +47,9 @@ export function layOutChart(
   shape: ChartShape,
   labelOf: (connection: Connection) => string,
   isWide: boolean,
+  isLow: boolean,
 ): ChartLayout {
-  const boxes = placeStates(shape, isWide ? GUTTER.wide : GUTTER.narrow);
+  const boxes = placeStates(shape, isWide ? GUTTER.wide : GUTTER.narrow, isLow);
   const boxOf = (id: string) => boxes.find((box) => box.id === id) as StateBox;
   const connections = connectionsOf(shape);
   const stubs = connections.filter(({ from }) => from === '' || from === '*');
@@ -58,13 +62,16 @@ export function layOutChart(
   });
   const size = {
     x: Math.max(...boxes.map(({ x }) => x)) + BOX.width + MARGIN,
-    y: Math.max(...boxes.map(({ y }) => y)) + BOX.height + MARGIN,
+    y: Math.max(...boxes.map(({ y, height }) => y + height)) + MARGIN,
   };
   const routes = routeLinks(links, boxes, reserved, size);
   const lines = [
     ...stubs.map((stub) => {
       const { x, y } = boxOf(stub.to);
-      return { ...stub, points: [y - 2, y].map((end) => toPixels({ x: x + PORT_X, y: end })) };
+      return {
+        ...stub,
+        points: [y - (isLow ? LOW.stub : 2), y].map((end) => toPixels({ x: x + PORT_X, y: end })),
+      };
     }),
     ...links.map((link) => ({
       ...link.connection,
@@ -80,7 +87,7 @@ export function layOutChart(
   const segments = lines.flatMap(({ points }) => segmentsOf(points));
   const room = isWide
     ? grow(boundsOf(states), 90, 24)
-    : grow(boundsOf([...states, ...segments]), 2, 2);
+    : grow(boundsOf([...states, ...segments]), 2, isLow ? 4 : 2);
   const obstacles = [
     ...states.map((box) => grow(box, 1, 1)),
     // The badge with a state's count.
@@ -102,21 +109,31 @@ export function layOutChart(
       return { ...line, label };
     });
   const labels = edges.flatMap(({ label }) => label ?? []);
-  return { bounds: grow(boundsOf([...states, ...segments, ...labels]), 6, 6), states, edges };
+  return {
+    bounds: grow(boundsOf([...states, ...segments, ...labels]), 6, isLow ? 3 : 6),
+    states,
+    edges,
+  };
 }
 
-function placeStates({ id, states, arrows }: ChartShape, gutter: number): StateBox[] {
+function placeStates(
+  { id, states, arrows }: ChartShape,
+  gutter: number,
+  isLow: boolean,
+): StateBox[] {
   const rows = (placements[id] ?? []).map((row) => row.split(' '));
   for (const state of states) if (!rows.flat().includes(state.id)) rows.push([state.id]);
+  const { height, rowGap } = isLow ? LOW : { height: BOX.height, rowGap: ROW_GAP };
   return rows.flatMap((ids, row) =>
     ids.flatMap((placed, column) =>
       states
         .filter((state) => state.id === placed)
         .map((state) => ({
           ...state,
-          ...BOX,
+          width: BOX.width,
+          height,
           x: MARGIN + column * (BOX.width + gutter),
-          y: MARGIN + row * (BOX.height + ROW_GAP),
+          y: MARGIN + row * (height + rowGap),
           hasLoop: arrows.some(({ from, to }) => from === placed && to === placed),
         })),
     ),

@@ -6,8 +6,13 @@ import type { Language } from '../../../lib/languages.ts';
 
 const layouts = new Map<string, ChartLayout>();
 
-export function layoutOf(shape: ChartShape, language: Language, isWide: boolean): ChartLayout {
-  const key = `${shape.id} ${language} ${isWide}`;
+export function layoutOf(
+  shape: ChartShape,
+  language: Language,
+  isWide: boolean,
+  isLow = false,
+): ChartLayout {
+  const key = `${shape.id} ${language} ${isWide} ${isLow}`;
   const words = dictionaryOf(shape.id, language);
   const { anyState } = chartMessages[language];
   const layout =
@@ -17,6 +22,7 @@ export function layoutOf(shape: ChartShape, language: Language, isWide: boolean)
       ({ from, to, events: [first = '', ...more] }) =>
         `${from === '*' ? anyState : ''}${words.event(first, to).name}${more.length > 0 ? ', …' : ''}`,
       isWide,
+      isLow,
     );
   layouts.set(key, layout);
   return layout;

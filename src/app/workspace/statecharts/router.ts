@@ -66,10 +66,12 @@ function portsOf({ x, y, width, height }: Box): Port[] {
     { x: x + dx, y: y + height, direction: 1, cost: 2 * rank },
     { x: x + dx, y, direction: 3, cost: 2 * rank },
   ]);
-  const along = [2, 1, 3].flatMap((dy) => [
-    { x: x + width, y: y + dy, direction: 0, cost: dy === 2 ? 0 : 2 },
-    { x, y: y + dy, direction: 2, cost: dy === 2 ? 0 : 2 },
-  ]);
+  const along = [2, 1, 3]
+    .filter((dy) => dy < height)
+    .flatMap((dy) => [
+      { x: x + width, y: y + dy, direction: 0, cost: dy === 2 ? 0 : 2 },
+      { x, y: y + dy, direction: 2, cost: dy === 2 ? 0 : 2 },
+    ]);
   return [...across, ...along];
 }
 
