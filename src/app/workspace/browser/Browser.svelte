@@ -138,24 +138,26 @@
     display: flex;
     flex-direction: column;
     overflow: hidden;
+    background: var(--paper);
+    container-type: inline-size;
   }
   .bar {
     display: flex;
     flex: none;
     flex-wrap: wrap;
     align-items: center;
-    gap: 2px;
-    padding: 4px 10px;
+    gap: 0 2px;
+    padding: 2px 4px;
     background: var(--paper);
   }
   .turned :global(svg) {
     transform: scaleX(-1);
   }
   input {
-    flex: 1 1 220px;
+    flex: 1 1 150px;
+    width: 0;
     min-width: 0;
-    max-width: 560px;
-    height: 28px;
+    height: 26px;
     margin: 0 6px;
     padding: 0 12px;
     border: 1px solid var(--hairline);
@@ -182,8 +184,8 @@
   .waiting {
     display: flex;
     flex-wrap: wrap;
-    gap: 16px 48px;
-    padding: 22px 28px;
+    gap: 10px 48px;
+    padding: min(22px, 2.4cqw) min(28px, 3.2cqw);
     overflow: auto;
   }
   h2 {

@@ -2,6 +2,7 @@
   /** The browser's error page, with one sentence that explains the cause. */
   import type { Snippet } from 'svelte';
   import type { LoadFailureCause as Reason } from '../../../worker/protocol.ts';
+  import Scroller from '../diagrams/Scroller.svelte';
   import FailureExplanation from './FailureExplanation.svelte';
   import type { ErrorPageText } from '../../locales/en/browser.ts';
 
@@ -26,47 +27,46 @@
   const [before, after] = $derived(told[1]('\n').split('\n'));
 </script>
 
-<div class="problem" role="alert">
-  <div class="told">
-    <h2>{told[0]}</h2>
-    <p>
-      {before}{#if after !== undefined}<b>{host}</b>{after}{/if}
-    </p>
-    <p class="code">{code}</p>
-    {@render children?.()}
+<Scroller label={told[0]}>
+  <div class="problem" role="alert">
+    <div class="told">
+      <h2>{told[0]}</h2>
+      <p>
+        {before}{#if after !== undefined}<b>{host}</b>{after}{/if}
+      </p>
+      <p class="code">{code}</p>
+      {@render children?.()}
+    </div>
+    {#if why !== undefined}<FailureExplanation {why} {onvisit} />{/if}
   </div>
-  {#if why !== undefined}<FailureExplanation {why} {onvisit} />{/if}
-</div>
+</Scroller>
 
 <style>
   .problem {
-    position: absolute;
-    inset: 0;
     display: flex;
     flex-wrap: wrap;
-    gap: 16px 48px;
+    gap: 10px 48px;
     align-content: flex-start;
-    padding: 22px 28px;
-    overflow: auto;
+    padding: min(22px, 2.4cqw) min(28px, 3.2cqw);
     user-select: text;
   }
   .told {
     flex: 1 1 280px;
-    max-width: 420px;
+    max-width: 4clamp (16px, 3cqw, 20px);
   }
   h2 {
-    margin: 0 0 8px;
+    margin: 0 0 4px;
     font-size: 20px;
     font-weight: 560;
     line-height: 1.3;
   }
   p {
     margin: 0;
-    font-size: var(--type-large);
+    font-size: clamp(var(--type), 2.4cqw, var(--type-large));
     overflow-wrap: anywhere;
   }
   .code {
-    margin-top: 10px;
+    margin-top: 4px;
     color: var(--quiet);
     font-size: var(--type-small);
   }

@@ -39,7 +39,7 @@
   }
   p {
     margin: 0;
-    font-size: var(--type-large);
+    font-size: clamp(var(--type), 2.4cqw, var(--type-large));
   }
   code {
     overflow-wrap: anywhere;

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Names the Pod that served the page, and highlights it in the cluster view. */
   import { onMount } from 'svelte';
+  import { shortPodName } from '../../../scene/text.ts';
   import type { RequestHop } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
@@ -31,18 +32,18 @@
   });
 
   /** Splits off the name's suffix, which distinguishes the Pod from its siblings. */
-  const parts = (name: string): string[] => /^(.*-)([^-]+)$/.exec(name)?.slice(1) ?? ['', name];
+  const parts = (name: string): string[] => /^(.*[-…])([^-]+)$/.exec(name)?.slice(1) ?? ['', name];
 </script>
 
 {#if last !== undefined}
-  {@const [stem, end] = parts(last.name)}
+  {@const [stem, end] = parts(shortPodName(last.name))}
   <p class="answer" role="status">
     <span class="light" aria-hidden="true"></span>
     <span class="unseen">{messages.current.answeredBy}</span>
     <button
       class="pod"
       type="button"
-      title={messages.current.answeredBy}
+      title="{messages.current.answeredBy} {last.name}"
       onclick={() => (world.selected = last.uid)}
       onpointerenter={() => (world.hovered = last.uid)}
       onpointerleave={() => (world.hovered = undefined)}
@@ -51,7 +52,7 @@
     </button>
     <span class="where">{messages.current.on(last.machine)}</span>
     {#if pods.length > 1}<span class="way">
-        {messages.current.through(pods[0]?.name ?? '')}
+        {messages.current.through(shortPodName(pods[0]?.name ?? ''))}
       </span>{/if}
   </p>
 {/if}
@@ -61,13 +62,13 @@
     display: flex;
     flex: 0 1 auto;
     align-items: center;
-    gap: 6px;
+    flex-wrap: wrap;
+    gap: 0 6px;
     min-width: 0;
     margin: 0;
-    padding: 0 10px 0 8px;
-    height: 28px;
+    padding: 0 6px;
     color: var(--quiet);
-    white-space: nowrap;
+    font-size: var(--type-small);
     animation: arrive 900ms var(--ease);
   }
   .light {
@@ -78,15 +79,10 @@
     background: var(--ready);
   }
   .pod {
-    flex: 0 1 auto;
-    min-width: 0;
-    overflow: hidden;
-    color: var(--quiet);
+    min-height: 24px;
+    color: var(--ink);
     font: 12px var(--mono);
-    text-overflow: ellipsis;
-    /* Truncates at the start, so that the suffix stays visible. */
-    direction: rtl;
-    unicode-bidi: plaintext;
+    overflow-wrap: anywhere;
   }
   .pod:hover {
     text-decoration: underline;
@@ -95,11 +91,6 @@
   b {
     color: var(--ink);
     font-weight: 640;
-  }
-  .way {
-    flex: 0 10 auto;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   @keyframes arrive {
     from {

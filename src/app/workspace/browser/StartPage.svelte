@@ -29,7 +29,7 @@
   .start {
     position: absolute;
     inset: 0;
-    padding: 22px 28px;
+    padding: min(22px, 2.4cqw) min(28px, 3.2cqw);
     overflow: auto;
   }
   h2 {

@@ -61,7 +61,7 @@
     text-underline-offset: 3px;
   }
   .file {
-    padding: 22px 28px;
+    padding: min(22px, 2.4cqw) min(28px, 3.2cqw);
     user-select: text;
   }
   h2 {
@@ -71,6 +71,6 @@
   }
   p {
     margin: 0 0 4px;
-    font-size: var(--type-large);
+    font-size: clamp(var(--type), 2.4cqw, var(--type-large));
   }
 </style>

@@ -5,6 +5,7 @@
  * The frame cannot submit forms, so their buttons become such links too.
  */
 import type { PageView, PartView } from '../../../worker/protocol.ts';
+import { compactDashboard } from './dashboard-style.ts';
 import { type FormTarget, linkButtons } from './forms.ts';
 
 /** An address, or the form that a button submits. */
@@ -52,6 +53,7 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
   if (form === 'text') showText(page, text);
   if (form === 'image') showImage(page, text);
   else inlineParts(page, parts);
+  for (const style of selectAll(page, 'style')) compactDashboard(style);
   const hasScripts = page.querySelector('script') !== null;
   const doctype = page.doctype === null && form === 'html' ? '' : '<!DOCTYPE html>';
   const links: LinkTarget[] = [];
