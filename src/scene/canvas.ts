@@ -74,10 +74,11 @@ export function drawDots(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
   palette: Palette,
+  highlighted?: ReadonlySet<string>,
 ): void {
   const batches = new Map<string, Dot[]>();
   for (const dot of dots) {
-    const key = `${dot.look}/${dot.isQuiet}`;
+    const key = `${dot.look}/${highlighted?.has(dot.uid) === false || (dot.isQuiet && /ready|running/.test(dot.look))}`;
     const batch = batches.get(key);
     if (batch === undefined) batches.set(key, [dot]);
     else batch.push(dot);
@@ -92,9 +93,9 @@ function drawBatch(
   key: string,
   palette: Palette,
 ): void {
-  const [look, quiet] = key.split('/') as [DisplayState, string];
+  const [look, faint] = key.split('/') as [DisplayState, string];
   const colour = palette[LOOK_COLOUR[look]] ?? '#888';
-  context.globalAlpha = quiet === 'true' && (look === 'ready' || look === 'running') ? 0.35 : 1;
+  context.globalAlpha = faint === 'true' ? 0.35 : 1;
   const isHollow = look === 'pending' || look === 'pulling' || look === 'creating';
   context.beginPath();
   for (const { x, y, width, height } of batch) {

@@ -1,9 +1,8 @@
 /** Lays out the components in a machine box: the control plane's in rows, daemons at the bottom. */
-import type { ComponentView } from '../worker/protocol.ts';
+import type { ComponentView, MachineView } from '../worker/protocol.ts';
 import type { ComponentGlyph } from './frame.ts';
-import { componentKey, isShortBox } from './frame.ts';
+import { componentKey } from './frame.ts';
 import type { Box } from './geometry.ts';
-import type { MachineBox } from './machine-boxes.ts';
 import { sansWidth } from './text.ts';
 
 /** The rows of the control plane: the API server's clients above it, etcd below. */
@@ -12,33 +11,15 @@ const THREE_ROWS = [
   ['kube-apiserver'],
   ['etcd'],
 ] as const;
-/** The rows used when the height is less than `FLAT`. */
+/** The rows for lower rooms. */
 const TWO_ROWS = [THREE_ROWS[0], [THREE_ROWS[1][0], THREE_ROWS[2][0]]] as const;
-const FLAT = 96;
+const ONE_ROW = [THREE_ROWS.flat()];
 const CONTROL_PLANE: readonly string[] = THREE_ROWS.flat();
 
 export const PILL_HEIGHT = 20;
 
-/**
- * Lays out a machine's components.
- * @param isOpen whether it is expanded, which labels them all.
- */
-export function placeComponents(
-  machineBox: MachineBox,
-  room: Box,
-  footer: Box,
-  isOpen: boolean,
-): ComponentGlyph[] {
-  if (machineBox.detail !== 'full') return [];
-  const { components, name, role } = machineBox.machine;
-  const isControlPlane = (each: ComponentView) =>
-    role === 'control-plane' && CONTROL_PLANE.includes(each.name);
-  const daemons = components.filter((each) => !isControlPlane(each));
-  return [
-    ...placeControlPlane(name, components.filter(isControlPlane), room),
-    ...(isShortBox(machineBox.box) ? [] : placeDaemons(name, daemons, footer, isOpen)),
-  ];
-}
+export const daemonsOf = ({ role, components }: MachineView): ComponentView[] =>
+  components.filter(({ name }) => role !== 'control-plane' || !CONTROL_PLANE.includes(name));
 
 const DAEMONS = ['kubelet', 'borgmaster', 'borglet', 'kube-proxy', 'containerd', 'flanneld'];
 
@@ -57,12 +38,12 @@ const GAP = 8;
 /** The padding on each side of a component's label. */
 const PAD = { least: 7, most: 14 };
 
-function placeControlPlane(
-  machine: string,
-  known: readonly ComponentView[],
+/** Places a control plane's components in as many rows as fit. A row without room for names is left out. */
+export function placeControlPlane(
+  { name: machine, components: known }: MachineView,
   room: Box,
 ): ComponentGlyph[] {
-  const rows = room.height < FLAT ? TWO_ROWS : THREE_ROWS;
+  const rows = room.height >= 96 ? THREE_ROWS : room.height >= 52 ? TWO_ROWS : ONE_ROW;
   const step = room.height / rows.length;
   const height = Math.min(28, step - 6);
   return rows.flatMap((names, row) => {
@@ -73,6 +54,7 @@ function placeControlPlane(
     const isWhole = free(names) >= PAD.least;
     const labels = isWhole ? names : names.map((name) => SHORT[name] ?? name);
     const pad = Math.min(PAD.most, free(labels));
+    if (pad < 2) return [];
     const span = letters(labels) + 2 * pad * labels.length + GAP * (labels.length - 1);
     let x = room.x + (room.width - span) / 2;
     return names.flatMap((name, index): ComponentGlyph[] => {

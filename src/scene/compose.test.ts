@@ -1,12 +1,14 @@
 /** The layout of the cluster view, without a browser. tests/browser checks what is drawn. */
 import { describe, expect, it } from 'vitest';
 import type { ViewUpdate } from '../worker/protocol.ts';
+import { cardArea } from './cards/card-area.ts';
 import { compose } from './compose.ts';
+import { deployment, guestbook, nginx, running } from './fixtures/applications.ts';
 import { machine, pod, threeMachines } from './fixtures/cluster.ts';
 import { ENGLISH } from './fixtures/english.ts';
 import { manyPods, justOpened, midRollout, nodeLost } from './fixtures/sample-states.ts';
-import type { Frame } from './frame.ts';
-import { overlaps } from './geometry.ts';
+import { type Frame, partOf, type ViewState } from './frame.ts';
+import { boundingBox, inset, overlaps } from './geometry.ts';
 import { applyUpdate, emptyModel } from './model.ts';
 import { wrapWords } from './text.ts';
 
@@ -16,9 +18,9 @@ const DESKTOP: Size = [1088, 560];
 const TABLET: Size = [1024, 330];
 const PHONE: Size = [390, 600];
 
-function frameOf(update: ViewUpdate, [width, height]: Size): Frame {
+function frameOf(update: ViewUpdate, [width, height]: Size, more: Partial<ViewState> = {}): Frame {
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
-  const viewState = { expanded: new Set<string>(), messages: ENGLISH };
+  const viewState = { expanded: new Set<string>(), messages: ENGLISH, ...more };
   return compose(applyUpdate(emptyModel(), update), viewport, viewState);
 }
 
@@ -38,14 +40,15 @@ describe.each([DESKTOP, TABLET, PHONE])('a Pod without a node at %i x %i', (...s
     expect(others.filter((other) => overlaps(other.box, box))).toEqual([]);
     expect(box.x).toBeGreaterThan(0);
     expect(box.x + box.width).toBeLessThan(size[0]);
-    // Lines to other Pods start at the bottom of a card and go down.
-    const toOthers = frame.lines.filter(
-      ({ key, kind }) => kind !== 'watches' && key.includes('>') && !key.endsWith(waiting!.key),
+    const pieces = frame.lines.flatMap(({ points = [] }) =>
+      points.map((_point, i) =>
+        boundingBox(points.slice(i, i + 2).map((at) => ({ ...at, width: 0, height: 0 }))),
+      ),
     );
-    expect(toOthers.length).toBeGreaterThan(0);
-    for (const { from } of toOthers) expect(from.y).toBeGreaterThanOrEqual(box.y + box.height);
+    expect(pieces.length).toBeGreaterThan(0);
+    expect(pieces.filter((piece) => overlaps(piece, inset(box, 0.1)))).toEqual([]);
     const own = frame.lines.find(({ key, kind }) => kind === 'owns' && key.endsWith(waiting!.key));
-    expect(own?.to.y).toBe(box.y + box.height);
+    expect([box.y, box.y + box.height]).toContain(own?.to.y);
   });
 
   it('is counted in a note when there are too many', () => {
@@ -86,7 +89,7 @@ it('a crashing Pod keeps its status when the others shrink to their names', () =
   const update = manyPods(16, 2);
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((each, i) => ({ ...each, look: i === 9 ? 'backoff' : 'ready' }) as const);
-  const frame = frameOf({ ...update, pods }, PHONE);
+  const frame = frameOf({ ...update, pods }, [390, 220]);
   const sizesOf = (look: string) =>
     frame.pods.filter((each) => each.pod.look === look).map(({ size }) => size);
   expect(sizesOf('backoff')).toEqual(['medium']);
@@ -112,17 +115,43 @@ it('kube-proxy has a label on every node', () => {
   expect(proxies.map(({ label }) => label)).toEqual(Array(3).fill('kube-proxy'));
 });
 
-it.each([TABLET, PHONE])(
-  'short worker boxes label kube-proxy until Pods need the room: %i x %i',
-  (width) => {
-    const labels = (update: ViewUpdate) =>
-      frameOf(update, [width, width < 400 ? 368 : 310]).components.filter(
-        ({ label }) => label === 'kube-proxy',
-      );
-    expect(labels(manyPods(2, 2))).toHaveLength(2);
-    expect(labels(manyPods(300, 2))).toHaveLength(0);
-  },
-);
+it('workers label kube-proxy until Pods need the room', () => {
+  const labels = (update: ViewUpdate) =>
+    frameOf(update, [390, 338]).components.filter(
+      ({ key, label }) => key.includes('worker') && label === 'kube-proxy',
+    );
+  expect(labels(manyPods(2, 2))).toHaveLength(2);
+  expect(labels(manyPods(12, 2))).toHaveLength(0);
+});
+
+it('the last layout is kept while it fits, if the view asks for that', () => {
+  const [few, more] = [running([nginx(4)]), running([nginx(5)])];
+  const [generous, compact] = [few, more].map((each) => frameOf(each, TABLET).choice);
+  expect(compact).not.toEqual(generous);
+  expect(frameOf(few, TABLET, { kept: compact }).choice).toEqual(compact);
+  expect(frameOf(more, TABLET, { kept: generous }).choice).toEqual(compact);
+});
+
+it.each([
+  [1006, 338],
+  [596, 338],
+])('the guestbook can be told apart at %i x %i', (...size) => {
+  const update = running([nginx(3), ...guestbook()]);
+  const { services, lines, places } = frameOf(update, size, { cardArea });
+  expect(new Set(services.map(({ hue }) => hue)).size).toBe(3);
+  expect(overlaps(inset(places.get('ingress')!, -13), places.get('service-frontend')!)).toBe(true);
+  expect(lines.filter(({ key }) => key.includes('>uid-'))).toEqual([]);
+  const pointed = frameOf(update, size, { hovered: 'uid-redis-follower' });
+  const ends = pointed.lines.flatMap(({ key }) => /(?<=>)uid-.*/.exec(key) ?? []);
+  expect(ends).toHaveLength(2);
+  expect(new Set(ends)).toEqual(pointed.highlighted);
+});
+
+it('a Pod shows a label with a prefix if a selector uses it', () => {
+  const update = running([deployment('web', 1, { 'app.kubernetes.io/name': 'web' })]);
+  const labels = frameOf(update, TABLET).pods.flatMap((each) => partOf(each, 'label')?.text ?? []);
+  expect(labels).toEqual(['…/name=web']);
+});
 
 it.each([
   ['$ kubectl run web --image=nginx', ['$ kubectl', 'run web', '--image=', 'nginx']],

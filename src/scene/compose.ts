@@ -1,153 +1,121 @@
 /** Computes a frame from the model and the viewport. It is pure and runs only when they change. */
-import type {
-  ViewState,
-  FocusGlyph,
-  Frame,
-  MachineGlyph,
-  NoteGlyph,
-  Viewport,
-  WireGlyph,
-} from './frame.ts';
-import type { Box, Point } from './geometry.ts';
-import { placeMachineContents } from './machine-contents.ts';
-import {
-  controlPlaneLinks,
-  ownerLines,
-  podsByRelation,
-  columnTopsOf,
-  selectorLines,
-} from './lines.ts';
+import type { ViewState, FocusGlyph, Frame, NoteGlyph, Viewport, WireGlyph } from './frame.ts';
+import { type Arrangement, arrange, type Contents, EDGE } from './arrangement.ts';
+import { type Box, centreOf } from './geometry.ts';
+import { highlightedPods, isLabelKey } from './highlight.ts';
+import { occupancyOf, placeMachineContents, withFooters } from './machine-contents.ts';
+import { controlPlaneLinks, podsByRelation, relationLines } from './lines.ts';
 import type { SceneModel } from './model.ts';
-import {
-  emptyOwnerArea,
-  ownerAreaItemsOf,
-  isOwnService,
-  placeOwnerArea,
-  ownerAreaHeight,
-  versionsOf,
-  pendingAreaIn,
-  slotsOf,
-} from './owner-area.ts';
+import { placeOwnerArea } from './owner-area.ts';
 import type { MachineBox } from './machine-boxes.ts';
-import { NARROW, sortMachines, placeMachines } from './machine-boxes.ts';
-import { isSystem, sansWidth } from './text.ts';
+import { familiesOf } from './pack.ts';
 import { placePendingPods } from './pending-pods.ts';
+import { podFaces, UNLABELLED } from './pod-face.ts';
+import { placeGrid } from './pod-grid.ts';
+import { isSystem, sansWidth } from './text.ts';
+import { isOwnService, versionsOf, workloadsOf } from './workloads.ts';
 
-export const MARGIN = 18;
-/** The height that machine boxes need on a portrait phone to show Pods with names. */
-const ROOM_FOR_CAPSULES = 200;
 /** Font sizes of the two lines of the introduction. */
 const INTRO_FONT_SIZES = [19, 15];
 
-/** @param added the height of the rows for cards above the owners. It grows until the cards fit. */
-export function compose(
-  model: SceneModel,
-  viewport: Viewport,
-  viewState: ViewState,
-  added = 0,
-): Frame {
+export function compose(model: SceneModel, viewport: Viewport, viewState: ViewState): Frame {
   const { messages, overlay } = viewState;
-  const machines = sortMachines(model.machines.values());
   const cardArea = model.cards.size > 0 ? viewState.cardArea : undefined;
   const related = podsByRelation(model.pods.values());
-  const ownerItems = ownerAreaItemsOf(model);
-  const { origin = { x: MARGIN, y: MARGIN } } = viewport;
-  const machineArea = machineAreaOf(viewport, origin, added);
-  const machineBoxes =
-    overlay?.placeMachines(machines, machineArea) ?? placeMachines(machines, machineArea);
-  const workers = spanOfWorkers(machineBoxes, machineArea);
-  const idle = idleNodeCount(model);
-  const band = { y: origin.y + added, height: ownerAreaHeight(viewport.height) };
-  const over = { ...workers, ...band };
-  const whole = { ...machineArea, ...band };
-  const rooms = { ownerArea: whole, workers: over, machineBoxes, isEmpty: idle !== undefined };
-  const shared = overlay?.share(model, rooms, viewState);
-  const area = shared === undefined ? whole : shared.ownerArea;
-  const slots = slotsOf(ownerItems, related.selectedBy);
-  const ownerArea = area
-    ? placeOwnerArea(
-        ownerItems,
-        area,
-        cardArea?.addSlots(model, slots, area.width) ?? slots,
-        viewState,
-        workers,
-      )
-    : emptyOwnerArea();
-  const {
-    cards = [],
-    notes = [],
-    missing = 0,
-  } = cardArea?.place(model, {
-    whole: { ...whole, y: origin.y },
-    added,
-    shared: area,
-    taken: idle === undefined ? [] : [over],
-    waiting: { ...over, width: 0 },
-    ownerArea,
-    machineBoxes,
-    isOpen: viewState.expanded.has('cards'),
-    isShort: viewport.height < 400,
-  }) ?? {};
-  if (missing > 0) return compose(model, viewport, viewState, added + missing);
-  if (idle !== undefined && area !== undefined) {
-    ownerArea.notes.push(
-      ...introduction(messages.first(idle, model.machines.has('minikube')), over),
-    );
-  }
-  const inside = placeMachineContents(model, machineBoxes, viewport, viewState);
-  const versions = versionsOf(ownerItems);
-  const waiting =
-    area &&
-    placePendingPods(
-      ownerItems.waiting,
-      pendingAreaIn(area, workers, ownerArea, cards, [...ownerArea.notes, ...notes]),
-    );
-  const pods = [...inside.pods, ...(waiting?.pods ?? [])].map((glyph) => {
+  const items = workloadsOf(model, cardArea?.chainsOf(model) ?? [], related.selectedBy);
+  const versions = versionsOf(items);
+  const occupancy = occupancyOf(model, viewState, podFaces(model, versions, messages.standIn));
+  const waiting = familiesOf(
+    [...model.pods.values()].filter((pod) => pod.node === undefined && !isSystem(pod.namespace)),
+  ).flat();
+  const contents = {
+    ...occupancy,
+    model,
+    items,
+    waiting,
+    isIdle: idleNodeCount(model) !== undefined,
+  };
+  const arrangement = arrange(contents, viewport, viewState);
+  const { above, workers, form, choice } = arrangement;
+  const filling = { model, occupancy, form, viewport, viewState };
+  const machineBoxes = withFooters(arrangement.machineBoxes, filling);
+  const inside = placeMachineContents(machineBoxes, filling);
+  const outside = placeOutsideMachines(arrangement, contents, viewState);
+  const pods = [...inside.pods, ...outside.pods].map((glyph) => {
     const version = versions.get(glyph.pod.owner ?? '');
     return version === undefined ? glyph : { ...glyph, version };
   });
-  const marks = {
-    ...inside,
-    pods,
-    owners: ownerArea.owners,
-    services: ownerArea.services,
-    cards,
-    notes: [...inside.notes, ...ownerArea.notes, ...notes, ...(waiting?.notes ?? [])],
-  };
+  const marks = { ...inside, ...outside, pods, notes: [...inside.notes, ...outside.notes] };
   const places = placesOf(marks);
-  const ends = { places, groups: inside.groups, viewState, columnTops: columnTopsOf(inside.pods) };
+  // A ReplicaSet that is not drawn is found at its Deployment.
+  for (const { uid, owner = '' } of items.workloads.flatMap(({ children }) => children)) {
+    const box = places.get(uid) ?? places.get(owner);
+    if (box !== undefined) places.set(uid, box);
+  }
+  const gap = {
+    top: above.y + (arrangement.ownerArea?.height ?? 0),
+    bottom: above.y + above.height,
+  };
   const plain: Frame = {
     ...marks,
-    bounds: boundsOf(marks.machines, ownerArea.notes, viewport),
+    bounds: boundsOf(
+      [...marks.machines, ...marks.owners, ...marks.services, ...marks.cards],
+      viewport,
+    ),
     lines: [
       ...controlPlaneLinks(inside.components),
-      ...ownerLines(ownerArea.owners, related.ownedBy, ends),
-      ...selectorLines(ownerArea.services, related.selectedBy, ends),
+      ...relationLines({ ...marks, places, model, related, gap, viewState }),
       ...(cardArea?.lines(model, marks, viewState) ?? []),
     ],
     wires: wiresOf(machineBoxes),
     focus: [],
+    highlighted: highlightOf(viewState, model),
+    choice,
     ports: portsOf(machineBoxes),
     places,
   };
-  const overlaid = shared?.finish(plain) ?? plain;
+  const rooms = { ownerArea: above, workers, machineBoxes, isEmpty: contents.isIdle };
+  const overlaid = overlay?.share(model, rooms, viewState).finish(plain) ?? plain;
   const frame = viewState.annotation?.finish(overlaid) ?? overlaid;
   return { ...frame, focus: focusOf(frame.places, viewState, model) };
 }
 
-/** Returns the area for the machine boxes: below the owner area and the rows of cards. */
-function machineAreaOf({ width, height }: Viewport, origin: Point, cardsHeight: number): Box {
-  const above = ownerAreaHeight(height);
-  const free = height - 2 * MARGIN - above + 10;
-  // A wide view needs height for the laptop's screen and for Pods with names.
-  const least = width < NARROW ? 120 : 150;
+/** Places the owners, Services, cards and unscheduled Pods, or else the introduction. */
+function placeOutsideMachines(
+  { ownerArea: area, table, workers, pending, lane, form }: Arrangement,
+  { model, items, waiting, faceOf }: Contents,
+  { expanded, messages }: ViewState,
+): Pick<Frame, 'owners' | 'services' | 'cards' | 'pods' | 'notes'> {
+  if (area === undefined) return { owners: [], services: [], cards: [], pods: [], notes: [] };
+  const { left, ...placed } = placeOwnerArea(table, items, {
+    area,
+    centre: centreOf(workers).x,
+    reserved: pending.width,
+    isExpanded: expanded.has('floats'),
+    oldWord: messages.old,
+  });
+  const beside = placePendingPods(pending, { ...area, width: left - area.x }, faceOf);
+  const idle = table.width === 0 ? idleNodeCount(model) : undefined;
+  const lines = idle === undefined ? [] : messages.first(idle, model.machines.has('minikube'));
   return {
-    x: origin.x,
-    y: origin.y + cardsHeight + above,
-    width: width - 2 * MARGIN,
-    // Cards make the scene taller rather than shrink Pods to dots.
-    height: Math.max(least, Math.min(free, ROOM_FOR_CAPSULES), free - cardsHeight),
+    ...placed,
+    pods: (lane && placeGrid(waiting, form ?? UNLABELLED, lane, faceOf)) ?? beside.pods,
+    notes: [...placed.notes, ...beside.notes, ...introduction(lines, area)],
   };
+}
+
+/** Returns the Pods of what is pointed at, or undefined if no Pod should be dimmed. */
+export function highlightOf(
+  { hovered, focused }: ViewState,
+  model: SceneModel,
+): Frame['highlighted'] {
+  const key = hovered ?? focused;
+  // The pointer is over a machine most of the time, and its Pods are plain to see.
+  if (key === undefined || key.startsWith('machine/')) return undefined;
+  const pods = highlightedPods(key, model);
+  // A selector that matches nothing dims every Pod.
+  const selects = isLabelKey(key) || model.services.has(key) || model.owners.has(key);
+  return selects || pods.size > 0 ? pods : undefined;
 }
 
 /** Returns the number of nodes if the cluster has no user workloads or Services, else undefined. */
@@ -162,21 +130,13 @@ export function idleNodeCount(model: SceneModel): number | undefined {
 }
 
 /** Returns the notes of the introduction, which fill the empty owner area. */
-function introduction(lines: readonly string[], { x, y, width }: Box): NoteGlyph[] {
-  return lines.map((text, line) => ({
+function introduction(lines: readonly string[], { x, y, width, height }: Box): NoteGlyph[] {
+  return lines.slice(0, Math.floor(height / 26)).map((text, line) => ({
     key: `first/${line}`,
-    at: { x: x + width / 2, y: y + 22 + line * 26 },
+    at: { x: x + width / 2, y: y + Math.max(20, height / 2 - 6) + line * 26 },
     text,
     size: Math.min(INTRO_FONT_SIZES[line] ?? 0, (11 * width) / sansWidth(text)),
   }));
-}
-
-/** Returns the horizontal span of the workers. Owners and Services are centred above it. */
-function spanOfWorkers(machineBoxes: readonly MachineBox[], machineArea: Box): Box {
-  const workers = machineBoxes.filter(({ machine }) => /worker|hollow/.test(machine.role));
-  if (workers.length === 0) return machineArea;
-  const x = Math.min(...workers.map(({ box }) => box.x));
-  return { ...machineArea, x, width: Math.max(...workers.map(({ box }) => box.x + box.width)) - x };
 }
 
 export const portsOf = (machineBoxes: readonly MachineBox[]): Frame['ports'] =>
@@ -207,18 +167,11 @@ export function placesOf(
   return places;
 }
 
-function boundsOf(
-  machines: readonly MachineGlyph[],
-  notes: readonly NoteGlyph[],
-  viewport: Viewport,
-): Box {
-  // An expanded row ends with the note that collapses it.
-  const ends = notes.flatMap(({ at, isOpen }) => (isOpen === true ? [at.x + MARGIN] : []));
-  let right = Math.max(viewport.width, ...ends);
-  let bottom = viewport.height;
-  for (const { box } of machines) {
-    right = Math.max(right, box.x + box.width + MARGIN);
-    bottom = Math.max(bottom, box.y + box.height + MARGIN + 10);
+function boundsOf(glyphs: readonly { readonly box: Box }[], viewport: Viewport): Box {
+  let [right, bottom] = [viewport.width, viewport.height];
+  for (const { box } of glyphs) {
+    if (box.x + box.width > viewport.width) right = Math.max(right, box.x + box.width + EDGE.side);
+    if (box.y + box.height > viewport.height) bottom = Math.max(bottom, box.y + box.height + 26);
   }
   return { x: 0, y: 0, width: right, height: bottom };
 }
@@ -232,7 +185,7 @@ export function wiresOf(machineBoxes: readonly MachineBox[]): WireGlyph[] {
   for (const machineBox of machineBoxes)
     rows.set(machineBox.trunkY, [...(rows.get(machineBox.trunkY) ?? []), machineBox]);
   const wires: WireGlyph[] = [];
-  const riserX = machineBoxes[0]?.riserX ?? MARGIN / 2;
+  const riserX = machineBoxes[0]?.riserX ?? 0;
   const heights = [...rows.keys()].sort((a, b) => a - b);
   for (const [y, row] of rows) {
     const ends = row.map((machineBox) => machineBox.port.x);
@@ -277,7 +230,7 @@ export function focusOf(
 
 const radiusOf = (key: string, box: Box, { owners, cards }: SceneModel): number =>
   key.startsWith('machine/')
-    ? 20
+    ? Math.min(16, box.height / 3)
     : owners.has(key) || cards.has(key) || key.startsWith('group/')
       ? 11
-      : Math.min(22, box.height / 2);
+      : Math.min(box.height > 60 ? 18 : 12, box.height / 2);

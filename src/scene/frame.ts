@@ -55,14 +55,21 @@ export interface ViewState {
   readonly focused?: string | undefined;
   /** The keys that a lesson highlights. */
   readonly cued?: readonly string[];
-  /** The expanded parts: a machine's name (for its system Pods), `cards` or `floats` (owners). */
+  /** The expanded parts: a machine's name (for its system Pods), or `floats` (the owner area). */
   readonly expanded: ReadonlySet<string>;
   readonly messages: SceneMessages;
   /** Cards are drawn only once this has loaded. */
   readonly cardArea?: CardArea | undefined;
   readonly overlay?: Overlay | undefined;
   readonly annotation?: Annotation | undefined;
+  /** The last frame's choice, if it should be kept for as long as it fits. */
+  readonly kept?: Choice | undefined;
 }
+
+/** A combination of layout options, as indexes into the tables of arrangement.ts, and its cost. */
+export type Choice = Readonly<
+  Record<'machinery' | 'nodeRows' | 'owners' | 'pods' | 'cost', number>
+>;
 
 /** The part of a diagram that is drawn on the nodes. */
 export interface Annotation {
@@ -73,8 +80,19 @@ export interface Annotation {
 
 /** Extra figures, loaded with the first bare machine, kubeadm run, NotReady Node, Raft status or Docker container. */
 export interface Overlay {
-  /** Lays out the machines, or returns undefined to use the default layout. */
-  placeMachines(machines: readonly MachineView[], area: Box): MachineBox[] | undefined;
+  /**
+   * Lays out the machines, or returns undefined to use the default layout.
+   * @param isTight whether the Pods need all the room that other machines can give up.
+   */
+  placeMachines(
+    machines: readonly MachineView[],
+    area: Box,
+    isTight: boolean,
+  ): MachineBox[] | undefined;
+  /** Whether the default layout must not replace it, even if that has more room for Pods. */
+  readonly isOnlyLayout?: boolean;
+  /** Whether it has figures for the owner area. */
+  hasFigures?(model: SceneModel, isEmpty: boolean, viewState: ViewState): boolean;
   /** Returns the height that it needs above the footer of a machine box. */
   heightIn?(machineBox: MachineBox): number;
   /** Takes its part of the owner area. Returns the rest, and a function that adds its figures. */
@@ -114,47 +132,25 @@ export interface Target {
   readonly box: Box;
 }
 
-/** A column of the lower row: for an owner, a Service, a Deployment's future ReplicaSet, or cards. */
-export interface OwnerSlot {
-  readonly thing?: OwnerView | ServiceView;
-  readonly parent?: string | undefined;
-}
-
 export interface OwnerArea {
   readonly owners: OwnerGlyph[];
   readonly services: ServiceGlyph[];
+  readonly cards: CardGlyph[];
   readonly notes: NoteGlyph[];
-  /** The first slot of the lower row. */
-  readonly grid?: Box;
+  /** The x of its first column. */
+  readonly left: number;
 }
 
-/** The space in which cards are placed. */
-export interface CardRoom {
-  /** The top and the width of everything above the machines. */
-  readonly whole: Box;
-  /** The height of the rows that were added for cards, above the owners. */
-  readonly added: number;
-  /** The part of the owners' rows that no overlay figure uses. */
-  readonly shared: Box | undefined;
-  readonly taken: readonly Box[];
-  /** Where a Pod without an owner waits for a node. */
-  readonly waiting: Box;
-  readonly ownerArea: OwnerArea;
-  readonly machineBoxes: readonly MachineBox[];
-  /** Whether to show all cards, however many there are. */
-  readonly isOpen: boolean;
-  /** Whether the view has little height for added rows. */
-  readonly isShort: boolean;
+/** A card, after the cards that are linked only through it: a volume, then its claim. */
+export interface CardChain {
+  /** The uid of the object that the last card belongs to. */
+  readonly anchor: string | undefined;
+  readonly cards: readonly CardView[];
 }
 
-/** The layout and drawing of cards, loaded with the first card. */
+/** The grouping and drawing of cards, loaded with the first card. */
 export interface CardArea {
-  addSlots(model: SceneModel, slots: readonly OwnerSlot[], width: number): OwnerSlot[];
-  /** Places the cards. `missing` is the height that must be added before they are placed again. */
-  place(
-    model: SceneModel,
-    room: CardRoom,
-  ): { readonly cards: CardGlyph[]; readonly notes: NoteGlyph[]; readonly missing: number };
+  chainsOf(model: SceneModel): readonly CardChain[];
   lines(
     model: SceneModel,
     frame: Pick<
@@ -166,10 +162,10 @@ export interface CardArea {
   readonly layer: Layer;
 }
 
-/** The level of detail of a machine box: everything, its name and dots, or only dots. */
-export type MachineDetail = 'full' | 'mini' | 'speck';
+/** The level of detail of a machine box: everything, a low bar, its name and dots, or only dots. */
+export type MachineDetail = 'full' | 'bar' | 'mini' | 'speck';
 
-/** Whether a machine box is too short for the footer with its daemons and system Pods. */
+/** Whether a machine box is too short to give its daemons and system Pods their own row. */
 export const isShortBox = (box: Box): boolean => box.height < 178;
 
 export interface MachineGlyph {
@@ -178,6 +174,10 @@ export interface MachineGlyph {
   readonly detail: MachineDetail;
   readonly machine: MachineView;
   readonly messages: SceneMessages;
+  /** The height of its name plate, with the row of daemons if it has one. */
+  readonly footer?: number;
+  /** The width that daemons and system Pods take at the right of its name plate. */
+  readonly plateTaken?: number;
   /** The y of the CPU and memory levels within the box. Absent if nothing is allocatable. */
   readonly cpuY?: number;
   readonly memoryY?: number;
@@ -193,11 +193,26 @@ export interface MachineGlyph {
 
 export type PodSize = 'large' | 'medium' | 'small' | 'quiet';
 
+/** A text or an icon in a capsule. `x` is its left edge and `y` its middle, from the capsule's corner. */
+export interface PodPart extends Point {
+  readonly kind: 'name' | 'status' | 'containers' | 'label' | 'version' | 'stand-in' | 'ip';
+  readonly text: string;
+  readonly width: number;
+  /** For a label: its hue, and its whole key and value. */
+  readonly hue?: number;
+  readonly pair?: string;
+}
+
+export const partOf = ({ parts }: PodGlyph, kind: PodPart['kind']): PodPart | undefined =>
+  parts?.find((part) => part.kind === kind);
+
 export interface PodGlyph {
   readonly key: string;
   readonly box: Box;
   readonly size: PodSize;
   readonly pod: PodView;
+  /** The contents of a large or medium capsule. */
+  readonly parts?: readonly PodPart[];
   /** The Pod's version, while its Deployment runs several. */
   readonly version?: PodVersion | undefined;
 }
@@ -264,12 +279,8 @@ export interface LineGlyph {
   readonly kind: 'owns' | 'selects' | 'uses' | 'watches';
   readonly from: Point;
   readonly to: Point;
-  /** For a card's line: its ends and corners. */
+  /** The ends and corners of a line that runs in horizontal and vertical pieces. */
   readonly points?: readonly Point[];
-  /** Where the line turns straight down, to pass beside the Pods above its target. */
-  readonly past?: Point;
-  /** For ends that are side by side: how many pixels the line hangs below them. */
-  readonly sag?: number;
   /** Whether desired and actual state differ, or the selected Pod is not ready. */
   readonly isTense: boolean;
   readonly weight: number;
@@ -326,6 +337,9 @@ export interface Frame {
   /** The outlines of several clusters, and the links between them. */
   readonly clusters?: readonly Figure[];
   readonly focus: readonly FocusGlyph[];
+  /** The uids of the Pods of what is pointed at. If it is set, all other Pods are dimmed. */
+  readonly highlighted?: ReadonlySet<string> | undefined;
+  readonly choice?: Choice;
   /** Where each machine's cable leaves it, and the height of the trunk that it joins. */
   readonly ports: ReadonlyMap<string, Port>;
   /** The box of each key, for the camera, the flights and keyboard navigation. */

@@ -16,7 +16,7 @@ interface DrawnElement {
 /** Whether a glyph differs from the one that its element was last drawn from. */
 function hasChanged(element: Element, glyph: object): boolean {
   const { __drawn: last } = element as DrawnElement;
-  return last === undefined || !isSame(last, glyph as Readonly<Record<string, unknown>>, 2);
+  return last === undefined || !isSame(last, glyph as Readonly<Record<string, unknown>>, 3);
 }
 
 /** This frame's drawing budget in real ms, when it started, and whether it has run out. */

@@ -1,204 +1,186 @@
 /** Computes the relation lines: ownership, Service selectors and control plane connections. */
 import type { OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
-import type {
-  ViewState,
-  GroupGlyph,
-  LineGlyph,
-  ComponentGlyph,
-  OwnerGlyph,
-  PodGlyph,
-} from './frame.ts';
-import type { ServiceGlyph } from './frame.ts';
-import type { Box } from './geometry.ts';
-import { bottomOf, centreOf, topOf } from './geometry.ts';
-import { machineKey } from './frame.ts';
-import { matchesSelector } from './text.ts';
+import type { ComponentGlyph, Frame, LineGlyph, ViewState } from './frame.ts';
+import { bottomOf, type Box, centreOf, overlaps, type Point, topOf } from './geometry.ts';
+import type { SceneModel } from './model.ts';
+import { isAddOn, matchesSelector } from './text.ts';
 
-/** Up to this many lines of a kind go to individual Pods. Beyond that, one goes to each machine. */
-const LINES_MAX = 8;
+/** Lines of a kind tangle if their number times the number of their sources exceeds this. */
+const TANGLE = 16;
 
-export interface LineContext {
-  readonly places: ReadonlyMap<string, Box>;
-  readonly groups: readonly GroupGlyph[];
+export interface LineContext extends Pick<
+  Frame,
+  'places' | 'owners' | 'services' | 'cards' | 'pods' | 'groups' | 'machines'
+> {
+  readonly model: SceneModel;
+  readonly related: ReturnType<typeof podsByRelation>;
+  /** The free height between the owners and the machines. Lines run sideways only there. */
+  readonly gap: { readonly top: number; readonly bottom: number };
   readonly viewState: ViewState;
-  /** The top of each column of Pods, by the column's left edge. */
-  readonly columnTops: ReadonlyMap<number, number>;
 }
 
-/** Returns the top of each column of Pods, by the column's left edge. */
-export function columnTopsOf(pods: readonly PodGlyph[]): Map<number, number> {
-  const columnTops = new Map<number, number>();
-  for (const { box, size } of pods) {
-    if (size !== 'quiet') columnTops.set(box.x, Math.min(box.y, columnTops.get(box.x) ?? Infinity));
-  }
-  return columnTops;
+/** An owner or a Service, with its Pods. */
+interface Source {
+  readonly key: string;
+  readonly box: Box;
+  readonly namespace: string;
+  /** The uid of its own owner. Pointing at that shows its lines, too. */
+  readonly parent?: string | undefined;
+  readonly pods: readonly PodView[];
+  /** Returns the looks of a line to one Pod, or to those of a group. */
+  readonly styleOf: (pods: readonly PodView[]) => Pick<LineGlyph, 'isTense' | 'hue' | 'look'>;
 }
 
-/** Routes a line to a Pod below other Pods: down the gap beside them, then to its side. */
-function routeAround(
-  box: Box,
-  isRight: boolean,
-  context: LineContext,
-): Pick<LineGlyph, 'to' | 'past'> | undefined {
-  const columnTop = context.columnTops.get(box.x) ?? box.y;
-  if (columnTop >= box.y) return undefined;
-  const gap = box.height > 40 ? 5 : 3;
-  const x = isRight ? box.x + box.width : box.x;
-  return {
-    to: { x, y: box.y + box.height / 2 },
-    past: { x: isRight ? x + gap : x - gap, y: columnTop },
-  };
-}
-
-/**
- * Routes a line to an unscheduled Pod beside or above `source`. Returns undefined for one below.
- */
-function routeAcross(
-  source: Box,
-  pod: Box,
-  shift: number,
-): Pick<LineGlyph, 'from' | 'to' | 'sag'> | undefined {
-  if (pod.y >= source.y + source.height) return undefined;
-  const to = { x: centreOf(pod).x + shift, y: pod.y + pod.height };
-  return to.y <= source.y ? { from: topOf(source), to } : { from: bottomOf(source), to, sag: 20 };
-}
-
-const isTense = (owner: OwnerView): boolean => owner.wanted !== owner.actual || owner.isTerminating;
-
-/** Returns the lines from each owner to its dependents: other owners, Pods or Pod groups. */
-export function ownerLines(
-  owners: readonly OwnerGlyph[],
-  podsOf: (owner: OwnerView) => readonly PodView[],
-  context: LineContext,
-): LineGlyph[] {
-  const lines: LineGlyph[] = [];
-  const toPods: PodLine[] = [];
-  for (const { key, box, owner } of owners) {
-    const from = bottomOf(box);
-    const line = { kind: 'owns', isTense: false } as const;
-    const parent = context.places.get(owner.owner ?? '');
-    if (parent !== undefined) {
-      const up = { from: bottomOf(parent), to: topOf(box), weight: 1.6 };
-      lines.push({ ...line, ...up, key, isTense: isTense(owner) });
-    }
-    for (const group of context.groups) {
-      if (!group.key.endsWith(`/${key}`)) continue;
-      const route = { from, to: topOf(group.box), ...routeAround(group.box, false, context) };
-      lines.push({ ...line, ...route, key: `${key}>${group.key}`, weight: 3 });
-    }
-    for (const pod of podsOf(owner)) {
-      const place = context.places.get(pod.uid);
-      if (place === undefined) continue;
-      const make = (): LineGlyph => ({
-        ...line,
-        ...{
-          from,
-          to: topOf(place),
-          ...routeAround(place, false, context),
-          ...routeAcross(box, place, 0),
-        },
-        ...{ key: `${key}>${pod.uid}`, weight: 1.2, look: pod.look },
-      });
-      toPods.push({ from: key, pod, isTense: false, make });
-    }
-  }
-  return [...markHighlighted(lines, context), ...limitLines(toPods, context)];
-}
-
-/**
- * Returns the lines from each Service to the Pods and groups it selects; dashed if none is ready.
- */
-export function selectorLines(
-  services: readonly ServiceGlyph[],
-  podsOf: (service: ServiceView) => readonly PodView[],
-  context: LineContext,
-): LineGlyph[] {
-  const lines: LineGlyph[] = [];
-  const toPods: PodLine[] = [];
-  for (const { key, box, service, hue } of services) {
+/** Returns the lines between owners, and from owners and Services to their Pods or groups. */
+export function relationLines(context: LineContext): LineGlyph[] {
+  const { model, related, places } = context;
+  const owners = [...model.owners.values()].flatMap((owner): Source[] => {
+    const { uid: key, namespace, owner: parent } = owner;
+    const box = places.get(key);
+    const styleOf: Source['styleOf'] = ([pod, other]) => ({
+      isTense: false,
+      ...(pod && !other && { look: pod.look }),
+    });
+    return box ? [{ key, box, namespace, parent, pods: related.ownedBy(owner), styleOf }] : [];
+  });
+  const services = context.services.map(({ key, box, service, hue }): Source => {
     const ready = new Set(service.endpoints);
-    const gathered = new Map<string, boolean>();
-    const line = { kind: 'selects', from: bottomOf(box), hue } as const;
-    for (const pod of podsOf(service)) {
-      const group = `group/${pod.node}/${pod.owner ?? 'others'}`;
-      gathered.set(group, gathered.get(group) === true || ready.has(pod.uid));
-      const place = context.places.get(pod.uid);
-      if (place === undefined) continue;
-      const isBroken = !ready.has(pod.uid);
-      const make = (): LineGlyph => ({
-        ...line,
-        to: { x: place.x + place.width - Math.min(24, place.width / 4), y: place.y },
-        ...routeAround(place, true, context),
-        ...routeAcross(box, place, 16),
-        ...{ key: `${key}>${pod.uid}`, isTense: isBroken, weight: 1.5 },
-      });
-      toPods.push({ from: key, pod, isTense: isBroken, make });
-    }
-    for (const group of context.groups) {
-      const isServed = gathered.get(group.key);
-      if (isServed === undefined) continue;
-      const route = {
-        to: { x: group.box.x + group.box.width - 24, y: group.box.y },
-        ...routeAround(group.box, true, context),
-      };
-      const whole = { ...line, ...route, key: `${key}>${group.key}`, weight: 3 };
-      lines.push({ ...whole, isTense: !isServed });
-    }
+    const styleOf: Source['styleOf'] = (pods) => ({
+      hue,
+      isTense: !pods.some(({ uid }) => ready.has(uid)),
+    });
+    return { key, box, namespace: service.namespace, pods: related.selectedBy(service), styleOf };
+  });
+  const bundles = [
+    ...bundlesOf('owns', owners, context),
+    ...bundlesOf('selects', services, context),
+  ];
+  // Each source runs sideways at its own height, below the addresses of the Services.
+  const { top, bottom } = context.gap;
+  const first = top + (bottom - top > 16 ? 7 : 0);
+  const step = (bottom - first) / (bundles.length + 0.6);
+  return [
+    ...parentLines(context),
+    ...bundles.flatMap((bundle, index) =>
+      podLines(bundle, index, first + (index + 1) * step, context),
+    ),
+  ];
+}
+
+const isPointedAt = (
+  key: string | undefined,
+  { selected, hovered, focused, cued = [] }: ViewState,
+): boolean => key !== undefined && [selected, hovered, focused, ...cued].includes(key);
+
+/** Returns the lines from Deployments and CronJobs to their ReplicaSets and Jobs. */
+function parentLines(context: LineContext): LineGlyph[] {
+  return context.owners.flatMap(({ key, box, owner }): LineGlyph[] => {
+    const parent = context.places.get(owner.owner ?? '');
+    if (parent === undefined) return [];
+    const isTense = owner.wanted !== owner.actual || owner.isTerminating;
+    const isLit = [key, owner.owner].some((each) => isPointedAt(each, context.viewState));
+    const line = { key, kind: 'owns', isTense, isLit, weight: 1.6 } as const;
+    const [right, { y }] = [parent.x + parent.width, centreOf(box)];
+    const below = box.y - parent.y - parent.height;
+    if (below > 0 && below < 16) return [{ ...line, from: bottomOf(parent), to: topOf(box) }];
+    if (box.y === parent.y && box.x - right < 16)
+      return [{ ...line, from: { x: right, y }, to: { x: box.x, y } }];
+    const route = routeOf(parent, box, { offset: -3, y: context.gap.top + 4 }, context);
+    return route ? [{ ...line, ...route }] : [];
+  });
+}
+
+/** A source with the lines that are drawn from it. */
+interface Bundle extends Source {
+  readonly kind: 'owns' | 'selects';
+  readonly ends: readonly {
+    readonly end: string;
+    readonly pods: PodView[];
+    readonly isLit: boolean;
+  }[];
+}
+
+/** Returns all lines of a kind if they can be followed, or else only those of what is pointed at. */
+function bundlesOf(
+  kind: Bundle['kind'],
+  sources: readonly Source[],
+  { places, viewState }: LineContext,
+): Bundle[] {
+  const all = sources.map((source) => {
+    const ends = [...endsOf(source.pods, places)].map(([end, pods]) => {
+      const isLit = [source.key, source.parent, end].some((key) => isPointedAt(key, viewState));
+      return { end, pods, isLit };
+    });
+    return { ...source, kind, ends };
+  });
+  const own = all.filter(({ namespace, ends }) => ends.length > 0 && !isAddOn(namespace));
+  const isClear = own.length * own.flatMap(({ ends }) => ends).length <= TANGLE;
+  return all
+    .map((each) =>
+      isClear && own.includes(each)
+        ? each
+        : { ...each, ends: each.ends.filter(({ isLit }) => isLit) },
+    )
+    .filter(({ ends }) => ends.length > 0);
+}
+
+function podLines(
+  { key, kind, box, ends, styleOf }: Bundle,
+  index: number,
+  y: number,
+  context: LineContext,
+): LineGlyph[] {
+  // Owners reach a Pod from the left and Services from the right, neighbours in separate lanes.
+  const offset = (kind === 'owns' ? -1 : 1) * (index % 2 === 0 ? 4.8 : 2.8);
+  return ends.flatMap(({ end, pods, isLit }) => {
+    const route = routeOf(box, context.places.get(end) as Box, { offset, y }, context);
+    const weight = end.startsWith('group/') ? 3 : kind === 'owns' ? 1.2 : 1.5;
+    return route ? [{ key: `${key}>${end}`, kind, ...route, ...styleOf(pods), isLit, weight }] : [];
+  });
+}
+
+/** Groups Pods by the key of the glyph that shows them: their group, or their capsule. */
+function endsOf(pods: readonly PodView[], places: Frame['places']): Map<string, PodView[]> {
+  const ends = new Map<string, PodView[]>();
+  for (const pod of pods) {
+    const key = [`group/${pod.node}/${pod.owner}`, pod.uid, `group/${pod.node}/others`].find(
+      (each) => places.has(each),
+    );
+    if (key !== undefined) push(ends, key, pod);
   }
-  return [...markHighlighted(lines, context), ...limitLines(toPods, context)];
-}
-
-/** A line to a Pod. It is computed lazily, only if it will be drawn. */
-interface PodLine {
-  readonly from: string;
-  readonly pod: PodView;
-  readonly isTense: boolean;
-  readonly make: () => LineGlyph;
-}
-
-const highlightedKeys = ({
-  selected,
-  hovered,
-  focused,
-}: ViewState): ReadonlySet<string | undefined> =>
-  new Set([selected, hovered, focused].filter((key) => key !== undefined));
-
-function markHighlighted(lines: readonly LineGlyph[], { viewState }: LineContext): LineGlyph[] {
-  const wanted = highlightedKeys(viewState);
-  if (wanted.size === 0) return [...lines];
-  return lines.map((line) =>
-    line.key.split('>').some((end) => wanted.has(end)) ? { ...line, isLit: true } : line,
-  );
+  return ends;
 }
 
 /**
- * Returns all lines if they are few; otherwise one per machine, plus those of highlighted glyphs.
+ * Routes a line that runs sideways at the height `y`. It passes whatever is in the way at a distance of
+ * `offset` from its side. Returns undefined if it would have to cross another machine.
  */
-function limitLines(lines: readonly PodLine[], context: LineContext): LineGlyph[] {
-  const wanted = highlightedKeys(context.viewState);
-  const isFew = lines.length <= LINES_MAX;
-  const shown: LineGlyph[] = [];
-  const joint = new Map<string, PodLine>();
-  for (const line of lines) {
-    const { from, pod } = line;
-    if (isFew || pod.node === undefined || wanted.has(from) || wanted.has(pod.uid)) {
-      shown.push(line.make());
-      continue;
-    }
-    const key = `${from}>${pod.node}`;
-    if (joint.get(key)?.isTense !== false) joint.set(key, line);
-  }
-  for (const [key, { pod, isTense, make }] of joint) {
-    const machineBox = context.places.get(machineKey(pod.node ?? ''));
-    if (machineBox === undefined) continue;
-    const { kind, from, hue } = make();
-    const to = {
-      x: machineBox.x + machineBox.width * (kind === 'owns' ? 0.4 : 0.6),
-      y: machineBox.y + 12,
-    };
-    shown.push({ key, kind, from, to, isTense, weight: 3, ...(hue === undefined ? {} : { hue }) });
-  }
-  return markHighlighted(shown, context);
+function routeOf(
+  source: Box,
+  target: Box,
+  { offset, y }: { offset: number; y: number },
+  context: LineContext,
+): Pick<LineGlyph, 'from' | 'to' | 'points'> | undefined {
+  const { owners, services, cards, pods, groups, machines } = context;
+  const others = machines.filter(({ box }) => !overlaps(box, target));
+  const isFree = (x: number, from: number, to: number): boolean => {
+    const piece = { x, y: Math.min(from, to) + 0.5, width: 0, height: Math.abs(to - from) - 1 };
+    return [owners, services, cards, pods, groups, others].every((list) =>
+      list.every(({ box }) => !overlaps(box, piece)),
+    );
+  };
+  /** Returns the way from a box to the height `y`: straight at `x`, or else from its side. */
+  const leave = (box: Box, x: number): [Point, Point, Point] | undefined => {
+    const edge = { x, y: y > box.y ? box.y + box.height : box.y };
+    // All routes have the same number of points, so that one can glide into another.
+    if (isFree(x, edge.y, y)) return [edge, edge, { x, y }];
+    const side = { x: offset < 0 ? box.x : box.x + box.width, y: centreOf(box).y };
+    const lane = side.x + offset;
+    return isFree(lane, side.y, y) ? [side, { x: lane, y: side.y }, { x: lane, y }] : undefined;
+  };
+  const start = leave(source, centreOf(source).x);
+  const end = leave(target, centreOf(target).x + (offset * target.width) / 24);
+  return start && end && { from: start[0], to: end[0], points: [...start, ...end.toReversed()] };
 }
 
 /** Returns the links from each control plane component, including etcd, to its API server. */
@@ -210,6 +192,8 @@ export function controlPlaneLinks(components: readonly ComponentGlyph[]): LineGl
       if (each === hub || each.shape === 'pill') continue;
       if (each.key.split('/')[1] !== machine) continue;
       const isStore = each.shape === 'store';
+      // In a single row, the scheduler's link would cross the controller manager.
+      if (each.box.y === hub.box.y && hub.box.x - each.box.x - each.box.width > 16) continue;
       lines.push({
         key: `${each.key}>${hub.key}`,
         kind: 'watches',
@@ -226,6 +210,7 @@ function linkEnds(hub: Box, other: Box, isStore: boolean): Pick<LineGlyph, 'from
   const isBeside = other.y < hub.y + hub.height && hub.y < other.y + other.height;
   if (isBeside) {
     const y = other.y + other.height / 2;
+    if (other.x < hub.x) return { from: { x: other.x + other.width, y }, to: { x: hub.x, y } };
     return { from: { x: hub.x + hub.width, y }, to: { x: other.x, y } };
   }
   if (isStore) return { from: topOf(other), to: bottomOf(hub) };
@@ -248,12 +233,18 @@ export function podsByRelation(pods: Iterable<PodView>): {
     push(byOwner, pod.owner ?? '', pod);
     push(byNamespace, pod.namespace, pod);
   }
+  const selected = new Map<ServiceView, readonly PodView[]>();
   return {
     ownedBy: (owner) => byOwner.get(owner.uid) ?? [],
-    selectedBy: (service) =>
-      (byNamespace.get(service.namespace) ?? []).filter((pod) =>
-        matchesSelector(service.selector, pod.labels),
-      ),
+    selectedBy(service) {
+      const found =
+        selected.get(service) ??
+        (byNamespace.get(service.namespace) ?? []).filter((pod) =>
+          matchesSelector(service.selector, pod.labels),
+        );
+      selected.set(service, found);
+      return found;
+    },
   };
 }
 

@@ -1,7 +1,8 @@
-/** Lays out the machine boxes, in rows that fill the view at a camera scale of 1. */
+/** Lays out the machine boxes, which get their widths from their contents. */
 import type { MachineView } from '../worker/protocol.ts';
 import type { MachineDetail } from './frame.ts';
 import type { Box, Point } from './geometry.ts';
+import { textWidth } from './text.ts';
 
 export interface MachineBox {
   readonly machine: MachineView;
@@ -12,24 +13,26 @@ export interface MachineBox {
   readonly trunkY: number;
   /** Where trunks at different heights are joined. */
   readonly riserX: number;
+  /** The height of its name plate, with the row of daemons if it has one. Its contents decide that. */
+  readonly footer?: number;
 }
 
 const GAP = 16;
 /** Room under a row for the trunk cable. */
 export const TRUNK = 26;
 const LAPTOP_WIDTH = 124;
-/** Room for a control plane's four components with their whole names. */
-const CONTROL_PLANE_WIDTH = 294;
-/** Boxes that would be narrower than this are placed in several rows. */
-const ROW_LEAST = 220;
-/** The minimum width of a worker's box, which fits a large capsule. */
-const WORKER_LEAST = 186;
+/** Room for a control plane's four components: with whole names, with short ones, and in one row. */
+export const CONTROL_PLANE_WIDTH = { whole: 294, column: 160, row: 256 };
+/** The least width of a node while the machinery is whole. */
+const ROOMY_NODE = 170;
+/** The height of a bar with one row, and with a row of components above its name. */
+const BAR = { thin: 24, strip: 46 };
+/** The zoom buttons are in the bottom right corner. */
+export const ZOOM_BUTTONS = { width: 52, height: 26 };
 const LEAST = { width: 92, height: 46 };
 
 /** With more nodes than this, the workers' boxes are small. */
 const MANY_NODES = 12;
-/** A view narrower than this has two rows of machines. */
-export const NARROW = 700;
 
 type Placed = Omit<MachineBox, 'riserX'>;
 
@@ -50,59 +53,178 @@ function byName(a: string, b: string): number {
   return stem || Number(x?.[2] || 0) - Number(y?.[2] || 0);
 }
 
-export function placeMachines(machines: readonly MachineView[], area: Box): MachineBox[] {
-  const nodes = machines.filter((machine) => machine.role !== 'workstation');
-  const isMany = nodes.length > MANY_NODES && area.width >= NARROW;
-  const riserX = isMany ? area.x + asideOf(area) + GAP / 2 : area.x / 2;
-  return place(machines, area).map((machineBox) => ({ ...machineBox, riserX }));
+/**
+ * Where the machines without the user's Pods go: beside the nodes at full size, or in one column;
+ * below them in a strip, or in a thin one. With `busy-only`, empty workers join the thin strip.
+ */
+export type Machinery = 'whole' | 'column' | 'strip' | 'thin' | 'busy-only';
+
+export interface Needs {
+  /** Returns the width that a machine's contents need at a height, or 0 if it has none. */
+  widthOf(machine: MachineView, height: number, hasComponents: boolean): number;
+  hasPods(machine: MachineView): boolean;
+  /** Returns the width of the lane for unscheduled Pods, or 0 if there is none. */
+  laneWidth(height: number): number;
 }
 
-function place(machines: readonly MachineView[], area: Box): Placed[] {
-  const laptops = machines.filter((machine) => machine.role === 'workstation');
-  const nodes = machines.filter((machine) => machine.role !== 'workstation');
-  if (area.width >= NARROW || nodes.length > MANY_NODES) return placeWide(laptops, nodes, area);
-  const isFlat = area.height < FLAT && nodes.length <= 4;
-  return (isFlat ? placeFlat : placeTall)(laptops, nodes, area);
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+/** Returns the width of a name plate: the name, and a status unless the machine is healthy. */
+export function plateWidth({ name, isOn, isCableCut, nodeStatus = 'Ready' }: MachineView): number {
+  return textWidth(name) + 16 + (isOn && !isCableCut && nodeStatus === 'Ready' ? 0 : 78);
 }
 
-function placeWide(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
-  const workers = nodes.filter((machine) => machine.role === 'worker');
-  const controlPlanes = nodes.filter((machine) => machine.role !== 'worker');
-  if (nodes.length > MANY_NODES && controlPlanes.length > 0)
-    return placeMany(laptops, controlPlanes, workers, area);
-  const aside = laptops.length > 0 ? LAPTOP_WIDTH + GAP : 0;
-  const field = { ...area, x: area.x + aside, width: area.width - aside };
-  const machineBoxes = inOneRow(controlPlanes, workers, field) ?? grid(nodes, field);
-  const floor = machineBoxes[0] ?? { trunkY: area.y + area.height - 8 };
-  const height = 132;
-  laptops.forEach((machine, index) => {
-    const y = floor.trunkY - TRUNK + 8 - height - index * (height + GAP);
-    const box = { x: area.x, y: Math.max(area.y, y), width: LAPTOP_WIDTH, height };
-    machineBoxes.push(machineBoxOf(machine, box, floor.trunkY));
-  });
-  return machineBoxes;
+/** Divides a width as evenly as the least widths allow. Returns undefined if they exceed it. */
+function shareWidth(least: readonly number[], width: number): number[] | undefined {
+  if (sum(least) > width) return undefined;
+  let [rest, count] = [width, least.length];
+  for (const each of least.toSorted((a, b) => b - a)) {
+    if (count > 1 && each > rest / count) [rest, count] = [rest - each, count - 1];
+  }
+  return least.map((each) => Math.max(each, rest / count));
 }
 
-/** Places a few machines side by side. Workers get the wider boxes. */
-function inOneRow(
-  controlPlanes: MachineView[],
-  workers: MachineView[],
+/** Places the machines, with the nodes in `rows` rows. Returns undefined if their contents do not fit. */
+export function placeMachines(
+  machines: readonly MachineView[],
   area: Box,
+  machinery: Machinery,
+  rows: number,
+  needs: Needs,
+): { readonly machineBoxes: MachineBox[]; readonly lane?: Box | undefined } | undefined {
+  if (machines.length > MANY_NODES + 1) return undefined;
+  const isBeside = machinery === 'whole' || machinery === 'column';
+  const hasComponents = isBeside || machinery === 'strip';
+  const gap = machinery === 'whole' ? 14 : hasComponents ? 10 : 6;
+  const bar = machinery === 'strip' ? BAR.strip : BAR.thin;
+  const floor = area.y + area.height - (isBeside ? TRUNK : bar + 13);
+  const trunkY = floor + (isBeside ? 16 : 6);
+  const height = (floor - area.y + GAP) / rows - GAP;
+  const hasWorkers = machines.some(({ role }) => role === 'worker');
+  const isNode = (machine: MachineView): boolean =>
+    (machine.role === 'worker'
+      ? machinery !== 'busy-only'
+      : machine.role === 'control-plane' && !hasWorkers) ||
+    (machinery === 'whole' ? needs.hasPods(machine) : needs.widthOf(machine, height, false) > 0);
+  const nodes = machines.filter(isNode);
+  const idle = machines.filter((each) => !nodes.includes(each));
+  if (height < LEAST.height || nodes.length < rows) return undefined;
+  const side = { ...area, height: floor - area.y };
+  const placed = !isBeside
+    ? placeStrip(idle, { ...area, y: floor + 11, height: bar }, trunkY)
+    : (machinery === 'whole' ? placeWhole : placeColumn)(idle, side, trunkY);
+  if (placed === undefined) return undefined;
+  const start = Math.max(
+    area.x,
+    ...placed.map(({ box }) => (isBeside ? box.x + box.width + gap : 0)),
+  );
+  const laneWidth = needs.laneWidth(side.height);
+  const left = start + (laneWidth > 0 ? laneWidth + gap + 4 : 0);
+  for (let row = 0; row < rows; row += 1) {
+    const members = nodes.slice(
+      Math.ceil((row * nodes.length) / rows),
+      Math.ceil(((row + 1) * nodes.length) / rows),
+    );
+    const least = members.map((each) =>
+      Math.max(
+        needs.widthOf(each, height, hasComponents),
+        plateWidth(each),
+        machinery === 'whole' ? ROOMY_NODE : 0,
+      ),
+    );
+    const widths = shareWidth(least, area.x + area.width - left - gap * (members.length - 1));
+    if (widths === undefined) return undefined;
+    const y = area.y + row * (height + GAP);
+    members.forEach((machine, index) => {
+      const box = {
+        x: left + sum(widths.slice(0, index)) + gap * index,
+        y,
+        width: widths[index] as number,
+        height,
+      };
+      placed.push({
+        ...machineBoxOf(machine, box, row < rows - 1 ? y + height + 8 : trunkY),
+        detail: 'full',
+      });
+    });
+  }
+  const machineBoxes = placed.map((each) => ({ ...each, riserX: left - gap / 2 }));
+  return {
+    machineBoxes,
+    lane: laneWidth > 0 ? { ...side, x: start, width: laneWidth } : undefined,
+  };
+}
+
+function placeWhole(machines: readonly MachineView[], area: Box, trunkY: number): Placed[] {
+  let { x } = area;
+  return machines.map((machine) => {
+    const isPlane = machine.role === 'control-plane';
+    const width = isPlane ? CONTROL_PLANE_WIDTH.whole : LAPTOP_WIDTH;
+    const height = isPlane ? area.height : Math.min(132, area.height);
+    const box = { x, y: area.y + area.height - height, width, height };
+    x += width + 14;
+    return { ...machineBoxOf(machine, box, trunkY), detail: 'full' };
+  });
+}
+
+/** Places the laptop above the control plane. Its cable passes on the left. */
+function placeColumn(
+  machines: readonly MachineView[],
+  area: Box,
+  trunkY: number,
 ): Placed[] | undefined {
-  const count = controlPlanes.length + workers.length;
-  const each = (area.width - GAP * (count - 1)) / count;
-  // Three machines stay in one row, where no line has to cross one of them.
-  const least = count <= 3 ? 160 : ROW_LEAST;
-  if (controlPlanes.length === 0 || workers.length === 0 || each < least) return;
-  const spare = each * count - WORKER_LEAST * workers.length;
-  const whole = Math.min(CONTROL_PLANE_WIDTH, spare / controlPlanes.length);
-  const narrow = Math.max(whole, each * 0.7, 150);
-  const aside = controlPlanes.length * (narrow + GAP);
-  const rest = { ...area, x: area.x + aside, width: area.width - aside };
+  const [laptop, plane, ...others] = machines;
+  if (laptop === undefined || plane === undefined || others.length > 0 || area.height < 116)
+    return undefined;
+  const width = Math.max(CONTROL_PLANE_WIDTH.column, plateWidth(plane));
+  const hasScreen = area.height >= 250;
+  const upper = { ...area, width: width + 10, height: hasScreen ? 92 : BAR.thin };
+  const lower = {
+    x: area.x + 10,
+    y: area.y + upper.height + 10,
+    width,
+    height: area.height - upper.height - 10,
+  };
+  const port = { x: area.x + 3, y: area.y + upper.height - 4 };
   return [
-    ...grid(controlPlanes, { ...area, width: aside - GAP }, controlPlanes.length),
-    ...grid(workers, rest, workers.length),
+    { machine: laptop, box: upper, detail: hasScreen ? 'full' : 'bar', port, trunkY },
+    { ...machineBoxOf(plane, lower, trunkY), detail: 'full' },
   ];
+}
+
+/** Places machines as bars below the trunk. Control planes take the spare width for their components. */
+function placeStrip(
+  machines: readonly MachineView[],
+  area: Box,
+  trunkY: number,
+): Placed[] | undefined {
+  const gap = 6;
+  const planes = machines.filter(({ role }) => role === 'control-plane');
+  const leastOf = (machine: MachineView): number =>
+    Math.max(
+      plateWidth(machine),
+      planes.includes(machine) && area.height > BAR.thin ? CONTROL_PLANE_WIDTH.row : 0,
+    );
+  const spare =
+    area.width - ZOOM_BUTTONS.width + gap - sum(machines.map((each) => leastOf(each) + gap));
+  if (spare < 0) return undefined;
+  let { x } = area;
+  return machines.map((machine) => {
+    const width =
+      leastOf(machine) + (planes.includes(machine) ? Math.min(440, spare / planes.length) : 0);
+    const box = { ...area, x, width };
+    x += width + gap;
+    return { machine, box, detail: 'bar', port: { x: box.x + 36, y: box.y }, trunkY };
+  });
+}
+
+/** Places any number of machines in a grid, whatever their contents. It may exceed the area. */
+export function placeInGrid(machines: readonly MachineView[], area: Box): MachineBox[] {
+  const laptops = machines.filter(({ role }) => role === 'workstation');
+  const workers = machines.filter(({ role }) => role === 'worker');
+  const others = machines.filter(({ role }) => role !== 'worker' && role !== 'workstation');
+  const riserX = area.x + asideOf(area) + GAP / 2;
+  return placeMany(laptops, others, workers, area).map((each) => ({ ...each, riserX }));
 }
 
 /** Places many workers in a grid. The laptop and the control planes get their own column. */
@@ -113,71 +235,20 @@ function placeMany(
   area: Box,
 ): Placed[] {
   const aside = asideOf(area);
-  const laptopHeight = laptops.length > 0 ? 122 : 0;
+  const laptopHeight = laptops.length > 0 ? (area.height > 270 ? 122 : 60) : 0;
   const upper = { ...area, width: aside, height: area.height - laptopHeight };
-  const field = { ...area, x: area.x + aside + GAP, width: area.width - aside - GAP };
+  const field = {
+    ...area,
+    x: area.x + aside + GAP,
+    width: area.width - aside - GAP,
+    height: area.height - 12,
+  };
   const machineBoxes = [...grid(controlPlanes, upper, 1), ...grid(workers, field)];
   const trunkY = area.y + area.height - TRUNK + 18;
   for (const machine of laptops) {
     const height = laptopHeight - TRUNK;
     const box = { x: area.x, y: area.y + area.height - TRUNK - height, width: aside, height };
     machineBoxes.push(machineBoxOf(machine, box, trunkY));
-  }
-  return machineBoxes;
-}
-
-/** A narrow view shorter than this, such as a landscape phone, has one row of machines. */
-const FLAT = 180;
-
-/** Gives workers the full height, with the other machines in a column to their left. */
-function placeFlat(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
-  const others = nodes.filter(({ role }) => role === 'control-plane');
-  const workers = nodes.filter(({ role }) => role !== 'control-plane');
-  const [gap, sill] = [8, 12];
-  const aside = workers.length === 0 ? area.width : 100;
-  const width = (area.width - aside - gap * workers.length) / Math.max(1, workers.length);
-  const [height, trunkY] = [area.height - TRUNK, area.y + area.height - 8];
-  const column = [...others, ...laptops];
-  const each = (height - gap * (column.length - 1)) / Math.max(1, column.length);
-  return [
-    ...workers.map((machine, index): Placed => {
-      const x = area.x + aside + gap + index * (width + gap);
-      return { ...machineBoxOf(machine, { x, y: area.y, width, height }, trunkY), detail: 'full' };
-    }),
-    ...column.map((machine, index) => {
-      // The cables of upper machines pass to the left of the lower ones.
-      const shift = index * sill;
-      const [x, y] = [area.x + shift, area.y + index * (each + gap)];
-      const machineBox = machineBoxOf(
-        machine,
-        { x, y, width: aside - shift, height: each },
-        trunkY,
-      );
-      return { ...machineBox, port: { x: x + sill / 2, y: y + each } };
-    }),
-  ];
-}
-
-/** The height of the laptop's and the control plane's boxes in a narrow view. */
-const LOW = 46;
-
-/** Places machines in a narrow view: workers on top in two columns, the rest below. */
-function placeTall(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
-  const controlPlanes = nodes.filter((machine) => machine.role === 'control-plane');
-  const workers = nodes.filter((machine) => machine.role !== 'control-plane');
-  const low = workers.length > 0 ? LOW + TRUNK : area.height;
-  const upper = { ...area, height: area.height - low };
-  const y = area.y + upper.height;
-  const aside = laptops.length > 0 ? 84 : 0;
-  const lower = { x: area.x + aside, y, width: area.width - aside, height: low };
-  const machineBoxes = [
-    ...grid(workers, upper, Math.min(2, workers.length)),
-    ...grid(controlPlanes, lower, controlPlanes.length),
-  ];
-  for (const machine of laptops) {
-    const height = Math.min(120, low - TRUNK);
-    const box = { x: area.x, y: y + low - TRUNK - height, width: 76, height };
-    machineBoxes.push(machineBoxOf(machine, box, y + low - 8));
   }
   return machineBoxes;
 }

@@ -1,5 +1,5 @@
 /** The layout inside a machine box: Pods, control plane components, and the footer. */
-import type { ResourceLevel, PodView } from '../worker/protocol.ts';
+import type { MachineView, ResourceLevel, PodView } from '../worker/protocol.ts';
 import type {
   ViewState,
   MachineGlyph,
@@ -9,31 +9,126 @@ import type {
   SceneMessages,
   Viewport,
 } from './frame.ts';
-import { isShortBox, machineKey } from './frame.ts';
-import { type Box, overlaps } from './geometry.ts';
+import { machineKey } from './frame.ts';
+import type { Box } from './geometry.ts';
 import type { SceneModel } from './model.ts';
-import { PILL_HEIGHT, placeDaemons, placeComponents } from './components.ts';
-import type { PackContext, PackedPods } from './pack.ts';
-import { packDots, packPods } from './pack.ts';
-import type { MachineBox } from './machine-boxes.ts';
-import { isSystem } from './text.ts';
+import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './components.ts';
+import { familiesOf, isTooMany, packDots, type PackedPods, packPods } from './pack.ts';
+import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
+import type { FaceOf, PodForm } from './pod-face.ts';
+import { gridWidth, placeGrid } from './pod-grid.ts';
+import { isSystem, sansWidth } from './text.ts';
 
-/** The space at the top of a machine box, for the labels of the first Pods. */
+/** The space above the highest fill level. */
 const RIM = 20;
-/** The height of the name plate at the bottom. The footer is above it. */
-const PLATE = 28;
-export const footerHeight = (box: Box): number => PLATE + (isShortBox(box) ? 0 : PILL_HEIGHT);
-/** Whether a short worker box can show its daemons if its Pods leave enough room. */
-const hasSpareFooter = ({ box, machine, detail }: MachineBox): boolean =>
-  detail === 'full' && machine.role === 'worker' && isShortBox(box) && box.height >= 120;
-/** The maximum height of the control plane's components, so that they do not move. */
-const MAX_COMPONENTS_HEIGHT = 150;
-/** The width of a node's daemons when the kubelet and kube-proxy are named. */
+/** The height of the name plate at the bottom, alone and below a row of daemons. */
+const PLATE = 22;
+const FULL_FOOTER = PLATE + PILL_HEIGHT + 2;
+export const footerHeight = ({ footer = PLATE }: Pick<MachineBox, 'footer'>): number => footer;
+/** The heights of the control plane's components in three rows, in two, and in one. */
+const ONE_ROW = 26;
+const COMPONENT_HEIGHTS = [150, 120, 96, 72, 52, ONE_ROW];
+/** The width of a node's daemons when the kubelet and kube-proxy are named, and when only the kubelet is. */
 const DAEMONS_WIDTH = 152;
+const KUBELET_WIDTH = 92;
+/** The least room for a group of Pods, a diagram's panel, or the inventory of a bare machine. */
+const PANEL = { width: 150, height: 58 };
 /** The reserved share of a machine is shown from this value on. */
 const FULL = 0.6;
 
 const isOwn = ({ namespace }: PodView): boolean => !isSystem(namespace);
+
+/** Whether a machine's daemons are not idle machinery: it runs Borg, or its kubelet has stopped. */
+const needsDaemons = ({ isOn, components }: MachineView): boolean =>
+  isOn &&
+  components.some(
+    ({ name, isRunning }) => name.startsWith('borg') || (name === 'kubelet' && !isRunning),
+  );
+
+/** The Pods of each machine. */
+export interface Occupancy {
+  allOn(machine: string): readonly PodView[];
+  /** Returns the user's Pods, and the system's if the machine is expanded. Siblings are together. */
+  shownOn(machine: string): readonly PodView[];
+  /** Whether siblings are so many that they are drawn as a group. */
+  readonly isGrouped: (family: readonly PodView[]) => boolean;
+  /** Whether any machine has a group. */
+  readonly isCrowd: boolean;
+  readonly faceOf: FaceOf;
+}
+
+export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: FaceOf): Occupancy {
+  const all = new Map([...model.machines.keys()].map((name) => [name, [] as PodView[]]));
+  for (const pod of model.pods.values()) all.get(pod.node ?? '')?.push(pod);
+  const workers = [...model.machines.values()].filter(({ role }) => role === 'worker').length;
+  const isGrouped = (family: readonly PodView[]): boolean =>
+    isTooMany(family, model.owners, workers);
+  const shown = new Map<string, PodView[]>();
+  let isCrowd = false;
+  for (const [name, pods] of all) {
+    const families = familiesOf(expanded.has(name) ? pods : pods.filter(isOwn));
+    isCrowd ||= families.some(isGrouped);
+    shown.set(name, families.flat());
+  }
+  return {
+    allOn: (name) => all.get(name) ?? [],
+    shownOn: (name) => shown.get(name) ?? [],
+    isGrouped,
+    isCrowd,
+    faceOf,
+  };
+}
+
+/** Returns the height that a diagram and the overlay take above the footer. */
+const panelHeight = (machineBox: MachineBox, { annotation, overlay }: ViewState): number =>
+  (annotation?.heightIn(machineBox) ?? 0) + (overlay?.heightIn?.(machineBox) ?? 0);
+
+/** Returns the room for Pods in a box whose bottom is taken up to a height. */
+function podRoom(box: Box, form: PodForm | undefined, taken: number): Box {
+  const [side, top] = form?.isRoomy ? [10, 8] : [6, 4];
+  return {
+    x: box.x + side,
+    y: box.y + top,
+    width: box.width - 2 * side,
+    height: box.height - 1.5 * top + 2 - taken,
+  };
+}
+
+/** Returns the width that a machine's contents need: 0 if it has none, infinite if it is too low. */
+export function neededWidth(
+  machine: MachineView,
+  {
+    height,
+    form,
+    hasComponents,
+  }: { height: number; form: PodForm | undefined; hasComponents: boolean },
+  occupancy: Occupancy,
+  viewState: ViewState,
+): number {
+  if (machine.role === 'workstation') return 0;
+  const box = { x: 0, y: 0, width: 0, height };
+  const panel = panelHeight(
+    { ...machineBoxOf(machine, box, 0), detail: 'full', riserX: 0 },
+    viewState,
+  );
+  const hasRow = hasComponents && machine.role === 'control-plane';
+  const isBare = machine.inventory !== undefined && machine.nodeStatus === undefined;
+  const least = hasRow
+    ? CONTROL_PLANE_WIDTH.row
+    : panel > 0 || isBare || needsDaemons(machine)
+      ? PANEL.width
+      : 0;
+  const pods = occupancy.shownOn(machine.name);
+  if (pods.length === 0) return least;
+  const room = podRoom(
+    box,
+    form,
+    (needsDaemons(machine) ? FULL_FOOTER : PLATE) + panel + (hasRow ? ONE_ROW : 0),
+  );
+  if (form === undefined)
+    return room.height < PANEL.height ? Infinity : Math.max(least, PANEL.width);
+  return Math.max(least, gridWidth(pods, form, room.height, occupancy.faceOf) - room.width);
+}
 
 export interface MachineContents extends PackedPods {
   readonly machines: MachineGlyph[];
@@ -41,18 +136,54 @@ export interface MachineContents extends PackedPods {
   readonly notes: NoteGlyph[];
 }
 
+export interface Filling {
+  readonly model: SceneModel;
+  readonly occupancy: Occupancy;
+  /** The form in which the Pods of every machine fit, if there is one. */
+  readonly form?: PodForm | undefined;
+  readonly viewport: Viewport;
+  readonly viewState: ViewState;
+}
+
+/** Whether a machine's Pods fit if `taken` pixels at the bottom are used for something else. */
+function leavesRoom(
+  machineBox: MachineBox,
+  taken: number,
+  { occupancy, form, viewState }: Filling,
+): boolean {
+  const pods = occupancy.shownOn(machineBox.machine.name);
+  const room = podRoom(machineBox.box, form, taken + panelHeight(machineBox, viewState));
+  if (pods.length === 0) return room.height >= -6;
+  if (form === undefined) return room.height >= Math.max(2 * PANEL.height, 2.5 * taken);
+  return gridWidth(pods, form, room.height, occupancy.faceOf) <= room.width + 0.01;
+}
+
+/** Gives the daemons their own row where the contents leave room: on all workers, or on none. */
+export function withFooters(machineBoxes: readonly MachineBox[], filling: Filling): MachineBox[] {
+  const hasRoom = (each: MachineBox): boolean =>
+    each.box.height >= 100 &&
+    leavesRoom(
+      each,
+      FULL_FOOTER + (each.machine.role === 'control-plane' ? 2 * ONE_ROW : 0),
+      filling,
+    );
+  const haveWorkersRoom = machineBoxes
+    .filter(({ machine, detail }) => machine.role === 'worker' && detail === 'full')
+    .every(hasRoom);
+  return machineBoxes.map((each) => {
+    const isFull =
+      each.detail === 'full' &&
+      (needsDaemons(each.machine) ||
+        (each.machine.role === 'worker' ? haveWorkersRoom : hasRoom(each)));
+    return { ...each, footer: isFull ? FULL_FOOTER : PLATE };
+  });
+}
+
 export function placeMachineContents(
-  model: SceneModel,
   machineBoxes: readonly MachineBox[],
-  viewport: Viewport,
-  viewState: ViewState,
+  filling: Filling,
 ): MachineContents {
-  const byNode = new Map<string, PodView[]>();
-  for (const pod of model.pods.values()) {
-    const list = byNode.get(pod.node ?? '');
-    if (list === undefined) byNode.set(pod.node ?? '', [pod]);
-    else list.push(pod);
-  }
+  const { model, viewState, occupancy } = filling;
   const contents: MachineContents = {
     machines: [],
     components: [],
@@ -64,85 +195,116 @@ export function placeMachineContents(
   const typed = model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= model.now)?.what;
   // A machine's address matters when a Service opens a node port.
   const hasPorts = [...model.services.values()].some(({ type }) => /^(Node|Load)/.test(type));
-  const podCounts = machineBoxes.flatMap(({ machine: { name, role } }) =>
-    role === 'worker' ? [byNode.get(name)?.filter(isOwn).length ?? 0] : [],
-  );
   for (const machineBox of machineBoxes) {
-    const { name, role } = machineBox.machine;
-    const isOpen = viewState.expanded.has(name);
-    const glyph = machineGlyph(machineBox, viewState.messages, isOpen, hasPorts);
-    const isLaptop = role === 'workstation' && typed !== undefined;
-    contents.machines.push(isLaptop ? { ...glyph, typed } : glyph);
-    const context = {
-      machine: name,
-      workerCount: Math.max(1, podCounts.length),
-      fullest: Math.max(0, ...podCounts),
-      owners: model.owners,
-      visible: viewport,
-      messages: viewState.messages,
-      annotationHeight:
-        (viewState.annotation?.heightIn(machineBox) ?? 0) +
-        (viewState.overlay?.heightIn?.(machineBox) ?? 0),
-    };
-    fillMachineBox(machineBox, byNode.get(name) ?? [], context, isOpen, contents);
+    const { machine, box, detail } = machineBox;
+    const glyph = machineGlyph(
+      machineBox,
+      viewState.messages,
+      viewState.expanded.has(machine.name),
+      hasPorts,
+    );
+    if (machine.role === 'workstation')
+      contents.machines.push(typed === undefined ? glyph : { ...glyph, typed });
+    else if (detail === 'full' || detail === 'bar') {
+      if (detail === 'full') fillBox(machineBox, filling, contents);
+      const taken = detail === 'bar' ? fillBar(machineBox, contents) : 0;
+      contents.machines.push({
+        ...glyph,
+        plateTaken: taken || fillFooter(glyph, filling, contents),
+      });
+    } else {
+      const head = detail === 'mini' ? 24 : 6;
+      const room = {
+        x: box.x + 8,
+        y: box.y + head,
+        width: box.width - 14,
+        height: box.height - head - 6,
+      };
+      contents.machines.push(glyph);
+      contents.dots.push(...packDots(occupancy.allOn(machine.name), room, (pod) => !isOwn(pod)));
+    }
   }
   return contents;
 }
 
-function fillMachineBox(
-  machineBox: MachineBox,
-  pods: readonly PodView[],
-  context: PackContext & { readonly annotationHeight: number },
-  isOpen: boolean,
-  contents: MachineContents,
-): void {
-  const { box, machine } = machineBox;
-  if (machine.role === 'workstation') return;
-  if (machineBox.detail !== 'full') {
-    const head = machineBox.detail === 'mini' ? 24 : 6;
-    const room = {
-      x: box.x + 8,
-      y: box.y + head,
-      width: box.width - 14,
-      height: box.height - head - 6,
-    };
-    contents.dots.push(...packDots(pods, room, (pod) => !isOwn(pod)));
-    return;
-  }
-  const systemPods = pods.filter((pod) => !isOwn(pod));
-  const own = isOpen ? pods : pods.filter(isOwn);
-  const pad = 14;
-  const x = box.x + pad;
-  const width = box.width - 2 * pad;
-  const footer = {
-    x: x - 6,
-    y: box.y + box.height - footerHeight(box),
-    width: width + 12,
-    height: PILL_HEIGHT,
+/** Whether a control plane is a bar that has no room for its components. */
+export const lacksComponents = ({ machine, box, detail }: MachineBox): boolean =>
+  machine.role === 'control-plane' &&
+  detail === 'bar' &&
+  box.height < FULL_FOOTER &&
+  box.width < plateWidth(machine) + CONTROL_PLANE_WIDTH.row;
+
+/** Places a control plane's components above or beside its name. Returns the width taken beside it. */
+function fillBar({ machine, box }: MachineBox, contents: MachineContents): number {
+  const isThin = box.height < FULL_FOOTER;
+  const left = isThin ? plateWidth(machine) - 6 : 2;
+  const room = {
+    x: box.x + left,
+    y: box.y + (isThin ? 0 : 1),
+    width: box.width - left - 2,
+    height: 24,
   };
-  const top = box.y + (isShortBox(box) ? 10 : RIM + 4);
-  let bottom = footer.y - (isShortBox(box) ? 2 : 8) - context.annotationHeight;
-  const left = isShortBox(box)
-    ? footer.x
-    : placeSystemPods(machine.name, systemPods, footer, isOpen, contents);
-  const isControlPlane = machine.role === 'control-plane';
-  // Keep room for Pods unless the node is tainted, so that the components need not move later.
-  const isShut = own.length === 0 && machine.taints.some((taint) => taint.endsWith(':NoSchedule'));
-  const height = Math.min(MAX_COMPONENTS_HEIGHT, (bottom - top) * (isShut ? 1 : 0.55));
-  const room = { x: footer.x, y: bottom - height, width: footer.width, height };
-  contents.components.push(
-    ...placeComponents(machineBox, room, { ...footer, width: left - footer.x }, isOpen),
-  );
-  if (isControlPlane) bottom -= height + 12;
-  const packed = packPods(own, { x, y: top, width, height: Math.max(30, bottom - top) }, context);
+  const components = placeControlPlane(machine, room);
+  contents.components.push(...components);
+  return isThin && components.length > 0 ? room.width - 6 : 0;
+}
+
+/** Places the Pods, and a control plane's components in the height that they leave. */
+function fillBox(machineBox: MachineBox, filling: Filling, contents: MachineContents): void {
+  const { box, machine } = machineBox;
+  const { model, occupancy, form, viewport, viewState } = filling;
+  const footer = footerHeight(machineBox);
+  const heights = machine.role === 'control-plane' ? COMPONENT_HEIGHTS : [];
+  const height = heights.find((each) => leavesRoom(machineBox, footer + each, filling)) ?? 0;
+  const taken = footer + panelHeight(machineBox, viewState) + height;
+  if (height > 0) {
+    const area = { x: box.x + 4, y: box.y + box.height - taken, width: box.width - 8, height };
+    contents.components.push(...placeControlPlane(machine, area));
+  }
+  const pods = occupancy.shownOn(machine.name);
+  const room = podRoom(box, form, taken);
+  const capsules = form && placeGrid(pods, form, room, occupancy.faceOf);
+  const context = {
+    ...occupancy,
+    machine: machine.name,
+    owners: model.owners,
+    visible: viewport,
+    messages: viewState.messages,
+  };
+  const packed = capsules
+    ? { pods: capsules, groups: [], dots: [] }
+    : packPods(pods, { ...room, height: Math.max(30, room.height) }, context);
   contents.pods.push(...packed.pods);
   contents.groups.push(...packed.groups);
   contents.dots.push(...packed.dots);
-  const spare = { ...footer, y: footer.y - PILL_HEIGHT };
-  const isTaken = [...packed.pods, ...packed.groups].some((each) => overlaps(each.box, spare));
-  if (hasSpareFooter(machineBox) && !isTaken && context.annotationHeight === 0) {
-    contents.components.push(...placeDaemons(machine.name, machine.components, spare, isOpen));
+}
+
+/**
+ * Places the daemons and system Pods in their own row, or else in the width that the name plate
+ * leaves. Returns the width that they take from the plate.
+ */
+function fillFooter(
+  glyph: MachineGlyph,
+  { occupancy, viewState }: Filling,
+  contents: MachineContents,
+): number {
+  const { machine, box, facts, reserved = [] } = glyph;
+  const isOpen = viewState.expanded.has(machine.name);
+  const pods = occupancy.allOn(machine.name).filter((pod) => !isOwn(pod));
+  const hasRow = footerHeight(glyph) > PLATE;
+  const written = plateWidth(machine) + 8 + sansWidth([...facts, ...reserved.slice(-1)].join('  '));
+  const beside = Math.min(box.width - written, DAEMONS_WIDTH + 16 + 15 * pods.length);
+  const width = hasRow ? box.width - 10 : Math.max(beside, isOpen ? 16 : 0);
+  if (width < 16 || machine.role === 'hollow-host') return 0;
+  const y = box.y + box.height - footerHeight(glyph) + (hasRow ? 2 : 0);
+  const row = { x: box.x + box.width - 5 - width, y, width, height: PILL_HEIGHT };
+  const left = placeSystemPods(machine.name, pods, row, isOpen, contents);
+  if (hasRow || left - row.x >= KUBELET_WIDTH) {
+    contents.components.push(
+      ...placeDaemons(machine.name, daemonsOf(machine), { ...row, width: left - row.x }, isOpen),
+    );
   }
+  return hasRow ? 0 : width;
 }
 
 /**
@@ -163,11 +325,12 @@ function placeSystemPods(
   if (isOpen) return right - 8;
   // They move closer together if that leaves room for the daemons' names.
   const tight = (footer.width - 16 - DAEMONS_WIDTH) / pods.length;
-  const step = Math.min(15, tight >= 8 ? tight : (footer.width * 0.5) / pods.length);
+  const step = Math.max(7, Math.min(15, tight));
+  if (footer.width - 16 - step * pods.length < KUBELET_WIDTH) return right - 6;
   const left = right - 6 - pods.length * step;
   const sorted = pods.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   sorted.forEach((pod, index) => {
-    const box = { x: left + index * step, y: footer.y + 6, width: step - 4, height: 8 };
+    const box = { x: left + index * step, y: footer.y + 6, width: step * 0.72, height: 8 };
     contents.pods.push({ key: pod.uid, size: 'quiet', pod, box } satisfies PodGlyph);
   });
   return left;
@@ -183,8 +346,17 @@ function machineGlyph(
   const { cpu, memory, ip, role } = machine;
   const isNode = role !== 'workstation' && detail === 'full';
   const facts = isNode && (isOpen || hasPorts) ? [ip] : [];
-  const base = { key: machineKey(machine.name), box, detail, machine, messages, facts };
-  if (detail === 'speck' || cpu === undefined || memory === undefined) return base;
+  const base = {
+    key: machineKey(machine.name),
+    box,
+    detail,
+    machine,
+    messages,
+    facts,
+    footer: footerHeight(machineBox),
+  };
+  if (detail === 'speck' || detail === 'bar' || cpu === undefined || memory === undefined)
+    return base;
   const share = ({ requested, allocatable }: ResourceLevel): number =>
     allocatable > 0 ? Math.min(1, requested / allocatable) : 0;
   const shares = [
@@ -192,7 +364,7 @@ function machineGlyph(
     { name: messages.memory, share: share(memory) },
   ].filter((each) => isNode && (isOpen || each.share >= FULL));
   // The fill level always covers the footer.
-  const foot = footerHeight(box) + (hasSpareFooter(machineBox) ? PILL_HEIGHT : 0);
+  const foot = footerHeight(machineBox);
   const ground = detail === 'full' ? box.height - foot : box.height;
   const depth = ground - (detail === 'full' ? RIM : 24);
   const height = (level: ResourceLevel): number => ground - share(level) * depth;

@@ -138,3 +138,9 @@ function mergeTicks(known: readonly Tick[], fresh: readonly Tick[]): Tick[] {
   const later = new Map([...known.slice(from), ...fresh].map((tick) => [keyOf(tick), tick]));
   return [...known.slice(0, from), ...[...later.values()].sort((a, b) => a.at - b.at)];
 }
+
+/** Whether Pods are being created or deleted. */
+export const isChanging = ({ pods, owners }: SceneModel): boolean =>
+  [...owners.values()].some(
+    ({ kind, wanted, actual }) => !kind.endsWith('Job') && wanted !== actual,
+  ) || [...pods.values()].some(({ look }) => /^(pending|pulling|creating|terminating)$/.test(look));

@@ -1,227 +1,222 @@
 /**
- * Lays out the owner area above the machines: owners in two rows, with Services in the lower row.
+ * Lays out the owner area above the machines: a table of owners, Services and cards. Each column is
+ * as wide as its names need, and the gaps between columns are free for lines.
  */
-import type { OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
-import type {
-  ViewState,
-  CardGlyph,
-  NoteGlyph,
-  OwnerArea,
-  OwnerSlot,
-  ServiceGlyph,
-  PodVersion,
-} from './frame.ts';
-import { type Box, centreOf } from './geometry.ts';
-import type { SceneModel } from './model.ts';
-import { hueOf, isSystem } from './text.ts';
-import { MIN_PENDING_WIDTH, type PendingArea } from './pending-pods.ts';
+import type { CardView } from '../worker/protocol.ts';
+import type { OwnerArea } from './frame.ts';
+import type { Box } from './geometry.ts';
+import { tileWidth, type Tile } from './tile-text.ts';
+import { isAddOn } from './text.ts';
+import { serviceHues, type Workload, type Workloads } from './workloads.ts';
 
-/** The heights of a card, of the gap between the rows, and of the space below them for lines. */
-const ROOMY = { float: 42, gap: 18, basin: 44 };
-const TIGHT = { float: 36, gap: 10, basin: 32 };
-const FLAT = { float: 36, gap: 6, basin: 20 };
-/** Below these view heights the owner area gets shorter. */
-const LOW = 440;
-const LOWEST = 300;
-
-type RowHeights = typeof ROOMY;
-const rowHeightsFor = (viewHeight: number): RowHeights =>
-  viewHeight < LOWEST ? FLAT : viewHeight < LOW ? TIGHT : ROOMY;
-const heightOf = ({ float, gap, basin }: RowHeights): number => 2 * float + gap + basin;
-const rowHeightsIn = ({ height }: Box): RowHeights =>
-  [FLAT, TIGHT].find((each) => heightOf(each) === height) ?? ROOMY;
-
-/**
- * Returns the owner area's height. It is always reserved, so the first Deployment moves nothing.
- */
-export const ownerAreaHeight = (viewHeight: number): number => heightOf(rowHeightsFor(viewHeight));
-
-/** The limits of a card's width, which is chosen to fit the row above the workers. */
-const WIDTH = { squeezed: 100, least: 164, most: 204 };
-const GAP = 12;
-/** The width of the note that expands a row which has no room for all its cards. */
-const MORE = 30;
-
-/** The objects of the owner area, before layout. */
-export interface OwnerAreaItems {
-  /** Owners of owners. */
-  readonly upper: readonly OwnerView[];
-  /** Direct owners of Pods. They are in the lower row so that nothing blocks their lines. */
-  readonly lower: readonly OwnerView[];
-  readonly services: readonly ServiceView[];
-  readonly waiting: readonly PodView[];
-  readonly oldRevisions: ReadonlyMap<string, number>;
+export interface OwnerStyle {
+  readonly rows: number;
+  readonly isCompact: boolean;
+  /** A Deployment stands for its ReplicaSets while it has at most this many. 0 shows all. */
+  readonly folded: number;
 }
 
-export const emptyOwnerArea = (): OwnerArea => ({ owners: [], services: [], notes: [] });
+const SPACING = {
+  full: { height: 38, gapX: 12, gapY: 10 },
+  compact: { height: 30, gapX: 6, gapY: 6 },
+};
+const spacingOf = ({ isCompact }: OwnerStyle) => SPACING[isCompact ? 'compact' : 'full'];
 
-export function ownerAreaItemsOf(model: SceneModel): OwnerAreaItems {
-  const own = [...model.owners.values()].filter((owner) => !isSystem(owner.namespace));
-  const waiting = [...model.pods.values()].filter(
-    (pod) => pod.node === undefined && !isSystem(pod.namespace),
+export function ownerAreaHeight(style: OwnerStyle): number {
+  const { height, gapY } = spacingOf(style);
+  return style.rows * (height + gapY) - gapY;
+}
+
+/** The width of the note that counts and expands the objects without room. */
+const MORE = 34;
+/** A column grows by at most this much, which makes room for notes and whole hashes. */
+const GROWTH = 48;
+/** Columns do not grow into this width, so that an unscheduled Pod does not move them. */
+const KEPT_FREE = 190;
+
+/** The kinds of objects that are hidden for lack of room, from the first to the last. */
+const LOSSES = ['nothing', 'add-ons', 'cards', 'workloads'] as const;
+export type Loss = (typeof LOSSES)[number];
+
+/** Objects above each other, from the top. An undefined cell stays empty. */
+interface Stack {
+  readonly cells: readonly (Tile | undefined)[];
+  readonly loss: Loss;
+  /** Whether it has to start a column, to be level with its neighbour. */
+  readonly isTop?: boolean;
+}
+
+export interface OwnerTable {
+  readonly style: OwnerStyle;
+  readonly columns: readonly { readonly cells: Stack['cells']; readonly width: number }[];
+  readonly width: number;
+  readonly hidden: number;
+  readonly loss: Loss;
+}
+
+const isCard = (tile: Tile | undefined): tile is CardView =>
+  tile !== undefined && !('wanted' in tile) && !('ports' in tile);
+
+/** Cuts a chain of related objects into stacks, from its end. */
+function cut(cells: Stack['cells'], rows: number, loss: Loss): Stack[] {
+  if (cells.length <= rows) return cells.length > 0 ? [{ cells, loss }] : [];
+  return [...cut(cells.slice(0, -rows), rows, loss), { cells: cells.slice(-rows), loss }].map(
+    (stack) => ({ ...stack, isTop: true }),
   );
-  const parents = new Set(own.map((owner) => owner.owner));
-  const oldRevisions = new Map<string, number>();
-  const alive = own.filter((owner) => {
-    const isOver = owner.wanted + owner.actual === 0 || (owner.kind === 'Job' && owner.ready > 0);
-    if (owner.owner === undefined || !isOver) return true;
-    if (owner.kind !== 'Job') {
-      oldRevisions.set(owner.owner, (oldRevisions.get(owner.owner) ?? 0) + 1);
-    }
-    return false;
-  });
-  const isUpper = (owner: OwnerView): boolean =>
-    parents.has(owner.uid) || /^(Deployment|CronJob)$/.test(owner.kind);
-  return {
-    upper: alive.filter(isUpper),
-    // The old version goes on the left and the new one on the right.
-    lower: alive
-      .filter((owner) => !isUpper(owner))
-      .sort((a, b) => (a.revision ?? 0) - (b.revision ?? 0)),
-    services: [...model.services.values()].filter(isOwnService),
-    waiting,
-    oldRevisions,
-  };
 }
 
-/** Returns each ReplicaSet's version by uid, for Deployments that run several versions. */
-export function versionsOf({ lower }: OwnerAreaItems): ReadonlyMap<string, PodVersion> {
-  const versions = new Map<string, PodVersion>();
-  for (const { uid, owner, note, revision } of lower) {
-    const all = lower.filter((each) => each.owner === owner && each.revision !== undefined);
-    if (owner === undefined || all.length < 2) continue;
-    const isSame = all.every((each) => each.note === note);
-    const text = isSame ? `#${revision}` : (note?.split(':').at(-1) ?? '');
-    versions.set(uid, { text, isNew: all.at(-1)?.uid === uid });
+/** Returns a workload's stacks: its cards, its owners, then each Service below its Ingresses. */
+function stacksOf(
+  { top, children, services, cards }: Workload,
+  { rows, folded }: OwnerStyle,
+): Stack[] {
+  const isOwn = !isAddOn((top ?? services[0]?.service ?? cards[0]?.[0])?.namespace ?? '');
+  const loss = isOwn ? 'workloads' : 'add-ons';
+  const served = services.map(({ service, routes }): Tile[] => [...routes, service]);
+  const [first, ...others] = children;
+  let owners: Stack['cells'][] = [];
+  if (top !== undefined) {
+    // The cell below a Deployment is kept for its ReplicaSet.
+    const isParent = first !== undefined || (rows > 1 && /^(Deployment|CronJob)$/.test(top.kind));
+    owners =
+      folded > others.length
+        ? [[...(served.shift() ?? []), top]]
+        : [
+            isParent ? [top, first] : [top],
+            ...others.map((each) => (rows > 1 ? [undefined, each] : [each])),
+          ];
   }
-  return versions;
-}
-
-/** Whether a Service is the user's. The `kubernetes` Service belongs to the cluster. */
-export const isOwnService = (service: ServiceView): boolean =>
-  !isSystem(service.namespace) &&
-  !(service.namespace === 'default' && service.name === 'kubernetes');
-
-/**
- * Orders the lower row: each Deployment's ReplicaSets, then the Services that select its Pods.
- * Creation order is used, so that cards do not move when their Pods change.
- */
-export function slotsOf(
-  { upper, lower, services }: OwnerAreaItems,
-  selectedBy: (service: ServiceView) => readonly PodView[],
-): OwnerSlot[] {
-  const left = new Set(services);
-  const family = (owners: readonly OwnerView[], parent?: string): OwnerSlot[] => {
-    const uids = new Set(owners.map(({ uid }) => uid));
-    const found = [...left].filter((service) =>
-      selectedBy(service).some(({ owner = '' }) => uids.has(owner)),
-    );
-    for (const service of found) left.delete(service);
-    const slots = owners.map((thing) => ({ thing, parent }));
-    return [...(slots.length > 0 ? slots : [{ parent }]), ...found.map((thing) => ({ thing }))];
-  };
-  const isOf = (parents: readonly OwnerView[]) => {
-    const uids = new Set(parents.map(({ uid }) => uid));
-    return ({ owner = '' }: OwnerView) => uids.has(owner);
-  };
+  const chains = cards.map((chain) => cut(chain, rows, isOwn ? 'cards' : loss));
+  // Without a Service, there is room next to the owner on both sides.
+  const after = chains.splice(
+    0,
+    services.length === 0 && cards.flat().length > rows ? chains.length >> 1 : 0,
+  );
   return [
-    ...upper.flatMap((parent) => family(lower.filter(isOf([parent])), parent.uid)),
-    ...lower.filter((owner) => !isOf(upper)(owner)).flatMap((owner) => family([owner])),
-    ...[...left].map((thing) => ({ thing })),
+    ...chains.flat(),
+    ...[...owners, ...served].flatMap((chain) => cut(chain, rows, loss)),
+    ...after.reverse().flat(),
   ];
 }
 
-const spanOf = (count: number, width: number): number => count * (width + GAP) - GAP;
+function columnsOf(
+  stacks: readonly Stack[],
+  style: OwnerStyle,
+  widthOf: (tile: Tile | undefined) => number,
+): OwnerTable['columns'] {
+  const columns: (Tile | undefined)[][] = [];
+  for (const { cells, isTop } of stacks) {
+    const last = columns.at(-1) ?? [];
+    const mayShare = style.folded > 0 || style.rows > 2 || [...last, ...cells].every(isCard);
+    if (last.length > 0 && mayShare && !isTop && last.length + cells.length <= style.rows)
+      last.push(...cells);
+    else columns.push([...cells]);
+  }
+  return columns.map((cells) => ({ cells, width: Math.max(...cells.map(widthOf)) }));
+}
 
-/**
- * Places owners and Services in two rows above the workers. Those that do not fit in `whole` are
- * counted in a note; when expanded, the rows extend beyond it.
- */
-export function placeOwnerArea(
-  items: OwnerAreaItems,
-  whole: Box,
-  slots: readonly OwnerSlot[],
-  { messages, expanded }: ViewState,
-  workers: Box,
-): OwnerArea {
-  const ownerArea = emptyOwnerArea();
-  const needed = spanOf(slots.length, WIDTH.squeezed);
-  const isCrowded = needed > whole.width;
-  const isOpen = isCrowded && expanded.has('floats');
-  const area = isCrowded ? { ...whole, width: isOpen ? needed : whole.width - MORE } : whole;
-  const most = Math.max(1, Math.floor((area.width + GAP) / (WIDTH.squeezed + GAP)));
-  // If some have no room, add-ons give way to the user's own objects.
-  const rank = ({ thing }: OwnerSlot): number =>
-    Number(isCrowded && /^(ingress-nginx|local-path)/.test(thing?.namespace ?? ''));
-  const sorted = slots.toSorted((a, b) => rank(a) - rank(b));
-  const shown = sorted.slice(0, most);
-  const each = (room: number): number => (room - GAP * (shown.length - 1)) / shown.length;
-
-  // On a phone, a Pod without a node has to fit beside a single owner.
-  const widest = Math.min(
-    WIDTH.most,
-    Math.max(WIDTH.least, area.width - 2 * (MIN_PENDING_WIDTH + GAP)),
+/** Arranges the objects in columns, and hides the least important until the rest fit a width. */
+export function planOwnerArea(
+  { workloads }: Workloads,
+  style: OwnerStyle,
+  room: number,
+): OwnerTable {
+  const stacks = workloads.flatMap((workload) => stacksOf(workload, style));
+  const widths = new Map(
+    stacks.flatMap(({ cells }) =>
+      cells.map((tile) => [tile, tile ? tileWidth(tile, style.isCompact) : 0] as const),
+    ),
   );
-  const width = Math.min(widest, each(area.width), Math.max(WIDTH.least, each(workers.width)));
-  const span = spanOf(shown.length, width);
-  const limit = area.x + area.width - span;
-  const first = Math.max(area.x, Math.min(limit, workers.x + (workers.width - span) / 2));
-  const { float: height, gap } = rowHeightsIn(area);
-  const lowerY = area.y + height + gap;
-  const boxAt = (slot: number, y: number): Box => ({
-    x: first + slot * (width + GAP),
-    y,
-    width,
-    height,
-  });
-  shown.forEach(({ thing }, slot) => {
-    if (thing === undefined) return;
-    const box = boxAt(slot, lowerY);
-    if ('clusterIP' in thing) ownerArea.services.push(serviceGlyph(thing, box));
-    else ownerArea.owners.push({ key: thing.uid, box, owner: thing, old: '' });
-  });
-  let hidden = sorted.slice(most).filter(({ thing }) => thing !== undefined).length;
-  for (const owner of items.upper) {
-    const own = shown.flatMap(({ parent }, slot) => (parent === owner.uid ? [slot] : []));
-    if (own.length === 0) hidden += 1;
-    else {
-      const middle = ((own[0] as number) + (own.at(-1) as number)) / 2;
-      const count = items.oldRevisions.get(owner.uid) ?? 0;
-      const old = count > 0 ? `+${count} ${messages.old}` : '';
-      ownerArea.owners.push({ key: owner.uid, box: boxAt(middle, area.y), owner, old });
-    }
-  }
-  if (isCrowded) {
-    const at = { x: first + span + GAP, y: lowerY + height / 2 + 4 };
-    ownerArea.notes.push({ key: 'more/floats', at, text: `+${hidden}`, folds: 'floats', isOpen });
-  }
-  return { ...ownerArea, grid: boxAt(0, lowerY) };
-}
-
-export function serviceGlyph(service: ServiceView, box: Box): ServiceGlyph {
-  const [key, value] = Object.entries(service.selector)[0] ?? ['', ''];
-  return { key: service.uid, box, service, hue: hueOf(key, value) };
-}
-
-/** Returns the space for unscheduled Pods in `area`, around the owners, Services and cards. */
-export function pendingAreaIn(
-  area: Box,
-  workers: Box,
-  ownerArea: OwnerArea,
-  cards: readonly CardGlyph[],
-  notes: readonly NoteGlyph[],
-): PendingArea {
-  const { basin } = rowHeightsIn(area);
-  const centres = new Map(ownerArea.owners.map(({ key, box }) => [key, centreOf(box).x]));
-  const noted = notes.map(({ at }) => ({ x: at.x - 8, y: at.y - 17, width: MORE, height: 24 }));
-  return {
-    band: { ...area, height: area.height - basin },
-    below: basin,
-    taken: [
-      ...[...ownerArea.owners, ...ownerArea.services, ...cards].map(({ box }) => box),
-      ...noted,
-    ],
-    // A Pod without an owner waits over the scheduler, left of the workers.
-    anchorOf: ({ owner = '' }) => centres.get(owner) ?? workers.x - WIDTH.least,
+  const ranked = stacks.toSorted((a, b) => LOSSES.indexOf(b.loss) - LOSSES.indexOf(a.loss));
+  const { gapX } = spacingOf(style);
+  const tableOf = (count: number): OwnerTable => {
+    const shown = new Set(ranked.slice(0, count));
+    const columns = columnsOf(
+      stacks.filter((each) => shown.has(each)),
+      style,
+      (tile) => widths.get(tile) ?? 0,
+    );
+    const hidden = ranked.slice(count).flatMap(({ cells }) => cells.filter(Boolean)).length;
+    const span = columns.reduce((sum, { width }) => sum + width + gapX, -gapX);
+    const width = Math.max(0, span) + (hidden > 0 ? MORE : 0);
+    return { style, columns, width, hidden, loss: ranked[count]?.loss ?? 'nothing' };
   };
+  const whole = tableOf(stacks.length);
+  if (whole.width <= room) return whole;
+  let [fitting, tooMany] = [0, stacks.length];
+  while (tooMany - fitting > 1) {
+    const count = (fitting + tooMany) >> 1;
+    if (tableOf(count).width <= room) fitting = count;
+    else tooMany = count;
+  }
+  return tableOf(fitting);
+}
+
+/** Returns the table with the fewest rows that shows every object, or else with all of them in a column. */
+export function planExpanded(items: Workloads, room: number): OwnerTable {
+  for (let rows = 2; ; rows += Math.ceil(rows / 4)) {
+    const table = planOwnerArea(items, { rows, isCompact: true, folded: 0 }, Infinity);
+    const width = table.width + MORE;
+    if (width <= room || table.columns.length < 2) return { ...table, width };
+  }
+}
+
+export interface OwnerPlacement {
+  readonly area: Box;
+  /** The x at which the table is centred, as far as the area allows. */
+  readonly centre: number;
+  /** The width on the left that unscheduled Pods need. */
+  readonly reserved: number;
+  readonly isExpanded: boolean;
+  /** The word for revisions that are scaled to zero. */
+  readonly oldWord: string;
+}
+
+export function placeOwnerArea(
+  { style, columns, width: least, hidden }: OwnerTable,
+  items: Workloads,
+  { area, centre, reserved, isExpanded, oldWord }: OwnerPlacement,
+): OwnerArea {
+  const { height, gapX, gapY } = spacingOf(style);
+  const spare = Math.max(0, area.width - least - Math.max(reserved, KEPT_FREE));
+  const growth = Math.min(GROWTH, spare / Math.max(1, columns.length));
+  const span = least + growth * columns.length;
+  const left = Math.max(area.x + reserved, Math.min(area.x + area.width - span, centre - span / 2));
+  const placed: OwnerArea = { owners: [], services: [], cards: [], notes: [], left };
+  const hues = serviceHues(items.services);
+  let x = left;
+  columns.forEach(({ cells, width: needed }, index) => {
+    const width = needed + growth;
+    // Owners and Services stay low, where their lines to Pods start.
+    const first = cells.every(isCard) ? 0 : style.rows - cells.length;
+    cells.forEach((tile, row) => {
+      if (tile === undefined) return;
+      const [key, box] = [
+        tile.uid,
+        { x, y: area.y + (first + row) * (height + gapY), width, height },
+      ];
+      if ('ports' in tile)
+        placed.services.push({ key, box, service: tile, hue: hues.get(key) ?? 0 });
+      else if ('wanted' in tile) {
+        const count = items.oldRevisions.get(key) ?? 0;
+        const next = columns[index + 1];
+        // A Deployment stands between its first two ReplicaSets.
+        if (style.rows === 2 && first + row === 0 && next && next.cells[0] === undefined)
+          box.x += (next.width + growth + gapX) / 2;
+        placed.owners.push({ key, box, owner: tile, old: count > 0 ? `+${count} ${oldWord}` : '' });
+      } else placed.cards.push({ key, box, card: tile });
+    });
+    x += width + gapX;
+  });
+  if (hidden > 0 || isExpanded) {
+    const at = { x: left + span - MORE + 10, y: area.y + height / 2 + 4 };
+    placed.notes.push({
+      key: 'more/floats',
+      at,
+      text: `+${hidden}`,
+      folds: 'floats',
+      isOpen: isExpanded,
+    });
+  }
+  return placed;
 }

@@ -1,8 +1,10 @@
-/** Packs a machine's Pods as the largest capsules that fit. Many siblings become a group. */
+/** Packs the Pods of a crowded machine: with text if they fit, or else small, or as groups of dots. */
 import type { OwnerView, PodView } from '../worker/protocol.ts';
-import type { Dot, GroupGlyph, PodGlyph, PodSize, SceneMessages } from './frame.ts';
+import type { Dot, GroupGlyph, PodGlyph, SceneMessages } from './frame.ts';
 import type { Box } from './geometry.ts';
 import { overlaps } from './geometry.ts';
+import { DENSE, type FaceOf, MEDIUM, UNLABELLED } from './pod-face.ts';
+import { placeGrid } from './pod-grid.ts';
 import { severityOf, summarizeProblems } from './text.ts';
 
 /** More siblings than this on one machine are drawn as a group. */
@@ -12,31 +14,8 @@ export const OPEN_SCALE = 2.2;
 /** The maximum number of capsules in a zoomed group. The rest stay dots. */
 export const OPEN_MAX = 120;
 
-interface CapsuleSize {
-  readonly size: PodSize;
-  readonly least: number;
-  readonly most: number;
-  readonly height: number;
-  readonly gapX: number;
-  readonly gapY: number;
-}
-
-/** The smallest capsule that has room for a status such as CrashLoopBackOff. */
-const MEDIUM: CapsuleSize = {
-  size: 'medium',
-  least: 104,
-  most: 150,
-  height: 36,
-  gapX: 10,
-  gapY: 8,
-};
-
-const CAPSULE_SIZES: readonly CapsuleSize[] = [
-  { size: 'large', least: 150, most: 270, height: 66, gapX: 14, gapY: 22 },
-  MEDIUM,
-  { size: 'medium', least: 80, most: 103, height: 36, gapX: 8, gapY: 8 },
-  { size: 'small', least: 52, most: 66, height: 22, gapX: 8, gapY: 5 },
-];
+/** The size of a capsule that shows only the end of its name. */
+const SMALL = { least: 48, most: 66, height: 20, gapX: 6, gapY: 4 };
 
 export interface PackedPods {
   readonly pods: PodGlyph[];
@@ -52,46 +31,52 @@ export interface VisibleArea {
 
 export interface PackContext {
   readonly machine: string;
-  /** The number of worker nodes, and the number of user Pods on the fullest one. */
-  readonly workerCount: number;
-  readonly fullest: number;
+  readonly isGrouped: (family: readonly PodView[]) => boolean;
+  readonly faceOf: FaceOf;
   readonly owners: ReadonlyMap<string, OwnerView>;
   readonly visible: VisibleArea;
   readonly messages: SceneMessages;
 }
 
+/**
+ * Whether siblings are drawn as a group. They are grouped early if their owner wants many, so that
+ * no capsule appears and then turns into a dot.
+ */
+export function isTooMany(
+  family: readonly PodView[],
+  owners: PackContext['owners'],
+  workers: number,
+): boolean {
+  const wanted = owners.get(family[0]?.owner ?? '')?.wanted ?? 0;
+  return Math.max(family.length, wanted / Math.max(1, workers)) > SIBLINGS_MAX;
+}
+
 export function packPods(pods: readonly PodView[], room: Box, context: PackContext): PackedPods {
   const families = familiesOf(pods);
-  // Group Pods early if their owner wants many, so that no capsule appears and then turns into a
-  // dot.
-  const isTooMany = (family: readonly PodView[]): boolean => {
-    const wanted = context.owners.get(family[0]?.owner ?? '')?.wanted ?? 0;
-    return Math.max(family.length, wanted / context.workerCount) > SIBLINGS_MAX;
-  };
-  const grouped = families.filter(isTooMany);
-  // Use the same Pod size on all machines, if the Pods fit here at that size.
-  const measureOf = (count: number, share: Box): CapsuleSize | undefined =>
-    measureFor(Math.max(count, context.fullest), share) ?? measureFor(count, share);
-  let single = families.filter((family) => !isTooMany(family));
+  const grouped = families.filter(context.isGrouped);
+  let single = families.filter((family) => !context.isGrouped(family));
   let share = shareOf(single, grouped, room);
-  let measure = measureOf(single.flat().length, share);
-  while (measure === undefined && single.some((family) => family.length > 1)) {
+  let placed = capsules(single.flat(), share, context.faceOf);
+  while (placed === undefined && single.some((family) => family.length > 1)) {
     single = single.toSorted((a, b) => a.length - b.length);
     grouped.push(single.pop() as PodView[]);
     share = shareOf(single, grouped, room);
-    measure = measureOf(single.flat().length, share);
+    placed = capsules(single.flat(), share, context.faceOf);
   }
   const packed: PackedPods = { pods: [], groups: [], dots: [] };
   const rest = single.flat();
-  if (measure !== undefined) packed.pods.push(...capsules(rest, share, measure));
+  if (placed !== undefined) packed.pods.push(...placed);
   else if (rest.length > 0) grouped.push(rest.splice(0));
   const below = { ...room, y: share.y + share.height, height: room.height - share.height };
-  placeGroups(grouped, grouped.length > 0 && rest.length === 0 ? room : below, context, packed);
+  const area = rest.length === 0 ? room : below;
+  // Groups that have no room for their headings become one.
+  const hasRoom = grouped.length < 2 || grouped.length * GROUP_LEAST <= area.height;
+  placeGroups(hasRoom ? grouped : [grouped.flat()], area, context, packed);
   return packed;
 }
 
 /** Groups Pods by owner, oldest first. A Pod without an owner is its own group. */
-function familiesOf(pods: readonly PodView[]): PodView[][] {
+export function familiesOf(pods: readonly PodView[]): PodView[][] {
   const families = new Map<string, PodView[]>();
   for (const pod of pods.toSorted(byAge)) {
     const key = pod.owner ?? pod.uid;
@@ -115,48 +100,35 @@ function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], ro
   return { ...room, height: Math.min(room.height / 2, Math.max(room.height * 0.25, rows * 30)) };
 }
 
-const columnsIn = (width: number, measure: CapsuleSize): number =>
-  Math.max(1, Math.floor((width + measure.gapX) / (measure.least + measure.gapX)));
-
-const heightOf = (count: number, width: number, measure: CapsuleSize): number =>
-  Math.ceil(count / columnsIn(width, measure)) * (measure.height + measure.gapY) - measure.gapY;
-
-function measureFor(count: number, room: Box): CapsuleSize | undefined {
-  return CAPSULE_SIZES.find(
-    (measure) => room.width >= measure.least && heightOf(count, room.width, measure) <= room.height,
-  );
-}
-
-/** Lays Pods out in one size. If that is too small to show a status, stuck Pods get a larger one. */
-function capsules(pods: readonly PodView[], room: Box, measure: CapsuleSize): PodGlyph[] {
-  if (measure.size !== 'small' || room.width < MEDIUM.least) return inRows(pods, room, measure);
-  const stuck = pods.filter(({ look }) => look === 'backoff');
-  for (let count = stuck.length; count > 0; count -= 1) {
-    const first = stuck.slice(0, count);
-    const others = pods.filter((pod) => !first.includes(pod));
-    const height = heightOf(count, room.width, MEDIUM) + MEDIUM.gapY;
-    if (height + heightOf(others.length, room.width, measure) > room.height) continue;
-    const below = { ...room, y: room.y + height };
-    return [...inRows(first, room, MEDIUM), ...inRows(others, below, measure)];
+/** Lays Pods out with text, or else small. Stuck Pods keep their status for as long as they can. */
+function capsules(pods: readonly PodView[], room: Box, faceOf: FaceOf): PodGlyph[] | undefined {
+  for (const form of [MEDIUM, DENSE, UNLABELLED]) {
+    const placed = placeGrid(pods, form, room, faceOf);
+    if (placed !== undefined) return placed;
   }
-  return inRows(pods, room, measure);
-}
-
-function inRows(pods: readonly PodView[], room: Box, measure: CapsuleSize): PodGlyph[] {
-  const columns = columnsIn(room.width, measure);
-  const free = (room.width - (columns - 1) * measure.gapX) / columns;
-  const width = Math.min(measure.most, free);
-  return pods.map((pod, index) => ({
-    key: pod.uid,
-    size: measure.size,
-    pod,
-    box: {
-      x: room.x + (index % columns) * (width + measure.gapX),
-      y: room.y + Math.floor(index / columns) * (measure.height + measure.gapY),
-      width,
-      height: measure.height,
-    },
-  }));
+  const columns = Math.max(1, Math.floor((room.width + SMALL.gapX) / (SMALL.least + SMALL.gapX)));
+  const width = Math.min(SMALL.most, (room.width + SMALL.gapX) / columns - SMALL.gapX);
+  const step = SMALL.height + SMALL.gapY;
+  const stuck = pods.filter(({ look }) => look === 'backoff');
+  for (let count = stuck.length; count >= 0; count -= 1) {
+    const height = room.height - Math.ceil((pods.length - count) / columns) * step;
+    const first = stuck.slice(0, count);
+    const named =
+      height < -SMALL.gapY ? undefined : placeGrid(first, UNLABELLED, { ...room, height }, faceOf);
+    if (named === undefined) continue;
+    const top = Math.max(room.y, ...named.map(({ box }) => box.y + box.height + SMALL.gapY));
+    const small = pods
+      .filter((pod) => !first.includes(pod))
+      .map((pod, index): PodGlyph => {
+        const [x, y] = [
+          room.x + (index % columns) * (width + SMALL.gapX),
+          top + Math.floor(index / columns) * step,
+        ];
+        return { key: pod.uid, size: 'small', pod, box: { x, y, width, height: SMALL.height } };
+      });
+    return [...named, ...small];
+  }
+  return undefined;
 }
 
 const GROUP_HEAD = 38;

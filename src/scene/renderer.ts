@@ -74,13 +74,14 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
     if (frame === undefined || surfaces.dots.hidden) return;
     clearCanvas(dotsContext);
     applyCamera(dotsContext, camera, ratio);
-    drawDots(dotsContext, frame.dots, palette);
+    drawDots(dotsContext, frame.dots, palette, frame.highlighted);
   }
 
   return {
     draw(next, ms = Infinity) {
       const isOther = frame !== next;
       const hadDots = (frame?.dots.length ?? 0) > 0;
+      const hadHighlight = frame?.highlighted !== undefined;
       frame = next;
       shown = undefined;
       const { layer: extra } = next.annotated ?? {};
@@ -88,6 +89,7 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       const isWhole = drawWithBudget(ms, () => {
         for (const { layer, plane } of planes) layer.draw(plane, next);
       });
+      if (hadHighlight || next.highlighted) markPods(surfaces.svg, next.highlighted);
       if (isOther && (hadDots || next.dots.length > 0)) redrawDots();
       return isWhole;
     },
@@ -163,5 +165,15 @@ function highlight(root: Element, actors: readonly string[]): void {
   for (const key of actors) {
     const element = root.querySelector(`[data-key="${key}"]:is(.component, .machine)`);
     if (element !== null) setAttrs(element, { 'data-acting': '' });
+  }
+}
+
+/** Marks each Pod, with all that is drawn on it, as highlighted or dimmed. */
+function markPods(root: Element, highlighted: Frame['highlighted']): void {
+  for (const element of root.querySelectorAll(
+    '.layer > :is(.pod, .inner, .flags, .version, .stand-in, .ring)',
+  )) {
+    const isOn = highlighted?.has(element.getAttribute('data-key') ?? '');
+    setAttrs(element, { 'data-highlight': highlighted && (isOn ? 'on' : 'off') });
   }
 }

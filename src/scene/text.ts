@@ -13,6 +13,30 @@ export function sansWidth(text: string): number {
   return thin * 3.4 + wide * 11 + (text.length - thin - wide) * 6.3;
 }
 
+/** The widths of letters in the semibold sans-serif font at 11 px, where they are not about 6.9. */
+const LETTER_WIDTHS = new Map(
+  Object.entries({
+    'ijlI ': 3,
+    '.:,·': 3.6,
+    'ft/': 4.2,
+    r: 4.5,
+    '1-': 5.2,
+    sxzk: 6.3,
+    acevy: 6.5,
+    '=04689PRSB': 7.3,
+    ACDGHKNOQTUVXY: 8.3,
+    w: 9.3,
+    'mM…W%↻': 10.5,
+  }).flatMap(([letters, width]) => letters.split('').map((letter) => [letter, width] as const)),
+);
+
+/** Returns the width of semibold text at 11 px, exactly enough to size a box for it. */
+export function textWidth(text: string): number {
+  let width = 0;
+  for (const letter of text) width += LETTER_WIDTHS.get(letter) ?? (letter > '~' ? 11 : 6.9);
+  return width;
+}
+
 /** Shortens text in the middle, which keeps the distinguishing end of a generated name. */
 export function truncateMiddle(text: string, width: number, character = MONO_11): string {
   const room = Math.max(3, Math.floor(width / character));
@@ -117,11 +141,15 @@ export const qualifiedName = (object: {
 }): string =>
   /^(default)?$/.test(object.namespace) ? object.name : `${object.namespace}/${object.name}`;
 
-/** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
 export const hasStandIn = ({ containers }: PodView): boolean =>
   containers.some(({ isStandIn }) => isStandIn === true);
 
+/** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
 export const isSystem = isSystemNamespace;
+
+/** Whether a namespace is an add-on's. Its objects give way to the user's own. */
+export const isAddOn = (namespace: string): boolean =>
+  /^(ingress-nginx|kubernetes-dashboard|envoy-gateway)/.test(namespace);
 
 /**
  * Breaks a command into at most `rows` lines of `columns` characters. Lines break between words; a

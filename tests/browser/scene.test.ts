@@ -1,11 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import '../../src/app/ui/fonts.css';
 import '../../src/app/ui/theme.css';
 import '../../src/scene/scene.css';
 import { compose } from '../../src/scene/compose.ts';
+import { deployment, guestbook, nginx, running } from '../../src/scene/fixtures/applications.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import { manyPods, sampleStates } from '../../src/scene/fixtures/sample-states.ts';
 import { flightPainter } from '../../src/scene/flight-canvas.ts';
 import type { ViewState, Frame, Viewport } from '../../src/scene/frame.ts';
+import { inset, overlaps } from '../../src/scene/geometry.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import type { SceneRenderer } from '../../src/scene/renderer.ts';
 import { createRenderer } from '../../src/scene/renderer.ts';
@@ -282,7 +285,7 @@ describe('the layout is stable', () => {
     'no machine moves when the first Deployment is created: %o',
     (viewport) => {
       const before = frameOf(sampleState('just-opened'), viewport);
-      const after = frameOf(sampleState('mid-rollout'), viewport);
+      const after = frameOf(running([deployment('web', 2)]), viewport);
       expect(positionsOf({ ...after, owners: [] })).toEqual(positionsOf(before));
     },
   );
@@ -309,7 +312,7 @@ describe('the layout is stable', () => {
 
 describe('Services that do not fit above the machines', () => {
   const update = sampleState('mid-rollout');
-  const services = Array.from({ length: 20 }, (_, index) => ({
+  const services = Array.from({ length: 80 }, (_, index) => ({
     ...update.services[0]!,
     uid: `uid-${index}`,
   }));
@@ -334,24 +337,27 @@ it('a small StatefulSet Pod shows its full name', () => {
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((pod, index) => ({ ...pod, name: `web-${index}`, look: 'ready' as const }));
   const here = createTestScene();
-  draw(here, { ...update, pods }, narrow);
+  draw(here, { ...update, pods }, { ...narrow, height: 230 });
   expect(here.svg.querySelector('g.pod[data-size=small] .name')?.textContent).toBe('web-0');
 });
 
 describe('lines', () => {
-  it('avoid the Pods above their target Pod', () => {
-    const { lines, pods } = frameOf(sampleState('mid-rollout'));
-    const led = lines.flatMap(({ past, to }) => (past === undefined ? [] : [{ past, to }]));
-    expect(led.length).toBeGreaterThan(0);
-    for (const { past, to } of led) {
-      const crossed = pods.filter(
-        ({ box }) =>
-          past.x > box.x &&
-          past.x < box.x + box.width &&
-          box.y < to.y &&
-          box.y + box.height > past.y,
+  it.each([wide, narrow])('cross no Pod at width $width', (viewport) => {
+    draw(createTestScene(), sampleState('mid-rollout'), viewport);
+    const boxes = frameOf(sampleState('mid-rollout'), viewport).pods.map(({ box }) =>
+      inset(box, 0.5),
+    );
+    const paths = document.querySelectorAll<SVGPathElement>('.owns path, .selects path');
+    expect(paths).toHaveLength(14);
+    for (const path of paths) {
+      const points = Array.from({ length: 50 }, (_, step) =>
+        path.getPointAtLength((path.getTotalLength() * step) / 50),
       );
-      expect(crossed).toEqual([]);
+      expect(
+        points.filter(({ x, y }) =>
+          boxes.some((box) => overlaps(box, { x, y, width: 0, height: 0 })),
+        ),
+      ).toEqual([]);
     }
   });
 
@@ -375,12 +381,9 @@ describe('with many Pods', () => {
   const toPods = ({ lines }: Frame) =>
     lines.filter(({ kind, weight }) => kind !== 'watches' && weight < 1.6);
 
-  it('each machine gets one line, and the hovered Pod gets its own lines', () => {
+  it('only the hovered Pod has lines', () => {
     const frame = aim(undefined);
     expect(toPods(frame)).toEqual([]);
-    expect(
-      frame.lines.filter(({ kind, weight }) => kind === 'selects' && weight === 3),
-    ).toHaveLength(2);
     const pod = frame.pods.find(({ size }) => size !== 'quiet')?.key;
     expect(toPods(aim(pod)).map(({ kind, isLit }) => [kind, isLit])).toEqual([
       ['owns', true],
@@ -443,8 +446,8 @@ describe('cards', () => {
     draw(createTestScene(), sampleState('node-lost'), viewport);
     expect(texts('g.service .kind')).toEqual(['Service · ClusterIP']);
     expect(texts('g.owner .kind').map((text) => text?.split(' ')[0])).toEqual([
-      'ReplicaSet',
       'Deployment',
+      'ReplicaSet',
     ]);
     expect(texts('g.pod .kind')).toEqual(Array(4).fill('Pod'));
   });
@@ -452,6 +455,37 @@ describe('cards', () => {
   it('show the text of their labels on a phone', () => {
     draw(createTestScene(), manyPods(8, 2), narrow);
     expect(texts('.flag .pair')).toEqual(Array(8).fill('app=web'));
+  });
+});
+
+describe('an application of nine Pods', () => {
+  const update = running([nginx(3), ...guestbook()]);
+
+  it.each([1460, 1006, 734, 596])('has no text on top of another at width %i', async (width) => {
+    const here = createTestScene();
+    draw(here, update, { ...wide, width, height: 338 });
+    here.svg.getBBox();
+    await document.fonts.ready;
+    const texts = [...here.svg.querySelectorAll('text')]
+      .filter(({ textContent }) => textContent !== '')
+      .map((text) => {
+        const { x, y, width: length, height } = text.getBoundingClientRect();
+        return { words: text.textContent, box: { x, y: y + 2, width: length, height: height - 4 } };
+      });
+    expect(texts.map(({ words }) => words)).toContain('role=leader');
+    expect(texts.filter((a) => texts.some((b) => a !== b && overlaps(a.box, b.box)))).toEqual([]);
+  });
+
+  it('dims the other Pods for as long as a Service is pointed at', () => {
+    const { svg, picture } = createTestScene();
+    const bright = () =>
+      [...svg.querySelectorAll('g.pod')].filter((pod) => getComputedStyle(pod).opacity === '1');
+    picture.draw(frameOf(update, wide, { ...NOTHING, hovered: 'service-redis-leader' }));
+    expect(bright().map(({ textContent }) => textContent)).toEqual([
+      expect.stringContaining('redis-leader-'),
+    ]);
+    picture.draw(frameOf(update));
+    expect(bright()).toHaveLength(svg.querySelectorAll('g.pod').length);
   });
 });
 

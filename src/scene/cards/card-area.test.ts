@@ -144,7 +144,7 @@ describe.each(Object.entries(states))('%s', (_, [objects, pairs]) => {
 
   it('shows every card on a phone once the cards are expanded', () => {
     expectNoCollisions(frameOf(objects, 390, 600));
-    const frame = frameOf(objects, 390, 600, 'cards');
+    const frame = frameOf(objects, 390, 600, 'floats');
     expect(frame.cards).toHaveLength(objects.flatMap(({ cards = [] }) => cards).length);
     expectNoCollisions(frame);
   });
@@ -160,7 +160,7 @@ it('cards without room are counted in a note', () => {
   const many = Array.from({ length: 60 }, (_, index) => card('ConfigMap', `map-${index}`));
   const frame = frameOf(many, 1088, 560);
   expectNoCollisions(frame);
-  const note = frame.notes.find(({ folds }) => folds === 'cards');
+  const note = frame.notes.find(({ folds }) => folds === 'floats');
   expect(note?.text).toBe(`+${60 - frame.cards.length}`);
-  expect(frameOf(many, 1088, 560, 'cards').cards).toHaveLength(60);
+  expect(frameOf(many, 1088, 560, 'floats').cards).toHaveLength(60);
 });

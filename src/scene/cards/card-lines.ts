@@ -2,12 +2,13 @@
 import type { CardGlyph, Frame, LineGlyph, ViewState } from '../frame.ts';
 import type { Box, Point } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
+import { isCompactTile } from '../tile-text.ts';
 import { type CardLinks, linksOf, workloadOf } from './card-links.ts';
 import { routeBetween } from './route.ts';
 
 /** A card has lines to at most this many objects, or more while it is highlighted. */
 const LINES_MAX = { usual: 3, lit: 12 };
-/** Addresses and labels extend this far beyond their boxes. */
+/** A Service's address extends this far below its box. */
 const OVERHANG = 7;
 
 export function cardLines(
@@ -24,14 +25,9 @@ export function cardLines(
   );
   const obstacles = [
     ...boxes.values(),
-    ...services.map(({ box }) => ({ ...box, y: box.y + box.height, height: OVERHANG })),
-    // A Pod's labels are on its top right, and its address is below it.
-    ...pods
-      .filter(({ size }) => size === 'large')
-      .map(({ box: { x, y, width, height } }) => ({
-        ...{ x: x + 30, y: y - OVERHANG },
-        ...{ width: width - 30, height: height + 2 * OVERHANG },
-      })),
+    ...services
+      .filter(({ box }) => !isCompactTile(box))
+      .map(({ box }) => ({ ...box, y: box.y + box.height, height: OVERHANG })),
     ...frame.notes.map(({ at }) => ({ x: at.x - 4, y: at.y - 12, width: 28, height: 16 })),
   ];
   return linksOf(model).flatMap((links) => {

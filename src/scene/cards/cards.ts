@@ -3,7 +3,8 @@ import type { CardGlyph, LineGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-import { MONO_11, truncateMiddle, firstFitting, sansWidth, qualifiedName } from '../text.ts';
+import { firstFitting, sansWidth } from '../text.ts';
+import { fitName, SHORT_KINDS, tileMetrics } from '../tile-text.ts';
 import './cards.css';
 
 export const cards: Layer = {
@@ -13,14 +14,6 @@ export const cards: Layer = {
     const lines = frame.lines.filter(({ kind }) => kind === 'uses');
     joinGlyphs(root, 'uses', lines, drawLine);
   },
-};
-
-const SHORT: Readonly<Record<string, string>> = {
-  PersistentVolumeClaim: 'PVC',
-  PersistentVolume: 'PV',
-  HorizontalPodAutoscaler: 'HPA',
-  PodDisruptionBudget: 'PDB',
-  ServiceAccount: 'SA',
 };
 
 function drawCard(g: SVGGElement, { box, card }: CardGlyph): void {
@@ -36,26 +29,26 @@ function drawCard(g: SVGGElement, { box, card }: CardGlyph): void {
     d: `M6 0H${w - 10}L${w} 10V${h - 6}Q${w} ${h} ${w - 6} ${h}H6Q0 ${h} 0 ${h - 6}V6Q0 0 6 0Z`,
   });
   setAttrs(childOf(g, 'path', 'corner'), { d: `M${w - 10} 0V10H${w}` });
-  const room = box.width - 28;
+  const { edge, kindY, nameY } = tileMetrics(box);
+  const room = box.width - 2 * edge - 4;
   const what = childOf(g, 'text', 'kind');
-  setAttrs(what, { x: 10, y: 14 });
-  const short = SHORT[kind] ?? kind;
+  setAttrs(what, { x: edge, y: kindY });
+  const short = SHORT_KINDS[kind] ?? kind;
   // Without a separator, a key would be read as the name.
   const noted = (word: string): string => (note === '' ? word : `${word} · ${note}`);
-  const called = truncateMiddle(qualifiedName(card), box.width - 18, MONO_11 + 0.6);
+  const called = fitName(card, box, box.width - 2 * edge);
   // The note moves beside the name if that lets the kind be written in full.
-  const isNoteBelow =
-    sansWidth(noted(kind)) > room && called.length * (MONO_11 + 0.6) + sansWidth(note) <= room;
+  const isNoteBelow = sansWidth(noted(kind)) > room && called.width + 4 + sansWidth(note) <= room;
   setText(
     what,
     firstFitting(isNoteBelow ? [kind, short] : [noted(kind), noted(short), kind, short], room),
   );
   const below = childOf(g, 'text', 'kind remark');
-  setAttrs(below, { x: w - 8, y: round(box.height - 8) });
+  setAttrs(below, { x: w - 8, y: nameY });
   setText(below, isNoteBelow ? note : '');
   const name = childOf(g, 'text', 'name');
-  setAttrs(name, { x: 10, y: round(box.height - 8) });
-  setText(name, called);
+  setAttrs(name, { x: edge, y: nameY, 'data-narrow': `${called.isNarrow}` });
+  setText(name, called.text);
 }
 
 function drawLine(g: SVGGElement, { points = [], from, to, isLit, weight }: LineGlyph): void {

@@ -98,7 +98,7 @@ describe.each([
   ['a tablet', 740, 400],
   ['a low tablet', 1024, 310],
   ['a phone', 390, 700],
-  ['a phone with the dock open', 390, 367],
+  ['a phone with the console open', 390, 270],
 ])('on %s', (_, width, height) => {
   it.each([
     ['two clusters', undefined],

@@ -2,12 +2,13 @@
  * Composes the frame of a world with several clusters. Those with nodes are side by side, or stacked
  * in a narrow view. Karmada's control plane is above them.
  */
-import { focusOf, MARGIN, placesOf, portsOf, wiresOf } from '../compose.ts';
+import { focusOf, highlightOf, placesOf, portsOf, wiresOf } from '../compose.ts';
 import type { Frame, Viewport, ViewState } from '../frame.ts';
 import type { Box } from '../geometry.ts';
 import { type MachineBox, machineBoxOf } from '../machine-boxes.ts';
-import { placeMachineContents } from '../machine-contents.ts';
+import { occupancyOf, placeMachineContents } from '../machine-contents.ts';
 import type { SceneModel } from '../model.ts';
+import { podFaces } from '../pod-face.ts';
 import { CABLE, type ClusterPart, type Glyphs, PADDING, RISER_X } from './cluster-part.ts';
 import { composeKarmada, KARMADA_HEIGHTS } from './karmada-part.ts';
 import { memberLinks } from './member-links.ts';
@@ -18,12 +19,13 @@ import { type ClusterModel, splitByCluster } from './split.ts';
 
 /** The space between outlines: side by side, stacked, and below Karmada's, where the links run. */
 const GAP = { beside: 16, stacked: 24, links: 34 };
+const MARGIN = 18;
 const BOTTOM_MARGIN = 10;
 const LAPTOP = { width: 124, height: 132, flat: 34 };
 /** The height that a flat laptop takes above the clusters, with its cable. */
 const LAPTOP_ROW = LAPTOP.flat + CABLE + 18;
 /** The scene may be this many times as large as the view before details are left out. */
-const MAX_SHRINKING = 1.12;
+const MAX_SHRINKING = 1.01;
 /** A view narrower than this may stack the clusters. */
 const STACKED = 700;
 
@@ -73,8 +75,9 @@ export function composeClusters(
     ...outlines.map(({ labels }) => labels),
     ...links.flatMap((each) => each?.tags ?? []),
   ];
+  const occupancy = occupancyOf(model, viewState, podFaces(model, new Map(), ''));
   const glyphs = joinParts([
-    placeMachineContents(model, laptops, viewport, viewState),
+    placeMachineContents(laptops, { model, occupancy, viewport, viewState }),
     ...parts.map((part) => part.glyphs),
   ]);
   const places = placesOf(glyphs);
@@ -93,6 +96,7 @@ export function composeClusters(
     ports: portsOf(machineBoxes),
     places,
     focus: [],
+    highlighted: highlightOf(viewState, model),
   };
   const frame = viewState.annotation?.finish(plain) ?? plain;
   return { ...frame, focus: focusOf(frame.places, viewState, model) };
@@ -132,7 +136,7 @@ function arrange({ width, height }: Viewport, members: number, hasKarmada: boole
   return all.find((each) => each.width <= width * MAX_SHRINKING) ?? (best as Arrangement);
 }
 
-/** Places clusters side by side, with their machines at the same height. */
+/** Places clusters side by side. */
 function spread(
   clusters: readonly ClusterModel[],
   area: Box,
@@ -140,17 +144,14 @@ function spread(
   viewState: ViewState,
 ): ClusterPart[] {
   const width = (area.width + GAP.beside) / clusters.length - GAP.beside;
-  const place = (added: number) => {
-    let { x } = area;
-    return clusters.map((cluster) => {
-      const part = composeMember(cluster, { ...area, x, width }, viewport, viewState, added);
-      x += part.outline.width + GAP.beside;
-      return part;
-    });
-  };
-  const parts = place(0);
-  const most = Math.max(...parts.map(({ added }) => added));
-  return parts.every(({ added }) => added === most) ? parts : place(most);
+  return clusters.map((cluster, index) =>
+    composeMember(
+      cluster,
+      { ...area, x: area.x + index * (width + GAP.beside), width },
+      viewport,
+      viewState,
+    ),
+  );
 }
 
 function stack(

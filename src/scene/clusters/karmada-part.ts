@@ -9,7 +9,7 @@ import type { Box } from '../geometry.ts';
 import { controlPlaneLinks } from '../lines.ts';
 import { type MachineBox, machineBoxOf } from '../machine-boxes.ts';
 import type { SceneModel } from '../model.ts';
-import { isOwnService, serviceGlyph } from '../owner-area.ts';
+import { isOwnService, serviceHues } from '../workloads.ts';
 import { isSystem, sansWidth } from '../text.ts';
 import { CABLE, type ClusterPart, PADDING, RISER_X } from './cluster-part.ts';
 import type { ClusterModel } from './split.ts';
@@ -60,6 +60,7 @@ export function composeKarmada(
     detail === 'full' ? placeComponents(machine, box) : [],
   );
   const { messages } = viewState;
+  const hues = serviceHues([...model.services.values()].filter(isOwnService));
   const glyphs = {
     machines: machineBoxes.map(({ machine, box }) => ({
       ...{ key: machineKey(machine.name), box, detail, machine, messages, facts: [] },
@@ -68,7 +69,9 @@ export function composeKarmada(
     owners: cells.flatMap(({ view, box }) =>
       'wanted' in view ? { key: view.uid, box, owner: view, old: '' } : [],
     ),
-    services: cells.flatMap(({ view, box }) => ('ports' in view ? serviceGlyph(view, box) : [])),
+    services: cells.flatMap(({ view, box }) =>
+      'ports' in view ? { key: view.uid, box, service: view, hue: hues.get(view.uid) ?? 0 } : [],
+    ),
     cards: cells.flatMap(({ view, box }) =>
       model.cards.has(view.uid) ? { key: view.uid, box, card: view as CardView } : [],
     ),

@@ -17,7 +17,7 @@ import { drawNodeSquares, pitchFor } from './node-squares.ts';
 
 const PAD = 8;
 /** The height of the host's name plate, which also holds the legend. */
-const PLATE = 28;
+const PLATE = 24;
 const LINE = 15;
 /** A zone narrower than this has its count of Pods below its name. */
 const MIN_WIDE_ZONE = 180;
@@ -35,6 +35,7 @@ export function composeFleet(
   const overlay: Overlay = {
     ...viewState.overlay,
     placeMachines: placeFleetMachines,
+    isOnlyLayout: true,
     share: viewState.overlay?.share ?? ((_, { ownerArea }) => ({ ownerArea, finish: (it) => it })),
   };
   const frame = compose({ ...model, pods: census.otherPods }, viewport, { ...viewState, overlay });
@@ -78,7 +79,7 @@ function zoneBoxes(count: number, host: Box): Box[] {
 
 function legendFigure(name: string, host: Box, variants: readonly string[]): Figure {
   const room = host.width - widthOf(name, 'title') - 56;
-  const at = { x: host.x + host.width - 16, y: host.y + host.height - 15 };
+  const at = { x: host.x + host.width - 16, y: host.y + host.height - 12 };
   return { key: 'legend', shapes: [text('legend end', at, fitText(variants, room))] };
 }
 

@@ -4,7 +4,16 @@ import type { MachineGlyph, SceneMessages } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-import { MONO_11, SANS_11, truncateMiddle, firstFitting, sansWidth, wrapWords } from '../text.ts';
+import { plateWidth } from '../machine-boxes.ts';
+import {
+  MONO_11,
+  SANS_11,
+  truncateMiddle,
+  firstFitting,
+  sansWidth,
+  textWidth,
+  wrapWords,
+} from '../text.ts';
 
 export const machines: Layer = {
   name: 'machines',
@@ -42,20 +51,20 @@ function drawBox(g: SVGGElement, glyph: MachineGlyph): void {
   } else {
     const walls = openBoxPath(width, height);
     setAttrs(childOf(g, 'path', 'glass'), { d: `${walls}Z` });
-    setAttrs(childOf(g, 'path', 'shine'), { d: `M7 26V${round(height * 0.62)}` });
+    setAttrs(childOf(g, 'path', 'shine'), { d: `M4 26V${round(height * 0.62)}` });
     setAttrs(childOf(g, 'path', 'rim'), { d: walls });
   }
   if (machine.role === 'workstation') drawScreen(g, glyph);
 }
 
-const CORNER = 18;
+const CORNER = 16;
 
 /** Returns the path of a box that is open at the top: two sides and a bottom. */
 function openBoxPath(width: number, height: number): string {
   const [side, low] = [round(width - CORNER), round(height - CORNER)];
   return (
-    `M-5 0Q0 0 0 7V${low}Q0 ${height} ${CORNER} ${height}` +
-    `H${side}Q${width} ${height} ${width} ${low}V7Q${width} 0 ${round(width + 5)} 0`
+    `M-3 0Q0 0 0 7V${low}Q0 ${height} ${CORNER} ${height}` +
+    `H${side}Q${width} ${height} ${width} ${low}V7Q${width} 0 ${round(width + 3)} 0`
   );
 }
 
@@ -63,26 +72,29 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, machine, detail, messages } = glyph;
   setMachineAttrs(g, glyph);
   const isFull = detail === 'full';
-  const isNarrow = box.width < (machine.role === 'workstation' ? 100 : 180);
-  const edge = !isFull ? 8 : isNarrow ? 10 : 16;
-  const room = box.width - 2 * edge;
+  const isRoomy = isFull && !glyph.plateTaken && box.width >= plateWidth(machine) + 40;
+  const edge = isRoomy ? 12 : 8;
+  const room = box.width - 2 * edge - (glyph.plateTaken ?? 0);
   // The name is at the bottom of a machine box, but above the laptop's screen.
-  const isBelow = isFull && machine.role !== 'workstation';
-  const y = isBelow ? round(box.height - 11) : isFull ? 23 : 16;
-  const letter = isFull ? 7.4 : 6.4;
+  const isBelow = detail === 'bar' || (isFull && machine.role !== 'workstation');
+  const y = isBelow ? round(box.height - 8) : isFull ? 23 : 16;
+  const widthOf = (words: string): number => textWidth(words) * (isRoomy ? 13 / 11 : 1);
   const status = glyph.isPlain
     ? ''
-    : statusText(machine, messages, room - machine.name.length * letter - 12);
+    : statusText(machine, messages, room - widthOf(machine.name) - 8);
   const name = childOf(g, 'text', 'name');
-  setAttrs(name, { x: edge, y });
-  const left = room - (status === '' ? 0 : status.length * SANS_11 + 12);
-  const text = truncateMiddle(machine.name, left, letter);
+  setAttrs(name, { x: edge, y, 'data-roomy': `${isRoomy}` });
+  const left = room - (status === '' ? 0 : sansWidth(status) + 8);
+  const text =
+    widthOf(machine.name) <= left + 3
+      ? machine.name
+      : truncateMiddle(machine.name, left, isRoomy ? 7.4 : SANS_11);
   setText(name, text);
   const word = childOf(g, 'text', 'status');
-  setAttrs(word, { x: round(box.width - edge), y });
+  setAttrs(word, { x: round(edge + room), y });
   setText(word, status);
   const facts = childOf(g, 'text', 'facts');
-  const start = text.length * letter + 12;
+  const start = widthOf(text) + 8;
   setAttrs(facts, { x: round(edge + start), y });
   const { length } = glyph.facts;
   const variants = glyph.facts.map((_, index) => glyph.facts.slice(0, length - index).join('  '));
@@ -93,7 +105,7 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const parts = firstFitting([...both, ...reserved, ...variants, ''], left - start + slack);
   setText(facts, parts);
   const isNode = isBelow && machine.nodeStatus !== undefined;
-  const hasRoom = status === '' && start + sansWidth(`${parts} Node`) <= left;
+  const hasRoom = status === '' && !glyph.plateTaken && start + sansWidth(`${parts} Node`) <= left;
   const kind = childOf(g, 'text', 'kind');
   setAttrs(kind, { x: round(box.width - edge), y });
   setText(kind, isNode && hasRoom ? 'Node' : '');

@@ -1,9 +1,10 @@
 /** Draws an owner's card: its kind, its name, and its ready and desired Pod counts. */
 import type { OwnerGlyph } from '../frame.ts';
-import { round } from '../geometry.ts';
+import { type Point, round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-import { MONO_11, truncateMiddle, firstFitting, qualifiedName } from '../text.ts';
+import { sansWidth } from '../text.ts';
+import { fitName, tileMetrics } from '../tile-text.ts';
 
 export const owners: Layer = {
   name: 'owners',
@@ -23,31 +24,35 @@ function drawOwner(g: SVGGElement, { box, owner, old }: OwnerGlyph): void {
     'data-kind': owner.kind,
     'data-state': state,
   });
-  setAttrs(childOf(g, 'rect', 'float'), { width: round(box.width), height: box.height, rx: 11 });
+  setAttrs(childOf(g, 'rect', 'float'), {
+    width: round(box.width),
+    height: box.height,
+    rx: round(box.height * 0.27),
+  });
   const kind = childOf(g, 'text', 'kind');
-  // A squeezed card still has room for the word Deployment.
-  const edge = box.width < 116 ? 7 : 12;
-  setAttrs(kind, { x: edge, y: 15.5 });
+  const { edge, kindY, nameY } = tileMetrics(box);
+  setAttrs(kind, { x: edge, y: kindY });
   const counts = owner.kind === 'CronJob' ? '' : `${owner.ready}/${owner.wanted}`;
   const countWidth = counts.length * 7.2;
   const tag = owner.note?.split(':').at(-1) ?? '';
   const notes = [`${owner.note ?? ''}  ${old}`, `${tag}  ${old}`, old || tag, ''];
   const variants = notes.map((note) => `${owner.kind}  ${note.trim()}`.trimEnd());
-  setText(kind, firstFitting(variants, box.width - 2 * edge - countWidth));
-  const name = childOf(g, 'text', 'name');
-  setAttrs(name, { x: edge, y: 31 });
-  const dotCount = Math.max(owner.wanted, owner.actual);
-  const letter = MONO_11 + 0.6;
   const room = box.width - 2 * edge;
+  setText(kind, variants.find((each) => sansWidth(each) <= room - countWidth) ?? owner.kind);
+  const name = childOf(g, 'text', 'name');
+  const called = fitName(owner, box, room);
+  setAttrs(name, { x: edge, y: nameY, 'data-narrow': `${called.isNarrow}` });
+  setText(name, called.text);
+  const dotCount = Math.max(owner.wanted, owner.actual);
   // The dots repeat the count, so the name takes priority if there is no room for both.
-  const whole = qualifiedName(owner);
-  const isFew =
-    dotCount <= MAX_REPLICA_DOTS && whole.slice(0, 20).length * letter + dotCount * 8 + 8 <= room;
-  setText(name, truncateMiddle(whole, isFew ? room - dotCount * 8 - 8 : room, letter));
+  const isFew = dotCount <= MAX_REPLICA_DOTS && called.width + dotCount * 8 + 8 <= room;
   const count = childOf(g, 'text', 'count');
-  setAttrs(count, { x: round(box.width - edge), y: 16 });
+  setAttrs(count, { x: round(box.width - edge), y: kindY });
   setText(count, counts);
-  drawReplicaDots(childOf(g, 'g', 'beads'), owner, isFew ? dotCount : 0, box.width - edge);
+  drawReplicaDots(childOf(g, 'g', 'beads'), owner, isFew ? dotCount : 0, {
+    x: box.width - edge,
+    y: nameY - 3.5,
+  });
 }
 
 /** Draws one dot per Pod: ready, created but not ready, or still missing. */
@@ -55,7 +60,7 @@ function drawReplicaDots(
   g: Element,
   owner: { wanted: number; actual: number; ready: number },
   count: number,
-  right: number,
+  end: Point,
 ): void {
   while (g.children.length > count) g.lastElementChild?.remove();
   while (g.children.length < count) {
@@ -65,8 +70,8 @@ function drawReplicaDots(
     const isExtra = index >= owner.wanted;
     const state = index < owner.ready ? 'ready' : index < owner.actual ? 'there' : 'wanted';
     setAttrs(dot, {
-      cx: round(right - 3 - (count - 1 - index) * 8),
-      cy: 28,
+      cx: round(end.x - 3 - (count - 1 - index) * 8),
+      cy: end.y,
       r: 2.8,
       'data-state': isExtra ? 'extra' : state,
     });

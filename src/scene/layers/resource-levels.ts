@@ -24,7 +24,7 @@ function drawLevel(g: SVGGElement, glyph: MachineGlyph): void {
     'data-power': glyph.machine.isOn ? 'on' : 'off',
   });
   const bottom = round(box.height);
-  const radius = Math.min(detail === 'full' ? 20 : 9, (bottom - cpuY) / 2);
+  const radius = Math.min(detail === 'full' ? 16 : 9, (bottom - cpuY) / 2);
   const [side, low] = [round(width - radius), round(bottom - radius)];
   setAttrs(childOf(g, 'path', 'fill'), {
     d:

@@ -1,44 +1,45 @@
 /** Draws countdown rings for waits with a known end: back-off, grace period, image pull. */
 import type { Wait } from '../../worker/protocol.ts';
-import type { PodGlyph } from '../frame.ts';
+import { partOf, type PodGlyph, type PodPart } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-
-/** A medium capsule up to this width has room only for its text. */
-export const WIDE = 103;
+import { RING_WIDTH } from '../pod-face.ts';
+import { textWidth } from '../text.ts';
 
 /** Returns the wait that a Pod's ring shows: its grace period, or else a container's wait. */
-export const waitOf = ({ pod }: PodGlyph): Wait | undefined =>
+const waitOf = ({ pod }: PodGlyph): Wait | undefined =>
   pod.grace ?? pod.containers.find((each) => each.wait !== undefined)?.wait;
 
-/** Whether a Pod has a wait, and room for a ring. */
-export const hasRing = (glyph: PodGlyph): boolean =>
-  (glyph.size === 'large' || (glyph.size === 'medium' && glyph.box.width > WIDE)) &&
-  waitOf(glyph) !== undefined;
+/** Returns the width of the ring beside a Pod's status, or 0 if it has no wait or no room. */
+export function ringWidthOf(glyph: PodGlyph): number {
+  const status = partOf(glyph, 'status');
+  if (status === undefined || waitOf(glyph) === undefined) return 0;
+  const width = RING_WIDTH[glyph.size === 'large' ? 'large' : 'medium'];
+  return textWidth(status.text) + width <= status.width ? width : 0;
+}
 
 export const rings: Layer = {
   name: 'rings',
   draw(root, frame) {
-    const waiting = frame.pods.filter((glyph) => hasRing(glyph));
+    const waiting = frame.pods.filter((glyph) => ringWidthOf(glyph) > 0);
     joinGlyphs(root, 'ring', waiting, drawRing);
   },
 };
 
 /** Returns the ring's transform, which puts it beside the text. */
-function placeOf({ box, size }: PodGlyph): string {
-  const middle = box.y + box.height / 2;
-  if (size === 'large') return `translate(${round(box.x + box.width - 22)},${round(middle + 8)})`;
-  return `translate(${round(box.x + box.width - 19)},${round(middle + 3)})`;
+function placeOf(glyph: PodGlyph, radius: number): string {
+  const { x, y, width } = partOf(glyph, 'status') as PodPart;
+  return `translate(${round(glyph.box.x + x + width - radius)},${round(glyph.box.y + y)})`;
 }
 
 function drawRing(g: SVGGElement, glyph: PodGlyph): void {
   const { size, pod } = glyph;
   const wait = waitOf(glyph) as Wait;
-  const radius = size === 'large' ? 11 : 8;
+  const radius = size === 'large' ? 10 : 5;
   if (g.getAttribute('data-radius') !== `${radius}`) g.replaceChildren();
   setAttrs(g, {
-    transform: placeOf(glyph),
+    transform: placeOf(glyph, radius),
     'data-look': pod.look,
     'data-since': wait.since,
     'data-until': wait.until,

@@ -3,7 +3,8 @@ import type { ServiceGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-import { MONO_11, truncateMiddle, firstFitting, qualifiedName } from '../text.ts';
+import { MONO_11, firstFitting } from '../text.ts';
+import { fitName, isCompactTile, tileMetrics } from '../tile-text.ts';
 
 export const services: Layer = {
   name: 'services',
@@ -11,32 +12,45 @@ export const services: Layer = {
 };
 
 function drawService(g: SVGGElement, { box, service, hue }: ServiceGlyph): void {
+  const isCompact = isCompactTile(box);
   setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-hue': hue,
+    'data-compact': `${isCompact}`,
     'data-external': service.externalIP && '',
     'data-state': service.endpoints.length > 0 ? 'serving' : 'empty',
   });
-  setAttrs(childOf(g, 'rect', 'back'), { width: round(box.width), height: box.height, rx: 20 });
   const middle = box.height / 2;
-  setAttrs(childOf(g, 'circle', 'ring'), { cx: middle, cy: middle, r: 13 });
-  setAttrs(childOf(g, 'circle', 'bands'), { cx: middle, cy: middle, r: 13 });
-  const room = box.width - 48;
+  setAttrs(childOf(g, 'rect', 'back'), {
+    width: round(box.width),
+    height: box.height,
+    rx: isCompact ? 8 : middle,
+  });
+  const buoy = isCompact ? { cx: 11, cy: 8.8, r: 3.6 } : { cx: middle, cy: middle, r: 11.5 };
+  for (const part of ['ring', 'bands'])
+    setAttrs(childOf(g, 'circle', part), { ...buoy, pathLength: 80 });
+  // The texts of a full tile are higher than an owner's, to clear the address on its bottom edge.
+  const { edge, kindY, nameY } = isCompact
+    ? tileMetrics(box)
+    : { edge: 39, kindY: 13, nameY: 26.5 };
+  const room = box.width - edge - 6;
+  // There is room for one address, and the external one is the one that a user needs.
+  const reachedAt = service.externalIP ?? service.clusterIP;
   const kind = childOf(g, 'text', 'kind');
-  // In a short card the address on the bottom edge would touch the name.
-  const lift = box.height < 40 ? 2.5 : 0;
-  setAttrs(kind, { x: 42, y: 14 - lift / 2 });
+  const indent = isCompact ? 13 : 0;
+  setAttrs(kind, { x: edge + indent, y: kindY });
+  const kinds = [`Service · ${service.type}`, `Service ${service.type}`, 'Service'];
   setText(
     kind,
-    firstFitting([`Service · ${service.type}`, `Service ${service.type}`, 'Service'], room + 2),
+    firstFitting(isCompact ? [`Service ${reachedAt}`, ...kinds] : kinds, room - indent + 2),
   );
   const name = childOf(g, 'text', 'name');
-  setAttrs(name, { x: 42, y: 28 - lift });
-  const called = truncateMiddle(qualifiedName(service), room, MONO_11 + 0.6);
-  setText(name, called);
-  const start = called.length * (MONO_11 + 0.6) + 6;
+  const called = fitName(service, box, room);
+  setAttrs(name, { x: edge, y: nameY, 'data-narrow': `${called.isNarrow}` });
+  setText(name, called.text);
+  const start = called.width + 6;
   const ports = childOf(g, 'text', 'ports');
-  setAttrs(ports, { x: round(42 + start), y: 28 - lift });
+  setAttrs(ports, { x: round(edge + start), y: nameY });
   const [first = ''] = service.ports;
   // `80:30080/TCP`, then `80:30080`, and finally the node port alone.
   const variants = [
@@ -49,9 +63,8 @@ function drawService(g: SVGGElement, { box, service, hue }: ServiceGlyph): void 
     ports,
     firstFitting([...variants.filter((variant) => variant !== undefined), ''], room - start),
   );
-  // There is room for one address, and the external one is the one that a user needs.
-  const address = service.externalIP ?? service.clusterIP;
-  const width = address.length * MONO_11 + 10;
+  const address = isCompact ? '' : reachedAt;
+  const width = isCompact ? 0 : address.length * MONO_11 + 10;
   setAttrs(childOf(g, 'rect', 'knock'), {
     x: round((box.width - width) / 2),
     y: box.height - 7,

@@ -1,38 +1,31 @@
-/** Marks a Pod with a stand-in: a dashed plate beside its status, or a diamond if there is no room. */
-import type { PodGlyph } from '../frame.ts';
+/** Marks a Pod with a stand-in: a dashed plate after its labels, or a diamond if there is no room. */
+import { partOf, type PodGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
-import { hasStandIn, sansWidth } from '../text.ts';
-import { hasRing } from './rings.ts';
-
-/** Without a text, the mark is a diamond. */
-type StandInGlyph = Pick<PodGlyph, 'key' | 'box'> & { readonly text: string };
-
-/** The width of a large capsule that holds the longest status and the plate. */
-const PLATE_FROM = 215;
+import { hasStandIn } from '../text.ts';
 
 export const standIns: Layer = {
   name: 'stand-ins',
-  draw(root, { pods, machines }) {
-    const label = machines[0]?.messages.standIn ?? '';
-    const marked = pods
-      .filter(({ pod, size }) => size !== 'quiet' && hasStandIn(pod))
-      .map((glyph) => {
-        const { key, box, size } = glyph;
-        const hasRoom = size === 'large' && box.width >= PLATE_FROM && !hasRing(glyph);
-        return { key, box, text: hasRoom ? label : '' };
-      });
+  draw(root, { pods }) {
+    const marked = pods.filter(({ pod, size }) => size !== 'quiet' && hasStandIn(pod));
     joinGlyphs(root, 'stand-in', marked, drawMark);
   },
 };
 
-function drawMark(g: SVGGElement, { box, text }: StandInGlyph): void {
+function drawMark(g: SVGGElement, glyph: PodGlyph): void {
+  const { box } = glyph;
+  const side = Math.min(7, box.height / 2);
+  const part = partOf(glyph, 'stand-in') ?? {
+    x: box.width - side,
+    y: box.height - side / 2,
+    width: side,
+    text: '',
+  };
+  const { text } = part;
   const isPlate = text !== '';
-  const width = isPlate ? sansWidth(text) + 8 : Math.min(7, box.height / 2);
-  const height = isPlate ? 13 : width;
-  const [right, bottom] = isPlate ? [16, 9] : [box.height / 10, box.height / 20];
-  const [x, y] = [box.x + box.width - right - width, box.y + box.height - bottom - height];
+  const [width, height] = isPlate ? [part.width, 13] : [side, side];
+  const [x, y] = [box.x + part.x + (part.width - width) / 2, box.y + part.y - height / 2];
   setAttrs(g, {
     transform: `translate(${round(x)},${round(y)})`,
     'data-shape': isPlate ? 'plate' : 'diamond',

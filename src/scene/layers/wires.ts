@@ -20,10 +20,12 @@ function drawWire(g: SVGGElement, wire: WireGlyph): void {
   if (from === undefined || to === undefined) return;
   const whole = `M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`;
   const { cut } = wire;
+  // A bar's cable runs up to the trunk.
+  const half = Math.max(-4, Math.min(4, (to.y - from.y) / 2));
   const torn =
     cut &&
-    `M${round(from.x)} ${round(from.y)}V${round(cut.y - 4)}` +
-      `M${round(to.x)} ${round(cut.y + 4)}V${round(to.y)}`;
+    `M${round(from.x)} ${round(from.y)}V${round(cut.y - half)}` +
+      `M${round(to.x)} ${round(cut.y + half)}V${round(to.y)}`;
   setAttrs(childOf(g, 'path', 'cable'), { d: torn ?? whole });
   const ends = childOf(g, 'path', 'ends');
   const frayed =

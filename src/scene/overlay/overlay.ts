@@ -29,6 +29,8 @@ import { memberShapes, tagShapes } from './status.ts';
 export const createOverlay = (messages: OverlayMessages): Overlay => ({
   placeMachines: placeInRows,
   heightIn: containersHeight,
+  hasFigures: (model, isEmpty, viewState) =>
+    (quorumOf([...model.machines.values()]) ?? runnerOf(model, isEmpty, viewState)) !== undefined,
   share(model, rooms, viewState) {
     const quorum = quorumOf([...model.machines.values()]);
     const runner = runnerOf(model, rooms.isEmpty, viewState);
@@ -41,7 +43,7 @@ export const createOverlay = (messages: OverlayMessages): Overlay => ({
       quorum !== undefined,
       isAsked,
     );
-    const figures = [
+    const figures = (): Figure[] => [
       ...(rail && runner?.kubeadm
         ? kubeadmFigures(runner.name, runner.kubeadm, rail, viewState, messages)
         : []),
@@ -51,7 +53,7 @@ export const createOverlay = (messages: OverlayMessages): Overlay => ({
         return shapes.length === 0 ? [] : { key: `containers/${each.machine.name}`, shapes };
       }),
     ];
-    return { ownerArea, finish: (frame) => finish(frame, figures, quorum, messages) };
+    return { ownerArea, finish: (frame) => finish(frame, figures(), quorum, messages) };
   },
 });
 
@@ -108,7 +110,7 @@ function divide(
 ): Division {
   const { ownerArea, workers, machineBoxes, isEmpty } = rooms;
   if (!hasRail && !hasBoard) return { ownerArea };
-  const y = ownerArea.y - 8;
+  const { y } = ownerArea;
   const down = (x: number, width: number): Box => {
     const below = machineBoxes.filter(({ box }) => box.x < x + width && box.x + box.width > x);
     // Leave room for the status tags on top of the machine boxes.
@@ -136,7 +138,7 @@ function finish(
     const { inventory, name, nodeName } = glyph.machine;
     const called = nodeName ?? inventory?.hostname ?? name;
     const facts = called === name ? glyph.facts : [`(${called})`, ...glyph.facts];
-    return { ...glyph, facts, isPlain: isBalanced };
+    return { ...glyph, facts, isPlain: isBalanced && glyph.detail !== 'bar' };
   });
   const figures = [...above];
   /** The machine boxes whose contents the overlay draws itself. */
@@ -151,7 +153,8 @@ function finish(
         : [];
     if (inside.length > 0) filled.push(box);
     // With many nodes there is no room for tags between the boxes.
-    const hasTag = detail === 'full' || isBalanced || machine.inventory !== undefined;
+    const hasTag =
+      detail === 'full' || (detail !== 'bar' && (isBalanced || machine.inventory !== undefined));
     const shapes = [...inside, ...(hasTag ? tagShapes(glyph, messages) : [])];
     if (shapes.length > 0) figures.push({ key: `state/${machine.name}`, shapes });
   }
@@ -159,7 +162,7 @@ function finish(
   const components = [
     ...frame.components.filter(({ box }) => isFree(box)),
     ...machines.flatMap(balancerOf),
-    ...machines.flatMap((glyph) => borgProgramsOf(glyph, frame)),
+    ...machines.flatMap((glyph) => (glyph.detail === 'mini' ? borgProgramsOf(glyph, frame) : [])),
   ];
   if (quorum !== undefined) {
     figures.push(leaders(quorum, frame));

@@ -1,11 +1,13 @@
 /** Lays out machine boxes when there is a load balancer, or bare machines in a narrow view. */
 import type { MachineView } from '../../worker/protocol.ts';
 import type { Box } from '../geometry.ts';
-import { NARROW, type MachineBox, TRUNK } from '../machine-boxes.ts';
+import { type MachineBox, TRUNK } from '../machine-boxes.ts';
 import { isBare } from './inventory.ts';
 
 /** The width needed for a single row. If the view is a little narrower, the camera zooms out. */
 const WIDE = { whole: 960, least: 860 };
+/** Bare machines are stacked in a view narrower than this. */
+const NARROW = 700;
 const GAP = 14;
 /** The height for a name and two lines. */
 const SMALL = 50;
@@ -40,7 +42,10 @@ export function placeInRows(machines: readonly MachineView[], area: Box): Machin
 
 function machineBoxOf(machine: MachineView, box: Box, trunkY: number, area: Box): MachineBox {
   const isFull =
-    machine.role === 'workstation' ? box.width >= SIDE : box.width >= 150 && box.height >= 100;
+    machine.role === 'workstation'
+      ? box.width >= SIDE
+      : box.width >= (machine.role === 'worker' && !isBare(machine) ? 100 : 150) &&
+        box.height >= 100;
   const port = { x: box.x + Math.min(24, box.width / 4), y: box.y + box.height };
   return { machine, box, detail: isFull ? 'full' : 'mini', port, trunkY, riserX: area.x / 2 };
 }

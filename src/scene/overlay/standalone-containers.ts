@@ -15,7 +15,7 @@ const GAP = 6;
 const MORE = 26;
 const MAX_NAME_WIDTH = 110;
 
-type Placed = Pick<MachineBox, 'machine' | 'box' | 'detail'>;
+type Placed = Pick<MachineBox, 'machine' | 'box' | 'detail' | 'footer'>;
 
 /** Returns a machine's role in a swarm, if it is in one. */
 export function swarmRoleOf({ components }: MachineView): 'manager' | 'worker' | undefined {
@@ -40,14 +40,14 @@ const shortName = (name: string): string => name.replace(/\.[a-z0-9]{25}$/, '');
 export function containerShapes(placed: Placed, taken: number, messages: OverlayMessages): Shape[] {
   const { machine, box, detail } = placed;
   const names = (machine.containers ?? []).map(({ name }) => shortName(name)).sort();
-  if (detail === 'speck') return [];
+  if (detail === 'speck' || detail === 'bar') return [];
   // A small box has its Pods as dots on the left.
   if (detail === 'mini') {
     const width = box.width * 0.42 - 4;
     return tiles(names, { x: box.x + box.width * 0.58, y: box.y + 22, width, height: TILE });
   }
   const height = containersHeight(placed);
-  const y = box.y + box.height - footerHeight(box) - taken - TILE - GAP / 2;
+  const y = box.y + box.height - footerHeight(placed) - taken - TILE - GAP / 2;
   const row = { x: box.x + 14, y, width: box.width - 28, height: TILE };
   const heading = fitText(messages.containers(swarmRoleOf(machine), names.length), row.width);
   return [

@@ -52,7 +52,8 @@ const heightFor = ({ height }: Box): number =>
   height >= 260 ? HEIGHT.large : height >= 150 ? HEIGHT.medium : HEIGHT.small;
 
 /** A panel is above the footer of a large box, and below the name of a small one. */
-function panelBoxOf({ box, detail }: MachineGlyph): Box {
+function panelBoxOf(glyph: MachineGlyph): Box {
+  const { box, detail } = glyph;
   if (detail === 'speck') return inset(box, 2);
   if (detail === 'mini') {
     const height = Math.min(
@@ -62,7 +63,7 @@ function panelBoxOf({ box, detail }: MachineGlyph): Box {
     return { x: box.x + 3, y: box.y + box.height - height - 3, width: box.width - 6, height };
   }
   const height = heightFor(box);
-  const y = box.y + box.height - footerHeight(box) - height - 3;
+  const y = box.y + box.height - footerHeight(glyph) - height - 3;
   return { x: box.x + 6, y, width: box.width - 12, height };
 }
 

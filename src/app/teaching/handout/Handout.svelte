@@ -94,7 +94,7 @@
           <p role="status">{messages.current.preparing(handoutPlayer.steps.length, length)}</p>
         {/if}
         <div class="stage-of-paper" bind:this={stage}>
-          <ClusterView covered={0} onmenu={() => undefined} />
+          <ClusterView onmenu={() => undefined} />
         </div>
       </div>
     {/if}

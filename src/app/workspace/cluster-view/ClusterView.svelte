@@ -1,18 +1,21 @@
 <script lang="ts">
   /** The cluster view: the renderer, its camera, and pointer handling. */
-  import { onMount, untrack } from 'svelte';
+  import { onMount } from 'svelte';
   import type { Frame, CardArea } from '../../../scene/frame.ts';
   import { activeComponentCheck } from '../../../scene/active-component.ts';
   import { compose } from '../../../scene/compose.ts';
   import { boundingBox, type Box } from '../../../scene/geometry.ts';
+  import { labelKey } from '../../../scene/highlight.ts';
+  import { isChanging } from '../../../scene/model.ts';
   import { OPEN_SCALE } from '../../../scene/pack.ts';
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
+  import { BASE_FONT_SIZE, unitOf } from '../../../scene/unit.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
-  import { Camera, BASE_FONT_SIZE, SCALE_MAX, transformToFit, unitOf } from './camera.ts';
+  import { Camera, SCALE_MAX, transformToFit } from './camera.ts';
   import { annotated, cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
@@ -23,13 +26,9 @@
 
   let {
     onmenu,
-    covered: overlap,
   }: {
     onmenu: (key: string, at: { x: number; y: number }) => void;
-    /** The pixels on the right that the inspector covers. */
-    covered: number;
   } = $props();
-  const covered = $derived(cued.hasDiagram ? 0 : overlap);
 
   let host: HTMLElement;
   let svg: SVGSVGElement;
@@ -45,7 +44,7 @@
   let isZoomed = $state(false);
   /** Whether the camera has been positioned since the last resize. */
   let isPlaced = false;
-  /** The arguments of `lookAt` while the camera is there. They are applied again after a resize. */
+  /** The arguments of `lookAt` while the camera is there. They are applied again if the layout changes. */
   let looked: Parameters<typeof lookAt> | undefined;
   let hint = $state<{ text: string; meaning: string; x: number; y: number } | undefined>();
   /** The signature of the state that the current frame was composed from. */
@@ -57,6 +56,8 @@
   /** The real ms between two frames with many Pods. It grows with their number. */
   const CROWD_MS = { least: 40, most: 130 };
   let cardArea: CardArea | undefined;
+  /** The state, besides the model and the size, that the last layout was chosen for. */
+  let lastContext = '';
   let composedAt = 0;
   /** The real ms per frame that drawing may take, not counting style, layout and paint. */
   const DRAW_MS = 5;
@@ -100,20 +101,27 @@
     const unit = unitOf(width, height, fontSize);
     const room = { width: width / unit, height: height / unit };
     const special = fleetView.moduleFor(world.model) ?? clustersView.moduleFor(world.model);
+    // While Pods come and go, the layout does not switch back and forth.
+    const context = [world.resets, annotated.annotation === undefined, ...expanded].join();
+    const kept =
+      isPlaced && context === lastContext && isChanging(world.model) ? frame?.choice : undefined;
+    lastContext = context;
+    const target = JSON.stringify(looked && boxesOf(looked[0]));
     frame = (special?.compose ?? compose)(
       world.model,
       { ...room, scale: k / unit, view },
-      { ...viewState, messages: sceneMessages(), annotation: annotated.annotation },
+      { ...viewState, kept, messages: sceneMessages(), annotation: annotated.annotation },
     );
     hasManyPods = isCrowd;
     clearHoverIfMoved(frame);
     isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
     const fit = fitScale();
-    camera?.limit({ ...frame.bounds, width: frame.bounds.width + covered / fit }, fit);
+    camera?.limit(frame.bounds, fit);
     const isOff = !isPlaced || Math.abs((camera?.transform.k ?? fit) - fit) > 0.001;
-    if (!isZoomed && isOff) showAll(true);
-    else if (!isPlaced && looked) lookAt(...looked);
+    const wasPlaced = isPlaced;
     isPlaced = true;
+    if (looked && (!wasPlaced || target !== JSON.stringify(boxesOf(looked[0])))) lookAt(...looked);
+    else if (!isZoomed && isOff) showAll(true);
   }
 
   /** Loads the code for cards, when the first one is needed. */
@@ -137,14 +145,16 @@
 
   function renderFrame(): boolean {
     isSlowDevice = isSlow();
+    // The loop also delivers the other panes' updates, so it runs on while this one is hidden.
+    if (width === 0) return false;
     redraw();
-    if (isBehind || (width > 0 && signature() !== drawn)) requestDraw();
+    if (isBehind || signature() !== drawn) requestDraw();
     return tick();
   }
 
   // Updates request their own frame. This requests one for the user's and the lesson's changes.
   $effect(() => {
-    if (signature() !== drawn) requestDraw();
+    if (width > 0 && signature() !== drawn) requestDraw();
   });
 
   function tick(): boolean {
@@ -186,14 +196,16 @@
   });
 
   function resize(): void {
-    width = host.clientWidth;
     height = host.clientHeight;
+    width = height === 0 ? 0 : host.clientWidth;
+    isPlaced = false;
+    isBehind = false;
+    drawn = '';
+    if (width === 0) return hide();
     fontSize = parseFloat(getComputedStyle(host).fontSize) || BASE_FONT_SIZE;
     renderer?.resize(width, height, Math.min(2, devicePixelRatio));
     renderer?.restyle();
-    isPlaced = false;
     requestDraw();
-    if (!isZoomed) showAll(true);
   }
 
   $effect(() => {
@@ -213,29 +225,12 @@
   export function showAll(isCut = false): void {
     isZoomed = false;
     looked = undefined;
+    if (width === 0) return;
     const bounds = frame?.bounds ?? { x: 0, y: 0, width, height };
     const k = fitScale();
     const x = Math.max(0, (width - bounds.width * k) / 2);
-    shift = coveredWidthOf(k, x);
-    camera?.moveTo({ x: x - shift, y: 0, k }, isCut || settings.isMotionReduced);
+    camera?.moveTo({ x, y: 0, k }, isCut || settings.isMotionReduced);
   }
-
-  /** How far the whole scene is shifted to the left. */
-  let shift = $state(0);
-
-  /** Returns how far the selected object would extend under the inspector. */
-  function coveredWidthOf(k: number, x: number): number {
-    const box = covered > 0 ? frame?.places.get(world.selected ?? '') : undefined;
-    if (box === undefined) return 0;
-    return Math.max(0, x + (box.x + box.width) * k + UNCOVERED - (width - covered));
-  }
-  const UNCOVERED = 20;
-
-  $effect(() => {
-    void covered;
-    void world.selected;
-    if (!untrack(() => isZoomed)) untrack(() => showAll());
-  });
 
   export function zoomTo(key: string): void {
     const box = frame?.places.get(key);
@@ -245,14 +240,24 @@
     lookAt([key], key.startsWith('group/') ? 8 : closest);
   }
 
-  /** Zooms in as far as still shows all of these keys. */
+  const boxesOf = (keys: readonly string[]): Box[] =>
+    keys.flatMap((key) => frame?.places.get(key) ?? []);
+
+  /** Zooms in as far as still shows all of these keys. A hidden view does so when it is shown. */
   export function lookAt(keys: readonly string[], closest = 1.4): void {
-    const boxes = keys.flatMap((key) => frame?.places.get(key) ?? []);
-    if (boxes.length === 0) return showAll();
-    const box = boundingBox(boxes);
-    isZoomed = true;
     looked = [keys, closest];
-    camera?.moveTo(transformToFit(box, width - covered, height, closest), settings.isMotionReduced);
+    if (!isPlaced) return;
+    const boxes = boxesOf(keys);
+    if (boxes.length === 0) return showAll();
+    const shot = transformToFit(
+      boundingBox(boxes),
+      width,
+      height,
+      closest * unitOf(width, height, fontSize),
+    );
+    if (shot.k <= fitScale()) return showAll();
+    isZoomed = true;
+    camera?.moveTo(shot, settings.isMotionReduced);
   }
 
   function zoomBy(factor: number): void {
@@ -299,17 +304,20 @@
   function move(event: PointerEvent): void {
     if (event.pointerType === 'touch') return;
     const key = keyAt(event);
-    world.hovered = isMark(key) ? key : undefined;
-    pointed =
-      world.hovered === undefined
-        ? undefined
-        : { key: world.hovered, box: frame?.places.get(world.hovered) };
+    pointed = isMark(key) ? { key, box: frame?.places.get(key) } : undefined;
+    const label = (event.target as Element).closest('[data-label]')?.getAttribute('data-label');
+    world.hovered = label ? labelKey(label) : pointed?.key;
     const at = pointOf(event);
-    const tooltip = hintFor(world.hovered);
+    const tooltip = label ? undefined : hintFor(world.hovered);
     hide();
     if (tooltip === undefined) return;
-    const x = Math.min(at.x + 14, width - covered - 300);
-    const y = Math.min(at.y + 18, height - 80);
+    // The tooltip of an owner or a Service goes to the far corner, off the Pods that it highlights.
+    const hasPods = world.model.owners.has(key ?? '') || world.model.services.has(key ?? '');
+    const x = Math.max(
+      4,
+      Math.min(hasPods ? (at.x > width / 2 ? 0 : width) : at.x + 14, width - 300),
+    );
+    const y = hasPods ? 4 : Math.min(at.y + 18, height - 80);
     // Asked again: the definitions may have loaded in the meantime.
     hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? tooltip), x, y }), HINT_MS);
   }
@@ -320,7 +328,7 @@
   let pointed: { key: string; box: Box | undefined } | undefined;
 
   function clearHoverIfMoved({ places }: Frame): void {
-    if (pointed === undefined || pointed.key !== world.hovered) return;
+    if (pointed === undefined) return;
     const [was, is] = [pointed.box, places.get(pointed.key)];
     if (was?.x === is?.x && was?.y === is?.y) return;
     pointed = undefined;
@@ -354,7 +362,6 @@
     !hasManyPods &&
     !isSlowDevice}
   class:far={isFar}
-  style:margin-right="{overlap - covered}px"
   aria-label={i18n.current.stage}
   bind:this={host}
 >
@@ -370,6 +377,7 @@
     onpointermove={move}
     onpointerleave={() => {
       hide();
+      pointed = undefined;
       world.hovered = undefined;
     }}
   >
@@ -405,7 +413,7 @@
       {onmenu}
       onzoom={zoomTo}
     />{/await}
-  <div class="lens" style:right="{10 + covered}px">
+  <div class="lens">
     <button
       class="button"
       aria-label={i18n.current.zoomIn}
@@ -489,9 +497,16 @@
   }
   .lens {
     position: absolute;
-    bottom: 6px;
+    right: 2px;
+    bottom: 1px;
     display: flex;
     opacity: 0.75;
+  }
+  /* The layout keeps this corner free: ZOOM_BUTTONS in machine-boxes.ts. */
+  .lens .button {
+    min-width: 24px;
+    height: 24px;
+    padding: 0;
   }
   .lens:hover,
   .lens:focus-within {

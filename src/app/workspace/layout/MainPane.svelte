@@ -29,7 +29,7 @@
 <div class="main-pane" data-view={view}>
   <!-- It stays mounted, so that it keeps its camera. -->
   <div class="view" hidden={view !== 'nodes' && !hasLegend}>
-    <ClusterView bind:this={nodeView} covered={0} {onmenu} />
+    <ClusterView bind:this={nodeView} {onmenu} />
   </div>
   {#if view !== 'nodes'}
     <div class="view">
