@@ -21,6 +21,8 @@ export interface SceneModel {
   now: number;
   /** Increases whenever anything but the clock and the flights changes. */
   version: number;
+  /** Whether some objects have not arrived yet after a reset. */
+  isPartial?: boolean;
   readonly machines: Map<string, MachineView>;
   readonly hollowNodes: Map<string, HollowNodeView>;
   readonly pods: Map<string, PodView>;
@@ -61,12 +63,14 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset) resetModel(model, update.now);
   const touched =
     update.reset ||
+    model.isPartial === true ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
     (update.hollowNodes ?? update.podChanges ?? update.hasOtherWrites) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
   model.now = update.now;
+  model.isPartial = update.isPartial === true;
   for (const uid of update.removed) remove(model, uid);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
   for (const node of update.hollowNodes ?? []) model.hollowNodes.set(node.name, node);

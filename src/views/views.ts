@@ -4,6 +4,7 @@ import type { Activity } from './activity.ts';
 import type { BindingTarget, InCluster, MemberState } from './cluster-views.ts';
 import type { HollowNodeView, MachineView, Wait } from './machine-views.ts';
 import type { BrowserView } from './queries/browser-view.ts';
+import type { BackendView, NamespacedName, PortMapping, Requirement } from './reference-views.ts';
 
 export type * from './queries/browser-view.ts';
 export type * from './activity.ts';
@@ -11,6 +12,7 @@ export type * from './cluster-views.ts';
 export type * from './diagrams/types.ts';
 export type * from './inspection.ts';
 export * from './machine-views.ts';
+export * from './reference-views.ts';
 
 /** How a Pod or container is drawn. The status text next to it is Kubernetes' own. */
 export type DisplayState =
@@ -61,6 +63,11 @@ export interface PodView extends InCluster {
   readonly grace?: Wait;
   /** The ConfigMaps, Secrets, claims and ServiceAccount that it uses, as in `ConfigMap/web`. */
   readonly uses?: readonly string[];
+  /** The references in `uses` that are not optional. */
+  readonly needs?: readonly Requirement[];
+  readonly namedPorts?: readonly { readonly name: string; readonly port: number }[];
+  /** The TCP ports that its processes listen on. Absent if none was opened in its own network. */
+  readonly listening?: readonly number[];
   readonly createdAt: number;
 }
 
@@ -83,6 +90,9 @@ export interface OwnerView extends InCluster {
   /** For a ReplicaSet: its revision. The highest is the Deployment's desired version. */
   readonly revision?: number;
   readonly uses?: PodView['uses'];
+  readonly needs?: PodView['needs'];
+  /** The labels of its Pod template. */
+  readonly podLabels?: PodView['labels'];
   readonly isTerminating: boolean;
 }
 
@@ -96,6 +106,9 @@ export interface ServiceView extends InCluster {
   /** The address that a load balancer has given it. */
   readonly externalIP?: string;
   readonly ports: readonly string[];
+  /** Absent in a picture that an earlier release stored. */
+  readonly mappings?: readonly PortMapping[];
+  readonly externalName?: string;
   readonly selector: Readonly<Record<string, string>>;
   /** The ready endpoints from its EndpointSlices: uids of Pods, or addresses for other targets. */
   readonly endpoints: readonly string[];
@@ -113,6 +126,12 @@ export interface CardView extends InCluster {
   /** The objects that it refers to, as in `Service/web`, and the labels of the Pods it selects. */
   readonly leadsTo?: readonly string[];
   readonly selector?: Readonly<Record<string, string>>;
+  /** Set if the selector also has expressions, so that it may match fewer Pods than `selector`. */
+  readonly hasExpressions?: true;
+  /** For an Ingress, a Gateway or a route: its Services, parent Gateways and TLS Secrets. */
+  readonly backends?: readonly BackendView[];
+  readonly gateways?: readonly NamespacedName[];
+  readonly needs?: readonly Requirement[];
   /** Set for Karmada's Cluster. */
   readonly member?: MemberState;
   /** Set for Karmada's ResourceBinding. */
@@ -164,6 +183,8 @@ export interface Tick {
 export interface ViewUpdate {
   readonly now: number;
   readonly reset: boolean;
+  /** Set until all objects have been sent after a reset. */
+  readonly isPartial?: true;
   readonly machines: readonly MachineView[];
   /** Absent when there are none. */
   readonly hollowNodes?: readonly HollowNodeView[];

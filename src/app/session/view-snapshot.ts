@@ -25,6 +25,7 @@ export function viewSnapshotOf(
       pods: [...pods.values()],
       owners: [...owners.values()],
       services: [...services.values()],
+      cards: [...model.cards.values()],
       removed: [],
       flights: [],
       ticks: ticks.slice(-TICKS_MAX),

@@ -47,6 +47,13 @@ interface OpenProbe {
   readonly answered: (answer: ProbeResponse) => void;
 }
 
+/** The TCP ports that are open in a Pod's namespace, after each change. Not hashed. */
+export type ListeningReport = {
+  readonly type: 'listening';
+  readonly sandbox: string;
+  readonly ports: readonly number[];
+};
+
 const firstEphemeral = 32_768;
 const lastEphemeral = 60_999;
 
@@ -141,11 +148,20 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
         if (rest.length > 0) this.listeners.set(port, rest);
         else this.listeners.delete(port);
         this.disown(owner, listener);
+        this.reportListening();
       },
     };
     this.listeners.set(port, [...others, listener]);
     this.own(owner, listener);
+    this.reportListening();
     return listener;
+  }
+
+  private reportListening(): void {
+    if (this.isHost) return;
+    const ports = [...this.listeners.keys()];
+    const report: ListeningReport = { type: 'listening', sandbox: this.name, ports };
+    this.stack.site.report(report);
   }
 
   connect(

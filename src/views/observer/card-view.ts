@@ -8,6 +8,7 @@ import type {
   Container,
   HorizontalPodAutoscaler,
   Ingress,
+  LabelSelector,
   Namespace,
   NetworkPolicy,
   PersistentVolume,
@@ -18,9 +19,10 @@ import type {
   Secret,
   StorageClass,
 } from '../../api/types.gen.ts';
-import type { CardView, PodView } from '../views.ts';
+import { type CardView, isInfrastructureNamespace, type PodView } from '../views.ts';
 import { isReleaseSecret } from './activity/helm-releases.ts';
 import { karmadaFacts } from './karmada-cards.ts';
+import { requirementsOf, routingOf } from './references.ts';
 
 /** Kinds that get no card: internal ones, and those with their own shape in the cluster view. */
 const hiddenKinds = new RegExp(
@@ -31,21 +33,27 @@ const hiddenKinds = new RegExp(
 /** The namespaces of the system and of common add-ons. */
 const systemNamespaces = /^(kube-|local-path|ingress-nginx|karmada-(system|cluster|es-))/;
 
-/** The namespaces of add-ons whose custom resources get cards, and their definitions. */
-const addonParts =
-  /^(metallb-system|flux-system|kubernetes-dashboard|nginx-gateway)$|\.(metallb\.io|fluxcd\.io|gateway\.networking\.k8s\.io|gateway\.nginx\.org)$/;
+/** The definitions of add-ons' custom resources. The resources themselves get cards. */
+const addonDefinitions =
+  /\.(metallb\.io|fluxcd\.io|gateway\.networking\.k8s\.io|gateway\.nginx\.org)$/;
 
 /** Whether an object gets a card. Called only for objects created after the world opened. */
 export const isCard = (object: ApiObject): boolean => !isReleaseSecret(object) && !isHidden(object);
 
 const isHidden = ({ apiVersion, kind, metadata: { name, namespace } }: ApiObject): boolean =>
   hiddenKinds.test(kind) ||
-  (/^(v1$|rbac|apiextensions|networking)/.test(apiVersion) && addonParts.test(namespace ?? name)) ||
+  (/^(v1$|rbac|apiextensions|networking)/.test(apiVersion) &&
+    (isInfrastructureNamespace(namespace ?? name) || addonDefinitions.test(namespace ?? name))) ||
   systemNamespaces.test(namespace ?? name) ||
   name === 'kube-root-ca.crt' ||
   (/^(Namespace|ServiceAccount)$/.test(kind) && name === 'default');
 
-type Facts = Partial<Pick<CardView, 'note' | 'leadsTo' | 'selector'>>;
+type Facts = Partial<Pick<CardView, 'note' | 'leadsTo' | 'selector' | 'hasExpressions'>>;
+
+const selectorFacts = (selector: LabelSelector | undefined): Facts => ({
+  selector: selector?.matchLabels ?? {},
+  ...(selector?.matchExpressions?.length ? { hasExpressions: true } : {}),
+});
 
 const keysOf = (...data: readonly (object | undefined)[]): string =>
   data.flatMap((each) => Object.keys(each ?? {})).join(', ');
@@ -78,7 +86,7 @@ const facts: Readonly<Record<string, (object: never) => Facts>> = {
     leadsTo: spec === undefined ? [] : [`${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`],
   }),
   PodDisruptionBudget: ({ spec }: PodDisruptionBudget) =>
-    spec?.selector === undefined ? {} : { selector: spec.selector.matchLabels ?? {} },
+    spec?.selector === undefined ? {} : selectorFacts(spec.selector),
   RoleBinding: ({ metadata, roleRef, subjects = [] }: RoleBinding) => ({
     leadsTo: [
       roleRef,
@@ -96,7 +104,7 @@ const facts: Readonly<Record<string, (object: never) => Facts>> = {
   }),
   NetworkPolicy: ({ spec }: NetworkPolicy) => ({
     note: (spec?.policyTypes ?? []).join(', '),
-    selector: spec?.podSelector?.matchLabels ?? {},
+    ...selectorFacts(spec?.podSelector),
   }),
 };
 
@@ -110,14 +118,15 @@ export function cardView(object: ApiObject): CardView {
     note: '',
     isTerminating: metadata.deletionTimestamp !== undefined,
     ...(facts[kind] as ((object: ApiObject) => Facts) | undefined)?.(object),
+    ...routingOf(object),
     ...(object.apiVersion.includes('.karmada.io/') && karmadaFacts(object)),
   };
 }
 
-/** Returns the field `uses` of a Pod's or a workload's view. System namespaces have no cards to use. */
-export const usesOf = (pod: Pod, namespace = ''): Pick<PodView, 'uses'> =>
+/** Returns the references of a Pod's or a workload's view. System namespaces have no cards to use. */
+export const usesOf = (pod: Pod, namespace = ''): Pick<PodView, 'uses' | 'needs'> =>
   !systemNamespaces.test(namespace) && mayReferenceObjects(pod)
-    ? { uses: referencesOfPod(pod) }
+    ? { uses: referencesOfPod(pod), needs: requirementsOf(pod) }
     : {};
 
 /** Whether a Pod has environment variables, its own ServiceAccount, or volumes other than its token. */
@@ -126,6 +135,7 @@ const mayReferenceObjects = ({ spec }: Pod): boolean =>
   spec?.volumes?.some(
     ({ projected, name }) => projected === undefined || !/^kube-api/.test(name),
   ) === true ||
+  spec?.initContainers?.some(({ env, envFrom }) => env ?? envFrom) === true ||
   spec?.containers.some(({ env, envFrom }) => env ?? envFrom) === true;
 
 /** Returns the ConfigMaps, Secrets, claims and ServiceAccount that a Pod refers to, as in `ConfigMap/web`. */

@@ -2,6 +2,7 @@
  * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
  * affect the simulation, and everything it shows really happened.
  */
+import type { ListeningReport } from '../../host/net/namespace.ts';
 import { panicDetails } from '../../host/panic-record.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
@@ -43,6 +44,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The records that the observer reads. Those without a declared type are read by field name. */
 type ObservedRecord =
   | HistoryRecord
+  | ListeningReport
   | {
       readonly type: 'decision';
       readonly pod: string;
@@ -166,6 +168,8 @@ export class Observer {
       case 'container':
         if (this.runtime.take(entry.at, record)) this.objectViews.markChanged([record.uid]);
         return;
+      case 'listening':
+        return this.objectViews.markChanged(this.runtime.listen(record));
       case 'pull':
         this.runtime.pull(record);
         return this.objectViews.markChanged(this.machineObserver.podsOn(record.machine));

@@ -79,9 +79,18 @@ export function ownerView(object: ApiObject): OwnerView {
     name: metadata.name,
     ...(owner === undefined ? {} : { owner: owner.uid }),
     ...counts,
-    ...usesOf(template, metadata.namespace),
+    ...usesOf(withoutClaimTemplates(template, object as StatefulSet), metadata.namespace),
+    podLabels: template.metadata?.labels ?? {},
     isTerminating: metadata.deletionTimestamp !== undefined,
   };
+}
+
+/** Removes the volumes that a StatefulSet replaces with claims of its own. */
+function withoutClaimTemplates(template: Pod, { spec }: StatefulSet): Pod {
+  const replaced = spec?.volumeClaimTemplates?.map(({ metadata }) => metadata?.name);
+  if (replaced === undefined || template.spec?.volumes === undefined) return template;
+  const volumes = template.spec.volumes.filter(({ name }) => !replaced.includes(name));
+  return { ...template, spec: { ...template.spec, volumes } };
 }
 
 export function serviceView(service: Service, slices: readonly EndpointSlice[]): ServiceView {
@@ -102,6 +111,13 @@ export function serviceView(service: Service, slices: readonly EndpointSlice[]):
       ({ port, nodePort, protocol }) =>
         `${port}${nodePort === undefined ? '' : `:${nodePort}`}/${protocol ?? 'TCP'}`,
     ),
+    mappings: ports.map(({ name = '', protocol = 'TCP', port, targetPort }) => ({
+      name,
+      protocol,
+      port,
+      target: targetPort || port,
+    })),
+    ...(spec?.externalName && { externalName: spec.externalName }),
     selector: spec?.selector ?? {},
     endpoints: ready.flatMap(({ targetRef, addresses }) => targetRef?.uid ?? addresses),
   };

@@ -3,6 +3,7 @@ import type { Container, ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { isPodFinished, isPodReady } from '../../api/kinds/pod/queries.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
 import { usesOf } from './card-view.ts';
+import { namedPortsOf } from './references.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerView, DisplayState, PodView, Wait } from '../views.ts';
 
@@ -13,6 +14,8 @@ export interface RuntimeFacts {
   /** The sandbox id. */
   sandbox?: string;
   ip: string;
+  /** The sandbox's open TCP ports. */
+  listening?: readonly number[];
   readonly containers: Map<string, ContainerFacts>;
 }
 
@@ -63,6 +66,8 @@ export function podView(pod: Pod, context: PodViewContext): PodView {
     containers: own,
     ...graceOf(pod, context.epoch),
     ...usesOf(pod, pod.metadata.namespace),
+    ...namedPortsOf(pod),
+    ...(context.runtime?.listening && { listening: context.runtime.listening }),
     createdAt: (parseTime(metadata.creationTimestamp) ?? context.epoch) - context.epoch,
   };
 }

@@ -1,4 +1,5 @@
 /** Tracks what the container runtimes really do: sandboxes, containers and image pulls. */
+import type { ListeningReport } from '../../host/net/namespace.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ContainerRecord, PullRecord, SandboxRecord } from '../../trace/records.ts';
 import type { PullFacts, RuntimeFacts } from './pod-view.ts';
@@ -6,6 +7,8 @@ import type { PullFacts, RuntimeFacts } from './pod-view.ts';
 export class RuntimeObserver {
   /** By the Pod's uid. */
   private readonly pods = new Map<string, RuntimeFacts>();
+  /** The uid of each sandbox's Pod. */
+  private readonly sandboxes = new Map<string, string>();
   private readonly pulls = new Map<string, PullFacts>();
 
   get isPulling(): boolean {
@@ -22,8 +25,16 @@ export class RuntimeObserver {
 
   /** Returns the uid of a sandbox's Pod. */
   podIn(sandbox: string): string | undefined {
-    for (const [uid, facts] of this.pods) if (facts.sandbox === sandbox) return uid;
-    return undefined;
+    return this.sandboxes.get(sandbox);
+  }
+
+  /** Records a sandbox's open ports. Returns the uids of the Pods that changed. */
+  listen({ sandbox, ports }: ListeningReport): string[] {
+    const uid = this.podIn(sandbox) ?? '';
+    const facts = this.pods.get(uid);
+    if (facts === undefined) return [];
+    facts.listening = ports;
+    return [uid];
   }
 
   /** Records the state of a sandbox or a container. Returns false if the record is ignored. */
@@ -38,6 +49,9 @@ export class RuntimeObserver {
     if (record.type === 'sandbox') {
       facts.pausePid = state === 'ready' ? record.pid : 0;
       facts.ip = state === 'ready' ? record.ip : '';
+      if (facts.listening && state !== 'ready') facts.listening = [];
+      this.sandboxes.delete(facts.sandbox ?? '');
+      this.sandboxes.set(record.id, uid);
       facts.sandbox = record.id;
       return true;
     }
@@ -55,6 +69,7 @@ export class RuntimeObserver {
   }
 
   forget(uid: string): void {
+    this.sandboxes.delete(this.pods.get(uid)?.sandbox ?? '');
     this.pods.delete(uid);
   }
 }

@@ -119,9 +119,8 @@ function fullUpdate(): UpdateMessage {
   const { model, playback, terminal, transcript, isAtPrompt, browser } = world;
   const text = { terminal, text: transcript, isAtPrompt };
   const { update } = viewSnapshotOf(model, playback, text, world.lesson);
-  const { flights, cards } = model;
   return {
-    update: { ...update, flights, cards: [...cards.values()], ...(browser && { browser }) },
+    update: { ...update, flights: model.flights, ...(browser && { browser }) },
     playback,
   };
 }

@@ -1,0 +1,126 @@
+/** Reads the references that the application view draws and checks. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Container, Ingress, IngressBackend, Pod, Volume } from '../../api/types.gen.ts';
+import type { BackendView, CardView, PodView, Requirement } from '../views.ts';
+
+interface Source {
+  readonly name?: string | undefined;
+  readonly optional?: boolean;
+  readonly key?: string;
+  readonly items?: readonly { readonly key: string }[];
+}
+
+function required(kind: string, source: Source | undefined): Requirement[] {
+  if (!source?.name || source.optional === true) return [];
+  const { name, key, items = [] } = source;
+  const keys = key === undefined ? items.map((item) => item.key) : [key];
+  return keys.length === 0 ? [{ kind, name }] : keys.map((each) => ({ kind, name, key: each }));
+}
+
+const requiredByVolume = ({
+  configMap,
+  secret,
+  persistentVolumeClaim,
+  projected,
+}: Volume): Requirement[] => [
+  ...required('ConfigMap', configMap),
+  ...required('Secret', { ...secret, name: secret?.secretName }),
+  ...required('PersistentVolumeClaim', { name: persistentVolumeClaim?.claimName }),
+  ...(projected?.sources ?? []).flatMap((source) => [
+    ...required('ConfigMap', source.configMap),
+    ...required('Secret', source.secret),
+  ]),
+];
+
+const requiredByEnvironment = ({ env = [], envFrom = [] }: Container): Requirement[] => [
+  ...envFrom.flatMap(({ configMapRef, secretRef }) => [
+    ...required('ConfigMap', configMapRef),
+    ...required('Secret', secretRef),
+  ]),
+  ...env.flatMap(({ valueFrom }) => [
+    ...required('ConfigMap', valueFrom?.configMapKeyRef),
+    ...required('Secret', valueFrom?.secretKeyRef),
+  ]),
+];
+
+const containersOf = ({ spec }: Pod): Container[] => [
+  ...(spec?.initContainers ?? []),
+  ...(spec?.containers ?? []),
+];
+
+/** Returns a Pod's references that are not optional. */
+export const requirementsOf = (pod: Pod): Requirement[] =>
+  [
+    ...(pod.spec?.volumes ?? []).flatMap(requiredByVolume),
+    ...containersOf(pod).flatMap(requiredByEnvironment),
+  ].filter(({ name }) => name !== 'kube-root-ca.crt');
+
+export function namedPortsOf(pod: Pod): Pick<PodView, 'namedPorts'> {
+  const named = containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ name }) => name));
+  if (named.length === 0) return {};
+  return { namedPorts: named.map(({ name = '', containerPort: port }) => ({ name, port })) };
+}
+
+type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs'>;
+
+/** Returns the references of an Ingress, a Gateway or a route. Other objects have none. */
+export function routingOf(object: ApiObject): Routing {
+  const { apiVersion, kind, metadata } = object;
+  if (kind === 'Ingress' && apiVersion.startsWith('networking.k8s.io/'))
+    return ingressRouting(object as Ingress);
+  if (!apiVersion.startsWith('gateway.networking.k8s.io/')) return {};
+  return gatewayRouting((object as { spec?: unknown }).spec, metadata.namespace ?? '');
+}
+
+function ingressRouting({ spec, metadata: { namespace = '' } }: Ingress): Routing {
+  function backendOf(rule: string, { service }: IngressBackend = {}): BackendView[] {
+    const port = service?.port?.name || service?.port?.number;
+    return service ? [{ rule, namespace, name: service.name, ...(port ? { port } : {}) }] : [];
+  }
+  const ruled = (spec?.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).flatMap(({ path = '/', backend }) => backendOf(host + path, backend)),
+  );
+  return {
+    backends: [...ruled, ...backendOf('*', spec?.defaultBackend)],
+    needs: (spec?.tls ?? []).flatMap(({ secretName: name }) => required('Secret', { name })),
+  };
+}
+
+// The Gateway API's kinds are custom resources, so a user's definition may allow any value in a field.
+const fieldOf = (value: unknown, name: string): unknown =>
+  (value as Record<string, unknown> | undefined)?.[name];
+const listOf = (value: unknown, name: string): unknown[] => [fieldOf(value, name) ?? []].flat();
+const textOr = (value: unknown, fallback: string): string =>
+  typeof value === 'string' ? value : fallback;
+
+function gatewayRouting(spec: unknown, namespace: string): Routing {
+  const referencesIn = (
+    parent: unknown,
+    field: string,
+    kind: string,
+  ): Omit<BackendView, 'rule'>[] =>
+    listOf(parent, field)
+      .filter((each) => textOr(fieldOf(each, 'kind'), kind) === kind)
+      .map((each) => {
+        const port = fieldOf(each, 'port');
+        return {
+          name: textOr(fieldOf(each, 'name'), ''),
+          namespace: textOr(fieldOf(each, 'namespace'), namespace),
+          ...(typeof port === 'number' && { port }),
+        };
+      });
+  const host = textOr(listOf(spec, 'hostnames')[0], '');
+  return {
+    gateways: referencesIn(spec, 'parentRefs', 'Gateway'),
+    backends: listOf(spec, 'rules').flatMap((rule) => {
+      const path = textOr(fieldOf(fieldOf(listOf(rule, 'matches')[0], 'path'), 'value'), '/');
+      return referencesIn(rule, 'backendRefs', 'Service').map((each) => ({
+        ...each,
+        rule: host + path,
+      }));
+    }),
+    needs: listOf(spec, 'listeners')
+      .flatMap((listener) => referencesIn(fieldOf(listener, 'tls'), 'certificateRefs', 'Secret'))
+      .flatMap((each) => (each.namespace === namespace ? required('Secret', each) : [])),
+  };
+}
