@@ -1,7 +1,11 @@
 <script lang="ts">
   /** The main pane: the nodes, the application, a diagram, the browser or the events. */
+  import { untrack } from 'svelte';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import ClusterView from '../cluster-view/ClusterView.svelte';
   import type { OpenDiagram } from '../diagrams/shown.svelte.ts';
+  import { movePods } from './move-pods.ts';
   import type { MainView } from './panes.svelte.ts';
 
   let {
@@ -18,6 +22,16 @@
   } = $props();
 
   let nodeView: ClusterView;
+  let pane: HTMLElement | undefined;
+
+  // The old view is still in the document when this runs.
+  const isApplication = $derived(view === 'application');
+  $effect.pre(() => {
+    void isApplication;
+    return untrack(() =>
+      pane && !settings.isMotionReduced ? movePods(pane, world.model.pods) : undefined,
+    );
+  });
 
   const hasLegend = $derived(view === 'diagram' && diagram?.isLegend === true);
 
@@ -26,7 +40,7 @@
   export const showAll = (): void => nodeView.showAll();
 </script>
 
-<div class="main-pane" data-view={view}>
+<div class="main-pane" data-view={view} bind:this={pane}>
   <!-- It stays mounted, so that it keeps its camera. -->
   <div class="view" hidden={view !== 'nodes' && !hasLegend}>
     <ClusterView bind:this={nodeView} {onmenu} />
@@ -36,6 +50,10 @@
       {#if view === 'diagram'}
         {#await import('../diagrams/Frame.svelte') then { default: Frame }}
           {#if diagram}<Frame view={diagram.view} option={diagram.option} {isReadOnly} />{/if}
+        {/await}
+      {:else if view === 'application'}
+        {#await import('../application-view/ApplicationView.svelte') then { default: ApplicationView }}
+          <ApplicationView {onmenu} {isReadOnly} />
         {/await}
       {:else if view === 'browser'}
         <div id="pane-browser" inert={isReadOnly}>

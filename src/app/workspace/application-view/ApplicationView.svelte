@@ -1,0 +1,306 @@
+<script lang="ts" module>
+  import { SvelteSet } from 'svelte/reactivity';
+
+  // These choices outlast a change of tabs.
+  const opened = new SvelteSet<string>();
+  const choices = $state({ isText: false, isDetailed: false });
+</script>
+
+<script lang="ts">
+  /** The application view: objects by namespace, and the references between them. */
+  import { onMount, untrack } from 'svelte';
+  import { buildGraph, foldedNamespaces } from '../../../scene/application/build-graph.ts';
+  import { FONT_SIZE } from '../../../scene/application/glyph.ts';
+  import { type ApplicationLayout, layOut } from '../../../scene/application/layout.ts';
+  import { outlineOf } from '../../../scene/application/outline.ts';
+  import { labelKey } from '../../../scene/highlight.ts';
+  import { parseTaskName } from '../../../worker/for-lessons.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { download } from '../../ui/download.ts';
+  import { cued } from '../cluster-view/cued.svelte.ts';
+  import { awaitLongPress } from '../cluster-view/long-press.ts';
+  import { drawLater, isSlow } from '../cluster-view/render-loop.ts';
+  import ApplicationTree from './ApplicationTree.svelte';
+  import { exportSvg } from './export-svg.ts';
+  import { messages } from './messages.ts';
+  import Picture from './Picture.svelte';
+  import Toolbar from './Toolbar.svelte';
+
+  let {
+    onmenu,
+    isReadOnly = false,
+  }: {
+    onmenu: (key: string, at: { x: number; y: number }) => void;
+    /** Whether it is shown to an audience, without controls. */
+    isReadOnly?: boolean;
+  } = $props();
+
+  /** Above this number of Pods, the picture is drawn only every `CROWD_MS` real ms, without transitions. */
+  const MANY_PODS = 80;
+  const CROWD_MS = 250;
+  /** The pixels at the end of the picture that hold only its margin. */
+  const END_MARGIN = 12;
+
+  let viewport: HTMLElement;
+  let size = $state.raw({ width: 0, height: 0, fontSize: FONT_SIZE });
+  let scrolled = $state.raw({ x: 0, y: 0 });
+  /** The model's version that is drawn. */
+  let version = $state(world.version);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The number of resets whose picture has been painted. Nothing is animated across a reset. */
+  let paintedResets = $state(-1);
+
+  $effect(() => {
+    const latest = world.version;
+    if (world.model.pods.size <= MANY_PODS) version = latest;
+    else
+      timer ??= drawLater(CROWD_MS, () => {
+        timer = undefined;
+        version = world.version;
+      });
+  });
+
+  $effect(() => {
+    const { resets } = world;
+    let frame = requestAnimationFrame(() => {
+      frame = requestAnimationFrame(() => (paintedResets = resets));
+    });
+    return () => cancelAnimationFrame(frame);
+  });
+
+  /** False in challenges, exams and drills, and until a lesson's kind is known. */
+  const marksProblems = $derived(
+    [world.lessonId, world.lesson?.id].every(
+      (id) =>
+        id === undefined ||
+        (!parseTaskName(id) && lesson.module?.lesson.id === id && !lesson.isChallenge),
+    ),
+  );
+
+  function objectOf(
+    key: string | undefined = '',
+  ): { namespace: string; owner?: string } | undefined {
+    const { pods, owners, services, cards } = world.model;
+    return pods.get(key) ?? owners.get(key) ?? services.get(key) ?? cards.get(key);
+  }
+
+  const { graph, folded, canAnimate } = $derived.by(() => {
+    void [version, world.resets];
+    const { model } = world;
+    const shown = new Set([
+      ...opened,
+      ...cued.keys.flatMap((key) => objectOf(key)?.namespace ?? []),
+    ]);
+    return {
+      graph: buildGraph(model, { marksProblems, opened: shown }),
+      folded: foldedNamespaces(model),
+      canAnimate: model.pods.size <= MANY_PODS && !isSlow(),
+    };
+  });
+  const isEmpty = $derived(graph.sections.length === 0);
+  const rows = $derived(outlineOf(graph, messages.current));
+  let previous: ApplicationLayout | undefined;
+  const layout = $derived.by(() => {
+    if (isEmpty || choices.isText || size.width === 0 || size.height === 0) return undefined;
+    previous = layOut(
+      graph,
+      { ...size, isDetailed: choices.isDetailed, messages: messages.current },
+      previous,
+    );
+    return previous;
+  });
+  const isAnimated = $derived(
+    canAnimate &&
+      paintedResets === world.resets &&
+      !settings.isMotionReduced &&
+      !world.playback.isSeeking,
+  );
+
+  /** The distance to the next part of a picture that is larger than the pane. */
+  const nextScroll = $derived.by((): ScrollToOptions | undefined => {
+    if (layout === undefined) return undefined;
+    const { width, height, scale } = layout;
+    if ((height - END_MARGIN) * scale > scrolled.y + size.height) return { top: 0.8 * size.height };
+    return (width - END_MARGIN) * scale > scrolled.x + size.width
+      ? { left: 0.8 * size.width }
+      : undefined;
+  });
+
+  function measure(): void {
+    const fontSize = parseFloat(getComputedStyle(viewport).fontSize) || FONT_SIZE;
+    const { width, height } = viewport.getBoundingClientRect();
+    size = { width, height, fontSize };
+  }
+
+  onMount(() => {
+    const observer = new ResizeObserver(measure);
+    observer.observe(viewport, { box: 'border-box' });
+    measure();
+    return () => {
+      observer.disconnect();
+      clearTimeout(timer);
+      point(undefined);
+    };
+  });
+
+  /** Returns the element of an object, or of its owner if the object is not drawn. */
+  function elementOf(key: string | undefined): Element | undefined {
+    const owner = objectOf(key)?.owner;
+    const attribute = choices.isText ? 'data-row' : 'data-key';
+    return [key, owner, objectOf(owner)?.owner].flatMap((each) =>
+      each ? (viewport.querySelector(`[${attribute}="${CSS.escape(each)}"]`) ?? []) : [],
+    )[0];
+  }
+
+  /** Scrolls an object into view. Unlike `scrollIntoView`, it never scrolls a page that embeds this one. */
+  function reveal(key: string | undefined): void {
+    const box = elementOf(key)?.getBoundingClientRect();
+    if (box === undefined) return;
+    const { left, top, right, bottom } = viewport.getBoundingClientRect();
+    const distance = (start: number, end: number): number =>
+      Math.min(start - END_MARGIN, Math.max(0, end + END_MARGIN));
+    viewport.scrollBy(
+      distance(box.left - left, box.right - right),
+      distance(box.top - top, box.bottom - bottom),
+    );
+  }
+
+  const followed = $derived(
+    world.focused ?? world.selected ?? cued.keys[0] ?? (isReadOnly ? world.hovered : undefined),
+  );
+  $effect(() => {
+    void [followed, size];
+    untrack(() => reveal(followed));
+  });
+
+  function keyAt({ target }: Event): string | undefined {
+    const { key, row } =
+      (target as Element).closest<SVGElement>('[data-key], [data-row]')?.dataset ?? {};
+    return key ?? row;
+  }
+
+  function select(key: string | undefined): void {
+    world.selected = objectOf(key) && key;
+  }
+
+  /** The key under this view's pointer. */
+  let pointed = $state<string>();
+  const tooltip = $derived.by(() => {
+    const row = layout && rows.find(({ key, depth }) => key === pointed && depth > 0);
+    return row && [row.title, ...row.facts.split(' · ')].join('\n');
+  });
+
+  function point(key: string | undefined): void {
+    if (key !== undefined || world.hovered === pointed) world.hovered = key;
+    pointed = key;
+  }
+
+  function enter(event: PointerEvent): void {
+    if (event.pointerType === 'touch') return;
+    const label = (event.target as Element).getAttribute('data-label');
+    const key = keyAt(event);
+    point(label === null ? objectOf(key) && key : labelKey(label));
+  }
+
+  function openMenu(key: string | undefined, at?: { x: number; y: number }): void {
+    if (key === undefined || objectOf(key) === undefined) return;
+    const { x, y } = (elementOf(key) ?? viewport).getBoundingClientRect();
+    onmenu(key, at ?? { x: x + 20, y: y + 20 });
+  }
+
+  function save(): void {
+    const svg = viewport.querySelector('svg');
+    const text = rows.map(({ title, facts, problem = '' }) =>
+      `${title} ${facts} ${problem}`.trim(),
+    );
+    if (svg)
+      download(
+        'application.svg',
+        exportSvg(svg, messages.current.title, text.join('\n')),
+        'image/svg+xml',
+      );
+  }
+</script>
+
+<section class="application" class:plain-text={choices.isText} aria-label={messages.current.title}>
+  <!-- The tree offers the same actions to the keyboard. -->
+  <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
+  <div
+    class="viewport"
+    class:fits={layout?.fits}
+    title={tooltip}
+    bind:this={viewport}
+    onscroll={() => (scrolled = { x: viewport.scrollLeft, y: viewport.scrollTop })}
+    onclick={(event) => select(keyAt(event))}
+    oncontextmenu={(event) => {
+      event.preventDefault();
+      openMenu(keyAt(event), { x: event.clientX, y: event.clientY });
+    }}
+    onpointerdown={awaitLongPress}
+    onpointerover={enter}
+    onpointerleave={() => point(undefined)}
+  >
+    {#if !isEmpty}
+      {#if layout}<Picture {layout} {isAnimated} />{/if}
+      <ApplicationTree {rows} isVisible={choices.isText} onselect={select} onmenu={openMenu} />
+    {:else}
+      <p class="empty"><b>{messages.current.empty}</b> {messages.current.emptyHelp}</p>
+    {/if}
+  </div>
+  {#if !isReadOnly}
+    <Toolbar
+      {folded}
+      {opened}
+      {isEmpty}
+      bind:isText={choices.isText}
+      bind:isDetailed={choices.isDetailed}
+      onmore={nextScroll &&
+        (() =>
+          viewport.scrollBy({
+            ...nextScroll,
+            behavior: settings.isMotionReduced ? 'auto' : 'smooth',
+          }))}
+      onsave={save}
+    />
+  {/if}
+</section>
+
+<style>
+  .application {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    contain: strict;
+    background: var(--sea);
+    font-size: var(--letter, 11px);
+  }
+  .plain-text {
+    background: var(--paper);
+  }
+  .viewport {
+    display: flex;
+    overflow: auto;
+    scrollbar-width: thin;
+  }
+  /* Moving Pods may be outside the picture, which must not make scrollbars appear. */
+  .fits {
+    overflow: hidden;
+  }
+  .empty {
+    max-width: 30em;
+    margin: auto;
+    padding: var(--s4);
+    color: var(--quiet);
+    font-size: max(var(--type), 1em);
+    text-align: center;
+  }
+  .empty b {
+    display: block;
+    color: var(--ink);
+    font-size: 1.25em;
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  /** Draws a layout as SVG, with the highlights for pointing, selection and cues. */
+  import { type Glyph, LABEL_PADDING, LINE } from '../../../scene/application/glyph.ts';
+  import type { ApplicationLayout } from '../../../scene/application/layout.ts';
+  import { highlightedPods } from '../../../scene/highlight.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { cued } from '../cluster-view/cued.svelte.ts';
+  import './picture.css';
+
+  let { layout, isAnimated }: { layout: ApplicationLayout; isAnimated: boolean } = $props();
+
+  const pointed = $derived(world.hovered ?? world.focused ?? world.selected);
+  const rings = $derived.by(() => {
+    const all = [...layout.sections, ...layout.glyphs];
+    const lit = highlightedPods(pointed, world.model);
+    // The Pods of a ReplicaSet stand for it while it has no box.
+    const cues = cued.keys.flatMap((key) =>
+      all.some((glyph) => glyph.key === key) ? key : [...highlightedPods(key, world.model)],
+    );
+    const chosen = new Set([world.selected, world.focused, ...cues]);
+    return all
+      .filter(({ key }) => key === pointed || lit.has(key) || chosen.has(key))
+      .map((glyph) => ({ glyph, isChosen: chosen.has(glyph.key) }));
+  });
+
+  const RADII: Partial<Record<Glyph['shape'], number>> = {
+    pod: 13,
+    slot: 13,
+    service: 13,
+    namespace: 12,
+    card: 2,
+    bar: 2,
+  };
+  const radiusOf = ({ shape, height }: Glyph): number => Math.min(height / 2, RADII[shape] ?? 8);
+</script>
+
+{#snippet drawn(glyph: Glyph)}
+  {@const { key, shape, width, height, look } = glyph}
+  <g
+    class="glyph"
+    data-key={key}
+    data-shape={shape}
+    data-look={look}
+    data-broken={glyph.isBroken ? '' : undefined}
+    transform="translate({glyph.x},{glyph.y})"
+  >
+    {#if shape === 'card'}
+      <path class="shape" d="M{width - 8} 0H0V{height}H{width}V8ZV8h8" />
+    {:else if shape !== 'summary'}
+      <rect class="shape" {width} {height} rx={radiusOf(glyph)} />
+    {/if}
+    {#if shape === 'pod' && width === height && (look === 'backoff' || look === 'failed')}
+      <path class="cross" d="M4 4l6 6m0-6l-6 6" />
+    {/if}
+    {#each glyph.spans as { x, y, width, text, style, hue, pair }}
+      {#if pair}
+        <rect
+          data-label={pair}
+          {x}
+          {y}
+          {width}
+          height={LINE}
+          rx="3"
+          style:fill="var(--hue-{hue})"
+        />
+      {/if}
+      <text data-style={style} x={pair ? x + LABEL_PADDING : x} y={y + 11}>{text}</text>
+    {/each}
+  </g>
+{/snippet}
+
+<svg
+  class="application-picture"
+  class:animated={isAnimated}
+  aria-hidden="true"
+  width={Math.floor(layout.width * layout.scale)}
+  height={Math.floor(layout.height * layout.scale)}
+>
+  <g class="scaled" transform="scale({layout.scale})">
+    {#each layout.sections as glyph (glyph.key)}{@render drawn(glyph)}{/each}
+    {#each layout.edges as { key, type, path, arrow, middle } (key)}
+      <g class="reference" data-type={type}>
+        <path class="curve" d={path} />
+        <path class="arrowhead" d={arrow} />
+        {#if type === 'broken'}
+          <g transform="translate({middle.x},{middle.y})">
+            <circle r="7" />
+            <path class="cross" d="M-3-3l6 6m0-6l-6 6" />
+          </g>
+        {/if}
+      </g>
+    {/each}
+    {#each layout.glyphs as glyph (glyph.key)}{@render drawn(glyph)}{/each}
+    <g class="highlights">
+      {#each layout.edges as { key, type, path, from, to } (key)}
+        {#if type !== 'broken' && (from === pointed || to === pointed)}<path d={path} />{/if}
+      {/each}
+      {#each rings as { glyph, isChosen } (glyph.key)}
+        <rect
+          class:chosen={isChosen}
+          data-highlights={glyph.shape}
+          transform="translate({glyph.x},{glyph.y})"
+          width={glyph.width}
+          height={glyph.height}
+          rx={radiusOf(glyph)}
+        />
+      {/each}
+    </g>
+  </g>
+</svg>

@@ -1,0 +1,49 @@
+/** Draws a reference as a curve between two boxes. */
+import { linkHorizontal, linkVertical } from 'd3-shape';
+import { type Box, centreOf, type Point, round } from '../geometry.ts';
+import { COLUMN, type GraphEdge } from './graph.ts';
+
+export interface EdgeGlyph {
+  readonly key: string;
+  readonly from: string;
+  readonly to: string;
+  readonly type: 'traffic' | 'uses' | 'broken';
+  /** The curve and its arrowhead, as SVG paths. */
+  readonly path: string;
+  readonly arrow: string;
+  readonly middle: Point;
+}
+
+const ARROW = 6;
+
+export function drawEdge(
+  { from, to, isBroken }: GraphEdge,
+  a: Box,
+  b: Box,
+  prefersVertical: boolean,
+): EdgeGlyph {
+  const [start, end] = [centreOf(a), centreOf(b)];
+  const isBeside = Math.abs(end.x - start.x) > (a.width + b.width) / 2;
+  const isAbove = Math.abs(end.y - start.y) > (a.height + b.height) / 2;
+  const isVertical = prefersVertical ? isAbove : !isBeside;
+  const [dx, dy] = isVertical ? [0, Math.sign(end.y - start.y)] : [Math.sign(end.x - start.x), 0];
+  const source: [number, number] = [
+    round(start.x + (dx * a.width) / 2),
+    round(start.y + (dy * a.height) / 2),
+  ];
+  const [x, y] = [
+    round(end.x - dx * (b.width / 2 + ARROW)),
+    round(end.y - dy * (b.height / 2 + ARROW)),
+  ];
+  const isTraffic =
+    from.service ?? to.service ?? (to.card?.backends && from.column === COLUMN.gateway);
+  return {
+    key: `${from.key}>${to.key}`,
+    from: from.key,
+    to: to.key,
+    type: isBroken ? 'broken' : isTraffic ? 'traffic' : 'uses',
+    path: (isVertical ? linkVertical() : linkHorizontal())({ source, target: [x, y] }) ?? '',
+    arrow: `M${x + dy * 3.5},${y + dx * 3.5}L${x + dx * ARROW},${y + dy * ARROW}L${x - dy * 3.5},${y - dx * 3.5}Z`,
+    middle: { x: (source[0] + x) / 2, y: (source[1] + y) / 2 },
+  };
+}

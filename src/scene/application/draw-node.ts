@@ -1,0 +1,97 @@
+/** Draws one node of the graph at a level of detail. */
+import { wrapWords } from '../text.ts';
+import type { DrawingContext } from './detail.ts';
+import { drawBarePod } from './draw-pods.ts';
+import { drawWorkload } from './draw-workload.ts';
+import { factsOf, problemLines } from './facts.ts';
+import {
+  type Drawing,
+  type Glyph,
+  labelSpans,
+  setRows,
+  shorten,
+  span,
+  type Span,
+} from './glyph.ts';
+import { COLUMN, type GraphNode } from './graph.ts';
+
+const MAX_LINES = 6;
+const SHORT_KINDS: ReadonlyMap<string, string> = new Map([
+  ['PersistentVolumeClaim', 'PVC'],
+  ['PersistentVolume', 'PV'],
+  ['HorizontalPodAutoscaler', 'HPA'],
+  ['PodDisruptionBudget', 'PDB'],
+  ['CustomResourceDefinition', 'CRD'],
+]);
+
+function shapeOf({ service, card, column }: GraphNode): Glyph['shape'] {
+  if (service) return 'service';
+  if (card === undefined) return 'missing';
+  return card.backends && column <= COLUMN.route ? 'route' : 'card';
+}
+
+/** Returns the text beside a node's kind. Without its facts, that is its ports or its phase. */
+function remarkOf(node: GraphNode, { hasFacts }: DrawingContext): Span {
+  const { service, card, kind } = node;
+  if (card?.isTerminating) return span('status', 'Terminating');
+  const ports = [...new Set(service?.ports.map((port) => `:${parseInt(port)}`))].slice(0, 2);
+  const brief = kind.startsWith('PersistentVolume') ? factsOf(node) : ports;
+  return span('fact', hasFacts ? '' : brief.join(' '));
+}
+
+export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
+  if (node.pod) return drawBarePod(node, node.pod, context);
+  if (node.column === COLUMN.workload) return drawWorkload(node, context);
+  const { hasFacts, messages } = context;
+  const { key, kind, service, card } = node;
+  const limited = (lines: readonly string[]): readonly string[] =>
+    lines.length > MAX_LINES + 1
+      ? [...lines.slice(0, MAX_LINES), messages.more(lines.length - MAX_LINES)]
+      : lines;
+  const selector = labelSpans((service ?? card)?.selector ?? {});
+  const facts = [
+    ...limited(factsOf(node)).map((fact) => [
+      span('fact', shorten(fact, card?.backends ? 40 : 28)),
+    ]),
+    selector.length > 0 ? [span('kind', messages.selector), ...selector] : [],
+    service && !service.externalName
+      ? [
+          {
+            ...span('kind', messages.endpoints(1000)),
+            text: messages.endpoints(service.endpoints.length),
+          },
+        ]
+      : [],
+    kind === 'PersistentVolume' ? [span('kind', messages.clusterWide)] : [],
+  ];
+  const problems = limited(problemLines(node, messages)).flatMap((line) => wrapWords(line, 32, 3));
+  const heading = [
+    span('kind', hasFacts ? kind : (SHORT_KINDS.get(kind) ?? kind)),
+    remarkOf(node, context),
+  ];
+  const name = span('name', shorten(node.name, /^pvc-\w{8}-/.test(node.name) ? 14 : 40));
+  const rows = [
+    ...(hasFacts && service ? [[...heading, name]] : [heading, [name]]),
+    ...(hasFacts ? facts : []),
+    ...problems.map((line) => [span('problem', line)]),
+  ];
+  const corner = { x: 10, y: rows.length > 2 ? 6 : 3 };
+  const { spans, right, bottom } = setRows(rows, corner, 190);
+  const size = { width: right + corner.x, height: bottom + corner.y };
+  const look = card?.isTerminating ? 'terminating' : undefined;
+  return {
+    ...size,
+    glyphs: [
+      {
+        key,
+        shape: shapeOf(node),
+        look,
+        isBroken: problems.length > 0,
+        x: 0,
+        y: 0,
+        ...size,
+        spans,
+      },
+    ],
+  };
+}

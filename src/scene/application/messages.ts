@@ -1,0 +1,20 @@
+import type { Problem } from './graph.ts';
+
+/** The texts that the application view's picture and text form need. */
+export interface ApplicationMessages {
+  readonly clusterWide: string;
+  readonly inCluster: (name: string) => string;
+  readonly noPods: string;
+  readonly notReady: string;
+  readonly standIn: string;
+  readonly selector: string;
+  readonly endpoints: (count: number) => string;
+  readonly revision: (revision: number) => string;
+  readonly more: (count: number) => string;
+  readonly refersTo: (objects: string) => string;
+  readonly brokenTo: (objects: string) => string;
+  /** For each kind of problem: one line for each side of the reference. */
+  readonly problems: Readonly<
+    Record<Problem['type'], (wanted: string, found: string) => readonly string[]>
+  >;
+}
