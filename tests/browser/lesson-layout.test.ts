@@ -1,6 +1,6 @@
 /**
- * Every screen of every lesson fits the lesson panel without scrolling. The real page is rendered
- * once; instead of a simulation, it is handed made-up views of each step.
+ * The lesson panel's layout rules, on every screen of every lesson. The real page is rendered once;
+ * instead of a simulation, it is handed made-up views of each step.
  */
 import '../../src/app/ui/theme.css';
 import '../../src/app/ui/fonts.css';
@@ -33,12 +33,11 @@ const prerequisitesOf = (module: LessonModule) =>
       about: { en: en.about, zh: zh.about },
     }));
 
-/** The last one is the frame of `?embed`, where the panel is as tall as on a page of that size. */
+/** A laptop, the narrowest panel in a small window, and a phone. */
 const SIZES = [
-  [1440, 900],
-  [1366, 768],
-  [1024, 768],
-  [1000, 720],
+  [1366, 650, '100%'],
+  [1024, 600, '240px'],
+  [390, 750, '100%'],
 ] as const;
 
 let app: ReturnType<typeof mount>;
@@ -46,16 +45,17 @@ let app: ReturnType<typeof mount>;
 const inPanel = (selector: string): HTMLElement[] => [
   ...document.querySelectorAll<HTMLElement>(`.reader ${selector}`),
 ];
-const isShown = (element: Element): boolean => element.closest('[data-off]') === null;
+const part = (selector: string): HTMLElement => inPanel(selector)[0] as HTMLElement;
+const boxOf = (selector: string): DOMRect => part(selector).getBoundingClientRect();
 
 beforeAll(async () => {
   vi.spyOn(world, 'start').mockResolvedValue();
   // The lessons are here already; waiting for each would only cost time.
   vi.spyOn(lesson, 'fetch').mockResolvedValue();
   settings.isMotionReduced = true;
-  // The learner has acted, so that each goal also says why it is not met.
-  world.model.ticks = [{ at: 0, kind: 'input', what: 'kubectl get pods' }];
-  await page.viewport(...SIZES[0]);
+  // The learner has acted, so that the first goal also says why it is not met.
+  world.model.ticks = [{ at: 0, kind: 'input', what: 'kubectl apply -f web.yaml' }];
+  await page.viewport(1366, 650);
   app = mount(App, { target: document.body });
   world.lessonId = modules[0]?.lesson.id;
   await vi.waitUntil(() => inPanel('h2').length > 0, { timeout: 120_000 });
@@ -66,10 +66,12 @@ beforeAll(async () => {
 
 afterAll(() => unmount(app));
 
-/** Lets the page and the observers of the Pager catch up. */
+/** Lets the page catch up, without waiting for a frame. */
 async function settle(): Promise<void> {
   flushSync();
   for (let turn = 0; turn < 3; turn += 1) await Promise.resolve();
+  // Scrolling and resizing would be reported only with the next frame.
+  inPanel('.scroller')[0]?.dispatchEvent(new Event('scroll'));
   flushSync();
 }
 
@@ -78,64 +80,91 @@ async function press(button: HTMLElement | undefined): Promise<void> {
   await settle();
 }
 
-/** Returns the layout problems on all pages of a screen. */
-async function faultsOf({ view, press: first, options, goals }: Screen): Promise<string[]> {
-  world.lesson = view;
-  await settle();
-  if (first === 'next') await press(inPanel('.foot .big')[0]);
-  while (first === 'hints' && lesson.hasMoreHints) await press(inPanel('.foot .help')[0]);
-
-  const faults = new Set<string>();
-  const unseen = new Set(
-    inPanel('.flow :is(p, li, .listing, .lesson-button, .fault, .option, .pair)'),
-  );
-  if (unseen.size === 0) faults.add('there is no text');
-  let mostOptions = 0;
-  while (inPanel('.pages .back').length > 0) await press(inPanel('.pages .back')[0]);
-  for (;;) {
-    for (const box of inPanel(':is(.pager, .pinned)')) {
-      const over = box.scrollHeight - box.clientHeight;
-      const name = box.matches('.pager') ? 'the text' : 'the list of goals';
-      if (over > 1) faults.add(`${name} is ${over} px too tall`);
-      if (box.scrollWidth > box.clientWidth) faults.add(`${name} is too wide`);
-    }
-    const bottom = inPanel('.foot')[0]?.getBoundingClientRect().bottom ?? Infinity;
-    if (bottom > innerHeight + 1) faults.add('the buttons are out of view');
-    if (inPanel('.pinned .goals > li').length !== goals) faults.add('the goals are not pinned');
-    mostOptions = Math.max(mostOptions, inPanel(':is(.option, .pair)').filter(isShown).length);
-    for (const element of unseen) if (isShown(element)) unseen.delete(element);
-    const [onward] = inPanel('.pages .on');
-    if (onward === undefined) break;
-    await press(onward);
-  }
-  if (mostOptions !== options) faults.add(`${mostOptions} of ${options} options are on one page`);
-  if (unseen.size > 0) faults.add('some text is on no page');
-  return [...faults];
+/** Whether an element's first line is in view, above the cue for more text. */
+function startsInView(element: HTMLElement | undefined): boolean {
+  const top = element?.getBoundingClientRect().top ?? Infinity;
+  const end = inPanel('.below').length > 0 ? boxOf('.below').top : boxOf('.scroller').bottom;
+  return top >= boxOf('.scroller').top - 1 && top + 20 <= end;
 }
 
-async function faultsIn(module: LessonModule, language: LessonLanguage): Promise<string[]> {
-  const { id, steps } = module.lesson;
+/** Presses the cue until the text ends. Returns the faults on the way. */
+async function readToEnd(): Promise<string[]> {
+  const text = part('.scroller');
+  while (inPanel('.below').length > 0) {
+    const before = text.scrollTop;
+    const isQuote = part('.below').matches('.quote');
+    await press(part('.below'));
+    if (text.scrollTop === before) return ['the cue does not scroll'];
+    if (!isQuote && text.scrollTop - before > text.clientHeight) return ['the cue skips text'];
+  }
+  const isCut = boxOf('.flow').bottom - boxOf('.scroller').bottom > 15;
+  return isCut ? ['text below has no cue'] : [];
+}
+
+/** Returns the layout problems of a screen. */
+async function faultsOf({ name, view, press: first, options, goals }: Screen): Promise<string[]> {
+  const faults: string[] = [];
+  world.lesson = view;
+  await settle();
+  if (first === 'next') {
+    faults.push(...(await readToEnd()));
+    await press(part('.foot .big'));
+  }
+  while (first === 'hints' && lesson.hasMoreHints) {
+    const before = JSON.stringify(boxOf('.task'));
+    await press(part('.foot .help'));
+    if (JSON.stringify(boxOf('.task')) !== before) faults.push('a hint moves the task');
+    if (!startsInView(inPanel('.hint').at(-1)) && inPanel('.quote').length === 0)
+      faults.push('a hint is out of view');
+  }
+  if (name === 'outcome' && !startsInView(part('.outcome')))
+    faults.push('its start is out of view');
+  if (inPanel('.task > *').length === 0) faults.push('the task is gone');
+  if (inPanel(':is(.option, .pair)').length !== options) faults.push('options are missing');
+  if (inPanel('.pinned .goals > li').length !== goals) faults.push('the goals are not pinned');
+  const panel = boxOf('');
+  if (goals > 0 && boxOf('.pinned').height > panel.height / 3)
+    faults.push('the goals are too tall');
+  if (boxOf('.scroller').height < panel.height / 3) faults.push('the text has too little room');
+  if (boxOf('.foot').bottom > innerHeight + 1) faults.push('the buttons are out of view');
+  for (const box of inPanel(':is(.head, .scroller, .goals, .foot)')) {
+    if (box.scrollWidth > box.clientWidth) faults.push(`.${box.classList[0]} is too wide`);
+  }
+  return [...faults, ...(await readToEnd())];
+}
+
+async function open(module: LessonModule): Promise<void> {
   world.lesson = undefined;
   await settle();
   lesson.reset();
   lesson.module = module;
   lesson.prerequisites = prerequisitesOf(module);
-  world.lessonId = id;
+  world.lessonId = module.lesson.id;
+}
+
+async function faultsIn(module: LessonModule, language: LessonLanguage): Promise<string[]> {
+  await open(module);
   const faults: string[] = [];
-  for (const step of steps) {
+  for (const step of module.lesson.steps) {
     for (const screen of screensOf(module.lesson, module.words[language], step)) {
-      const where = `${id}, step ${step.id}, ${screen.name}`;
+      const where = `${module.lesson.id}, step ${step.id}, ${screen.name}`;
       for (const fault of await faultsOf(screen)) faults.push(`${where}: ${fault}`);
     }
   }
   return faults;
 }
 
-async function use(language: LessonLanguage, width: number, height: number): Promise<void> {
+async function use(
+  language: LessonLanguage,
+  width: number,
+  height: number,
+  panel = '100%',
+): Promise<void> {
   await page.viewport(width, height);
   await setLanguage(language);
   settings.language = language;
   await tick();
+  part('').style.width = panel;
   await new Promise(requestAnimationFrame);
 }
 
@@ -143,10 +172,10 @@ const LANGUAGES = ['en', 'zh'] as const;
 
 describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
   it.each(SIZES)(
-    'shows every screen of every lesson at %ix%i without scrolling',
+    'lays out every screen of every lesson at %ix%i, %s wide',
     { timeout: 240_000 },
-    async (width, height) => {
-      await use(language, width, height);
+    async (width, height, panel) => {
+      await use(language, width, height, panel);
       const faults: string[] = [];
       for (const module of modules) faults.push(...(await faultsIn(module, language)));
       expect(modules.length).toBeGreaterThan(30);
@@ -155,14 +184,14 @@ describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
   );
 });
 
-describe('a made-up step at 1000x720', () => {
+describe('a long made-up step', () => {
   const paragraph: Block = { text: ['A Pod runs containers on a node. '.repeat(8)] };
   const yaml = (lines: number): Block => ({
     listing: 'key: value\n'.repeat(lines),
     language: 'yaml',
   });
 
-  function stepWith(task: readonly Block[], count = 4, option = 'An option'): LessonModule {
+  function stepWith(task: readonly Block[], count = 4): LessonModule {
     const ids = Array.from({ length: count }, (_, index) => `id-${index}`);
     const each = <T>(value: T) => Object.fromEntries(ids.map((id) => [id, value]));
     const step = {
@@ -174,14 +203,14 @@ describe('a made-up step at 1000x720', () => {
     const text = {
       ...{
         task,
-        done: [paragraph],
+        done: task,
         goals: each(['A goal']),
         fails: {},
-        hints: {},
+        hints: { slip: [paragraph] },
         cues: {},
         notes: {},
       },
-      predict: { question: ['What happens?'], options: each([option]) },
+      predict: { question: ['What happens?'], options: each(['An option']) },
     };
     const words = { title: 'A title', about: '', end: [], steps: { only: text } };
     const base = { id: 'made-up', minutes: 1, names: {}, setup: { apply: [] } };
@@ -189,25 +218,50 @@ describe('a made-up step at 1000x720', () => {
     return { lesson: made, words: { en: words, zh: words }, par: {} };
   }
 
-  const faultsOfStep = async (module: LessonModule): Promise<string> => {
-    await use('en', 1000, 720);
-    return (await faultsIn(module, 'en')).join('\n');
-  };
+  const long = [paragraph, paragraph, yaml(30), paragraph];
 
-  it('fits with 170 words, 30 lines of YAML and 4 goals, on several pages', async () => {
-    expect(await faultsOfStep(stepWith([paragraph, paragraph, yaml(30), paragraph]))).toBe('');
-    expect(inPanel('.pages')).toHaveLength(1);
+  async function show(name: string): Promise<Screen> {
+    const module = stepWith(long);
+    await use('en', 1366, 650);
+    await open(module);
+    const screens = screensOf(module.lesson, module.words.en, module.lesson.steps[0]);
+    const screen = screens.find((each) => each.name === name) as Screen;
+    world.lesson = screen.view;
+    await settle();
+    return screen;
+  }
+
+  it('follows the rules with 30 lines of YAML and 12 goals', async () => {
+    await use('en', 1366, 650);
+    expect(await faultsIn(stepWith(long, 12), 'en')).toEqual([]);
   });
 
-  it('is reported if a paragraph, a question or the goals are taller than the panel', async () => {
-    expect(await faultsOfStep(stepWith([{ text: ['A long paragraph. '.repeat(80)] }]))).toMatch(
-      /task: the text is \d+ px too tall/,
-    );
-    expect(await faultsOfStep(stepWith([paragraph], 4, 'A long option. '.repeat(30)))).toMatch(
-      /prediction: the text is \d+ px too tall/,
-    );
-    expect(await faultsOfStep(stepWith([paragraph], 12))).toMatch(
-      /the list of goals is \d+ px too tall/,
-    );
+  it('quotes a note that is below, and leaves the task where it is', async () => {
+    const { view } = await show('task');
+    const { top } = boxOf('.task');
+    world.lesson = { ...view, advice: ['slip'] };
+    await expect.element(page.getByRole('button', { name: /^Note · A Pod runs/ })).toBeVisible();
+    expect(boxOf('.task').top).toBe(top);
+    await press(part('.quote'));
+    expect(startsInView(part('.advice'))).toBe(true);
+    expect(inPanel('.quote')).toEqual([]);
+  });
+
+  it('scrolls through the explanation with F9 before it goes on', async () => {
+    const advance = vi.spyOn(lesson, 'advance').mockResolvedValue();
+    await show('outcome');
+    expect(part('.foot .big').textContent).toContain('Continue reading');
+    await vi.waitUntil(() => {
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'F9' }));
+      return advance.mock.calls.length > 0;
+    }, 20_000);
+    expect(boxOf('.outcome').bottom).toBeLessThanOrEqual(boxOf('.scroller').bottom + 1);
+  });
+
+  it('limits the length of a line in a wide panel', async () => {
+    await show('task');
+    await use('en', 1366, 650, '1366px');
+    expect(boxOf('.task').width).toBeGreaterThan(500);
+    expect(boxOf('.task').width).toBeLessThan(700);
   });
 });

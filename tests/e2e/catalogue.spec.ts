@@ -39,6 +39,10 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
 
   await lessons.click();
   await field.fill('ＰＯＤＳ');
+  await field.press('ArrowDown');
+  await expect(page.locator('a.title').first()).toBeFocused();
+  await page.keyboard.press('ArrowUp');
+  await expect(field).toBeFocused();
   const link = entryOf(page, 'your-first-pod').locator('a.title');
   const title = `${(await link.innerText()).trim()} · Kubarium`;
   await link.click();

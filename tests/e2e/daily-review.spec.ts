@@ -5,7 +5,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { parseTaskName } from '../../src/lesson/exam/exam.ts';
 import { readTask } from '../../src/lesson/exam/read/read-task.ts';
-import { inPanel } from './lesson-panel.ts';
+import { inPanel, readToEnd } from './lesson-panel.ts';
 import { collectErrors, holdClock, reloadHeld, run, storeText, waitUntilStored } from './page.ts';
 
 const FINISHED = ['what-is-kubernetes'];
@@ -65,6 +65,7 @@ test('a review rates its drills, survives a reload, and is part of the progress'
   await solve(page, first);
   await page.keyboard.press('F9');
   await expect(inPanel(page, '.result')).toContainText('Explanation');
+  await readToEnd(page);
   await button(page, 'Next drill').click();
   for (let number = 2; number <= count; number++) {
     await expect(inPanel(page, '.head')).toContainText(`Drill ${number} of`);

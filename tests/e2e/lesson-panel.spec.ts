@@ -1,6 +1,15 @@
 /** The lesson panel: guesses, terms, Show me, the inspector beside it, and clicked commands. */
 import { expect, type Page, test } from '@playwright/test';
-import { askForHints, atStep, finishStep, guess, inPanel, press, turnTo } from './lesson-panel.ts';
+import {
+  askForHints,
+  atStep,
+  finishStep,
+  guess,
+  inPanel,
+  press,
+  readToEnd,
+  turnTo,
+} from './lesson-panel.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -38,14 +47,15 @@ test('a guess comes before the action and is repeated after it; Show me earns no
 
   await run(page, 'kubectl get nodes');
   await advanceUntil(page, inPanel(page, '.outcome'));
+  await readToEnd(page);
   // F9 works while the console has the focus.
   await page.keyboard.press('F9');
   await atStep(page, 1);
   const command = inPanel(page, '.task .command');
-  await expect(command).toBeDisabled();
+  await expect(command).toContainText('Guess first');
   const [wrong = '', right = ''] = await inPanel(page, '.option').allInnerTexts();
   await guess(page);
-  await expect(command).toBeEnabled();
+  await expect(command).toContainText('Run');
 
   await askForHints(page);
   await page.getByRole('button', { name: 'Show me' }).click();
@@ -69,6 +79,65 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await inPanel(page, '.task p').first().click({ trial: true });
   await inPanel(page, '.goals').click({ trial: true });
   expect(errors).toEqual([]);
+});
+
+test('the keyboard leads through a guess and a question, and rereads an earlier step', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const { keyboard } = page;
+  await openLesson(page, 'what-is-kubernetes');
+  await atStep(page, 0);
+  await run(page, 'ls');
+  await expect(inPanel(page, '.goals small')).toHaveCount(0);
+  await run(page, 'kubectl get nodes');
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  const explanation = await inPanel(page, '.outcome > p').first().innerText();
+  await readToEnd(page);
+  await keyboard.press('F9');
+  await expect(inPanel(page, '.prediction')).toBeFocused();
+  await keyboard.press('Tab');
+  await keyboard.press('Enter');
+  await expect(inPanel(page, '.task .command')).toBeFocused();
+  await untilFinished(page, () => keyboard.press('Enter'));
+  await run(page, 'kubectl get pods');
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await readToEnd(page);
+
+  await page.getByRole('button', { name: 'Step 1 of 4' }).press('Enter');
+  await expect(inPanel(page, '.earlier')).toContainText(explanation);
+  await expect(inPanel(page, '.task')).toBeHidden();
+  await expect(inClusterView(page, /^Pod web/)).toBeAttached();
+  await keyboard.press('F9');
+  await atStep(page, 1);
+
+  // A question does not interrupt a line that is being typed.
+  await keyboard.type('echo');
+  await keyboard.press('F9');
+  await atStep(page, 2);
+  await expect(consoleField(page)).toBeFocused();
+  await inPanel(page, '.option').nth(1).press('Enter');
+  await expect(inPanel(page, '.foot .big')).toBeFocused();
+  await readToEnd(page);
+  await keyboard.press('Enter');
+  await expect(inPanel(page, '.outcome')).toBeInViewport();
+  await readToEnd(page);
+  await keyboard.press('Enter');
+  await atStep(page, 3);
+  await expect(inPanel(page, '.scroller')).toBeFocused();
+  expect(errors).toEqual([]);
+});
+
+test('on a phone, a guess below the text has a cue, and "Guess first" leads to it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 750 });
+  await openLesson(page, 'a-pod-drifts-away');
+  await expect(page.getByRole('button', { name: 'Make a guess below' })).toBeInViewport();
+  const option = inPanel(page, '.option').first();
+  await expect(option).not.toBeInViewport();
+  await page.getByRole('button', { name: 'Guess first' }).click();
+  await expect(option).toBeInViewport({ ratio: 1 });
 });
 
 /** Opens the first lesson, and returns the command button of its hints: `kubectl get nodes`. */

@@ -1,6 +1,6 @@
 /** Test helpers for the lesson panel. They work in any language and with any lesson text. */
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import type { LessonView } from '../../src/worker/protocol.ts';
@@ -17,19 +17,37 @@ export const inPanel = (page: Page, selector: string): Locator =>
 /** Waits until the step with this zero-based index has started. */
 export async function atStep(page: Page, index: number): Promise<void> {
   await expect(inPanel(page, '.head li').nth(index)).toHaveAttribute('aria-current', 'step');
-  await expect(inPanel(page, '.pager')).toBeVisible();
+  await expect(inPanel(page, '.scroller:has(.task)')).toBeVisible();
 }
 
-/** Turns to the panel page that contains an element, and returns the element. */
+/** Scrolls the panel to an element, and returns the element. */
 export async function turnTo(element: Locator): Promise<Locator> {
   await element.dispatchEvent('reveal');
   await expect(element).toBeVisible();
   return element;
 }
 
-/** Clicks the first match in the panel, on whichever page it is. */
+/** Clicks the first match in the panel. */
 export async function press(page: Page, selector: string): Promise<void> {
   await (await turnTo(inPanel(page, selector).first())).click();
+}
+
+/** Scrolls to the end of a solved step's text, so that the main button goes on. */
+export async function readToEnd(page: Page | FrameLocator): Promise<void> {
+  await expect(page.locator('.reader .foot .big')).toBeVisible();
+  const isRead = (): Promise<boolean> =>
+    page.locator('.reader .scroller').evaluate(async (text) => {
+      text.scrollTop = text.scrollHeight;
+      await new Promise(requestAnimationFrame);
+      return document.querySelector('.reader .unread') === null;
+    });
+  await expect.poll(isRead).toBe(true);
+}
+
+/** Reads the text to its end, and presses the main button. */
+export async function pressNext(page: Page | FrameLocator): Promise<void> {
+  await readToEnd(page);
+  await page.locator('.reader .foot .big').click();
 }
 
 /** Asks for all hints. */
@@ -62,7 +80,7 @@ export async function answerQuestions(page: Page): Promise<void> {
     await expect(wrong).toHaveAttribute('aria-pressed', 'true');
     await expect(next).toHaveCount(0);
     await options.nth(right).click();
-    await next.click();
+    await pressNext(page);
     await expect(inPanel(page, '.option.right')).toHaveCount(0);
   }
 }
@@ -70,8 +88,8 @@ export async function answerQuestions(page: Page): Promise<void> {
 /** Lets time pass until a step without a quiz is solved, then presses Next. */
 export async function finishStep(page: Page): Promise<void> {
   await advanceUntil(page, inPanel(page, '.outcome'));
-  const step = await inPanel(page, '.pager').elementHandle();
-  await inPanel(page, '.foot .big').click();
+  const step = await inPanel(page, '.scroller').elementHandle();
+  await pressNext(page);
   await step?.waitForElementState('hidden');
 }
 

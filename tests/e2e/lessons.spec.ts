@@ -9,6 +9,8 @@ import {
   guess,
   inPanel,
   press,
+  pressNext,
+  readToEnd,
 } from './lesson-panel.ts';
 import {
   advanceUntil,
@@ -46,7 +48,8 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await atStep(page, 3);
   await run(page, 'kubectl run cache --image=redis');
   const finish = page.getByRole('button', { name: 'Finish' });
-  await advanceUntil(page, finish);
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await readToEnd(page);
   // The second click lands on "Next lesson", and must do nothing.
   await finish.dblclick({ delay: 100 });
   await page.getByRole('button', { name: 'View certificate' }).click();
@@ -92,6 +95,7 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   const verdict = /solved 4 of 4 steps. The lesson has gained/;
   await expect(page.locator('.notice')).toContainText(verdict, { timeout: 200_000 });
   await expect(inPanel(page, '.new')).toContainText('You have already finished this lesson');
+  await readToEnd(page);
   // The step has a setup, which a double click must run only once.
   await page.getByRole('button', { name: 'Try the new step' }).dblclick({ delay: 100 });
   await atStep(page, 4);
@@ -113,6 +117,7 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
   await atStep(page, 3);
   await run(page, 'kubectl rollout restart deployment web');
   await advanceUntil(page, inPanel(page, '.outcome'));
+  await readToEnd(page);
   await page.keyboard.press('F9');
   const options = inPanel(page, '.ask').getByRole('checkbox');
   await expect(options).toHaveCount(4);
@@ -120,7 +125,7 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
   await expect(page.getByRole('button', { name: 'Skip the question' })).toBeVisible();
   for (const right of [0, 2]) await options.nth(right).check();
   await page.getByRole('button', { name: 'Answer', exact: true }).click();
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await pressNext(page);
   await atStep(page, 4);
   await editorShows(page, 'shop.yaml');
   expect(errors).toEqual([]);

@@ -12,7 +12,7 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   await openLesson(page, 'one-goes-one-comes');
   const onward = page.locator('.foot .big');
   await expect(onward).toContainText('Run');
-  await expect(page.locator('.body .notes')).toContainText('Who started these three Pods?');
+  await expect(page.locator('.reader .notes')).toContainText('Who started these three Pods?');
   const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open a window for the class' }).click();
   const projector = await opened;

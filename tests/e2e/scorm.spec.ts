@@ -1,6 +1,7 @@
 /** A SCORM package of the built page, in the SCORM 1.2 runtime of scorm-again. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { pressNext } from './lesson-panel.ts';
 import { scormFiles } from '../../src/cli/lesson/scorm/write-package.ts';
 import { collectErrors } from './page.ts';
 
@@ -67,7 +68,7 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   await page.keyboard.type('kubectl get nodes\n');
   await expect.poll(async () => (await cmiOf(page)).core.score.raw).toBe('25');
   const { suspend_data: before } = await cmiOf(page);
-  await first.locator('.reader .foot .big').click();
+  await pressNext(first);
   await expect(first.locator('.reader li.here')).toContainText('Step 2');
   await expect
     .poll(async () => Number((await cmiOf(page)).suspend_data.split(';')[2]))

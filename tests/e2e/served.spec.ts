@@ -66,7 +66,7 @@ test('a lesson that is started from a served page runs in its own cluster', asyn
     page.getByRole('link', { name: 'Begin' }).click(),
   ]);
   const errors = collectErrors(own);
-  await expect(own.locator('.reader .pager')).toBeVisible();
+  await expect(own.locator('.reader .task')).toBeVisible();
   await holdClock(own);
   await run(own, 'kubectl run web --image=nginx');
   await advanceUntil(own, inClusterView(own, /^Pod web.*Running/));

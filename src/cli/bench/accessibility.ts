@@ -6,10 +6,11 @@ import type { Page } from 'playwright';
 import { measureBuiltPage } from './chromium.ts';
 import type { Measurement } from './measure.ts';
 
+/** The lesson is played on in the last one. */
 const sizes = [
-  { width: 1_440, height: 900 },
-  { width: 1_024, height: 768 },
   { width: 390, height: 844 },
+  { width: 1_024, height: 768 },
+  { width: 1_366, height: 650 },
 ];
 
 /**
@@ -50,25 +51,46 @@ export function measureAccessibility(root: string): Promise<readonly Measurement
 /** Plays the first lesson, and yields the name of each state that it reaches. */
 async function* statesOf(page: Page): AsyncGenerator<string> {
   const part = (selector: string) => page.locator('.reader').locator(selector).first();
+  const solve = async (command: string): Promise<void> => {
+    await page.locator('.xterm').click();
+    await page.keyboard.type(`${command}\n`);
+    await part('.outcome').waitFor();
+  };
+  const goOn = async (): Promise<void> => {
+    await part('.foot .big').waitFor();
+    await part('.scroller').press('End');
+    await part('.foot .big:not(.unread)').click();
+  };
   await part('.big').waitFor();
   yield 'welcome';
   await part('.big').click();
-  await part('.option').waitFor();
+  await part('.foot .help').click();
   await page.locator('.pace select').selectOption('5');
-  await part('.foot .button').click();
-  yield 'question and hint';
-  const steps = await page.locator('.reader .head li').count();
-  for (let step = 0; step < steps; step += 1) {
-    await part('.option:enabled').click();
-    await part('.body > :is(.command, .fault)').click();
-    await part('.outcome').waitFor();
-    if (step === 0) yield 'solved';
-    await part('.foot .big').click();
-  }
-  await part('.ended').waitFor();
+  yield 'task and hint';
+  await solve('kubectl get nodes');
+  yield 'solved';
+  await goOn();
+  await part('.prediction').waitFor();
+  yield 'guess';
+  await part('.head li button').click();
+  yield 'earlier step';
+  await part('.earlier .big').click();
+  await solve('kubectl run web --image=nginx; kubectl get pods');
+  await goOn();
+  await part('.ask').waitFor();
+  yield 'question';
+  // The second option is the right one.
+  await page.locator('.reader .option').nth(1).click();
+  await goOn();
+  await part('.outcome').waitFor();
+  await goOn();
+  await part('.foot .help').waitFor();
+  await solve('kubectl run cache --image=redis');
+  await goOn();
+  await part('.banner').waitFor();
   yield 'end';
-  await part('.course').click();
-  await part('.entry').waitFor();
+  await page.locator('a[href="#lessons"]').first().click();
+  await page.locator('.entry').first().waitFor();
   yield 'lessons';
 }
 

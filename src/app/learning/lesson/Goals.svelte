@@ -121,7 +121,8 @@
     /* A shadow at the lower edge, which the end of the list covers. */
     background:
       linear-gradient(var(--sunken), var(--sunken)) bottom / 100% 12px no-repeat local,
-      radial-gradient(farthest-side at bottom, var(--rim), transparent) bottom / 100% 8px no-repeat;
+      radial-gradient(farthest-side at bottom, var(--rim), transparent) left 0 bottom 1px / 100% 8px
+        no-repeat;
     list-style: none;
     overflow: auto;
     outline-offset: -2px;

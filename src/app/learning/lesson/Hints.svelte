@@ -42,7 +42,7 @@
 </div>
 
 <style>
-  /* A docked note can move only within its parent's box. */
+  /* Without notes, it must not add a gap. */
   .hints {
     display: contents;
   }

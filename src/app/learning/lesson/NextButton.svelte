@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The button that continues the lesson. Its shortcut is F9, also from the console. */
+  import { panes } from '../../workspace/layout/panes.svelte.ts';
   import { messages } from './messages.ts';
   import type ScrollingText from './ScrollingText.svelte';
 
@@ -17,7 +18,8 @@
   const hasUnread = $derived(scroller?.hasUnread() === true);
 
   function proceed({ detail }: UIEvent): void {
-    if (hasUnread) scroller?.readOn();
+    if (scroller !== undefined && !panes.isShown('panel')) panes.reveal('panel');
+    else if (hasUnread) scroller?.readOn();
     // A double click must not leave the text that its first half has shown.
     else if (scroller === undefined || detail <= 1) onclick();
   }

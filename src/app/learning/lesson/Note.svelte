@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** A hint, a warning or a caption below the task. It comes into view without moving the task. */
+  /** A hint, a warning or a caption below the task. It never moves the task. */
   import type { Snippet } from 'svelte';
-  import { dock } from './reveal.ts';
+  import { announce } from './reveal.ts';
 
   interface Props {
     kind: 'hint' | 'advice' | 'stuck' | 'trouble' | 'caption';
@@ -12,7 +12,7 @@
   let { kind, title, children }: Props = $props();
 </script>
 
-<div class="lesson-note {kind}" {@attach dock}>
+<div class="lesson-note {kind}" {@attach announce}>
   {#if title}<h3>{title}</h3>{/if}
   {@render children()}
 </div>

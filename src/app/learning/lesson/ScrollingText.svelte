@@ -15,8 +15,8 @@
   const END = 12;
   /** Pixels of the earlier text that stay in view after scrolling. */
   const OVERLAP = 36;
-  /** The largest share of the height that a docked note takes. */
-  const DOCK_SHARE = 0.3;
+  /** Pixels: a note's title and first line. */
+  const NOTE_START = 48;
 
   let box: HTMLElement;
   let flow: HTMLElement;
@@ -25,7 +25,9 @@
   let label = $state<string>();
   /** The text's height when its end was last in view. */
   let readHeight: number | undefined;
-  let docked: HTMLElement | undefined;
+  /** The newest note, until its start has been in view. */
+  let note: HTMLElement | undefined;
+  let quote = $state.raw<{ text: string; tint: string; isAbove: boolean }>();
   /** The element to reveal as soon as the panel is displayed. */
   let pending: HTMLElement | undefined;
 
@@ -36,7 +38,7 @@
 
   /** Scrolls down as far as possible without skipping a line. */
   export function readOn(): void {
-    const visible = box.clientHeight - BUTTON - dockedHeight();
+    const visible = box.clientHeight - BUTTON;
     const rest = box.scrollHeight - box.clientHeight - box.scrollTop;
     scrollBy(rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP));
   }
@@ -47,27 +49,30 @@
   const topOf = (element: Element): number =>
     element.getBoundingClientRect().top - box.getBoundingClientRect().top;
 
-  const dockedHeight = (): number =>
-    Math.min(docked?.offsetHeight ?? 0, box.clientHeight * DOCK_SHARE);
+  /** Whether fewer than `height` pixels of an element are above the button. */
+  const isBelow = (element: HTMLElement, height: number): boolean =>
+    topOf(element) + Math.min(height, element.offsetHeight) > box.clientHeight - BUTTON;
 
-  /** Docks a note instead of the previous one, unless its own place is in view. */
-  function dock(note: HTMLElement | undefined): void {
-    docked?.removeAttribute('data-docked');
-    docked = note;
-    if (note === undefined || box.clientHeight === 0) return;
-    const edge = box.clientHeight - BUTTON - dockedHeight();
-    if (hasMore && note.isConnected && topOf(note) > edge) {
-      note.setAttribute('data-docked', '');
-      note.style.bottom = `${box.clientHeight - edge - note.offsetHeight}px`;
-    } else docked = undefined;
-  }
+  const isOutOfView = (element: HTMLElement): boolean =>
+    topOf(element) < 0 || (hasMore && isBelow(element, NOTE_START));
+
+  const quoteOf = (element: HTMLElement): typeof quote => ({
+    text: element.innerText.trim().replaceAll(/\n+/g, ' · '),
+    tint: getComputedStyle(element).borderLeftColor,
+    isAbove: topOf(element) < 0,
+  });
 
   function reveal(element: HTMLElement): void {
-    dock(undefined);
     const toStart = topOf(element) - OVERLAP;
     const toEnd = topOf(element) + element.offsetHeight + BUTTON + END - box.clientHeight;
-    const fits = element.offsetHeight + END <= box.clientHeight;
-    scrollBy(Math.min(fits && toEnd > 0 ? topOf(element) : toStart, Math.max(0, toEnd)));
+    // An element that nearly fits gets the whole height.
+    const fits = element.offsetHeight <= box.clientHeight + OVERLAP;
+    scrollBy(Math.min(fits && toEnd > 0 ? topOf(element) - 2 : toStart, Math.max(0, toEnd)));
+  }
+
+  function showNote(): void {
+    if (note !== undefined) reveal(note);
+    focus();
   }
 
   function update(): void {
@@ -78,9 +83,10 @@
     hasMore = box.scrollHeight - box.clientHeight - box.scrollTop > END + 1;
     if (!hasMore) readHeight = flow.offsetHeight;
     isUnread = hasMore && readHeight !== flow.offsetHeight;
-    dock(docked);
-    label = [...flow.querySelectorAll<HTMLElement>('[data-below]')].find(
-      (each) => topOf(each) + 2 * OVERLAP > box.clientHeight - BUTTON,
+    if (!note?.isConnected || !isOutOfView(note)) note = undefined;
+    quote = note && quoteOf(note);
+    label = [...flow.querySelectorAll<HTMLElement>('[data-below]')].find((each) =>
+      isBelow(each, 3 * OVERLAP),
     )?.dataset['below'];
   }
 
@@ -92,13 +98,9 @@
       pending = target as HTMLElement;
       update();
     });
-    flow.addEventListener('dock', ({ target }) => {
+    flow.addEventListener('announce', ({ target }) => {
+      note = target as HTMLElement;
       update();
-      dock(target as HTMLElement);
-    });
-    // A docked note must not hide the control that the keyboard has reached.
-    flow.addEventListener('keyup', ({ key, target }) => {
-      if (key === 'Tab' && docked !== undefined) reveal(target as HTMLElement);
     });
     queueMicrotask(update);
     return () => sizes.disconnect();
@@ -110,7 +112,16 @@
   <div class="scroller" tabindex="0" bind:this={box} onscroll={update}>
     <div class="flow" bind:this={flow}>{@render children()}</div>
   </div>
-  {#if hasMore}
+  {#if quote}
+    <button
+      class="below quote"
+      class:up={quote.isAbove}
+      style:--tint={quote.tint}
+      onclick={showNote}
+    >
+      <span data-text={quote.text}><Icon name="down" /></span>
+    </button>
+  {:else if hasMore}
     <!-- The keyboard scrolls the text itself. -->
     <button class="below" class:named={label !== undefined} tabindex="-1" onclick={readOn}>
       <span>{label ?? messages.current.moreBelow}<Icon name="down" /></span>
@@ -143,12 +154,6 @@
     min-height: 100%;
     padding: 10px var(--inset, 16px) var(--end);
   }
-  .flow :global([data-docked]) {
-    position: sticky;
-    box-shadow:
-      0 0 0 5px var(--paper),
-      0 -10px 10px 4px var(--paper);
-  }
   .below {
     position: absolute;
     inset: auto 10px 0;
@@ -175,12 +180,45 @@
     background: var(--accent);
     color: var(--on-accent);
   }
+  .quote {
+    inset: auto 0 0;
+    height: auto;
+    outline-offset: -2px;
+  }
+  .below.quote span {
+    justify-content: space-between;
+    gap: 8px;
+    width: 100%;
+    padding: 4px var(--inset, 16px);
+    border: 0;
+    border-top: 2px solid var(--tint);
+    border-radius: 0;
+    background: color-mix(in srgb, var(--tint) 16%, var(--paper));
+    color: var(--ink);
+    font-size: var(--type);
+    font-weight: 500;
+    line-height: 18px;
+    text-align: left;
+  }
+  .quote span::before {
+    content: attr(data-text);
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
   span :global(svg) {
+    flex: none;
     width: 16px;
     fill: none;
     stroke: currentColor;
     stroke-width: 1.8;
     stroke-linecap: round;
     stroke-linejoin: round;
+  }
+  .up :global(svg) {
+    transform: scaleY(-1);
   }
 </style>

@@ -29,5 +29,6 @@ export function offerFocus(element: HTMLElement): void {
  */
 export const isFocusLost = (): boolean =>
   shell.view !== undefined &&
+  navigator.userActivation?.hasBeenActive !== false &&
   document.activeElement?.matches('body, :disabled') !== false &&
   canTakeFocus();

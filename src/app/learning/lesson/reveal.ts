@@ -7,5 +7,5 @@ function request(type: string, element: Element | null | undefined): void {
 /** Scrolls an element into view; one that is too tall, from its start. */
 export const reveal = (element: Element | null | undefined): void => request('reveal', element);
 
-/** Shows a note without scrolling: it stays at the lower edge until the reader reaches its place. */
-export const dock = (element: Element): void => request('dock', element);
+/** Draws attention to a note without scrolling: the lower edge quotes it until it is in view. */
+export const announce = (element: Element): void => request('announce', element);

@@ -12,7 +12,6 @@ export const messages = {
   reader: 'Lesson',
   readerFold: 'Hide the lesson panel',
   readerShow: 'Show the lesson panel',
-  readerUp: 'Expand or collapse the lesson panel',
   welcome: 'Learn Kubernetes by using it',
   welcomeWhat:
     'This page simulates a whole Kubernetes cluster. You type real commands and watch what the cluster does. There is nothing to install, and you need no experience.',

@@ -37,7 +37,6 @@ export const messages: PageMessages = {
   reader: '课程',
   readerFold: '收起课程面板',
   readerShow: '展开课程面板',
-  readerUp: '展开或收起课程面板',
   welcome: '动手学 Kubernetes',
   welcomeWhat:
     '这个页面模拟了一个完整的 Kubernetes 集群。你输入真实的命令，观察集群如何响应。不用安装任何软件，零基础也能学。',

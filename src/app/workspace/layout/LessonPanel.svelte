@@ -12,9 +12,6 @@
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
-  /** On a phone: whether the sheet was pulled up. */
-  let isUp = $state(false);
-
   // Opening a lesson, even by a link, dismisses the welcome screen for good.
   $effect(() => {
     if (world.lessonId !== undefined) settings.hasLookedAround = true;
@@ -46,13 +43,7 @@
   {#if id !== undefined}<LessonPreview {id} />{/if}
 {/snippet}
 
-<section class="reader" class:up={isUp} aria-label={i18n.current.reader} onclickcapture={guard}>
-  <button
-    class="grip"
-    aria-expanded={isUp}
-    aria-label={i18n.current.readerUp}
-    onclick={() => (isUp = !isUp)}
-  ></button>
+<section class="reader" aria-label={i18n.current.reader} onclickcapture={guard}>
   <button
     class="button fold"
     aria-label={i18n.current.readerFold}
@@ -99,9 +90,6 @@
     top: 7px;
     right: 8px;
     z-index: 1;
-  }
-  .grip {
-    display: none;
   }
   /* Styles shared by all contents of the panel. */
   .reader :global(.head) {
@@ -203,28 +191,6 @@
   :global(.page:not(.tall)) .reader :global(.foot) {
     min-height: 41px;
     padding-block: 2px;
-  }
-  @media (max-width: 640px) {
-    .grip {
-      display: block;
-      flex: none;
-      position: relative;
-      z-index: 1;
-      height: 24px;
-      margin-bottom: -8px;
-    }
-    .grip::before {
-      content: '';
-      display: block;
-      width: 40px;
-      height: 4px;
-      margin: 5px auto;
-      border-radius: 2px;
-      background: var(--rim);
-    }
-    .fold {
-      top: 22px;
-    }
   }
   .reader {
     --reading: 1.55;
