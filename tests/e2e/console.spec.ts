@@ -322,6 +322,10 @@ test('pointing at a name or a label in the console or the lesson highlights it',
   await expect.poll(() => highlighted(page)).toBeUndefined();
   await page.locator('.reader p code', { hasText: /^web$/ }).first().hover();
   await expect.poll(() => highlighted(page)).toBe('Deployment');
+  await page.locator('.listing span', { hasText: 'web' }).first().hover();
+  await expect.poll(() => highlighted(page)).toBe('label/app=web');
+  await page.locator('.command b', { hasText: 'app=debug' }).first().hover();
+  await expect.poll(() => highlighted(page)).toBe('label/app=debug');
 });
 
 test.describe('on a touch screen', () => {

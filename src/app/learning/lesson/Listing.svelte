@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Code that is shown and is not a button: YAML, sample output, or the form of a command. */
+  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { highlight, type Token } from './highlight.ts';
 
   let { listing, language }: { listing: string; language: 'yaml' | 'sh' | 'text' } = $props();
@@ -21,6 +22,7 @@
   class:table={isTable}
   class:commands={language === 'sh'}
   tabindex={isTable ? 0 : undefined}
+  {@attach pointInText('code')}
 >
   {#each lines as tokens, number (number)}
     <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch">
