@@ -44,7 +44,7 @@
   ageMs={now - request.at}
 />
 
-<div class="stages">
+<div class="stages" class:long-admission={admission?.refusedBy || admission?.changes.length}>
   <div class="step {toneOf(authentication.caller !== '')}">
     {@render heading(
       toneOf(authentication.caller !== ''),
@@ -53,7 +53,7 @@
     )}
     <div class="facts">
       {#if authentication.caller}
-        <div class="mono">{authentication.caller}</div>
+        <div class="mono caller">{authentication.caller}</div>
         {#if authentication.actsAs}
           <div>
             <span class="quiet small">{words.actsAs}</span>
@@ -138,6 +138,9 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  .caller {
+    display: inline-block;
+  }
   .station {
     position: absolute;
     top: -0.05em;
@@ -163,6 +166,9 @@
       grid-template-columns: minmax(14em, auto) minmax(36em, auto) minmax(12em, auto);
       margin-left: 0;
       padding-top: 0.9em;
+    }
+    :global(.drawing:not([data-compact])) .long-admission {
+      grid-template-columns: 14fr 28fr 22fr;
     }
     :global(.drawing:not([data-compact])) .step {
       display: block;

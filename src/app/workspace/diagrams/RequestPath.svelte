@@ -146,6 +146,7 @@
       flex: none;
       align-self: start;
       width: min-content;
+      word-break: keep-all;
       margin: 1em 0 0;
       padding: 0.3em 0.4em 0;
       border-width: 1.5px 0 0;
