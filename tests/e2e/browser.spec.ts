@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { shortPodName } from '../../src/scene/text.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -8,6 +9,9 @@ import {
   run,
   setSpeed,
 } from './page.ts';
+import { expectShownWhole, laptop } from './shown-whole.ts';
+
+test.use(laptop);
 
 test("the browser shows a Service's website, and a reload reaches another Pod", async ({
   page,
@@ -28,22 +32,25 @@ test("the browser shows a Service's website, and a reload reaches another Pod", 
   const first = /web-\S+/.exec((await heading.textContent()) ?? '')?.[0] ?? '';
   expect(first).not.toBe('');
   const answerer = page.getByTitle('Answered by the Pod');
-  await expect(answerer).toHaveText(first);
+  await expect(answerer).toHaveText(shortPodName(first));
+  await expectShownWhole(answerer);
   await expect(async () => {
     await page.getByRole('button', { name: 'Reload' }).click();
-    await expect(answerer).not.toHaveText(first, { timeout: 2_000 });
+    await expect(answerer).not.toHaveText(shortPodName(first), { timeout: 2_000 });
   }).toPass();
   await expect(async () => {
-    await expect(heading).toHaveText(`Hello from ${await answerer.textContent()}`, {
+    const name = (await answerer.getAttribute('title'))?.split(' ').at(-1);
+    await expect(heading).toHaveText(`Hello from ${name}`, {
       timeout: 2_000,
     });
   }).toPass();
   // A URL in the console opens in the browser. If the connection fails, the browser says why.
-  await page.getByRole('tab', { name: 'Console' }).click();
+  await page.getByRole('tab', { name: 'Nodes', exact: true }).click();
   await run(page, 'clear; echo http://192.168.56.11:80/');
   await expect.poll(() => consoleText(page)).toMatch(/^http/);
   await page.locator('div.screen').click({ position: { x: 60, y: 9 } });
   await expect(page.getByRole('alert')).toContainText('192.168.56.11 refused to connect.');
+  await expectShownWhole(page.locator('.browser .viewport'));
   await page.getByRole('button', { name: 'Open 192.168.56.11:30080' }).click();
   await expect(heading).toContainText('Hello from web-');
   expect(errors).toEqual([]);

@@ -1,5 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { advanceUntil, collectErrors, consoleText, openHeld, readyPods, run } from './page.ts';
+import { expectShownWhole, laptop } from './shown-whole.ts';
+
+test.use(laptop);
 
 test('a token from the console signs in to the Dashboard, where a form scales a Deployment', async ({
   page,
@@ -31,8 +34,8 @@ test('a token from the console signs in to the Dashboard, where a form scales a 
   const token = frame.getByLabel('Token');
   await advanceUntil(page, token);
   await token.press('ControlOrMeta+v');
-  // The frame is built again after a look at the console, and keeps the text.
-  await tab('Console');
+  // The frame is built again after a look at the nodes, and keeps the text.
+  await tab('Nodes');
   await tab('Browser');
   await expect(token).toHaveValue(/^eyJ[\w-]+\.[\w-]+\.[\w-]{86}$/);
   await token.press('Enter');
@@ -40,12 +43,16 @@ test('a token from the console signs in to the Dashboard, where a form scales a 
   const scale = frame.getByRole('link', { name: 'Scale web', exact: true });
   await advanceUntil(page, scale);
   await expect(page.getByTitle('Answered by the Pod')).toContainText('kubernetes-dashboard-');
+  await expectShownWhole(frame.locator('html'));
   await scale.click();
   const replicas = frame.getByLabel('Desired replicas');
   await advanceUntil(page, replicas);
+  await expectShownWhole(frame.locator('html'));
   await replicas.fill('2');
   await frame.getByRole('button', { name: 'Scale' }).click();
+  await tab('Nodes');
   await advanceUntil(page, readyPods(page, 'web-').nth(1));
+  await tab('Browser');
   await expect(frame.getByRole('heading', { name: 'Deployments' })).toBeVisible();
   await expect(page.locator('.browser iframe')).toHaveAttribute('sandbox', 'allow-same-origin');
   expect(errors).toEqual([]);

@@ -1,6 +1,9 @@
 /** The diagram of an image's layers. */
 import { expect, test } from '@playwright/test';
 import { openLesson, run } from './page.ts';
+import { expectShownWhole, laptop } from './shown-whole.ts';
+
+test.use(laptop);
 
 test("a build's layers appear in the lesson's diagram, and Undo removes them", async ({ page }) => {
   await openLesson(page, 'images-and-dockerfile');
@@ -10,6 +13,10 @@ test("a build's layers appear in the lesson's diagram, and Undo removes them", a
   await expect(diagram.getByRole('listitem').nth(2)).toHaveText(
     /^layer 1: COPY index.html .*built$/,
   );
+  await expectShownWhole(diagram.locator('.viewport'));
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await expect(page.locator('#pane-editor')).toBeVisible();
+  await expectShownWhole(diagram.locator('.viewport'));
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(diagram).toContainText('No image has been built yet');
 });

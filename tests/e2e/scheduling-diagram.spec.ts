@@ -1,5 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { advance, collectErrors, inClusterView, openHeld, run } from './page.ts';
+import { expectShownWhole, laptop } from './shown-whole.ts';
+
+test.use(laptop);
 
 test("the scheduler's verdicts are on the nodes while the diagram is open", async ({ page }) => {
   const errors = collectErrors(page);
@@ -12,6 +15,7 @@ test("the scheduler's verdicts are on the nodes while the diagram is open", asyn
   await inClusterView(page, /^Pod picky/)
     .first()
     .press('Enter');
+  await page.getByRole('tab', { name: /^Diagram/ }).click();
   const panels = page.locator('.stage .annotation .figure');
   await expect(panels).toHaveCount(3);
   await expect(panels.last()).toContainText('Node selector');
@@ -19,7 +23,10 @@ test("the scheduler's verdicts are on the nodes while the diagram is open", asyn
   await run(page, 'kubectl label node worker-2 disk=ssd');
   await advance(page, 11_000);
   await expect(panels.last()).toContainText('Chosen');
-  await page.getByRole('button', { name: 'Close the diagram' }).click();
+  const legend = page.getByRole('region', { name: 'Diagram: Scheduling' });
+  await expectShownWhole(legend.locator('.viewport'));
+  expect((await legend.boundingBox())?.height).toBeLessThan(72);
+  await page.getByRole('tab', { name: 'Nodes', exact: true }).click();
   await expect(panels).toHaveCount(0);
   expect(errors).toEqual([]);
 });

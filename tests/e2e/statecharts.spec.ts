@@ -1,5 +1,15 @@
 import { expect, test } from '@playwright/test';
-import { advance, collectErrors, inClusterView, openHeld, startCommand } from './page.ts';
+import {
+  advance,
+  collectErrors,
+  inClusterView,
+  openHeld,
+  openLesson,
+  startCommand,
+} from './page.ts';
+import { expectShownWhole, laptop } from './shown-whole.ts';
+
+test.use(laptop);
 
 test("arming a state of the scheduler's chart pauses when a Pod enters it", async ({ page }) => {
   const errors = collectErrors(page);
@@ -21,4 +31,14 @@ test("arming a state of the scheduler's chart pauses when a Pod enters it", asyn
   await expect(scoring).toHaveAttribute('aria-pressed', 'false');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   expect(errors).toEqual([]);
+});
+
+test('a lesson shows the tallest chart whole, also beside the editor', async ({ page }) => {
+  await openLesson(page, 'api-request');
+  const viewport = page.locator('[data-diagram=statechart] .viewport').first();
+  await expect(viewport.locator('[data-state=answered]')).toBeInViewport({ ratio: 1 });
+  await expectShownWhole(viewport);
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await expect(page.locator('#pane-editor')).toBeVisible();
+  await expectShownWhole(viewport);
 });
