@@ -9,6 +9,7 @@ import type { Box } from './geometry.ts';
 import {
   type MachineBox,
   type Machinery,
+  MANY_NODES,
   placeInGrid,
   placeMachines,
   sortMachines,
@@ -75,7 +76,7 @@ const COSTS = {
   /** Unscheduled Pods stand in a lane between the machines, or some are only counted. */
   lane: 8,
   hiddenPending: 240,
-  /** The control plane is a bar without room for its components. */
+  /** The control plane has no room for its components. */
   unnamed: 14,
   /** The overlay's own layout or its figures give way. */
   overlay: 45,
@@ -130,10 +131,12 @@ const CHOICES = MACHINERY.flatMap(([kind, a], machinery) =>
 
 const optionOf = <T>(options: Priced<T>, index: number): T => options[index]?.[0] as T;
 
+const CROWD_CHOICES = CHOICES.filter(({ pods }) => optionOf(POD_FORMS, pods) === undefined);
+
 export function arrange(contents: Contents, viewport: Viewport, viewState: ViewState): Arrangement {
   const planner = new Planner(contents, viewport, viewState);
   let best: Arrangement | undefined;
-  for (const choice of CHOICES) {
+  for (const choice of contents.isCrowd ? CROWD_CHOICES : CHOICES) {
     const limit = best?.cost ?? Infinity;
     if (choice.cost >= limit) break;
     const found = planner.attempt(choice, limit);
@@ -182,6 +185,8 @@ class Planner {
   /** Returns the arrangement for a choice, or undefined if it does not fit or cannot cost less than `limit`. */
   attempt(choice: Choice, limit: number): Arrangement | undefined {
     const { waiting, isCrowd } = this.#contents;
+    const needsGrid = !this.#hasOwnLayout && this.#machines.length > MANY_NODES + 1;
+    if (needsGrid && optionOf(MACHINERY, choice.machinery) !== 'grid') return undefined;
     if (isCrowd && optionOf(POD_FORMS, choice.pods) !== undefined) return undefined;
     if (choice.cost + lossCost(this.#tableOf(choice, this.#whole.width)) >= limit) return undefined;
     const beside = this.#place(choice, false);

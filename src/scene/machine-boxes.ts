@@ -32,7 +32,7 @@ export const ZOOM_BUTTONS = { width: 52, height: 26 };
 const LEAST = { width: 92, height: 46 };
 
 /** With more nodes than this, the workers' boxes are small. */
-const MANY_NODES = 12;
+export const MANY_NODES = 12;
 
 type Placed = Omit<MachineBox, 'riserX'>;
 
@@ -92,7 +92,6 @@ export function placeMachines(
   rows: number,
   needs: Needs,
 ): { readonly machineBoxes: MachineBox[]; readonly lane?: Box | undefined } | undefined {
-  if (machines.length > MANY_NODES + 1) return undefined;
   const isBeside = machinery === 'whole' || machinery === 'column';
   const hasComponents = isBeside || machinery === 'strip';
   const gap = machinery === 'whole' ? 14 : hasComponents ? 10 : 6;

@@ -16,7 +16,7 @@ import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './compo
 import { familiesOf, isTooMany, packDots, type PackedPods, packPods } from './pack.ts';
 import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
 import type { FaceOf, PodForm } from './pod-face.ts';
-import { gridWidth, placeGrid } from './pod-grid.ts';
+import { gridWidth, MAX_PODS, placeGrid } from './pod-grid.ts';
 import { isSystem, sansWidth } from './text.ts';
 
 /** The space above the highest fill level. */
@@ -52,7 +52,7 @@ export interface Occupancy {
   shownOn(machine: string): readonly PodView[];
   /** Whether siblings are so many that they are drawn as a group. */
   readonly isGrouped: (family: readonly PodView[]) => boolean;
-  /** Whether any machine has a group. */
+  /** Whether the Pods are too many for all of them to have text. */
   readonly isCrowd: boolean;
   readonly faceOf: FaceOf;
 }
@@ -64,11 +64,13 @@ export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: 
   const isGrouped = (family: readonly PodView[]): boolean =>
     isTooMany(family, model.owners, workers);
   const shown = new Map<string, PodView[]>();
-  let isCrowd = false;
+  let [isCrowd, count] = [false, 0];
   for (const [name, pods] of all) {
     const families = familiesOf(expanded.has(name) ? pods : pods.filter(isOwn));
-    isCrowd ||= families.some(isGrouped);
-    shown.set(name, families.flat());
+    const own = families.length === 1 ? (families[0] as PodView[]) : families.flat();
+    count += own.length;
+    isCrowd ||= count > MAX_PODS || families.some(isGrouped);
+    shown.set(name, own);
   }
   return {
     allOn: (name) => all.get(name) ?? [],
@@ -227,12 +229,12 @@ export function placeMachineContents(
   return contents;
 }
 
-/** Whether a control plane is a bar that has no room for its components. */
-export const lacksComponents = ({ machine, box, detail }: MachineBox): boolean =>
-  machine.role === 'control-plane' &&
-  detail === 'bar' &&
-  box.height < FULL_FOOTER &&
-  box.width < plateWidth(machine) + CONTROL_PLANE_WIDTH.row;
+/** Whether a control plane's box has no room for its components. */
+export function lacksComponents({ machine, box, detail }: MachineBox): boolean {
+  if (machine.role !== 'control-plane' || (detail !== 'bar' && detail !== 'full')) return false;
+  const beside = box.height < FULL_FOOTER ? plateWidth(machine) : 0;
+  return box.height < PLATE + 2 * ONE_ROW + 4 && box.width < beside + CONTROL_PLANE_WIDTH.row;
+}
 
 /** Places a control plane's components above or beside its name. Returns the width taken beside it. */
 function fillBar({ machine, box }: MachineBox, contents: MachineContents): number {

@@ -6,8 +6,8 @@ import { type FaceOf, MAX_ROWS, placeParts, type PodForm } from './pod-face.ts';
 
 /** A capsule grows to this width if there is room. */
 const USUAL_WIDTH = { large: 270, medium: 250 };
-/** More Pods than this in one place are not measured. */
-const MAX_PODS = 48;
+/** More Pods than this are not measured. */
+export const MAX_PODS = 48;
 
 /** A way to arrange Pods: columns of capsules that have the same number of text rows. */
 interface Grid {

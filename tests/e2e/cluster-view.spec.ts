@@ -64,3 +64,25 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
   await page.mouse.move(x + width / 2, y + height - 6);
   await expect(timeline.locator('.playback')).toHaveCSS('opacity', '1');
 });
+
+test('the node view catches up after it was hidden, and highlights the Pods of a label', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await run(page, 'kubectl run lonely --image=nginx');
+  await advanceUntil(page, readyPods(page, 'lonely'));
+  const pods = page.locator('.stage g.pod:not([data-size=quiet])');
+  await expect(pods).toHaveCount(1);
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await run(page, 'kubectl create deployment redis-leader --image=redis --replicas=2');
+  await advanceUntil(page, page.getByText('SuccessfulCreate').nth(1));
+  await expect(pods).toHaveCount(1);
+  await page.getByRole('tab', { name: 'Nodes' }).click();
+  await expect(pods).toHaveCount(3);
+
+  const highlighted = page.locator('.stage g.pod[data-highlight=on]');
+  await page.locator('.stage [data-label="run=lonely"]').hover();
+  await expect(highlighted).toHaveText([/lonely/]);
+  await page.locator('.stage g.owner[data-kind=Deployment]').hover();
+  await expect(highlighted).toHaveText([/redis-leader-/, /redis-leader-/]);
+});
