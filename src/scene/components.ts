@@ -70,7 +70,8 @@ export function placeControlPlane(
   });
 }
 
-const DOT = 14;
+/** The width of a daemon without a label. */
+const DOT = { usual: 14, least: 6 };
 
 /** Daemons that are labelled even when they are running and the machine is collapsed. */
 const ALWAYS_NAMED: readonly string[] = ['kubelet', 'kube-proxy', 'borgmaster', 'borglet'];
@@ -86,18 +87,19 @@ export function placeDaemons(
   const namedWidth = (name: string): number => sansWidth(name) + 10;
   const isUrgent = ({ name, isRunning }: ComponentView): boolean =>
     name === 'kubelet' || !isRunning;
-  let spare = footer.width - DOT * daemons.length;
+  let spare = footer.width - DOT.least * daemons.length;
   const named = new Set<string>();
   for (const each of daemons.toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)))) {
-    const need = namedWidth(each.name) - DOT;
+    const need = namedWidth(each.name) - DOT.least;
     if (need > spare || !(isOpen || !each.isRunning || ALWAYS_NAMED.includes(each.name))) continue;
     spare -= need;
     named.add(each.name);
   }
+  const dot = Math.min(DOT.usual, DOT.least + spare / (daemons.length - named.size));
   let x = footer.x;
   return daemons.map((component) => {
     const { name } = component;
-    const width = named.has(name) ? namedWidth(name) : Math.min(DOT, footer.width / daemons.length);
+    const width = named.has(name) ? namedWidth(name) : dot;
     const box = { x, y: footer.y, width, height: PILL_HEIGHT };
     x += width;
     const label = named.has(name) ? name : '';

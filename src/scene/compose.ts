@@ -87,20 +87,26 @@ function placeOutsideMachines(
   { expanded, messages }: ViewState,
 ): Pick<Frame, 'owners' | 'services' | 'cards' | 'pods' | 'notes'> {
   if (area === undefined) return { owners: [], services: [], cards: [], pods: [], notes: [] };
+  const idle = idleNodeCount(model);
   const { left, ...placed } = placeOwnerArea(table, items, {
     area,
-    centre: centreOf(workers).x,
+    // Cards make way for the introduction.
+    centre: idle === undefined ? centreOf(workers).x : Infinity,
     reserved: pending.width,
     isExpanded: expanded.has('floats'),
     oldWord: messages.old,
   });
-  const beside = placePendingPods(pending, { ...area, width: left - area.x }, faceOf);
-  const idle = table.width === 0 ? idleNodeCount(model) : undefined;
+  const rest = { ...area, width: left - area.x };
+  const beside = placePendingPods(pending, rest, faceOf);
   const lines = idle === undefined ? [] : messages.first(idle, model.machines.has('minikube'));
   return {
     ...placed,
     pods: (lane && placeGrid(waiting, form ?? UNLABELLED, lane, faceOf)) ?? beside.pods,
-    notes: [...placed.notes, ...beside.notes, ...introduction(lines, area)],
+    notes: [
+      ...placed.notes,
+      ...beside.notes,
+      ...introduction(lines, rest).filter(({ size = 0 }) => table.width === 0 || size >= 11),
+    ],
   };
 }
 

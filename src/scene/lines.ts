@@ -153,7 +153,7 @@ function endsOf(pods: readonly PodView[], places: Frame['places']): Map<string, 
 
 /**
  * Routes a line that runs sideways at the height `y`. It passes whatever is in the way at a distance of
- * `offset` from its side. Returns undefined if it would have to cross another machine.
+ * `offset` from its side. Returns undefined if it finds no free way.
  */
 function routeOf(
   source: Box,
@@ -169,18 +169,35 @@ function routeOf(
       list.every(({ box }) => !overlaps(box, piece)),
     );
   };
-  /** Returns the way from a box to the height `y`: straight at `x`, or else from its side. */
-  const leave = (box: Box, x: number): [Point, Point, Point] | undefined => {
-    const edge = { x, y: y > box.y ? box.y + box.height : box.y };
-    // All routes have the same number of points, so that one can glide into another.
-    if (isFree(x, edge.y, y)) return [edge, edge, { x, y }];
+  /** Returns the way from a box to a height: straight at `x`, or else from its side. */
+  const leave = (box: Box, x: number, level = y): [Point, Point, Point] | undefined => {
+    const edge = { x, y: level > box.y ? box.y + box.height : box.y };
+    // Both ways have the same number of points, so that one can glide into the other.
+    if (isFree(x, edge.y, level)) return [edge, edge, { x, y: level }];
     const side = { x: offset < 0 ? box.x : box.x + box.width, y: centreOf(box).y };
     const lane = side.x + offset;
-    return isFree(lane, side.y, y) ? [side, { x: lane, y: side.y }, { x: lane, y }] : undefined;
+    return isFree(lane, side.y, level)
+      ? [side, { x: lane, y: side.y }, { x: lane, y: level }]
+      : undefined;
   };
   const start = leave(source, centreOf(source).x);
-  const end = leave(target, centreOf(target).x + (offset * target.width) / 24);
-  return start && end && { from: start[0], to: end[0], points: [...start, ...end.toReversed()] };
+  const x = centreOf(target).x + (offset * target.width) / 24;
+  const top = machines.find(({ box }) => overlaps(box, target))?.box.y ?? y;
+  const level = top > context.gap.bottom + 1 ? top - 3 + offset / 2.5 : y;
+  const end = leave(target, x, level);
+  if (start === undefined || end === undefined) return undefined;
+  const ends = { from: start[0], to: end[0] };
+  if (level === y) return { ...ends, points: [...start, ...end.toReversed()] };
+  // The way to a lower row of machines leads between those above it.
+  const lane = machines
+    .flatMap(({ box }) => [box.x - 3, box.x + box.width + 3].map((each) => each + offset / 3))
+    .sort((a, b) => Math.abs(a - x) - Math.abs(b - x))
+    .find((each) => isFree(each, y, level));
+  if (lane === undefined) return undefined;
+  return {
+    ...ends,
+    points: [...start, { x: lane, y }, { x: lane, y: level }, ...end.toReversed()],
+  };
 }
 
 /** Returns the links from each control plane component, including etcd, to its API server. */

@@ -23,8 +23,8 @@ export const TRUNK = 26;
 const LAPTOP_WIDTH = 124;
 /** Room for a control plane's four components: with whole names, with short ones, and in one row. */
 export const CONTROL_PLANE_WIDTH = { whole: 294, column: 160, row: 256 };
-/** The least width of a node while the machinery is whole. */
-const ROOMY_NODE = 170;
+/** The least width of a node while the machinery stands beside it. */
+const ROOMY_NODE = { whole: 170, column: 130 };
 /** The height of a bar with one row, and with a row of components above its name. */
 const BAR = { thin: 24, strip: 46 };
 /** The zoom buttons are in the bottom right corner. */
@@ -128,7 +128,7 @@ export function placeMachines(
       Math.max(
         needs.widthOf(each, height, hasComponents),
         plateWidth(each),
-        machinery === 'whole' ? ROOMY_NODE : 0,
+        isBeside ? ROOMY_NODE[machinery] : 0,
       ),
     );
     const widths = shareWidth(least, area.x + area.width - left - gap * (members.length - 1));

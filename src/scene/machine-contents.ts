@@ -13,7 +13,7 @@ import { machineKey } from './frame.ts';
 import type { Box } from './geometry.ts';
 import type { SceneModel } from './model.ts';
 import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './components.ts';
-import { familiesOf, isTooMany, packDots, type PackedPods, packPods } from './pack.ts';
+import { familiesOf, isTooMany, packDots, type PackedPods, packPods, smallWidth } from './pack.ts';
 import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
 import type { FaceOf, PodForm } from './pod-face.ts';
 import { gridWidth, MAX_PODS, placeGrid } from './pod-grid.ts';
@@ -29,7 +29,7 @@ export const footerHeight = ({ footer = PLATE }: Pick<MachineBox, 'footer'>): nu
 const ONE_ROW = 26;
 const COMPONENT_HEIGHTS = [150, 120, 96, 72, 52, ONE_ROW];
 /** The width of a node's daemons when the kubelet and kube-proxy are named, and when only the kubelet is. */
-const DAEMONS_WIDTH = 152;
+const DAEMONS_WIDTH = 144;
 const KUBELET_WIDTH = 92;
 /** The least room for a group of Pods, a diagram's panel, or the inventory of a bare machine. */
 const PANEL = { width: 150, height: 58 };
@@ -117,7 +117,7 @@ export function neededWidth(
   const isBare = machine.inventory !== undefined && machine.nodeStatus === undefined;
   const least = hasRow
     ? CONTROL_PLANE_WIDTH.row
-    : panel > 0 || isBare || needsDaemons(machine)
+    : panel > 0 || isBare || (machine.role === 'worker' && needsDaemons(machine))
       ? PANEL.width
       : 0;
   const pods = occupancy.shownOn(machine.name);
@@ -128,7 +128,9 @@ export function neededWidth(
     (needsDaemons(machine) ? FULL_FOOTER : PLATE) + panel + (hasRow ? ONE_ROW : 0),
   );
   if (form === undefined)
-    return room.height < PANEL.height ? Infinity : Math.max(least, PANEL.width);
+    return room.height < PANEL.height
+      ? Infinity
+      : Math.max(least, PANEL.width, smallWidth(pods.length, room.height) - room.width);
   return Math.max(least, gridWidth(pods, form, room.height, occupancy.faceOf) - room.width);
 }
 
@@ -300,7 +302,7 @@ function fillFooter(
   if (width < 16 || machine.role === 'hollow-host') return 0;
   const y = box.y + box.height - footerHeight(glyph) + (hasRow ? 2 : 0);
   const row = { x: box.x + box.width - 5 - width, y, width, height: PILL_HEIGHT };
-  const left = placeSystemPods(machine.name, pods, row, isOpen, contents);
+  const left = placeSystemPods(machine, pods, row, isOpen, contents);
   if (hasRow || left - row.x >= KUBELET_WIDTH) {
     contents.components.push(
       ...placeDaemons(machine.name, daemonsOf(machine), { ...row, width: left - row.x }, isOpen),
@@ -314,7 +316,7 @@ function fillFooter(
  * their left edge.
  */
 function placeSystemPods(
-  machine: string,
+  machine: MachineView,
   pods: readonly PodView[],
   footer: Box,
   isOpen: boolean,
@@ -323,12 +325,16 @@ function placeSystemPods(
   const right = footer.x + footer.width - 10;
   if (pods.length === 0) return right;
   const at = { x: right, y: footer.y + 14 };
-  contents.notes.push({ key: `fold/${machine}`, at, text: '', folds: machine, isOpen });
+  contents.notes.push({ key: `fold/${machine.name}`, at, text: '', folds: machine.name, isOpen });
   if (isOpen) return right - 8;
   // They move closer together if that leaves room for the daemons' names.
   const tight = (footer.width - 16 - DAEMONS_WIDTH) / pods.length;
   const step = Math.max(7, Math.min(15, tight));
-  if (footer.width - 16 - step * pods.length < KUBELET_WIDTH) return right - 6;
+  if (
+    footer.width - 16 - step * pods.length <
+    (needsDaemons(machine) ? DAEMONS_WIDTH : KUBELET_WIDTH)
+  )
+    return right - 6;
   const left = right - 6 - pods.length * step;
   const sorted = pods.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   sorted.forEach((pod, index) => {

@@ -100,6 +100,12 @@ function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], ro
   return { ...room, height: Math.min(room.height / 2, Math.max(room.height * 0.25, rows * 30)) };
 }
 
+/** Returns the width for small capsules at a height. It stops growing where Pods become a group. */
+export function smallWidth(count: number, height: number): number {
+  const rows = Math.floor((height + SMALL.gapY) / (SMALL.height + SMALL.gapY));
+  return Math.ceil(Math.min(count, SIBLINGS_MAX) / rows) * (SMALL.least + SMALL.gapX) - SMALL.gapX;
+}
+
 /** Lays Pods out with text, or else small. Stuck Pods keep their status for as long as they can. */
 function capsules(pods: readonly PodView[], room: Box, faceOf: FaceOf): PodGlyph[] | undefined {
   for (const form of [MEDIUM, DENSE, UNLABELLED]) {

@@ -42,7 +42,12 @@ function drawService(g: SVGGElement, { box, service, hue }: ServiceGlyph): void 
   const kinds = [`Service · ${service.type}`, `Service ${service.type}`, 'Service'];
   setText(
     kind,
-    firstFitting(isCompact ? [`Service ${reachedAt}`, ...kinds] : kinds, room - indent + 2),
+    firstFitting(
+      isCompact
+        ? [service.externalIP ? `Service ${reachedAt}` : `${kinds[0]} ${reachedAt}`, ...kinds]
+        : kinds,
+      room - indent + 2,
+    ),
   );
   const name = childOf(g, 'text', 'name');
   const called = fitName(service, box, room);
