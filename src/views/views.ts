@@ -93,6 +93,8 @@ export interface OwnerView extends InCluster {
   readonly needs?: PodView['needs'];
   /** The labels of its Pod template. */
   readonly podLabels?: PodView['labels'];
+  /** For a StatefulSet: the names of its volume claim templates. */
+  readonly claimTemplates?: readonly string[];
   readonly isTerminating: boolean;
 }
 

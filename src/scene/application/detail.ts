@@ -7,8 +7,10 @@ export interface Detail {
   readonly pods: 'name' | 'suffix' | 'dot';
   /** Labels that all of a workload's Pods share are on each Pod, once on the workload, or left out. */
   readonly labels: 'pod' | 'workload' | 'none';
-  /** Whether to show addresses, selectors, rules, keys, and ReplicaSets outside a rollout. */
+  /** Whether to show addresses, rules, keys, and ReplicaSets outside a rollout. */
   readonly hasFacts: boolean;
+  /** Set to show selectors even without the other facts. */
+  readonly hasSelectors?: true;
   /** Whether a workload's Pods are beside its name instead of below it. */
   readonly isInline: boolean;
 }
@@ -16,6 +18,7 @@ export interface Detail {
 export const DETAILS: readonly [Detail, ...Detail[]] = [
   { pods: 'name', labels: 'pod', hasFacts: true, isInline: false },
   { pods: 'name', labels: 'workload', hasFacts: true, isInline: false },
+  { pods: 'name', labels: 'workload', hasFacts: false, hasSelectors: true, isInline: false },
   { pods: 'name', labels: 'workload', hasFacts: false, isInline: false },
   { pods: 'name', labels: 'workload', hasFacts: false, isInline: true },
   { pods: 'suffix', labels: 'workload', hasFacts: false, isInline: false },

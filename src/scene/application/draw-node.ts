@@ -49,7 +49,7 @@ export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
       ? [...lines.slice(0, MAX_LINES), messages.more(lines.length - MAX_LINES)]
       : lines;
   const selector = labelSpans((service ?? card)?.selector ?? {});
-  const facts = [
+  const facts = (): Span[][] => [
     ...limited(factsOf(node)).map((fact) => [
       span('fact', shorten(fact, card?.backends ? 40 : 28)),
     ]),
@@ -72,7 +72,8 @@ export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
   const name = span('name', shorten(node.name, /^pvc-\w{8}-/.test(node.name) ? 14 : 40));
   const rows = [
     ...(hasFacts && service ? [[...heading, name]] : [heading, [name]]),
-    ...(hasFacts ? facts : []),
+    ...(hasFacts ? facts() : []),
+    ...(context.hasSelectors && selector.length > 0 ? [selector] : []),
     ...problems.map((line) => [span('problem', line)]),
   ];
   const corner = { x: 10, y: rows.length > 2 ? 6 : 3 };

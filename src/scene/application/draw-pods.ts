@@ -57,10 +57,10 @@ function drawPod(pod: PodView, box: Box, rows: readonly (readonly Span[])[]): Gl
   const { spans, bottom } = setRows(rows, { x: PADDING, y: 0 }, box.width - 2 * PADDING);
   const top = (box.height - bottom) / 2;
   return {
-    ...box,
     key: pod.uid,
     shape: 'pod',
     look: pod.look,
+    ...box,
     spans: spans.map((each) => ({ ...each, y: each.y + top })),
   };
 }

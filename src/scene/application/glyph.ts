@@ -14,9 +14,9 @@ export interface Span {
   readonly text: string;
   readonly style: 'kind' | 'name' | 'pod-name' | 'fact' | 'status' | 'problem' | 'label';
   readonly width: number;
-  readonly hue?: number;
+  readonly hue?: number | undefined;
   /** A label's whole `key=value`. */
-  readonly pair?: string;
+  readonly pair?: string | undefined;
 }
 
 /** A span with its top left corner, relative to its glyph. */
@@ -62,10 +62,10 @@ function proportionalWidth(character: string): number {
 }
 
 export function span(style: Span['style'], text: string): Span {
+  const monoWidth = MONO_WIDTH[style];
   let width = 0;
   for (const character of text)
-    width +=
-      character >= '\u2e80' ? FONT_SIZE + 1 : (MONO_WIDTH[style] ?? proportionalWidth(character));
+    width += character >= '\u2e80' ? FONT_SIZE + 1 : (monoWidth ?? proportionalWidth(character));
   return { style, text, width: Math.ceil(width) };
 }
 
@@ -88,7 +88,8 @@ export const labelSpans = (labels: Labels): Span[] =>
   Object.entries(labels).map(([key, value]) => {
     const text = span('label', `${shorten(key.replace(/^.*\//, '…/'), 24)}=${shorten(value, 28)}`);
     return {
-      ...text,
+      style: 'label',
+      text: text.text,
       width: text.width + 2 * LABEL_PADDING,
       hue: hueOf(key, value),
       pair: `${key}=${value}`,
@@ -117,7 +118,9 @@ export function setRows(
     for (const each of shown) {
       if (x > corner.x && x + each.width > corner.x + width)
         [x, y] = [corner.x, y + LINE + 2 * margin];
-      spans.push({ ...each, x, y: y + margin });
+      // Spreading is several times slower, and the layout sets thousands of spans.
+      const { text, style, hue, pair } = each;
+      spans.push({ text, style, hue, pair, width: each.width, x, y: y + margin });
       right = Math.max(right, x + each.width);
       x += each.width + (each.style === 'label' ? 3 : 6);
     }

@@ -131,6 +131,12 @@ export class Links {
     const pods = podsOf(node);
     for (const reference of new Set([owner, ...pods].flatMap((user) => user?.uses ?? [])))
       this.#link(node, this.#nodes.get(idOf(node, reference)));
+    // A StatefulSet's claims stay beside it while their Pods are gone.
+    for (const template of owner?.claimTemplates ?? []) {
+      const prefix = idOf(node, `PersistentVolumeClaim/${template}-${node.name}-`);
+      for (const [id, claim] of this.#nodes)
+        if (id.startsWith(prefix) && /^\d+$/.test(id.slice(prefix.length))) this.#link(node, claim);
+    }
     // A Job needs its objects only while it has Pods to run.
     const users = [owner?.kind === 'Job' ? undefined : owner, ...pods.filter(isActive)];
     const needs = users.flatMap((user) => user?.needs ?? []);

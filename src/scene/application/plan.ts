@@ -25,6 +25,8 @@ export interface PlanRequest {
 const ALWAYS_NAMED = 6;
 /** Above this number of nodes, fewer variants are tried. */
 const MANY_NODES = 60;
+/** Nodes that cover more than this share of the pane leave no room for gaps. */
+const MAX_FILL = 0.75;
 const SCROLLBAR = 10;
 
 interface Candidate {
@@ -36,20 +38,23 @@ interface Candidate {
 
 function candidatesOf(
   detail: Detail,
-  { sections, room, measure }: PlanRequest,
+  { sections, room, measure, isDetailed }: PlanRequest,
   isLarge: boolean,
 ): Candidate[] {
   const rows = Math.max(1, ...sections.map(({ components }) => components.filter(isRow).length));
   const tableCounts = new Set([1, 2, 3, rows].filter((count) => count <= rows));
   const candidates: Candidate[] = [];
+  // Only the compact levels are worth trying for a picture that must scroll.
+  const isOptional = detail.pods === 'name' && !isDetailed;
   const tried = new Set<number>();
-  for (const podsPerRow of isLarge ? [3] : [4, 6, 3, 2, 1]) {
+  for (const podsPerRow of isLarge ? [3] : [3, 4, 6, 2, 1]) {
     const style = { ...detail, podsPerRow };
     const sizes = measure(style);
     const area = [...sizes.values()].reduce(
       (total, { width, height }) => total + width * height,
       0,
     );
+    if (isOptional && area > MAX_FILL * room.width * room.height && tried.size === 0) break;
     if (tried.has(area)) continue;
     tried.add(area);
     const sizeOf = (node: GraphNode): Size => sizes.get(node) as Size;
@@ -58,6 +63,8 @@ function candidatesOf(
     for (const isVertical of [false, true])
       for (const tables of tableCounts)
         for (const share of shares) {
+          if (share < 1 && (candidates.at(-1) as Candidate).block.width < room.width * share)
+            continue;
           const arrangement = {
             isVertical,
             tables,
@@ -121,7 +128,7 @@ export function choosePlan(request: PlanRequest): Plan {
       (scale >= 1 ? fitting : tooLarge).push(candidate);
       scores.set(candidate, weight * Math.sqrt(scale) * clarityOf(candidate));
     }
-    if (weight < 1) break;
+    if (weight < 1 || fitting.some((each) => clarityOf(each) === 1)) break;
     // The next level may still win, if it is much clearer.
     if (fitting.length > 0) weight = 0.72;
   }

@@ -72,6 +72,9 @@ export function ownerView(object: ApiObject): OwnerView {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
   const { spec } = kind === 'CronJob' ? (object as CronJob).spec.jobTemplate : (object as Job);
   const template = (spec?.template ?? {}) as Pod;
+  const claimTemplates = (object as StatefulSet).spec?.volumeClaimTemplates?.map(
+    (claim) => claim.metadata?.name ?? '',
+  );
   return {
     uid: metadata.uid,
     kind,
@@ -79,15 +82,15 @@ export function ownerView(object: ApiObject): OwnerView {
     name: metadata.name,
     ...(owner === undefined ? {} : { owner: owner.uid }),
     ...counts,
-    ...usesOf(withoutClaimTemplates(template, object as StatefulSet), metadata.namespace),
+    ...usesOf(withoutClaimTemplates(template, claimTemplates), metadata.namespace),
+    ...(claimTemplates && { claimTemplates }),
     podLabels: template.metadata?.labels ?? {},
     isTerminating: metadata.deletionTimestamp !== undefined,
   };
 }
 
 /** Removes the volumes that a StatefulSet replaces with claims of its own. */
-function withoutClaimTemplates(template: Pod, { spec }: StatefulSet): Pod {
-  const replaced = spec?.volumeClaimTemplates?.map(({ metadata }) => metadata?.name);
+function withoutClaimTemplates(template: Pod, replaced: readonly string[] | undefined): Pod {
   if (replaced === undefined || template.spec?.volumes === undefined) return template;
   const volumes = template.spec.volumes.filter(({ name }) => !replaced.includes(name));
   return { ...template, spec: { ...template.spec, volumes } };

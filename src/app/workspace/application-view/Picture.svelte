@@ -10,9 +10,16 @@
   let { layout, isAnimated }: { layout: ApplicationLayout; isAnimated: boolean } = $props();
 
   const pointed = $derived(world.hovered ?? world.focused ?? world.selected);
+  const lit = $derived.by(() => {
+    void layout;
+    return highlightedPods(pointed, world.model);
+  });
+  /** Whether the other Pods fade, while the user points at something that stands for Pods. */
+  const dimsOthers = $derived(
+    world.hovered !== undefined && lit.size > 0 && !lit.has(world.hovered),
+  );
   const rings = $derived.by(() => {
     const all = [...layout.sections, ...layout.glyphs];
-    const lit = highlightedPods(pointed, world.model);
     // The Pods of a ReplicaSet stand for it while it has no box.
     const cues = cued.keys.flatMap((key) =>
       all.some((glyph) => glyph.key === key) ? key : [...highlightedPods(key, world.model)],
@@ -38,6 +45,7 @@
   {@const { key, shape, width, height, look } = glyph}
   <g
     class="glyph"
+    class:faded={dimsOthers && shape === 'pod' && !lit.has(key)}
     data-key={key}
     data-shape={shape}
     data-look={look}
@@ -100,9 +108,11 @@
           class:chosen={isChosen}
           data-highlights={glyph.shape}
           transform="translate({glyph.x},{glyph.y})"
-          width={glyph.width}
-          height={glyph.height}
-          rx={radiusOf(glyph)}
+          x="-2"
+          y="-2"
+          width={glyph.width + 4}
+          height={glyph.height + 4}
+          rx={radiusOf(glyph) + 2}
         />
       {/each}
     </g>

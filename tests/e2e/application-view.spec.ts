@@ -1,0 +1,106 @@
+import { readFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import {
+  advanceToCount,
+  collectErrors,
+  openHeld,
+  openLesson,
+  run,
+  waitForAnimations,
+} from './page.ts';
+
+const viewOf = (page: Page) => page.getByRole('region', { name: 'Application', exact: true });
+const openTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
+
+async function savedSvg(page: Page): Promise<string> {
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as SVG' }).click();
+  return readFileSync(await (await saving).path(), 'utf8');
+}
+
+test('the application view works with the pointer and the keyboard, as text and as a file', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await openHeld(page, '&view=application');
+  const view = viewOf(page);
+  await expect(view).toContainText('No application yet');
+  await run(
+    page,
+    'kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=81; kubectl run other --image=nginx',
+  );
+  await advanceToCount(page, view.locator('[data-shape=pod][data-look=ready]'), 3);
+  const service = view.locator('[data-shape=service]');
+  await expect(service).toContainText('Pods listen on 80');
+  await service.hover({ position: { x: 30, y: 10 } });
+  await expect(view.locator('[data-highlights=pod]')).toHaveCount(2);
+  await service.click({ button: 'right' });
+  await expect(page.getByRole('menu')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  const svg = await savedSvg(page);
+  expect(svg).toMatch(/<text[^>]* fill="rgb[^>]*>Pods listen on 80</);
+  expect(svg).not.toMatch(/var\(|class=|currentcolor/i);
+
+  await view.locator('[role=treeitem][tabindex="0"]').focus();
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector.locator('h2')).toBeFocused();
+  await expect(view.getByRole('treeitem', { selected: true })).toContainText('Deployment web');
+  await service.click();
+  await expect(inspector).toContainText('ClusterIP');
+
+  for (const name of ['kube-system', 'Show as text']) {
+    await view.getByRole('button', { name }).click();
+    await expect(view.getByRole('treeitem', { name: /^Deployment coredns/ })).toBeAttached();
+    await waitForAnimations(page);
+    expect((await new AxeBuilder({ page }).include('.application').analyze()).violations).toEqual(
+      [],
+    );
+  }
+  expect(errors).toEqual([]);
+});
+
+test('Pods start from their place in the other view', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openHeld(page, '&view=application');
+  await run(page, 'kubectl run web --image=nginx');
+  const ready = viewOf(page).locator('[data-shape=pod][data-look=ready]');
+  await advanceToCount(page, ready, 1);
+  const pod = page
+    .locator(`svg [data-key="${await ready.getAttribute('data-key')}"]:visible`)
+    .first();
+  async function centre(): Promise<number> {
+    const box = (await pod.boundingBox())!;
+    return box.x + box.width / 2;
+  }
+  // Holds each movement at its start.
+  await page.evaluate(() => {
+    SVGElement.prototype.animate = function (...parameters) {
+      const animation = Element.prototype.animate.apply(this, parameters);
+      animation.pause();
+      return animation;
+    };
+  });
+  await waitForAnimations(page);
+  for (const tab of ['Nodes', 'Application']) {
+    const before = await centre();
+    await openTab(page, tab);
+    await page.waitForFunction(() => document.getAnimations().some(({ id }) => id === 'move-pod'));
+    await expect.poll(centre).toBeCloseTo(before, -1);
+    await page.evaluate(() => {
+      for (const each of document.getAnimations()) if (each.id === 'move-pod') each.finish();
+    });
+    expect(await centre()).not.toBeCloseTo(before, -1);
+  }
+});
+
+test('a challenge does not mark broken references', async ({ page }) => {
+  await openLesson(page, 'site-answers-503');
+  await openTab(page, 'Application');
+  await run(page, 'kubectl create service clusterip lonely --tcp=80');
+  await expect(viewOf(page).locator('[data-shape=service]', { hasText: 'lonely' })).toBeVisible();
+  await expect(viewOf(page).locator('[data-broken], [data-type=broken]')).toHaveCount(0);
+  expect(await savedSvg(page)).not.toMatch(/Selector needs|Broken/);
+});
