@@ -72,6 +72,7 @@
 
   function showNote(): void {
     if (note !== undefined) reveal(note);
+    note = quote = undefined;
     focus();
   }
 
@@ -141,6 +142,8 @@
     /* Contains the screen-reader-only text, which would otherwise make the page scroll. */
     position: relative;
     overflow: auto;
+    /* The browser would move the task when a note replaces a guess. */
+    overflow-anchor: none;
     outline-offset: -2px;
     scroll-padding-block: var(--end) calc(var(--button) + var(--end));
     /* A scrollbar that appears must not wrap the text anew. */
