@@ -186,7 +186,6 @@ test('on a phone, a command that only prints brings up the console', async ({ pa
   await expect(page.getByRole('log')).toBeInViewport();
   await finishStep(page);
   await atStep(page, 1);
-  await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).click();
   await guess(page);
   // The result of this command is shown in the cluster view, and the console's tab gets a dot.
   await press(page, '.task .command');
