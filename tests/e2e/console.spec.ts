@@ -152,7 +152,7 @@ test('the plain-text console for screen readers runs commands', async ({ page })
     await untilFinished(page, () => page.keyboard.press('Enter'));
     await expect(page.getByRole('log')).toContainText(/\ntyped|\$ echo typed\s*typed/);
     // Typing in another input field stays there.
-    await page.getByRole('tab', { name: 'Editor' }).click();
+    await page.getByRole('button', { name: 'Editor', exact: true }).click();
     await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
     await page.getByRole('button', { name: 'New file' }).click();
     await expect(page.getByLabel('File name')).toBeFocused();
@@ -186,11 +186,12 @@ test('on a phone, tapping a command runs it', async ({ browser }) => {
   expect(isWide).toBe(false);
 
   // In landscape the text is beside the cluster view, and Pods show their status.
-  await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).tap();
+  await page.getByRole('navigation').getByRole('button', { name: 'Lesson' }).tap();
   await page.setViewportSize({ width: 844, height: 390 });
   await expect(page.locator('g.pod .status', { hasText: 'Ready' }).first()).toBeVisible();
   await expect.poll(() => smallestFontSize(page)).toBeGreaterThanOrEqual(11);
-  expect((await stage.boundingBox())?.x).toBe(300);
+  const { width = NaN } = (await page.locator('.reader').boundingBox()) ?? {};
+  expect((await stage.boundingBox())?.x).toBeGreaterThanOrEqual(width);
   await context.close();
 });
 
@@ -205,10 +206,10 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
   await page.getByRole('complementary').getByText('worker-1').first().click();
   await page.keyboard.type('echo inspector\n');
   await waitForOutput('inspector');
-  await page.getByRole('banner').click({ position: { x: 600, y: 20 } });
+  await page.getByRole('banner').click({ position: { x: 1000, y: 20 } });
   await page.keyboard.type('echo bar\n');
   await waitForOutput('bar');
-  // Typing switches to the console when another tab is showing.
+  // Typing also reaches the console from the main pane's other tabs.
   await page.keyboard.press('Escape');
   await expect(page.getByRole('complementary')).toHaveCount(0);
   await page.getByRole('tab', { name: 'Events' }).click();
@@ -220,6 +221,7 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
   await page.keyboard.press('ControlOrMeta+v');
   await waitForOutput('pasted');
   // The console has the focus before an input method's first character.
+  await page.getByRole('tab', { name: 'Nodes' }).click();
   await machine.click();
   await expect(consoleField(page)).toBeFocused();
   const devTools = await page.context().newCDPSession(page);
