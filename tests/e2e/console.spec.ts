@@ -324,7 +324,8 @@ test('pointing at a name or a label in the console or the lesson highlights it',
   await expect.poll(() => highlighted(page)).toBeUndefined();
   await page.locator('.reader p code', { hasText: /^web$/ }).first().hover();
   await expect.poll(() => highlighted(page)).toBe('Deployment');
-  await page.locator('.listing span', { hasText: 'web' }).first().hover();
+  // The line starts with its indentation.
+  await page.locator('.listing .label').hover({ position: { x: 60, y: 8 } });
   await expect.poll(() => highlighted(page)).toBe('label/app=web');
   await page.locator('.command b', { hasText: 'app=debug' }).first().hover();
   await expect.poll(() => highlighted(page)).toBe('label/app=debug');
