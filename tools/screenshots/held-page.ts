@@ -39,6 +39,8 @@ export interface PageStatus {
 
 /** Real ms without a download before a screenshot. Diagrams and the editor refresh in that time. */
 const settleMs = 350;
+/** Real ms after loading within which the page's script must have run. */
+const startMs = 10_000;
 
 export class HeldPage {
   /** The page's state after the last `advance`. */
@@ -78,12 +80,13 @@ export class HeldPage {
     const { page } = this;
     if (page.url() === 'about:blank') {
       await page.goto(new URL(`#lesson=${id}`, url).href);
-      await page.waitForFunction(() => 'kubarium' in globalThis);
-      await page.evaluate(async () => {
-        await kubarium.world.opened;
-        await kubarium.world.director.setPace(kubarium.world.playback.pace, 0);
-      });
+      await page.waitForFunction(() => 'kubarium' in globalThis, null, { timeout: startMs });
     } else await page.evaluate((lesson) => kubarium.world.openLesson(lesson, true), id);
+    await page.evaluate(async () => {
+      await kubarium.world.opened;
+      // A cue of the previous lesson may have changed the speed.
+      await kubarium.world.director.setPace('explain', 0);
+    });
     await this.advanceUntil(
       'the lesson to begin',
       ({ lesson }) => lesson?.id === id && lesson.step !== undefined,
