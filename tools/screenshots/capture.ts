@@ -56,7 +56,9 @@ async function runJob(
   const { read, url, folder, viewport, language, stepLimitMs } = options;
   let page: HeldPage | undefined;
   let name = '';
+  let hasFailed = false;
   const addFailure = (problem: unknown): void => {
+    hasFailed = true;
     const line = `FAILED ${name}: ${String(problem).split('\n')[0]}`;
     if (report.failures.includes(line)) return;
     report.failures.push(line);
@@ -85,8 +87,12 @@ async function runJob(
       if (page === undefined) continue;
       const path = join(folder, `${name}-failed.png`);
       await within(failureLimitMs, page.screenshot(path)).catch(() => undefined);
-      await page.close().catch(addFailure);
+    }
+    // A page error leaves a notice, which would cover the next lessons too.
+    if (hasFailed) {
+      await page?.close().catch(addFailure);
       page = undefined;
+      hasFailed = false;
     }
   }
 }
