@@ -89,7 +89,7 @@ it('a crashing Pod keeps its status when the others shrink to their names', () =
   const update = manyPods(16, 2);
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((each, i) => ({ ...each, look: i === 9 ? 'backoff' : 'ready' }) as const);
-  const frame = frameOf({ ...update, pods }, [390, 220]);
+  const frame = frameOf({ ...update, pods }, [390, 270]);
   const sizesOf = (look: string) =>
     frame.pods.filter((each) => each.pod.look === look).map(({ size }) => size);
   expect(sizesOf('backoff')).toEqual(['medium']);

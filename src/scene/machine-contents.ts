@@ -30,7 +30,7 @@ const ONE_ROW = 26;
 const COMPONENT_HEIGHTS = [150, 120, 96, 72, 52, ONE_ROW];
 /** The width of a node's daemons when the kubelet and kube-proxy are named, and when only the kubelet is. */
 const DAEMONS_WIDTH = 144;
-const KUBELET_WIDTH = 92;
+const KUBELET_WIDTH = 76;
 /** The least room for a group of Pods, a diagram's panel, or the inventory of a bare machine. */
 const PANEL = { width: 150, height: 58 };
 /** The reserved share of a machine is shown from this value on. */
@@ -130,7 +130,7 @@ export function neededWidth(
   if (form === undefined)
     return room.height < PANEL.height
       ? Infinity
-      : Math.max(least, PANEL.width, smallWidth(pods.length, room.height) - room.width);
+      : Math.max(least, PANEL.width, smallWidth(pods, room.height) - room.width);
   return Math.max(least, gridWidth(pods, form, room.height, occupancy.faceOf) - room.width);
 }
 

@@ -101,9 +101,13 @@ function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], ro
 }
 
 /** Returns the width for small capsules at a height. It stops growing where Pods become a group. */
-export function smallWidth(count: number, height: number): number {
-  const rows = Math.floor((height + SMALL.gapY) / (SMALL.height + SMALL.gapY));
-  return Math.ceil(Math.min(count, SIBLINGS_MAX) / rows) * (SMALL.least + SMALL.gapX) - SMALL.gapX;
+export function smallWidth(pods: readonly PodView[], height: number): number {
+  // One stuck Pod gets two rows, for its name and its status.
+  const taken = pods.some(({ look }) => look === 'backoff') && pods.length <= SIBLINGS_MAX ? 2 : 0;
+  const rows = Math.max(0, Math.floor((height + SMALL.gapY) / (SMALL.height + SMALL.gapY)) - taken);
+  return (
+    Math.ceil(Math.min(pods.length, SIBLINGS_MAX) / rows) * (SMALL.least + SMALL.gapX) - SMALL.gapX
+  );
 }
 
 /** Lays Pods out with text, or else small. Stuck Pods keep their status for as long as they can. */

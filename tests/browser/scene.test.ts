@@ -3,7 +3,7 @@ import '../../src/app/ui/fonts.css';
 import '../../src/app/ui/theme.css';
 import '../../src/scene/scene.css';
 import { compose } from '../../src/scene/compose.ts';
-import { deployment, guestbook, nginx, running } from '../../src/scene/fixtures/applications.ts';
+import { deployment, running } from '../../src/scene/fixtures/applications.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import { manyPods, sampleStates } from '../../src/scene/fixtures/sample-states.ts';
 import { flightPainter } from '../../src/scene/flight-canvas.ts';
@@ -337,7 +337,7 @@ it('a small StatefulSet Pod shows its full name', () => {
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((pod, index) => ({ ...pod, name: `web-${index}`, look: 'ready' as const }));
   const here = createTestScene();
-  draw(here, { ...update, pods }, { ...narrow, height: 230 });
+  draw(here, { ...update, pods }, { ...narrow, height: 245 });
   expect(here.svg.querySelector('g.pod[data-size=small] .name')?.textContent).toBe('web-0');
 });
 
@@ -449,6 +449,8 @@ describe('cards', () => {
       'Deployment',
       'ReplicaSet',
     ]);
+    // The word Pod gives way to a long name.
+    draw(createTestScene(), running([deployment('web', 4)]), viewport);
     expect(texts('g.pod .kind')).toEqual(Array(4).fill('Pod'));
   });
 
@@ -459,7 +461,7 @@ describe('cards', () => {
 });
 
 describe('an application of nine Pods', () => {
-  const update = running([nginx(3), ...guestbook()]);
+  const update = sampleState('guestbook');
 
   it.each([1460, 1006, 734, 596])('has no text on top of another at width %i', async (width) => {
     const here = createTestScene();

@@ -9,7 +9,7 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
   await openHeld(page);
   await expect(page.locator('.stage')).toContainText('A cluster with three nodes.');
   await page.locator('.picture').hover();
-  const all = page.getByRole('button', { name: 'Show everything' });
+  const all = page.getByRole('button', { name: 'Show everything', exact: true });
   await expect(async () => {
     await page.mouse.wheel(0, -300);
     await expect(all).toBeVisible({ timeout: 500 });
