@@ -21,7 +21,7 @@ export const PILL_HEIGHT = 20;
 export const daemonsOf = ({ role, components }: MachineView): ComponentView[] =>
   components.filter(({ name }) => role !== 'control-plane' || !CONTROL_PLANE.includes(name));
 
-const DAEMONS = ['kubelet', 'borgmaster', 'borglet', 'kube-proxy', 'containerd', 'flanneld'];
+const DAEMONS = ['borgmaster', 'kubelet', 'borglet', 'kube-proxy', 'containerd', 'flanneld'];
 
 /** Returns a daemon's priority. The most important comes first and keeps its label longest. */
 function rank(name: string): number {
@@ -86,7 +86,7 @@ export function placeDaemons(
   const daemons = components.toSorted((a, b) => rank(a.name) - rank(b.name));
   const namedWidth = (name: string): number => sansWidth(name) + 10;
   const isUrgent = ({ name, isRunning }: ComponentView): boolean =>
-    name === 'kubelet' || !isRunning;
+    name === 'kubelet' || name === 'borgmaster' || !isRunning;
   let spare = footer.width - DOT.least * daemons.length;
   const named = new Set<string>();
   for (const each of daemons.toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)))) {

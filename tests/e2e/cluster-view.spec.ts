@@ -75,7 +75,13 @@ test('the node view catches up after it was hidden, and highlights the Pods of a
   await expect(pods).toHaveCount(1);
   await page.getByRole('tab', { name: 'Events' }).click();
   await run(page, 'kubectl create deployment redis-leader --image=redis --replicas=2');
-  await advanceUntil(page, page.getByText('SuccessfulCreate').nth(1));
+  await advanceUntil(
+    page,
+    page
+      .getByRole('tabpanel')
+      .getByText(/Pod redis-leader-.* Ready/)
+      .nth(1),
+  );
   await expect(pods).toHaveCount(1);
   await page.getByRole('tab', { name: 'Nodes' }).click();
   await expect(pods).toHaveCount(3);
