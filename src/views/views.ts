@@ -133,6 +133,8 @@ export interface CardView extends InCluster {
   /** For an Ingress, a Gateway or a route: its Services, parent Gateways and TLS Secrets. */
   readonly backends?: readonly BackendView[];
   readonly gateways?: readonly NamespacedName[];
+  /** For a route: the Gateways that refuse it or its backends, with the reason in its status. */
+  readonly refusals?: readonly { readonly gateway: string; readonly reason: string }[];
   readonly needs?: readonly Requirement[];
   /** Set for Karmada's Cluster. */
   readonly member?: MemberState;

@@ -3,6 +3,7 @@ import { messages } from '../../src/app/locales/en/application.ts';
 import { buildGraph } from '../../src/scene/application/build-graph.ts';
 import { problemLines } from '../../src/scene/application/facts.ts';
 import type { ApplicationGraph } from '../../src/scene/application/graph.ts';
+import { layOut } from '../../src/scene/application/layout.ts';
 import { outlineOf } from '../../src/scene/application/outline.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import { ApplicationCluster } from './cluster.ts';
@@ -210,6 +211,35 @@ it("keeps a StatefulSet's claim beside it while the Pod is gone", () => {
   );
   expect(edgesOf(cluster.graph())).toContain('StatefulSet/web > PersistentVolumeClaim/www-web-0');
   expect([...cluster.model.pods.values()].map(({ name }) => name)).not.toContain('web-0');
+});
+
+it("names a route's Gateway in another namespace, and why it refuses the route", () => {
+  const parentRef = { name: 'edge', namespace: 'default' };
+  const conditions = [{ type: 'Accepted', status: 'False', reason: 'NotAllowedByListeners' }];
+  cluster.apply(
+    JSON.stringify({
+      apiVersion: 'gateway.networking.k8s.io/v1',
+      kind: 'HTTPRoute',
+      metadata: { name: 'blog', namespace: 'other' },
+      spec: { parentRefs: [parentRef] },
+      status: { parents: [{ parentRef, conditions }] },
+    }),
+  );
+  const { glyphs } = layOut(cluster.graph(), {
+    width: 1006,
+    height: 312,
+    fontSize: 11,
+    isDetailed: false,
+    messages,
+  });
+  const key = cluster.keyOf('HTTPRoute/blog');
+  expect(glyphs.find((glyph) => glyph.key === key)?.spans.map(({ text }) => text)).toEqual([
+    'HTTPRoute',
+    'blog',
+    '← Gateway default/edge',
+    'Gateway edge reports',
+    'NotAllowedByListeners',
+  ]);
 });
 
 it('resolves references within one cluster', () => {

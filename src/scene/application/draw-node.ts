@@ -1,4 +1,5 @@
 /** Draws one node of the graph at a level of detail. */
+import type { NamespacedName } from '../../worker/protocol.ts';
 import { wrapWords } from '../text.ts';
 import type { DrawingContext } from './detail.ts';
 import { drawBarePod } from './draw-pods.ts';
@@ -39,6 +40,17 @@ function remarkOf(node: GraphNode, { hasFacts }: DrawingContext): Span {
   return span('fact', hasFacts ? '' : brief.join(' '));
 }
 
+/** Names a route's Gateways and Services in other namespaces, which have no lasting line. */
+function remoteReferences({ card, namespace }: GraphNode): string[] {
+  const named = (arrow: string, ends: readonly NamespacedName[] = []): string[] =>
+    ends
+      .filter((end) => end.namespace !== namespace)
+      .map((end) => `${arrow} ${end.namespace}/${end.name}`);
+  return [
+    ...new Set([...named('← Gateway', card?.gateways), ...named('→ Service', card?.backends)]),
+  ];
+}
+
 export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
   if (node.pod) return drawBarePod(node, node.pod, context);
   if (node.column === COLUMN.workload) return drawWorkload(node, context);
@@ -74,6 +86,7 @@ export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
     ...(hasFacts && service ? [[...heading, name]] : [heading, [name]]),
     ...(hasFacts ? facts() : []),
     ...(context.hasSelectors && selector.length > 0 ? [selector] : []),
+    ...limited(remoteReferences(node)).map((line) => [span('kind', shorten(line, 44))]),
     ...problems.map((line) => [span('problem', line)]),
   ];
   const corner = { x: 10, y: rows.length > 2 ? 6 : 3 };

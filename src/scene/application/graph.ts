@@ -16,7 +16,14 @@ export const COLUMN = {
 
 /** A broken reference, with the values of both sides. */
 export interface Problem {
-  readonly type: 'selector' | 'missing' | 'key' | 'servicePort' | 'targetPort' | 'portName';
+  readonly type:
+    | 'selector'
+    | 'missing'
+    | 'key'
+    | 'servicePort'
+    | 'targetPort'
+    | 'portName'
+    | 'refused';
   readonly wanted: string;
   /** Empty if the other side has nothing to compare. */
   readonly found: string;

@@ -149,8 +149,16 @@ export class Links {
 
   #linkCard(node: GraphNode, card: CardView): void {
     const { cluster } = node;
-    for (const { namespace, name } of card.gateways ?? [])
-      this.#link(this.#require({ cluster, namespace }, 'Gateway', name, COLUMN.gateway), node);
+    for (const { namespace, name } of card.gateways ?? []) {
+      const problems = (card.refusals ?? [])
+        .filter(({ gateway }) => gateway === name)
+        .map(({ reason }): Problem => ({ type: 'refused', wanted: name, found: reason }));
+      this.#link(
+        this.#require({ cluster, namespace }, 'Gateway', name, COLUMN.gateway),
+        node,
+        this.#report(node, problems),
+      );
+    }
     for (const backend of card.backends ?? []) {
       const target = this.#require(
         { ...backend, cluster },

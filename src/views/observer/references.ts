@@ -61,15 +61,19 @@ export function namedPortsOf(pod: Pod): Pick<PodView, 'namedPorts'> {
   return { namedPorts: named.map(({ name = '', containerPort: port }) => ({ name, port })) };
 }
 
-type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs'>;
+type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs' | 'refusals'>;
 
 /** Returns the references of an Ingress, a Gateway or a route. Other objects have none. */
 export function routingOf(object: ApiObject): Routing {
   const { apiVersion, kind, metadata } = object;
   if (kind === 'Ingress' && apiVersion.startsWith('networking.k8s.io/'))
     return ingressRouting(object as Ingress);
-  if (!apiVersion.startsWith('gateway.networking.k8s.io/')) return {};
-  return gatewayRouting((object as { spec?: unknown }).spec, metadata.namespace ?? '');
+  if (!apiVersion.startsWith('gateway.networking.k8s.io/') || !/^Gateway$|Route$/.test(kind))
+    return {};
+  return {
+    ...gatewayRouting(fieldOf(object, 'spec'), metadata.namespace ?? ''),
+    refusals: refusalsIn(fieldOf(object, 'status')),
+  };
 }
 
 function ingressRouting({ spec, metadata: { namespace = '' } }: Ingress): Routing {
@@ -92,6 +96,17 @@ const fieldOf = (value: unknown, name: string): unknown =>
 const listOf = (value: unknown, name: string): unknown[] => [fieldOf(value, name) ?? []].flat();
 const textOr = (value: unknown, fallback: string): string =>
   typeof value === 'string' ? value : fallback;
+
+const refusalsIn = (status: unknown): NonNullable<CardView['refusals']> =>
+  listOf(status, 'parents').flatMap((parent) =>
+    listOf(parent, 'conditions')
+      .map((condition) => textOr(fieldOf(condition, 'reason'), ''))
+      .filter((reason) => /^(NotAllowedByListeners|NoMatching\w+|RefNotPermitted)$/.test(reason))
+      .map((reason) => ({
+        reason,
+        gateway: textOr(fieldOf(fieldOf(parent, 'parentRef'), 'name'), ''),
+      })),
+  );
 
 function gatewayRouting(spec: unknown, namespace: string): Routing {
   const referencesIn = (

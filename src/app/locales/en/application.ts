@@ -18,6 +18,7 @@ const picture: ApplicationMessages = {
       `Selector needs ${wanted}`,
       found ? `Pods have ${found}` : 'No Pod matches',
     ],
+    refused: (gateway, reason) => [`Gateway ${gateway} reports`, reason],
     missing: () => ['Does not exist'],
     key: (wanted, found) => [
       `Pods need the key ${wanted}`,

@@ -17,6 +17,7 @@ export const messages: typeof english = {
       `选择算符要求 ${wanted}`,
       found ? `Pod 的标签是 ${found}` : '没有匹配的 Pod',
     ],
+    refused: (gateway, reason) => [`Gateway ${gateway} 报告`, reason],
     missing: () => ['不存在'],
     key: (wanted, found) => [
       `Pod 需要键 ${wanted}`,

@@ -86,7 +86,7 @@
 >
   <g class="scaled" transform="scale({layout.scale})">
     {#each layout.sections as glyph (glyph.key)}{@render drawn(glyph)}{/each}
-    {#each layout.edges as { key, type, path, arrow, middle } (key)}
+    {#each layout.edges.filter(({ isRemote }) => !isRemote) as { key, type, path, arrow, middle } (key)}
       <g class="reference" data-type={type}>
         <path class="curve" d={path} />
         <path class="arrowhead" d={arrow} />
@@ -100,8 +100,8 @@
     {/each}
     {#each layout.glyphs as glyph (glyph.key)}{@render drawn(glyph)}{/each}
     <g class="highlights">
-      {#each layout.edges as { key, type, path, from, to } (key)}
-        {#if type !== 'broken' && (from === pointed || to === pointed)}<path d={path} />{/if}
+      {#each layout.edges as { key, path, from, to } (key)}
+        {#if from === pointed || to === pointed}<path d={path} />{/if}
       {/each}
       {#each rings as { glyph, isChosen } (glyph.key)}
         <rect
