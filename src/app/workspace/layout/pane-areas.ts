@@ -4,7 +4,7 @@ import { type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.
 export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
 export type Pane = (typeof PANES)[number];
 
-/** What a phone shows below the main pane. */
+/** The pane below the main pane on a phone. */
 export type PhoneTab = 'panel' | 'console' | 'inspector';
 
 export interface Wishes {
