@@ -8,6 +8,7 @@ it.each([
   ['web.yaml', 'apiVersion: networking.k8s.io/v1 # see example.com/docs', 'manifest'],
   ['both.yaml', 'apiVersion: example.com/v1\n---\napiVersion: v1', 'manifest'],
   ['blog.yaml', 'apiVersion: example.com/v1\nkind: Site', 'yaml'],
+  ['route.yaml', 'apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute', 'yaml'],
   ['team.yaml', 'apiVersion: v1\nkind: Config\n', 'yaml'],
   ['production/kustomization.yaml', '', 'yaml'],
   ['shop/Chart.yaml', 'apiVersion: v2', 'yaml'],

@@ -7,8 +7,8 @@ const KUSTOMIZATION = /(^|\/)kustomization\.ya?ml$/;
 const CHART_FILE = /(^|\/)(Chart|([^/]*[.-])?values([.-][^/]*)?)\.ya?ml$/;
 const CHART_TEMPLATE = /(^|\/)templates\//;
 const KUBECONFIG = /^kind: Config\s*$/m;
-/** A built-in API group has no dot, or ends in `.k8s.io`. */
-const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\//;
+/** A built-in API group has no dot, or ends in `.k8s.io`. The Gateway API's is not built in. */
+const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\/|\bgateway\.networking\.k8s\.io\//;
 
 /** The schema would report errors in a correct kustomization, kubeconfig, chart or custom resource. */
 export function yamlFormatOf(path: string, text: string): Format {

@@ -88,6 +88,8 @@ const EDITOR_OPTIONS = {
   fontSize: 13,
   lineHeight: 18,
   scrollBeyondLastLine: false,
+  // The scrollbar shows that the file continues below.
+  scrollbar: { vertical: 'visible', horizontal: 'visible', horizontalScrollbarSize: 6 },
   renderLineHighlight: 'none',
   overviewRulerBorder: false,
   tabSize: 2,
