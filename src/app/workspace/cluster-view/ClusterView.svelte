@@ -292,8 +292,13 @@
   const isMark = (key: string | undefined): key is string =>
     key !== undefined && (frame?.places.has(key) === true || world.model.pods.has(key));
 
+  /** The first click may open the inspector, which moves the picture before the second. */
+  let firstClick: { readonly key: string | undefined } | undefined;
+
   function click(event: MouseEvent): void {
     hide();
+    if (event.detail > 1) return;
+    firstClick = { key: keyAt(event) };
     const note = (event.target as Element).closest('[data-folds]');
     if (note !== null) return world.toggleExpanded(note.getAttribute('data-folds') ?? '');
     const key = keyAt(event);
@@ -348,12 +353,18 @@
     if (isMark(key)) onmenu(key, { x: event.clientX, y: event.clientY });
   }
 
-  function doubleClick(event: MouseEvent): void {
-    const key = keyAt(event);
+  function doubleClick(): void {
+    if (firstClick === undefined) return;
+    const { key } = firstClick;
     if (isMark(key)) zoomTo(key);
     else showAll();
   }
 </script>
+
+<svelte:window
+  onclickcapture={({ detail }) => detail <= 1 && (firstClick = undefined)}
+  ondblclick={doubleClick}
+/>
 
 <section
   class="stage"
@@ -371,7 +382,6 @@
     class="picture"
     aria-hidden="true"
     onclick={click}
-    ondblclick={doubleClick}
     oncontextmenu={menu}
     onpointerdown={awaitLongPress}
     onpointermove={move}

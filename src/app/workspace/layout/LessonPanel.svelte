@@ -25,17 +25,6 @@
     if (new URLSearchParams(location.search).has('world')) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
-
-  let clicked: Element | null = null;
-  /** The second half of a double click must not press the button that replaced the first one. */
-  function guard(event: MouseEvent): void {
-    const control = (event.target as Element).closest('button, a');
-    if (event.detail <= 1) clicked = control;
-    else if (control !== null && control !== clicked) {
-      event.preventDefault();
-      event.stopPropagation();
-    }
-  }
 </script>
 
 {#snippet preview()}
@@ -43,7 +32,7 @@
   {#if id !== undefined}<LessonPreview {id} />{/if}
 {/snippet}
 
-<section class="reader" aria-label={i18n.current.reader} onclickcapture={guard}>
+<section class="reader" aria-label={i18n.current.reader}>
   <button
     class="button fold"
     aria-label={i18n.current.readerFold}

@@ -10,6 +10,17 @@
   let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar', Snippet>> = $props();
 
   const { areas, sizes } = $derived(panes.layout);
+
+  let clicked: Element | null = null;
+  /** The second half of a double click must not press a button that the first half brought there. */
+  function guard(event: MouseEvent): void {
+    const control = (event.target as Element).closest('button, a');
+    if (event.detail <= 1) clicked = control;
+    else if (control !== null && control !== clicked) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }
 </script>
 
 {#snippet place(pane: Pane)}
@@ -24,6 +35,7 @@
 
 <div
   class="page"
+  onclickcapture={guard}
   class:presenting={panes.isPresenting}
   class:lesson={panes.hasPanel && world.lessonId !== undefined}
   class:tall={!isNarrow()}
