@@ -204,6 +204,7 @@
     font-size: 11px;
     line-height: 13px;
     letter-spacing: -0.025em;
+    text-rendering: geometricPrecision;
     text-overflow: ellipsis;
     white-space: nowrap;
     pointer-events: none;
