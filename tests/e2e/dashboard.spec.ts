@@ -43,11 +43,11 @@ test('a token from the console signs in to the Dashboard, where a form scales a 
   const scale = frame.getByRole('link', { name: 'Scale web', exact: true });
   await advanceUntil(page, scale);
   await expect(page.getByTitle('Answered by the Pod')).toContainText('kubernetes-dashboard-');
-  await expectShownWhole(frame.locator('html'));
+  await expectShownWhole(page.locator('.browser iframe'));
   await scale.click();
   const replicas = frame.getByLabel('Desired replicas');
   await advanceUntil(page, replicas);
-  await expectShownWhole(frame.locator('html'));
+  await expectShownWhole(page.locator('.browser iframe'));
   await replicas.fill('2');
   await frame.getByRole('button', { name: 'Scale' }).click();
   await tab('Nodes');

@@ -15,7 +15,9 @@ test("a build's layers appear in the lesson's diagram, and Undo removes them", a
   );
   await expectShownWhole(diagram.locator('.viewport'));
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
-  await expect(page.locator('#pane-editor')).toBeVisible();
+  await expect
+    .poll(async () => (await page.locator('.diagram').boundingBox())?.width)
+    .toBeLessThan(700);
   await expectShownWhole(diagram.locator('.viewport'));
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(diagram).toContainText('No image has been built yet');

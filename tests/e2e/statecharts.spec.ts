@@ -39,6 +39,8 @@ test('a lesson shows the tallest chart whole, also beside the editor', async ({ 
   await expect(viewport.locator('[data-state=answered]')).toBeInViewport({ ratio: 1 });
   await expectShownWhole(viewport);
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
-  await expect(page.locator('#pane-editor')).toBeVisible();
+  await expect
+    .poll(async () => (await page.locator('.diagram').boundingBox())?.width)
+    .toBeLessThan(700);
   await expectShownWhole(viewport);
 });
