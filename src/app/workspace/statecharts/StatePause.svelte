@@ -2,7 +2,7 @@
   /** In the timeline: says on which state playback has paused, and opens that chart. */
   import { untrack } from 'svelte';
   import type { StateHit } from '../../../worker/protocol.ts';
-  import { choices } from '../diagrams/choices.svelte.ts';
+  import { panes } from '../layout/panes.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { disarm } from './breakpoints.ts';
@@ -35,8 +35,7 @@
     });
     chartChoices.requested = selected;
     world.selected = selected;
-    if (selected === undefined && world.lesson)
-      choices.isOpen[`${world.lesson.id}/${world.lesson.step}`] = true;
+    if (selected === undefined && world.lesson) panes.show('diagram');
   }
 
   $effect(() => {
