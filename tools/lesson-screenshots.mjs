@@ -1,5 +1,5 @@
 /**
- * Plays lessons in the page with their first solution, and saves a screenshot of each solved step
+ * Plays lessons in the page with one of their solutions, and saves a screenshot of each solved step
  * as `ID-N.png`, and each lesson's panes and texts as `ID.txt`. Without ids, it plays all lessons
  * and demos. It continues after a failure, and lists the failures at the end.
  */

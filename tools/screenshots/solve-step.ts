@@ -1,4 +1,4 @@
-/** Solves a step in the page with the lesson's first solution. */
+/** Solves a step in the page as a learner who follows its text would. */
 import { actionText, type LearnerAction } from '../../src/lesson/course.ts';
 import type { Step } from '../../src/lesson/lesson.ts';
 import { type LessonSource, namesIn, withNames } from '../../src/lesson/read/index.ts';
@@ -11,13 +11,33 @@ import type { HeldPage } from './held-page.ts';
 /** Simulated ms for reading a task. */
 const readingMs = 5_000;
 const terminal = 'console';
+const onlyReads =
+  /^(?!.*( -[wfX]\b|--watch|>|\b[A-Z]{3,}\b))(kubectl (get|describe|logs|top|auth|explain) |(kubectl exec .* -- )?(cat|ls|curl|wget|nslookup) )/;
+
+const taskCommands = ({ words }: LessonSource, step: string): string[] =>
+  (words.en.steps[step]?.task ?? []).flatMap((block) => ('command' in block ? block.command : []));
+
+const includes = (actions: readonly LearnerAction[], command: string): boolean =>
+  actions.some((action) => actionText(action).includes(command));
+
+type Solution = LessonSource['proofs']['solutions'][string];
+
+/** Returns the solution that has the most of the tasks' commands. */
+function closestSolution(source: LessonSource): Solution {
+  const count = (solution: Solution): number =>
+    Object.entries(solution).flatMap(([step, actions]) =>
+      taskCommands(source, step).filter((command) => includes(actions, command)),
+    ).length;
+  return Object.values(source.proofs.solutions).toSorted((a, b) => count(b) - count(a))[0] ?? {};
+}
 
 /** Begins a step, guesses the first option, and acts. Resolves when the explanation is due. */
 export async function solveStep(
   page: HeldPage,
-  { lesson, proofs }: LessonSource,
+  source: LessonSource,
   { id, predict, open }: Step,
 ): Promise<void> {
+  const { lesson, proofs } = source;
   if (page.status.lesson?.step !== id) await page.move({ do: 'begin', step: id });
   if (predict !== undefined) {
     const [option = ''] = Object.keys(predict.options);
@@ -26,8 +46,8 @@ export async function solveStep(
   await page.advance(readingMs);
   if (lesson.kind === 'sandbox') return;
   await page.advanceUntil('the step to begin', (status) => status.lesson?.step === id);
-  const [solution] = Object.values(proofs.solutions);
-  for (const action of solution?.[id] ?? []) await perform(page, action);
+  const actions = closestSolution(source)[id] ?? [];
+  for (const action of actions) await perform(page, action);
   await page.advanceUntil(
     'the goals',
     (status) => status.lesson?.steps.find((step) => step.id === id)?.solvedAt !== undefined,
@@ -38,6 +58,13 @@ export async function solveStep(
       'the outcome of the guess',
       (status) => status.lesson?.prediction?.outcome !== undefined,
     );
+  }
+  // Solutions often leave out the task's last commands, which only show the result.
+  const commands = taskCommands(source, id);
+  const last = commands.findLastIndex((each) => !onlyReads.test(each) || includes(actions, each));
+  for (const command of commands.slice(last + 1)) {
+    const text = fillNames(page, command);
+    if (namesIn(text).length === 0) await runCommand(page, text);
   }
   if (open !== undefined) await page.waitForEditor();
 }
