@@ -126,8 +126,11 @@ class SchemaWriter {
   }
 }
 
-const extras = ({ values, preset }: Schema): JsonObject => ({
-  ...(values === undefined ? {} : { enum: values }),
+/** A hostPath's type may also be empty, which is its default. */
+const extras = ({ values, preset, goType }: Schema): JsonObject => ({
+  ...(values === undefined
+    ? {}
+    : { enum: goType === 'v1.HostPathType' ? [...values, ''] : values }),
   ...(preset === undefined || isEmptyObject(preset) ? {} : { default: preset }),
 });
 

@@ -3,6 +3,7 @@
   import './lesson.css';
   import { untrack } from 'svelte';
   import type { Action } from '../../state/actions.ts';
+  import { quotedTerms } from './quoted-terms.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -59,7 +60,11 @@
     if (file === undefined) return undefined;
     void stepId;
     untrack(() =>
-      onact({ id: 'lesson', text: file, editor: { path: file, staysHidden: isNarrow() } }),
+      onact({
+        id: 'lesson',
+        text: file,
+        editor: { path: file, terms: step && quotedTerms(step), staysHidden: isNarrow() },
+      }),
     );
     return () => {
       if (!settings.isReaderFolded) onact({ id: 'lesson', text: '', editor: 'close' });

@@ -50,7 +50,7 @@
   let isApplying = $state(false);
   /** Whether the file is a script or notes. Notepad saves a manifest as `web.yaml.txt`. */
   const isOtherText = $derived(
-    /\.(sh|bash|py|js|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
+    /\.(sh|bash|py|js|ts|go|mod|java|rb|rs|php|c|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
       files.path,
     ) && !/\.(ya?ml|json)\.txt$/i.test(files.path),
   );
@@ -60,7 +60,9 @@
   let wantsFocus = $state(false);
   /** Counts the files that were asked for by name. */
   let opened = 0;
-  let requested: string | undefined;
+  let requested: { path: string; lesson: string | undefined } | undefined;
+  /** The terms to scroll to, as soon as their file is in view. */
+  let subject = $state.raw<EditorRequest | undefined>();
 
   const isReady = $derived(isLoaded && (editor !== undefined || hasFailed));
   const key = $derived(files.key);
@@ -111,7 +113,8 @@
     if (!isReady) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
-      const isKept = before !== opened || (isVisible && requested === files.path);
+      const isRequested = requested?.path === files.path && requested.lesson === world.lessonId;
+      const isKept = before !== opened || (isVisible && isRequested);
       if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
     });
   });
@@ -119,8 +122,8 @@
   $effect(() => {
     if (!isReady || request === undefined) return;
     const { path, text: draft, takesFocus } = request;
+    if (request.terms !== undefined) subject = request;
     request = undefined;
-    requested = path ?? requested;
     if (path !== undefined) untrack(() => open(path, draft));
     if (takesFocus) focus();
   });
@@ -156,6 +159,13 @@
     }
   });
 
+  $effect(() => {
+    if (!isVisible || isEditing || text === undefined || subject?.path !== files.path) return;
+    const { terms = [] } = subject;
+    subject = undefined;
+    void tick().then(() => editor?.scrollToTerms(terms));
+  });
+
   // After `kubectl edit`, typing goes into the file, as in a terminal's editor.
   $effect(() => {
     if (isReady && isEditing) focus();
@@ -172,6 +182,7 @@
 
   function open(path: string, draft?: string): void {
     opened += 1;
+    requested = { path, lesson: world.lessonId };
     files.path = path;
     if (draft !== undefined) files.write(draft, path);
     void files.list();
@@ -265,6 +276,7 @@
       {:else}
         <select
           aria-label={i18n.current.file}
+          title={files.path}
           value={files.path}
           onchange={(event) => open(event.currentTarget.value)}
           onfocus={() => void files.list()}
@@ -370,7 +382,7 @@
     align-items: center;
     flex: none;
     flex-wrap: wrap;
-    padding: 3px 4px 3px 6px;
+    padding: 1px 4px 1px 6px;
     border-bottom: 1px solid var(--hairline);
     background: var(--paper);
   }
@@ -397,6 +409,7 @@
     padding-inline: 6px;
   }
   .row .strong {
+    height: 26px;
     padding-inline: 9px;
   }
   .apply :global(svg) {
@@ -408,13 +421,13 @@
   }
   .empty {
     position: absolute;
-    inset: 4px 12px auto 50px;
+    inset: 0 12px auto 50px;
     margin: 0;
     color: var(--quiet);
     font: 13px/18px var(--mono);
     pointer-events: none;
   }
-  /* The switch above the editor closes it too. */
+  /* The switch above the editor closes it too, and the file's name needs the room. */
   @media (max-width: 1279px) {
     .close,
     .apply :global(svg) {

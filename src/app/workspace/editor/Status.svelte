@@ -81,9 +81,9 @@
     padding: 2px 14px;
     color: var(--failed);
     text-align: left;
+    max-height: 38px;
+    line-height: 18px;
     overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .slip:hover {
     text-decoration: underline;

@@ -9,6 +9,7 @@ it.each([
   ['both.yaml', 'apiVersion: example.com/v1\n---\napiVersion: v1', 'manifest'],
   ['blog.yaml', 'apiVersion: example.com/v1\nkind: Site', 'yaml'],
   ['route.yaml', 'apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute', 'yaml'],
+  ['bind.yaml', 'apiVersion: v1\nkind: Binding', 'yaml'],
   ['team.yaml', 'apiVersion: v1\nkind: Config\n', 'yaml'],
   ['production/kustomization.yaml', '', 'yaml'],
   ['shop/Chart.yaml', 'apiVersion: v2', 'yaml'],

@@ -6,7 +6,9 @@ export type Format = 'manifest' | 'yaml' | 'plaintext';
 const KUSTOMIZATION = /(^|\/)kustomization\.ya?ml$/;
 const CHART_FILE = /(^|\/)(Chart|([^/]*[.-])?values([.-][^/]*)?)\.ya?ml$/;
 const CHART_TEMPLATE = /(^|\/)templates\//;
-const KUBECONFIG = /^kind: Config\s*$/m;
+/** Kinds that the API server does not store, so that the schema lacks them. */
+const UNSTORED_KIND =
+  /^kind: (Config|Binding|Eviction|\w+Review|(Init|Join|Cluster|Kube\w+|Encryption)Configuration)\s*$/m;
 /** A built-in API group has no dot, or ends in `.k8s.io`. The Gateway API's is not built in. */
 const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\/|\bgateway\.networking\.k8s\.io\//;
 
@@ -16,5 +18,5 @@ export function yamlFormatOf(path: string, text: string): Format {
   if (CHART_FILE.test(path) && !/^kind:/m.test(text)) return 'yaml';
   const versions = text.match(/^apiVersion:[ \t]*\S+/gm);
   const isCustom = versions?.every((version) => CUSTOM_GROUP.test(version)) === true;
-  return isCustom || KUSTOMIZATION.test(path) || KUBECONFIG.test(text) ? 'yaml' : 'manifest';
+  return isCustom || KUSTOMIZATION.test(path) || UNSTORED_KIND.test(text) ? 'yaml' : 'manifest';
 }

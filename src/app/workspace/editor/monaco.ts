@@ -7,6 +7,7 @@ import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import YamlWorker from './yaml.worker.ts?worker';
 import type { Format } from './format.ts';
 import { labelLines } from './label-lines.ts';
+import { firstChangedLine, firstLineFor } from './subject-lines.ts';
 
 self.MonacoEnvironment = {
   getWorker: (_moduleId: string, label: string) =>
@@ -69,13 +70,14 @@ export interface Diagnostic {
 }
 
 export interface ManifestEditor {
-  /** Shows a text. Each key has its own undo history, and keeps the format that it first had. */
+  /** Shows a text. Each key has its own undo history. */
   open(key: string, text: string, isReadOnly: boolean, format: Format): void;
   readonly text: string;
   compare(before: string, after: string): void;
   leaveComparison(): void;
   restyle(): void;
   focus(): void;
+  scrollToTerms(terms: readonly string[]): void;
   /** Moves the cursor to an error. */
   goTo(diagnostic: Diagnostic): void;
   dispose(): void;
@@ -89,7 +91,7 @@ const EDITOR_OPTIONS = {
   lineHeight: 18,
   scrollBeyondLastLine: false,
   // The scrollbar shows that the file continues below.
-  scrollbar: { vertical: 'visible', horizontal: 'visible', horizontalScrollbarSize: 6 },
+  scrollbar: { vertical: 'visible', verticalScrollbarSize: 10 },
   renderLineHighlight: 'none',
   overviewRulerBorder: false,
   tabSize: 2,
@@ -100,7 +102,9 @@ const EDITOR_OPTIONS = {
   renderFinalNewline: 'on',
   stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
-  padding: { top: 4, bottom: 4 },
+  padding: { top: 0, bottom: 0 },
+  wordWrap: 'on',
+  wrappingIndent: 'deepIndent',
   quickSuggestions: { other: true, comments: false, strings: true },
   // No suggestion is preselected, so Enter always inserts a new line.
   suggest: { selectionMode: 'never' },
@@ -117,6 +121,7 @@ export function createManifestEditor(
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
   let isLoading = false;
+  let hasSchema = true;
   const models = new Map<string, monaco.editor.ITextModel>();
   const flags = editor.createDecorationsCollection();
   const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
@@ -129,7 +134,11 @@ export function createManifestEditor(
     colour();
     reportDiagnostic();
   });
-  const markerListener = monaco.editor.onDidChangeMarkers(reportDiagnostic);
+  const markerListener = monaco.editor.onDidChangeMarkers(() => {
+    // Monaco does not draw a change that is made during this event.
+    if (!hasSchema) queueMicrotask(() => removeSchemaMarkers(editor.getModel()));
+    reportDiagnostic();
+  });
 
   function leaveComparison(): void {
     const pair = diffEditor?.getModel();
@@ -146,13 +155,21 @@ export function createManifestEditor(
       const model = models.get(next) ?? monaco.editor.createModel(text, language, uri);
       models.set(next, model);
       path = next;
-      if (model.getValue() !== text) {
+      hasSchema = format === 'manifest';
+      const before = model.getValue();
+      if (before !== text) {
         // As an edit, so that Ctrl+Z brings back the text before it.
         isLoading = true;
         model.pushStackElement();
         model.pushEditOperations(null, [{ range: model.getFullModelRange(), text }], () => null);
         model.pushStackElement();
         isLoading = false;
+        monaco.editor.setModelMarkers(model, 'yaml', []);
+        if (editor.getModel() === model)
+          editor.revealLineInCenterIfOutsideViewport(
+            firstChangedLine(before, text),
+            monaco.editor.ScrollType.Immediate,
+          );
       }
       if (editor.getModel() === model) return;
       editor.setModel(model);
@@ -178,6 +195,12 @@ export function createManifestEditor(
     leaveComparison,
     restyle: () => restyle(host),
     focus: () => editor.focus(),
+    scrollToTerms(terms) {
+      editor.layout();
+      const rows = Math.floor(editor.getLayoutInfo().height / EDITOR_OPTIONS.lineHeight);
+      const lineNumber = firstLineFor(editor.getValue(), terms, rows);
+      editor.setScrollTop(editor.getTopForLineNumber(lineNumber));
+    },
     goTo({ line, column }) {
       editor.setPosition({ lineNumber: line, column });
       editor.revealLineInCenterIfOutsideViewport(line);
@@ -190,6 +213,14 @@ export function createManifestEditor(
       for (const model of models.values()) model.dispose();
     },
   };
+}
+
+/** A model keeps its schema for life, but an empty file may become a custom resource. */
+function removeSchemaMarkers(model: monaco.editor.ITextModel | null): void {
+  if (model === null) return;
+  const all = monaco.editor.getModelMarkers({ owner: 'yaml', resource: model.uri });
+  const kept = all.filter(({ source = '' }) => !source.startsWith('yaml-schema'));
+  if (kept.length < all.length) monaco.editor.setModelMarkers(model, 'yaml', kept);
 }
 
 /** Returns the most severe diagnostic, and among those the first in the file. */

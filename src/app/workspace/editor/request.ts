@@ -4,6 +4,8 @@ export interface EditorRequest {
   readonly path?: string;
   /** Becomes the file's draft. */
   readonly text?: string;
+  /** The editor scrolls to the lines that have these terms. */
+  readonly terms?: readonly string[] | undefined;
   readonly takesFocus?: boolean;
   /** Only chooses the file, for when the editor is next shown. */
   readonly staysHidden?: boolean;

@@ -147,7 +147,8 @@ class Panes {
   }
 
   openEditor(asked: EditorRequest): void {
-    this.editorRequest = asked.path === undefined ? { ...this.editorRequest, ...asked } : asked;
+    const isSameFile = asked.path === undefined || asked.path === this.editorRequest?.path;
+    this.editorRequest = isSameFile ? { ...this.editorRequest, ...asked } : asked;
     if (asked.staysHidden === true) return;
     this.isEditorOpen = true;
     this.reveal('editor');
