@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The playback bar: play, step, speed, the clock, the narration and the timeline's track. */
-  import type { Breakpoint, Pace } from '../../../worker/protocol.ts';
+  import type { Breakpoint } from '../../../worker/protocol.ts';
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
@@ -9,6 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
+  import { listPaces } from './paces.ts';
 
   let { isPresenting = false }: { isPresenting?: boolean } = $props();
 
@@ -16,7 +17,6 @@
   const COMPACT = 900;
   /** Below this width, the rarer buttons show only while the narration's list is open. */
   const SMALL = 620;
-  const PACES: readonly Pace[] = ['explain', 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
   const BREAKS: readonly (readonly [Breakpoint, keyof PageMessages])[] = [
     ['pod-failed', 'breakPodFailed'],
     ['pod-ready', 'breakPodReady'],
@@ -31,7 +31,7 @@
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
   // Others share a served world's present, so explain speed is offered only in its past.
-  const paces = $derived(world.playback.isServed && !isBehind ? PACES.slice(1) : PACES);
+  const paces = $derived(listPaces(world.playback.pace, !world.playback.isServed || isBehind));
 
   /** Whether the actual speed differs from the selected one. */
   const isPaced = $derived(
@@ -324,9 +324,12 @@
     display: none;
   }
   @media (max-width: 640px) {
+    /* The height must not depend on the measured width: that would be a ResizeObserver loop. */
+    .timeline:not(.projected) .playback {
+      height: 56px;
+    }
     .small .playback {
       --lines: 3;
-      height: 56px;
       padding-left: 2px;
     }
     .small .narration {

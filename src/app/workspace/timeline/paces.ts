@@ -1,0 +1,15 @@
+/** The choices of the speed menu. */
+import type { Pace } from '../../../worker/protocol.ts';
+
+const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 100, 1000];
+
+/** Returns the choices in order. They include the current pace, which a lesson may set freely. */
+export function listPaces(current: Pace, canExplain: boolean): Pace[] {
+  if (current === 'explain') return [current, ...SPEEDS];
+  const speeds = [
+    ...SPEEDS.filter((speed) => speed < current),
+    current,
+    ...SPEEDS.filter((speed) => speed > current),
+  ];
+  return canExplain ? ['explain', ...speeds] : speeds;
+}
