@@ -95,6 +95,7 @@
     position: absolute;
     inset: 4px 2px 0 12px;
     overflow: hidden;
+    font-variant-ligatures: none;
     /* For screen readers xterm measures each line that it writes. This limits the layout work. */
     contain: strict;
   }

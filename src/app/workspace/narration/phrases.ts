@@ -51,7 +51,8 @@ const MAX_NAME_LENGTH = 22;
 
 /** Returns a name as the cluster view shows it: only the suffix for a generated Pod name. */
 export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
-  if (kind !== 'Pod' || isGenerated !== true) return shortName(name);
+  // A StatefulSet's Pods also have a `generateName`, but end in an ordinal.
+  if (kind !== 'Pod' || isGenerated !== true || /-\d{1,4}$/.test(name)) return shortName(name);
   return `…${name.slice(name.lastIndexOf('-') + 1)}`;
 }
 
