@@ -20,7 +20,13 @@
    * The fault as it was run. Its placeholder may now name another machine, such as a new leader.
    */
   let done = $state<string>();
-  const filled = $derived((isOff ? done : undefined) ?? lesson.fillNames(fault));
+  /** The fault as it was offered before any goal was met. The learner may run it in another way. */
+  let offered = $state<string>();
+  $effect(() => {
+    if (look === 'over' || lesson.isMissing(fault)) return;
+    if (!lesson.goals.some(({ isMet }) => isMet)) offered = lesson.fillNames(fault);
+  });
+  const filled = $derived((isOff ? (done ?? offered) : undefined) ?? lesson.fillNames(fault));
 
   /** The fault's label, as in the context menu, and its target. */
   const text = $derived.by(() => {
