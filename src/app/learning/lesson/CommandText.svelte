@@ -3,6 +3,7 @@
   import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { lesson } from './lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';
+  import WrappedCode from './WrappedCode.svelte';
 
   let { command }: { command: string } = $props();
 
@@ -19,9 +20,9 @@
   {#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
       class:whole={isWhole(word)}
     >
-      {#each word as { text, hue }, index (index)}{#if hue === undefined}{text}{:else}<b
-            style:color="var(--hue-{hue})"
-          >
+      {#each word as { text, hue }, index (index)}{#if hue === undefined}{#if isWhole(word)}{text}{:else}<WrappedCode
+              {text}
+            />{/if}{:else}<b style:color="var(--hue-{hue})">
             {text}
           </b>{/if}{/each}
     </span>{/each}

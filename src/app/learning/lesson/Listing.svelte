@@ -2,6 +2,7 @@
   /** Code that is shown and is not a button: YAML, sample output, or the form of a command. */
   import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { highlight, type Token } from './highlight.ts';
+  import WrappedCode from './WrappedCode.svelte';
 
   let { listing, language }: { listing: string; language: 'yaml' | 'sh' | 'text' } = $props();
 
@@ -25,12 +26,12 @@
   {@attach pointInText('code')}
 >
   {#each lines as tokens, number (number)}
-    <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch">
+    <code style:--indent="{(tokens[0]?.text.search(/[^\s-]|-\S|$/) ?? 0) + 2}ch">
       {#each tokens as token, index (index)}{gapBefore(token)}<span
           class={token.kind}
           style:color={token.hue === undefined ? undefined : `var(--hue-${token.hue})`}
         >
-          {textOf(token)}
+          {#if isTable}{token.text}{:else}<WrappedCode text={textOf(token)} />{/if}
         </span>{/each}
     </code>
   {/each}

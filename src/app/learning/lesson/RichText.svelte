@@ -4,8 +4,10 @@
   import type { Span } from '../../../worker/protocol.ts';
   import { hueOf } from '../../../scene/text.ts';
   import { pointInText } from '../../workspace/pointing/point-in-text.ts';
+  import { LONGEST_WHOLE } from './code-breaks.ts';
   import { lesson } from './lesson.svelte.ts';
   import Term from './Term.svelte';
+  import WrappedCode from './WrappedCode.svelte';
 
   let {
     spans,
@@ -15,9 +17,6 @@
     /** Inside a button or a label, terms and links are plain text. */
     isInControl?: boolean;
   } = $props();
-
-  /** Code up to this length is not broken at its hyphens. */
-  const LONGEST_WHOLE = 20;
 
   /** In plain prose, only a word such as `worker-1` is taken for a name; `web` may be just a word. */
   const HYPHENATED = /\b([a-z\d]+(?:-[a-z\d]+)+)/;
@@ -45,7 +44,7 @@
       {@attach point}
       class:whole={text.length <= LONGEST_WHOLE}
     >
-      {text}
+      <WrappedCode {text} />
     </code>{:else if 'label' in span}<span
       class="label"
       {@attach point}
