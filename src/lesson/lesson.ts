@@ -102,6 +102,8 @@ export interface Step extends Permissions {
   readonly diagram?: StepDiagram;
   /** The main pane that opens when the step begins. Defaults to `nodes`. */
   readonly pane?: LessonPane;
+  /** The names of system workloads that the views draw like the learner's own. */
+  readonly reveal?: readonly string[];
 }
 
 /** The main panes that a step can open. */

@@ -5,7 +5,7 @@ import { type Box, centreOf } from './geometry.ts';
 import { highlightedPods, isLabelKey } from './highlight.ts';
 import { occupancyOf, placeMachineContents, withFooters } from './machine-contents.ts';
 import { controlPlaneLinks, podsByRelation, relationLines } from './lines.ts';
-import type { SceneModel } from './model.ts';
+import { isRevealed, type SceneModel } from './model.ts';
 import { placeOwnerArea } from './owner-area.ts';
 import type { MachineBox } from './machine-boxes.ts';
 import { familiesOf } from './pack.ts';
@@ -26,7 +26,9 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
   const versions = versionsOf(items);
   const occupancy = occupancyOf(model, viewState, podFaces(model, versions, messages.standIn));
   const waiting = familiesOf(
-    [...model.pods.values()].filter((pod) => pod.node === undefined && !isSystem(pod.namespace)),
+    [...model.pods.values()].filter(
+      (pod) => pod.node === undefined && (!isSystem(pod.namespace) || isRevealed(model, pod)),
+    ),
   ).flat();
   const contents = {
     ...occupancy,
@@ -128,8 +130,9 @@ export function highlightOf(
 export function idleNodeCount(model: SceneModel): number | undefined {
   const { machines, pods, owners, services } = model;
   const isIdle =
-    [...pods.values(), ...owners.values()].every((each) => isSystem(each.namespace)) &&
-    ![...services.values()].some(isOwnService);
+    [...pods.values(), ...owners.values()].every(
+      (each) => isSystem(each.namespace) && !isRevealed(model, each),
+    ) && ![...services.values()].some(isOwnService);
   if (!isIdle || machines.size === 0) return undefined;
   const all = [...machines.values(), ...model.hollowNodes.values()];
   return all.filter(({ nodeStatus }) => nodeStatus !== undefined).length;

@@ -11,7 +11,7 @@ import type {
 } from './frame.ts';
 import { machineKey } from './frame.ts';
 import type { Box } from './geometry.ts';
-import type { SceneModel } from './model.ts';
+import { isRevealed, type SceneModel } from './model.ts';
 import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './components.ts';
 import { familiesOf, isTooMany, packDots, type PackedPods, packPods, smallWidth } from './pack.ts';
 import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
@@ -36,8 +36,6 @@ const PANEL = { width: 150, height: 58 };
 /** The reserved share of a machine is shown from this value on. */
 const FULL = 0.6;
 
-const isOwn = ({ namespace }: PodView): boolean => !isSystem(namespace);
-
 /** Whether a machine's daemons are not idle machinery: it runs Borg, or its kubelet has stopped. */
 const needsDaemons = ({ isOn, components }: MachineView): boolean =>
   isOn &&
@@ -50,6 +48,8 @@ export interface Occupancy {
   allOn(machine: string): readonly PodView[];
   /** Returns the user's Pods, and the system's if the machine is expanded. Siblings are together. */
   shownOn(machine: string): readonly PodView[];
+  /** Whether a Pod is drawn in full: it is the user's, or a lesson reveals it. */
+  readonly isOwn: (pod: PodView) => boolean;
   /** Whether siblings are so many that they are drawn as a group. */
   readonly isGrouped: (family: readonly PodView[]) => boolean;
   /** Whether the Pods are too many for all of them to have text. */
@@ -63,6 +63,7 @@ export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: 
   const workers = [...model.machines.values()].filter(({ role }) => role === 'worker').length;
   const isGrouped = (family: readonly PodView[]): boolean =>
     isTooMany(family, model.owners, workers);
+  const isOwn = (pod: PodView): boolean => !isSystem(pod.namespace) || isRevealed(model, pod);
   const shown = new Map<string, PodView[]>();
   let [isCrowd, count] = [false, 0];
   for (const [name, pods] of all) {
@@ -75,6 +76,7 @@ export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: 
   return {
     allOn: (name) => all.get(name) ?? [],
     shownOn: (name) => shown.get(name) ?? [],
+    isOwn,
     isGrouped,
     isCrowd,
     faceOf,
@@ -225,7 +227,9 @@ export function placeMachineContents(
         height: box.height - head - 6,
       };
       contents.machines.push(glyph);
-      contents.dots.push(...packDots(occupancy.allOn(machine.name), room, (pod) => !isOwn(pod)));
+      contents.dots.push(
+        ...packDots(occupancy.allOn(machine.name), room, (pod) => !occupancy.isOwn(pod)),
+      );
     }
   }
   return contents;
@@ -294,7 +298,7 @@ function fillFooter(
 ): number {
   const { machine, box, facts, reserved = [] } = glyph;
   const isOpen = viewState.expanded.has(machine.name);
-  const pods = occupancy.allOn(machine.name).filter((pod) => !isOwn(pod));
+  const pods = occupancy.allOn(machine.name).filter((pod) => !occupancy.isOwn(pod));
   const hasRow = footerHeight(glyph) > PLATE;
   const written = plateWidth(machine) + 8 + sansWidth([...facts, ...reserved.slice(-1)].join('  '));
   const beside = Math.min(box.width - written, DAEMONS_WIDTH + 16 + 15 * pods.length);

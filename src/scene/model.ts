@@ -23,6 +23,8 @@ export interface SceneModel {
   version: number;
   /** Whether some objects have not arrived yet after a reset. */
   isPartial?: boolean;
+  /** The names of the system workloads that a lesson's step is about. */
+  revealed?: readonly string[] | undefined;
   readonly machines: Map<string, MachineView>;
   readonly hollowNodes: Map<string, HollowNodeView>;
   readonly pods: Map<string, PodView>;
@@ -61,7 +63,9 @@ export function emptyModel(): SceneModel {
 /** Applies one update in place. */
 export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset) resetModel(model, update.now);
+  const revealed = update.reset || update.lesson ? update.lesson?.reveal : model.revealed;
   const touched =
+    revealed?.join() !== model.revealed?.join() ||
     update.reset ||
     model.isPartial === true ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
@@ -70,6 +74,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
   model.now = update.now;
+  model.revealed = revealed;
   model.isPartial = update.isPartial === true;
   for (const uid of update.removed) remove(model, uid);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
@@ -142,6 +147,12 @@ function mergeTicks(known: readonly Tick[], fresh: readonly Tick[]): Tick[] {
   const later = new Map([...known.slice(from), ...fresh].map((tick) => [keyOf(tick), tick]));
   return [...known.slice(0, from), ...[...later.values()].sort((a, b) => a.at - b.at)];
 }
+
+/** Whether an object is a revealed workload, or is named after one, as its Pods are. */
+export const isRevealed = (
+  { revealed }: SceneModel,
+  { name }: { readonly name: string },
+): boolean => revealed?.some((each) => `${name}-`.startsWith(`${each}-`)) === true;
 
 /** Whether Pods are being created or deleted. */
 export const isChanging = ({ pods, owners }: SceneModel): boolean =>

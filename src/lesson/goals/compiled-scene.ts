@@ -14,11 +14,12 @@ export interface CompiledScene {
   }[];
   readonly diagram: StepDiagram | undefined;
   readonly pane: LessonPane;
+  readonly reveal: Step['reveal'];
 }
 
 export function compileScene(
   scope: LessonScope,
-  { camera = [], faults = [], diagram, pane = 'nodes' }: Step,
+  { camera = [], faults = [], diagram, pane = 'nodes', reveal }: Step,
 ): CompiledScene {
   const compiled = (expression: string | undefined): CompiledExpression | undefined =>
     expression === undefined ? undefined : scope.compile(expression);
@@ -33,5 +34,6 @@ export function compileScene(
     faults: faults.map((fault) => ({ fault, when: compiled(fault.when) })),
     diagram,
     pane,
+    reveal,
   };
 }

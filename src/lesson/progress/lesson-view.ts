@@ -27,6 +27,8 @@ export interface LessonView {
   readonly diagram?: DiagramKind;
   /** The main pane of the current step. */
   readonly pane?: LessonPane;
+  /** The names of the system workloads that the current step is about. */
+  readonly reveal?: readonly string[];
   /** The times of the lesson's scripted faults in all steps. The learner did not cause these. */
   readonly troubleAt?: readonly number[];
   /** The current value of each name used in commands: `{stray}` → `web-7f8c-x2k9p`. */

@@ -38,6 +38,7 @@ const lesson: Lesson = {
     {
       id: 'next',
       pane: 'application',
+      reveal: ['coredns'],
       goals: [{ id: 'off', cel: '!machines[home.metadata.name].isOn' }],
       hints: [],
     },
@@ -91,6 +92,7 @@ describe("a learner's progress", () => {
     expect(progress.view.pane).toBe('nodes');
     move('next');
     expect(progress.view.pane).toBe('application');
+    expect(progress.view.reveal).toEqual(['coredns']);
     expect(met()).toEqual([]);
     player.fault(`power-off ${progress.view.names['home']}`);
     expect(met()).toEqual(['off']);

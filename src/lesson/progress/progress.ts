@@ -274,6 +274,7 @@ export class Progress {
         };
       }),
       ...(current === undefined ? {} : { step: current.step.id, pane: current.step.scene.pane }),
+      ...(current?.step.scene.reveal && { reveal: current.step.scene.reveal }),
       ...(current?.isShown === true ? { isShown: true } : {}),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
       goals: current?.goals ?? [],

@@ -47,3 +47,8 @@ it.each([
 ])('the lesson %j with the step %j is reported on line %i', (lesson, step, line, cause) => {
   expect(read(lesson, step).problems).toMatchObject([{ line, cause }]);
 });
+
+it('takes only names in "reveal"', () => {
+  expect(read('', 'reveal: [coredns, kube-dns]').problems).toEqual([]);
+  expect(read('', 'reveal: [deploy/coredns]').problems).toMatchObject([{ line: 2 }]);
+});

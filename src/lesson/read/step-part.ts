@@ -34,6 +34,7 @@ export function readStep(
       'camera',
       'diagram',
       'pane',
+      'reveal',
       'wait',
     ],
   );
@@ -77,6 +78,7 @@ export function readStep(
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),
     ...(fields.diagram && { diagram: readDiagram(fields.diagram) }),
+    ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),
     ...(fields.deny && { deny: fields.deny.items().map((each) => each.text()) }),

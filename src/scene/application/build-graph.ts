@@ -1,6 +1,6 @@
 /** Builds the application's graph from the page's model. */
 import { type CardView, isInfrastructureNamespace } from '../../worker/protocol.ts';
-import type { SceneModel } from '../model.ts';
+import { isRevealed, type SceneModel } from '../model.ts';
 import {
   type ApplicationGraph,
   byName,
@@ -40,9 +40,14 @@ export function buildGraph(
   model: SceneModel,
   { marksProblems, opened }: GraphOptions,
 ): ApplicationGraph {
-  const shown = <View extends Scope>(views: ReadonlyMap<string, View>): View[] =>
+  const shown = <View extends Scope & { readonly name: string }>(
+    views: ReadonlyMap<string, View>,
+  ): View[] =>
     [...views.values()].filter(
-      ({ namespace }) => opened.has(namespace) || !isInfrastructureNamespace(namespace),
+      (view) =>
+        opened.has(view.namespace) ||
+        !isInfrastructureNamespace(view.namespace) ||
+        isRevealed(model, view),
     );
   const cards = groupBy(shown(model.cards), ({ kind }) => kind === 'Namespace');
   const nodes = [
