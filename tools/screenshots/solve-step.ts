@@ -12,7 +12,7 @@ import type { HeldPage } from './held-page.ts';
 const readingMs = 5_000;
 const terminal = 'console';
 const onlyReads =
-  /^(?!.*( -[wfX]\b|--watch|>|\b[A-Z]{3,}\b))(kubectl (get|describe|logs|top|auth|explain) |(kubectl exec .* -- )?(cat|ls|curl|wget|nslookup) )/;
+  /^(?!.*( -[wfX]\b|--watch|>|\b[A-Z]{3,}\b))(kubectl (get|describe|logs|top|auth|explain|version)\b|(kubectl exec .* -- |ssh \S+ )?(cat|ls|grep|curl|wget|nslookup|hostnamectl|git log|nodetool status)( |$))/;
 
 const taskCommands = ({ words }: LessonSource, step: string): string[] =>
   (words.en.steps[step]?.task ?? []).flatMap((block) => ('command' in block ? block.command : []));
