@@ -21,6 +21,7 @@ names:
 pane: application
 steps:
   - id: an-address-that-stays
+    pane: nodes
     predict:
       id: who-lives-there
       done: 'door != null'

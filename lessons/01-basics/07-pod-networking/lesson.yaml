@@ -22,6 +22,7 @@ names:
   cut: 'nodes.filter(n, machines[n.metadata.name].isCableCut)'
 steps:
   - id: say-hello
+    reveal: [kube-flannel]
     goals:
       - id: has-asked
         history: {used: [kubectl exec toolbox]}

@@ -8,6 +8,7 @@ world: {name: three-nodes, seed: 1}
 setup: {}
 names:
   web: 'pods.filter(p, !has(p.metadata.deletionTimestamp))'
+  replacement: 'pods.filter(p, !(p.metadata.name in start.po))'
   counter: 'replicasets'
 steps:
   - id: three-please
@@ -25,7 +26,7 @@ steps:
         it-comes-back: 'size(pods) == 3 && pods.all(p, p.metadata.name in start.po)'
         a-successor: 'size(pods) == 3 && pods.exists(p, !(p.metadata.name in start.po))'
     camera:
-      - {cue: somebody-noticed, when: 'pods.exists(p, !(p.metadata.name in start.po))', view: all, highlight: ['{web}']}
+      - {cue: somebody-noticed, when: 'pods.exists(p, !(p.metadata.name in start.po))', view: all, highlight: ['{replacement}']}
     goals:
       - id: three-again
         cel: 'size(pods) == 3 && pods.exists(p, !(p.metadata.name in start.po)) && pods.all(p, p.status.containerStatuses.exists(c, c.ready))'
@@ -58,5 +59,5 @@ solutions:
   shown:
     three-please: ['kubectl create deployment web --image=nginx --replicas=3']
     one-has-to-go: ['kubectl delete pod {web}']
-    only-the-program: [{do: kill-container, pod: '{web}', container: nginx}, 'kubectl get pods']
+    only-the-program: [{do: kill-container, pod: '{web}', container: nginx}, {wait: 3s}, 'kubectl get pods']
     who-counts: ['kubectl delete replicaset {counter}']

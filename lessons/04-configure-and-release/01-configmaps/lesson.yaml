@@ -21,6 +21,8 @@ steps:
       - {id: wrong-key, when: '"shop" in cm && !("greeting" in cm["shop"].data)'}
     wait: 30s
   - id: mount-as-files
+    pane: diagram
+    diagram: {show: config, of: deploy/shop}
     open: shop.yaml
     goals:
       - id: file-mounted

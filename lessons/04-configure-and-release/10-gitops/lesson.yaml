@@ -19,6 +19,7 @@ names:
 pane: application
 steps:
   - id: clone
+    pane: nodes
     goals:
       - {id: cloned, cel: 'files["shop/.git/HEAD"] != ""'}
       - id: sale-author

@@ -18,6 +18,7 @@ names:
 pane: nodes
 steps:
   - id: find-the-server
+    reveal: [coredns]
     goals:
       - id: service-name
         answer: {type: text, cel: 'allServices.exists(s, s.metadata.name == answer.trim() && s.spec.clusterIP == "10.96.0.10")'}
@@ -25,6 +26,7 @@ steps:
       - {id: compare-the-addresses}
     wait: 1s
   - id: log-the-queries
+    reveal: [coredns]
     open: coredns.yaml
     diagram: {show: config, of: '{settings}'}
     goals:
@@ -52,6 +54,8 @@ steps:
       - {id: no-fallthrough, when: 'corefile.contains("hosts") && !corefile.matches("hosts[^}]*fallthrough")'}
     wait: 20s
   - id: make-a-typo
+    open: typo.yaml
+    reveal: [coredns]
     setup:
       files: [typo.yaml]
       run: ['kubectl delete pod dns-test']
@@ -73,6 +77,7 @@ steps:
       - {id: only-wait}
     wait: 130s
   - id: your-turn
+    reveal: [coredns]
     setup:
       files: [{path: coredns.yaml, from: broken.yaml}, test-all.yaml]
       run:

@@ -108,7 +108,6 @@ steps:
         - 'kubectl expose deployment forms -n tools --port=8080 --target-port=5678'
       until: 'allDeployments.exists(d, d.metadata.name == "forms" && d.status.readyReplicas == 1)'
     open: forms.yaml
-    pane: diagram
     diagram: {show: request-path}
     goals:
       - id: route-is-valid

@@ -11,6 +11,7 @@ world: {name: three-nodes, seed: 1}
 setup: {files: [claim.yaml, notes.yaml]}
 steps:
   - id: install-a-provisioner
+    reveal: [local-path-provisioner]
     goals:
       - id: provisioner-runs
         cel: 'allDeployments.exists(d, d.metadata.name == "local-path-provisioner" && d.status.readyReplicas == 1)'

@@ -96,6 +96,7 @@ steps:
       - {id: wait-for-the-victim}
     wait: 45s
   - id: your-turn
+    pane: nodes
     setup:
       files: [reports.yaml, payments.yaml]
       run:

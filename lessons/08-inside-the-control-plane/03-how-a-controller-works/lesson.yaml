@@ -39,6 +39,7 @@ steps:
       - {id: still-running, when: 'size(pods) > 6 && "kube-controller-manager" in machines["control-plane"].daemons'}
     wait: 10s
   - id: start-them-again
+    pane: application
     diagram: *queue
     predict:
       id: how-many-new

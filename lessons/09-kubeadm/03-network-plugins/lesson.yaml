@@ -22,6 +22,7 @@ steps:
       - {id: not-with-sudo, when: 'typed.exists(t, t.startsWith("sudo kubectl"))'}
     wait: 5s
   - id: who-waits
+    reveal: [coredns]
     goals:
       - id: count-them
         answer: {type: number, cel: 'answer == allPods.filter(p, p.status.phase == "Running").size()'}
@@ -29,6 +30,7 @@ steps:
       - {id: the-column}
     wait: 5s
   - id: a-network
+    reveal: [coredns, kube-flannel]
     predict:
       id: who-starts
       done: '"web" in po && allPods.exists(p, p.metadata.name.startsWith("coredns") && p.status.phase == "Running")'

@@ -49,6 +49,7 @@ steps:
       answer: [check, trust, kubelet, certificate, node]
     wait: 60s
   - id: and-a-third
+    reveal: [kube-flannel, kube-proxy]
     goals:
       - id: three-are-ready
         cel: 'nodes.filter(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).size() == 3'

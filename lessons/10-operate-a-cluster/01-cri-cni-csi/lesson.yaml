@@ -51,6 +51,7 @@ steps:
       - {id: remove-then-scale}
     wait: 20s
   - id: reinstall-the-plugin
+    reveal: [kube-flannel]
     goals:
       - {id: program-is-back, cel: '"/opt/cni/bin/flannel" in machines["worker-1"].files'}
       - {id: four-ready, cel: 'deploy["web"].status.readyReplicas == 4'}

@@ -33,7 +33,7 @@ export const messages: typeof english = {
       found ? `Pod 的端口名是 ${found}` : 'Pod 没有命名端口',
     ],
   },
-  title: '应用',
+  title: '应用视图',
   empty: '还没有应用',
   emptyHelp: '创建一个 Pod 或 Deployment，这里就会显示它，以及相关的 Service、配置和存储。',
   system: '系统命名空间',

@@ -179,7 +179,13 @@ export const messages: PageMessages = {
   editor: '编辑器',
   browser: '浏览器',
   events: '事件',
-  views: { nodes: '节点', application: '应用', diagram: '图解', browser: '浏览器', events: '事件' },
+  views: {
+    nodes: '节点视图',
+    application: '应用视图',
+    diagram: '图解',
+    browser: '浏览器',
+    events: '事件',
+  },
   paneNames: {
     panel: '课程面板',
     editor: '编辑器',
