@@ -8,7 +8,7 @@ world: {name: three-nodes, seed: 1}
 setup: {}
 names:
   web: 'pods.filter(p, !has(p.metadata.deletionTimestamp))'
-  replacement: 'pods.filter(p, !(p.metadata.name in start.po))'
+  replacement: 'pods.filter(p, pods.filter(q, q.metadata.creationTimestamp < p.metadata.creationTimestamp).size() >= 2)'
   counter: 'replicasets'
 steps:
   - id: three-please

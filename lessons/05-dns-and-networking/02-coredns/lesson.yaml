@@ -54,7 +54,6 @@ steps:
       - {id: no-fallthrough, when: 'corefile.contains("hosts") && !corefile.matches("hosts[^}]*fallthrough")'}
     wait: 20s
   - id: make-a-typo
-    open: typo.yaml
     reveal: [coredns]
     setup:
       files: [typo.yaml]

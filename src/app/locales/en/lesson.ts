@@ -42,7 +42,7 @@ export const messages = {
   stepDone: 'Step complete',
   fixed: 'Fixed',
   cost: (actions: number, least: number) =>
-    `You made ${actions} changes. It can be done with ${least}.`,
+    `You made ${actions} changes. It can be done with ${least}: a whole command line counts as one.`,
   costLeast: (actions: number) =>
     `You made ${actions === 1 ? 'one change' : `${actions} changes`}, the fewest possible.`,
   // Predictions and quizzes
