@@ -24,6 +24,8 @@ export interface NamespacedName {
 export interface BackendView extends NamespacedName {
   /** The host and path, as in `shop.test/api`. */
   readonly rule: string;
+  /** Its share of the rule's requests, if the rule has several backends. */
+  readonly percent?: number;
   readonly port?: number | string;
 }
 

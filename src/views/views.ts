@@ -95,6 +95,10 @@ export interface OwnerView extends InCluster {
   readonly podLabels?: PodView['labels'];
   /** For a StatefulSet: the names of its volume claim templates. */
   readonly claimTemplates?: readonly string[];
+  /** The image of the Pod template's first container. */
+  readonly image?: string;
+  /** Why it creates no Pods: `Suspended`, or the reason of a failure. */
+  readonly condition?: string;
   readonly isTerminating: boolean;
 }
 
@@ -130,6 +134,8 @@ export interface CardView extends InCluster {
   readonly selector?: Readonly<Record<string, string>>;
   /** Set if the selector also has expressions, so that it may match fewer Pods than `selector`. */
   readonly hasExpressions?: true;
+  /** Further lines, such as a Role's rules or a quota's usage. */
+  readonly details?: readonly string[];
   /** For an Ingress, a Gateway or a route: its Services, parent Gateways and TLS Secrets. */
   readonly backends?: readonly BackendView[];
   readonly gateways?: readonly NamespacedName[];

@@ -75,6 +75,7 @@ export function buildGraph(
   for (const node of drawn.sort(byName)) sections.get(node.section)?.nodes.push(node);
   return {
     edges,
+    allowsExtras: marksProblems,
     sections: [...sections.values()].sort(
       (a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1),
     ),

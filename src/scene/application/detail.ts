@@ -11,6 +11,8 @@ export interface Detail {
   readonly hasFacts: boolean;
   /** Set to show selectors even without the other facts. */
   readonly hasSelectors?: true;
+  /** Set to fill spare room with images, Pod IPs, restarts, conditions, rules and further labels. */
+  readonly hasExtras?: boolean;
   /** Whether a workload's Pods are beside its name instead of below it. */
   readonly isInline: boolean;
 }

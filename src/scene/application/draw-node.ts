@@ -4,7 +4,7 @@ import { wrapWords } from '../text.ts';
 import type { DrawingContext } from './detail.ts';
 import { drawBarePod } from './draw-pods.ts';
 import { drawWorkload } from './draw-workload.ts';
-import { factsOf, problemLines } from './facts.ts';
+import { externalAddressOf, factsOf, problemLines, typeOf } from './facts.ts';
 import {
   type Drawing,
   type Glyph,
@@ -32,11 +32,11 @@ function shapeOf({ service, card, column }: GraphNode): Glyph['shape'] {
 }
 
 /** Returns the text beside a node's kind. Without its facts, that is its ports or its phase. */
-function remarkOf(node: GraphNode, { hasFacts }: DrawingContext): Span {
+function remarkOf(node: GraphNode, { hasFacts, messages }: DrawingContext): Span {
   const { service, card, kind } = node;
   if (card?.isTerminating) return span('status', 'Terminating');
   const ports = [...new Set(service?.ports.map((port) => `:${parseInt(port)}`))].slice(0, 2);
-  const brief = kind.startsWith('PersistentVolume') ? factsOf(node) : ports;
+  const brief = kind.startsWith('PersistentVolume') ? factsOf(node, messages) : ports;
   return span('fact', hasFacts ? '' : brief.join(' '));
 }
 
@@ -51,6 +51,18 @@ function remoteReferences({ card, namespace }: GraphNode): string[] {
   ];
 }
 
+/** Returns the lines for spare room. A compact card gets its most useful facts back. */
+function extrasOf(
+  node: GraphNode,
+  { hasExtras, hasFacts, messages }: DrawingContext,
+): readonly string[] {
+  const { service, card } = node;
+  if (!hasExtras) return [];
+  if (!hasFacts && service) return externalAddressOf(service, messages);
+  if (!hasFacts && card?.backends) return factsOf(node, messages);
+  return card?.details ?? [];
+}
+
 export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
   if (node.pod) return drawBarePod(node, node.pod, context);
   if (node.column === COLUMN.workload) return drawWorkload(node, context);
@@ -62,7 +74,7 @@ export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
       : lines;
   const selector = labelSpans((service ?? card)?.selector ?? {});
   const facts = (): Span[][] => [
-    ...limited(factsOf(node)).map((fact) => [
+    ...limited(factsOf(node, messages)).map((fact) => [
       span('fact', shorten(fact, card?.backends ? 40 : 28)),
     ]),
     selector.length > 0 ? [span('kind', messages.selector), ...selector] : [],
@@ -83,8 +95,9 @@ export function drawNode(node: GraphNode, context: DrawingContext): Drawing {
   ];
   const name = span('name', shorten(node.name, /^pvc-\w{8}-/.test(node.name) ? 14 : 40));
   const rows = [
-    ...(hasFacts && service ? [[...heading, name]] : [heading, [name]]),
+    ...(hasFacts && service ? [[...heading, name, span('kind', typeOf(node))]] : [heading, [name]]),
     ...(hasFacts ? facts() : []),
+    ...limited(extrasOf(node, context)).map((line) => [span('fact', shorten(line, 40))]),
     ...(context.hasSelectors && selector.length > 0 ? [selector] : []),
     ...limited(remoteReferences(node)).map((line) => [span('kind', shorten(line, 44))]),
     ...problems.map((line) => [span('problem', line)]),

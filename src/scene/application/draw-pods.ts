@@ -3,7 +3,7 @@ import type { PodView } from '../../worker/protocol.ts';
 import type { Box } from '../geometry.ts';
 import { hasStandIn, shortPodName } from '../text.ts';
 import type { DrawingContext } from './detail.ts';
-import { countStatuses, statusOf, usedLabels } from './facts.ts';
+import { countStatuses, imagesOf, restartsOf, shortImage, statusOf, usedLabels } from './facts.ts';
 import {
   type Drawing,
   fittingSpan,
@@ -25,6 +25,9 @@ const DOT: Size = { width: 14, height: 14 };
 /** The least room for text in a Pod. It holds the usual statuses, in full or shortened. */
 const TEXT_WIDTH = { name: 110, suffix: 68, dot: 68 };
 const MAX_NAMED_PODS = 16;
+/** The room for a Pod's IP address and its restarts. */
+const ADDRESS_WIDTH = 138;
+const MAX_IMAGES = 3;
 const SUMMARY_WIDTH = 230;
 
 function statusSpan(pod: PodView, width: number, { messages }: DrawingContext): Span {
@@ -44,12 +47,35 @@ const suffixOf = (name: string): string =>
     ? name
     : `…${/-\d{1,3}$/.exec(name)?.[0] ?? name.slice(-5)}`;
 
-function measure(name: readonly Span[], labels: Labels, { pods }: DrawingContext): Size {
-  const width = Math.max(TEXT_WIDTH[pods], setRows([name], { x: 0, y: 0 }).right);
+/** Returns a Pod's rows for spare room: its images, then its IP address and restarts. */
+function extraRows(
+  pod: PodView | undefined,
+  images: readonly string[],
+  { hasExtras, hasFacts, messages }: DrawingContext,
+): Span[][] {
+  if (!hasExtras || !hasFacts) return [];
+  const address = span('fact', shorten(pod?.ip ?? '', 20));
+  const restarts = span('status', pod ? restartsOf(pod, messages) : '');
+  return [
+    ...images.slice(0, MAX_IMAGES).map((image) => [span('fact', shortImage(image))]),
+    address.width + 6 + restarts.width <= ADDRESS_WIDTH ? [address, restarts] : [restarts],
+  ];
+}
+
+function measure(
+  name: readonly Span[],
+  extras: readonly Span[][],
+  labels: Labels,
+  { pods }: DrawingContext,
+): Size {
+  const width = Math.max(
+    extras.length > 0 ? ADDRESS_WIDTH : TEXT_WIDTH[pods],
+    setRows([name, ...extras], { x: 0, y: 0 }).right,
+  );
   const { right, bottom } = setRows([labelSpans(labels)], { x: 0, y: 0 }, Math.max(width, 170));
   return {
     width: Math.max(width, right) + 2 * PADDING,
-    height: 2 * LINE + (bottom > 0 ? bottom + 9 : 3),
+    height: (2 + extras.length) * LINE + (bottom > 0 || extras.length > 0 ? bottom + 9 : 3),
   };
 }
 
@@ -68,8 +94,14 @@ function drawPod(pod: PodView, box: Box, rows: readonly (readonly Span[])[]): Gl
 export function drawBarePod(node: GraphNode, pod: PodView, context: DrawingContext): Drawing {
   const name = [span('kind', 'Pod'), span('pod-name', shorten(shortPodName(pod.name), 40))];
   const labels = context.labels === 'none' ? {} : usedLabels(node, pod.labels);
-  const size = measure(name, labels, context);
-  const rows = [name, [statusSpan(pod, size.width - 2 * PADDING, context)], labelSpans(labels)];
+  const extras = extraRows(pod, imagesOf(pod), context);
+  const size = measure(name, extras, labels, context);
+  const rows = [
+    name,
+    [statusSpan(pod, size.width - 2 * PADDING, context)],
+    ...extras,
+    labelSpans(labels),
+  ];
   return { ...size, glyphs: [drawPod(pod, { x: 0, y: 0, ...size }, rows)] };
 }
 
@@ -98,7 +130,7 @@ export function drawPods(
   ];
   const labelsOf = (labels: Labels): Labels =>
     Object.fromEntries(
-      Object.entries(usedLabels(node, labels)).filter(
+      Object.entries(usedLabels(node, labels, context.hasExtras && context.hasFacts)).filter(
         ([key]) => context.labels !== 'none' && !Object.hasOwn(shared, key),
       ),
     );
@@ -107,9 +139,15 @@ export function drawPods(
     name: `${owner?.name}-${node.kind === 'StatefulSet' ? 0 : 'xxxxx'}`,
     labels: owner?.podLabels ?? {},
   };
-  const sizes = (group.pods.length > 0 ? group.pods : [expected]).map(({ name, labels }) =>
-    measure(nameOf(name), labelsOf(labels), context),
-  );
+  function extrasOf(pod: PodView | undefined): Span[][] {
+    const images = pod ? imagesOf(pod) : [owner?.image ?? ''];
+    // A Deployment's ReplicaSet already shows the image that its Pods share.
+    return extraRows(pod, images.join() === group.owner?.note ? [] : images, context);
+  }
+  const sizes = (group.pods.length > 0 ? group.pods : [undefined]).map((pod) => {
+    const { name, labels } = pod ?? expected;
+    return measure(nameOf(name), extrasOf(pod), labelsOf(labels), context);
+  });
   const cell = {
     width: Math.max(...sizes.map(({ width }) => width)),
     height: Math.max(...sizes.map(({ height }) => height)),
@@ -120,6 +158,7 @@ export function drawPods(
       return drawPod(pod, box, [
         nameOf(pod.name),
         [statusSpan(pod, room, context)],
+        ...extrasOf(pod),
         labelSpans(labelsOf(pod.labels)),
       ]);
     // Half a slot has one line.

@@ -2,7 +2,7 @@
 import type { DisplayState, OwnerView } from '../../worker/protocol.ts';
 import type { DrawingContext } from './detail.ts';
 import { drawPods, hasNames } from './draw-pods.ts';
-import { countOf, usedLabels } from './facts.ts';
+import { countOf, shortImage, usedLabels } from './facts.ts';
 import {
   type Drawing,
   type Glyph,
@@ -10,7 +10,6 @@ import {
   LINE,
   moved,
   setRows,
-  shorten,
   span,
   type Span,
 } from './glyph.ts';
@@ -24,6 +23,20 @@ const countSpan = (owner: OwnerView): Span => ({
   ...span('status', countOf({ ...owner, ready: owner.wanted })),
   text: countOf(owner),
 });
+
+const conditionSpan = ({ condition = '' }: OwnerView, { hasExtras }: DrawingContext): Span =>
+  span(condition === 'Suspended' ? 'status' : 'problem', hasExtras ? condition : '');
+
+/** Returns a workload's condition and its template's image, unless its ReplicaSets show them. */
+function extraSpans({ owner, kind }: GraphNode, body: Drawing, context: DrawingContext): Span[] {
+  if (!owner || !context.hasExtras) return [];
+  if (kind === 'Deployment' && body.glyphs.some(({ shape }) => shape === 'group')) return [];
+  return [
+    conditionSpan(owner, context),
+    span('kind', context.hasFacts && owner.image ? context.messages.template : ''),
+    span('fact', shortImage(owner.image)),
+  ].filter(({ text }) => text !== '');
+}
 
 function lookOf({ isTerminating, ready, wanted }: OwnerView): DisplayState | undefined {
   if (isTerminating) return 'terminating';
@@ -43,7 +56,11 @@ function sharedLabels(
     groups.every((group) => hasNames(group, context));
   if (context.labels === 'none' || isOnPods) return {};
   const pods = podsOf(node);
-  const first = usedLabels(node, pods[0]?.labels ?? node.owner?.podLabels ?? {});
+  const first = usedLabels(
+    node,
+    pods[0]?.labels ?? node.owner?.podLabels ?? {},
+    context.hasExtras && context.hasFacts,
+  );
   return Object.fromEntries(
     Object.entries(first).filter(([key, value]) =>
       pods.every(({ labels }) => labels[key] === value),
@@ -67,7 +84,7 @@ function drawGroup(
     ...countSpan({ ...owner, wanted: Math.max(owner.wanted, node.owner?.wanted ?? 0) }),
     text: countOf(owner),
   };
-  const image = shorten(owner.note?.replace(/^.*\//, '') ?? '', 26);
+  const image = shortImage(owner.note);
   const revision = span(
     'kind',
     hasFacts && owner.revision ? messages.revision(owner.revision) : '',
@@ -76,7 +93,16 @@ function drawGroup(
   const title = isInline
     ? setRows([[kind, count], [span('fact', image || name)]], { x: PADDING, y: 3 })
     : setRows(
-        [[kind, span('pod-name', name), count, span('fact', image), revision]],
+        [
+          [
+            kind,
+            span('pod-name', name),
+            count,
+            span('fact', image),
+            revision,
+            conditionSpan(owner, context),
+          ],
+        ],
         { x: PADDING, y: 3 },
         Math.max(pods.width, context.podsPerRow * (hasFacts ? 130 : 90)),
       );
@@ -138,20 +164,20 @@ export function drawWorkload(node: GraphNode, context: DrawingContext): Drawing 
   const body = parts.length > 0 ? stack(parts) : drawNoPods(node, context);
   const [kind, name] = [span('kind', node.kind), span('name', node.name)];
   const count = owner ? [countSpan(owner)] : [];
-  const labels = labelSpans(shared);
+  const remarks = [...extraSpans(node, body, context), ...labelSpans(shared)];
   const box = { key, shape: 'workload', look: owner && lookOf(owner), x: 0, y: 0 } as const;
 
   if (context.isInline) {
     const title = setRows([[kind, ...count], [name]], { x: INDENT, y: 4 });
     const x = Math.max(title.right + INDENT, 120);
-    // A tall box has room for the labels below its name.
+    // A tall box has room for the remarks below its name.
     const tail =
       parts.length > 1
-        ? setRows([labels], { x: INDENT, y: title.bottom + 2 }, x - INDENT)
+        ? setRows([remarks], { x: INDENT, y: title.bottom + 2 }, x - INDENT)
         : setRows(
-            [labels],
-            { x: x + body.width + PADDING, y: labels.length > 1 ? 2 : 10 },
-            labels.length > 2 ? 180 : 0,
+            [remarks],
+            { x: x + body.width + PADDING, y: remarks.length > 1 ? 2 : 10 },
+            remarks.length > 2 ? 180 : 0,
           );
     const left = parts.length > 1 ? Math.max(x, tail.right + PADDING) : x;
     const size = {
@@ -167,9 +193,9 @@ export function drawWorkload(node: GraphNode, context: DrawingContext): Drawing 
   const corner = { x: INDENT, y: 4 };
   const room = Math.max(body.width, context.podsPerRow * (context.pods === 'name' ? 130 : 86));
   const variants = [
-    [[kind, name, ...count, ...labels]],
-    [[kind, name, ...count], labels],
-    [[kind, ...count], [name], labels],
+    [[kind, name, ...count, ...remarks]],
+    [[kind, name, ...count], remarks],
+    [[kind, ...count], [name], remarks],
   ];
   const rows =
     variants.find(([first = []]) => setRows([first], corner).right <= room + INDENT) ?? variants[2];

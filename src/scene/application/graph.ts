@@ -83,6 +83,8 @@ export interface Section extends Scope {
 export interface ApplicationGraph {
   readonly sections: readonly Section[];
   readonly edges: readonly GraphEdge[];
+  /** False where the extras could give away the cause that the learner has to find. */
+  readonly allowsExtras: boolean;
 }
 
 export const sectionKey = ({ cluster = '', namespace }: Scope): string =>

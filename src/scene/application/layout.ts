@@ -64,6 +64,7 @@ export function layOut(
   options: LayoutOptions,
   previous?: ApplicationLayout,
 ): ApplicationLayout {
+  const { allowsExtras } = graph;
   const { messages, isDetailed, fontSize } = options;
   const nodes = graph.sections.flatMap((section) => section.nodes);
   const slots = new Map(
@@ -88,10 +89,10 @@ export function layOut(
   const sizesOf = (drawings: ReadonlyMap<GraphNode, Drawing>): string =>
     [...drawings].map(([{ key }, { width, height }]) => `${key} ${width} ${height}`).join();
   const inputs = [
-    [room.width, room.height, unit, isDetailed],
+    [room.width, room.height, unit, isDetailed, allowsExtras],
     titled.map(({ section, title }) => section.key + title.right),
     graph.edges.map(({ from, to }) => from.key + to.key),
-    sizesOf(measure({ ...DETAILS[0], podsPerRow: 1 })),
+    sizesOf(measure({ ...DETAILS[0], hasExtras: allowsExtras, podsPerRow: 1 })),
   ].join();
   let plan = previous?.plan;
   let drawings = plan && measure(plan.style);
@@ -102,7 +103,7 @@ export function layOut(
       components: componentsOf(section, graph.edges),
     }));
     const maxScale = Math.max(1.25, MAX_FONT_SIZE / fontSize);
-    plan = choosePlan({ sections, room, maxScale, isDetailed, slotCount, measure });
+    plan = choosePlan({ sections, room, maxScale, isDetailed, allowsExtras, slotCount, measure });
     drawings = measure(plan.style);
   }
 

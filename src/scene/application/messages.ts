@@ -9,6 +9,9 @@ export interface ApplicationMessages {
   readonly standIn: string;
   readonly selector: string;
   readonly endpoints: (count: number) => string;
+  readonly externalIP: string;
+  readonly template: string;
+  readonly restarts: (count: number) => string;
   readonly revision: (revision: number) => string;
   readonly more: (count: number) => string;
   readonly refersTo: (objects: string) => string;

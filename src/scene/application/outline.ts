@@ -2,7 +2,17 @@
 import type { OwnerView, PodView } from '../../worker/protocol.ts';
 import { hasStandIn, severityOf } from '../text.ts';
 import { componentsOf } from './components.ts';
-import { countOf, countStatuses, factsOf, problemLines, statusOf, usedLabels } from './facts.ts';
+import {
+  countOf,
+  countStatuses,
+  factsOf,
+  imagesOf,
+  problemLines,
+  restartsOf,
+  statusOf,
+  typeOf,
+  usedLabels,
+} from './facts.ts';
 import {
   type ApplicationGraph,
   byName,
@@ -31,7 +41,7 @@ const join = (parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' · ');
 
 export function outlineOf(
-  { sections, edges }: ApplicationGraph,
+  { sections, edges, allowsExtras }: ApplicationGraph,
   messages: ApplicationMessages,
 ): ApplicationRow[] {
   const outgoing = groupBy(edges, ({ from }) => from);
@@ -44,13 +54,15 @@ export function outlineOf(
     join([
       statusOf(pod),
       hasStandIn(pod) && messages.standIn,
-      pairsOf(usedLabels(node, pod.labels)).join(', '),
+      pairsOf(usedLabels(node, pod.labels, allowsExtras)).join(', '),
       pod.node,
+      ...(allowsExtras ? [pod.ip, ...imagesOf(pod), restartsOf(pod, messages)] : []),
     ]);
   const ownerFacts = (owner: OwnerView): string =>
     join([
       countOf(owner),
-      owner.kind === 'ReplicaSet' && owner.note,
+      owner.kind === 'ReplicaSet' ? owner.note : allowsExtras && owner.image,
+      allowsExtras && owner.condition,
       owner.revision ? messages.revision(owner.revision) : '',
     ]);
 
@@ -99,7 +111,9 @@ export function outlineOf(
       (card ?? owner)?.isTerminating && 'Terminating',
       owner && ownerFacts(owner),
       pod && podFacts(node, pod),
-      ...factsOf(node),
+      typeOf(node),
+      ...factsOf(node, messages),
+      ...(allowsExtras ? (card?.details ?? []) : []),
       selector && `${messages.selector} ${selector}`,
       service && !service.externalName && messages.endpoints(service.endpoints.length),
       whole && messages.refersTo(whole),

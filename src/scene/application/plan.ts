@@ -17,6 +17,7 @@ export interface PlanRequest {
   readonly maxScale: number;
   /** Whether to use the most detail even if the picture must then scroll. */
   readonly isDetailed: boolean;
+  readonly allowsExtras: boolean;
   readonly slotCount: number;
   readonly measure: (style: DrawingStyle) => ReadonlyMap<GraphNode, Size>;
 }
@@ -92,8 +93,11 @@ const best = (
 const clarityOf = ({ arrangement: { isVertical, tables }, style }: Candidate): number =>
   (isVertical ? 0.7 : 1) * (tables > 1 ? 0.8 : 1) * (style.podsPerRow < 3 ? 0.85 : 1);
 
-function detailsFor({ isDetailed, slotCount }: PlanRequest, isLarge: boolean): readonly Detail[] {
-  if (isDetailed) return [DETAILS[0]];
+function detailsFor(
+  { isDetailed, allowsExtras, slotCount }: PlanRequest,
+  isLarge: boolean,
+): readonly Detail[] {
+  if (isDetailed) return [{ ...DETAILS[0], hasExtras: allowsExtras }];
   if (isLarge) return DETAILS.filter(({ labels, isInline }) => labels === 'none' && isInline);
   return DETAILS.filter(({ pods }) => pods !== 'dot' || slotCount > ALWAYS_NAMED);
 }
@@ -118,6 +122,21 @@ export function choosePlan(request: PlanRequest): Plan {
     return { style, block, isVertical: arrangement.isVertical, scale: Math.max(1, scaleOf(block)) };
   }
 
+  /** Adds the extras if they fit in an arrangement that is about as clear. */
+  function withExtras(plain: Candidate): Candidate {
+    const { style } = plain;
+    if (!request.allowsExtras || isLarge || style.hasExtras || style.labels === 'none')
+      return plain;
+    for (const labels of new Set([style.labels, 'workload'] as const)) {
+      const richer = candidatesOf({ ...style, labels, hasExtras: true }, request, false).filter(
+        (each) => scaleOf(each.block) >= 1 && clarityOf(each) > 0.82 * clarityOf(plain),
+      );
+      if (richer.length > 0)
+        return best(richer, (each) => Math.sqrt(scaleOf(each.block)) * clarityOf(each));
+    }
+    return plain;
+  }
+
   const tooLarge: Candidate[] = [];
   const fitting: Candidate[] = [];
   const scores = new Map<Candidate, number>();
@@ -133,7 +152,7 @@ export function choosePlan(request: PlanRequest): Plan {
     if (fitting.length > 0) weight = 0.72;
   }
   if (fitting.length > 0) {
-    const chosen = best(fitting, (each) => scores.get(each) ?? 0);
+    const chosen = withExtras(best(fitting, (each) => scores.get(each) ?? 0));
     return finish(chosen, (block) => scaleOf(block) >= Math.max(1, 0.94 * scaleOf(chosen.block)));
   }
   // Scrolling sideways is much worse than scrolling down.

@@ -15,6 +15,8 @@ import type {
   PersistentVolumeClaim,
   Pod,
   PodDisruptionBudget,
+  ResourceQuota,
+  Role,
   RoleBinding,
   Secret,
   StorageClass,
@@ -48,7 +50,9 @@ const isHidden = ({ apiVersion, kind, metadata: { name, namespace } }: ApiObject
   name === 'kube-root-ca.crt' ||
   (/^(Namespace|ServiceAccount)$/.test(kind) && name === 'default');
 
-type Facts = Partial<Pick<CardView, 'note' | 'leadsTo' | 'selector' | 'hasExpressions'>>;
+type Facts = Partial<
+  Pick<CardView, 'note' | 'details' | 'leadsTo' | 'selector' | 'hasExpressions'>
+>;
 
 const selectorFacts = (selector: LabelSelector | undefined): Facts => ({
   selector: selector?.matchLabels ?? {},
@@ -87,6 +91,19 @@ const facts: Readonly<Record<string, (object: never) => Facts>> = {
   }),
   PodDisruptionBudget: ({ spec }: PodDisruptionBudget) =>
     spec?.selector === undefined ? {} : selectorFacts(spec.selector),
+  ResourceQuota: ({ status }: ResourceQuota) => ({
+    details: Object.entries(status?.hard ?? {}).map(
+      ([name, hard]) => `${name} ${status?.used?.[name] ?? 0}/${hard}`,
+    ),
+  }),
+  Role: ({ rules }: Role) => ({
+    details: [rules ?? []]
+      .flat()
+      .map(
+        ({ resources = [], resourceNames, verbs }) =>
+          `${String(resources)}${resourceNames?.length ? ` (${String(resourceNames)})` : ''}: ${String(verbs)}`,
+      ),
+  }),
   RoleBinding: ({ metadata, roleRef, subjects = [] }: RoleBinding) => ({
     leadsTo: [
       roleRef,

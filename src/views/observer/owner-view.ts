@@ -75,6 +75,8 @@ export function ownerView(object: ApiObject): OwnerView {
   const claimTemplates = (object as StatefulSet).spec?.volumeClaimTemplates?.map(
     (claim) => claim.metadata?.name ?? '',
   );
+  const image = template.spec?.containers?.[0]?.image;
+  const condition = conditionOf(object);
   return {
     uid: metadata.uid,
     kind,
@@ -84,9 +86,20 @@ export function ownerView(object: ApiObject): OwnerView {
     ...counts,
     ...usesOf(withoutClaimTemplates(template, claimTemplates), metadata.namespace),
     ...(claimTemplates && { claimTemplates }),
+    ...(image && { image }),
+    ...(condition && { condition }),
     podLabels: template.metadata?.labels ?? {},
     isTerminating: metadata.deletionTimestamp !== undefined,
   };
+}
+
+/** Returns the reason why an owner creates no Pods, if it reports one. */
+function conditionOf(object: ApiObject): string | undefined {
+  const { spec, status } = object as Job;
+  if (spec?.suspend === true) return 'Suspended';
+  return [status?.conditions ?? []]
+    .flat()
+    .find((each) => each.status === 'True' && /^(Failed|ReplicaFailure)$/.test(each.type))?.reason;
 }
 
 /** Removes the volumes that a StatefulSet replaces with claims of its own. */

@@ -97,6 +97,11 @@ const listOf = (value: unknown, name: string): unknown[] => [fieldOf(value, name
 const textOr = (value: unknown, fallback: string): string =>
   typeof value === 'string' ? value : fallback;
 
+function weightOf(backend: unknown): number {
+  const weight = fieldOf(backend, 'weight');
+  return typeof weight === 'number' ? weight : 1;
+}
+
 const refusalsIn = (status: unknown): NonNullable<CardView['refusals']> =>
   listOf(status, 'parents').flatMap((parent) =>
     listOf(parent, 'conditions')
@@ -118,7 +123,11 @@ function gatewayRouting(spec: unknown, namespace: string): Routing {
       .filter((each) => textOr(fieldOf(each, 'kind'), kind) === kind)
       .map((each) => {
         const port = fieldOf(each, 'port');
+        const all = field === 'backendRefs' ? listOf(parent, field) : [];
+        const total = all.reduce((sum: number, other) => sum + weightOf(other), 0);
         return {
+          ...(all.length > 1 &&
+            total > 0 && { percent: Math.round((100 * weightOf(each)) / total) }),
           name: textOr(fieldOf(each, 'name'), ''),
           namespace: textOr(fieldOf(each, 'namespace'), namespace),
           ...(typeof port === 'number' && { port }),

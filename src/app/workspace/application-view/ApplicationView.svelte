@@ -185,6 +185,11 @@
     world.selected = objectOf(key) && key;
   }
 
+  /** Ignores a double click's second click: the first opens the inspector, which moves the picture. */
+  function click(event: MouseEvent): void {
+    if (event.detail <= 1) select(keyAt(event));
+  }
+
   /** The key under this view's pointer. */
   let pointed = $state<string>();
   const tooltip = $derived.by(() => {
@@ -233,7 +238,7 @@
     title={tooltip}
     bind:this={viewport}
     onscroll={() => (scrolled = { x: viewport.scrollLeft, y: viewport.scrollTop })}
-    onclick={(event) => select(keyAt(event))}
+    onclick={click}
     oncontextmenu={(event) => {
       event.preventDefault();
       openMenu(keyAt(event), { x: event.clientX, y: event.clientY });

@@ -108,11 +108,11 @@
           class:chosen={isChosen}
           data-highlights={glyph.shape}
           transform="translate({glyph.x},{glyph.y})"
-          x="-2"
-          y="-2"
-          width={glyph.width + 4}
-          height={glyph.height + 4}
-          rx={radiusOf(glyph) + 2}
+          x="-0.5"
+          y="-0.5"
+          width={glyph.width + 1}
+          height={glyph.height + 1}
+          rx={radiusOf(glyph) + 0.5}
         />
       {/each}
     </g>
