@@ -26,6 +26,8 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expectConsole('/opt/answers/');
   await startCommand(page, 'response.txt');
   await expect(page.locator('.monaco-editor.focused')).toBeVisible();
+  await page.keyboard.press('Alt+m');
+  await expect(page.locator('.console-pane')).toBeHidden();
   await page.keyboard.insertText(`${app} is served by ${app}-1`);
   await waitUntilStored(page, `served by ${app}-1`);
   await button('Flag').click();

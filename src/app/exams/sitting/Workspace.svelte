@@ -1,10 +1,12 @@
 <script lang="ts">
   /** A task's console, the editor while a program waits for a file, and in practice mode the cluster view. */
-  import { tick } from 'svelte';
+  import { flushSync, tick } from 'svelte';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import KeyHandler from '../../workspace/layout/KeyHandler.svelte';
   import ConsolePane from '../../workspace/layout/ConsolePane.svelte';
   import MainPane from '../../workspace/layout/MainPane.svelte';
+  import MaximiseButton from '../../workspace/layout/MaximiseButton.svelte';
+  import type { Pane } from '../../workspace/layout/pane-areas.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { messages } from './messages.ts';
@@ -24,9 +26,26 @@
   $effect(() => {
     if (shell.refusedPaste !== undefined) shell.refusedPaste = undefined;
   });
+
+  const layout = $state<{ maximised: Pane | undefined }>({ maximised: undefined });
+  /** The pane above the console. Without one, the console has all the room already. */
+  const upper = $derived.by((): Pane | undefined => {
+    if (isEditing) return 'editor';
+    return canShowView && hasView ? 'main' : undefined;
+  });
+  const isMaximised = $derived(upper !== undefined && layout.maximised === upper);
+
+  function showConsole(): void {
+    if (isMaximised) flushSync(() => (layout.maximised = undefined));
+    shell.view?.focus();
+  }
 </script>
 
-<KeyHandler onescape={() => (world.selected = undefined)} ontype={() => shell.view?.focus()} />
+<KeyHandler
+  onescape={() => (world.selected = undefined)}
+  onmaximise={() => (layout.maximised = isMaximised ? undefined : upper)}
+  ontype={showConsole}
+/>
 
 <div class="workspace">
   {#if canShowView && !isEditing}
@@ -40,6 +59,7 @@
             {i18n.current.views[each]}
           </button>
         {/each}
+        <MaximiseButton pane="main" {layout} />
       {/if}
     </div>
     {#if hasView}<div class="pane" id="pane-main" data-pane="main"><MainPane {view} /></div>{/if}
@@ -47,11 +67,13 @@
   {#if hasEditor}
     <div class="pane" data-pane="editor" hidden={!isEditing}>
       {#await import('../../workspace/editor/Editor.svelte') then { default: Editor }}
-        <Editor request={undefined} hasSchema={false} isVisible={isEditing} />
+        <Editor request={undefined} hasSchema={false} isVisible={isEditing}>
+          <MaximiseButton pane="editor" {layout} />
+        </Editor>
       {/await}
     </div>
   {/if}
-  <div class="pane" data-pane="console" class:editing={isEditing}>
+  <div class="pane" data-pane="console" class:editing={isEditing} hidden={isMaximised}>
     <ConsolePane onopen={() => undefined} />
   </div>
 </div>

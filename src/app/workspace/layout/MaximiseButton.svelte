@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The button that maximises a pane, and then restores the layout. */
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 
-  let { pane }: { pane: Pane } = $props();
+  /** `layout` is the workspace's, unless a page has panes of its own. */
+  let { pane, layout = panes }: { pane: Pane; layout?: { maximised: Pane | undefined } } = $props();
 
-  const isMaximised = $derived(panes.maximised === pane);
+  const isMaximised = $derived(layout.maximised === pane);
   const label = $derived(
     isMaximised
       ? i18n.current.restorePanes
@@ -22,7 +22,7 @@
   aria-label={label}
   aria-keyshortcuts="Alt+M"
   title="{label} (Alt+M)"
-  onclick={() => (settings.maximisedPane = isMaximised ? undefined : pane)}
+  onclick={() => (layout.maximised = isMaximised ? undefined : pane)}
 >
   <Icon name={isMaximised ? 'restore' : 'maximise'} />
 </button>

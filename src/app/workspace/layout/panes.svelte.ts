@@ -73,6 +73,10 @@ class Panes {
     return this.layout.areas.main === maximised ? maximised : undefined;
   }
 
+  set maximised(pane: Pane | undefined) {
+    settings.maximisedPane = pane;
+  }
+
   /** Returns the grid area that shows a pane, or undefined if the pane is hidden. */
   areaOf(pane: Pane): Pane | undefined {
     return PANES.find((area) => this.layout.areas[area] === pane);
