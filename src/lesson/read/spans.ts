@@ -1,8 +1,8 @@
 /** Parses one paragraph of a lesson's Markdown: strong and emphasized text, code, labels and links. */
 import type { Span } from '../words.ts';
 
-/** Matches a label (`app=web`, `kubernetes.io/hostname=worker-1`), but not a command flag. */
-const label = /^[A-Za-z0-9][\w./-]*=[\w.-]*$/;
+/** Matches a label (`app=web`), but not a flag, a variable (`DEBUG=true`) or a key alone (`ttl=`). */
+const label = /^(?![A-Z\d_]+=)[A-Za-z0-9][\w./-]*=[\w.-]+$/;
 const marks = /(\*\*[^*]+\*\*|`[^`]+`|(?<!!)\[[^\]`]+\]\([^)]*\)|(?<![\w*])\*[^*\s`][^*`]*\*)/;
 
 /** Unsupported Markdown, with the error message for each. */
