@@ -37,7 +37,12 @@ const labels = { app: 'web' };
 const members = ['a', 'b'];
 
 /** Each member has a Deployment, a Service and a Pod, with the same names and labels. */
-function frameOf(width: number, height: number, cards?: readonly CardView[]): Frame {
+function frameOf(
+  width: number,
+  height: number,
+  cards?: readonly CardView[],
+  images: readonly string[] = [],
+): Frame {
   const update: ViewUpdate = {
     ...{ now: 0, reset: true, removed: [], flights: [], ticks: [], terminals: [] },
     machines: [
@@ -48,10 +53,17 @@ function frameOf(width: number, height: number, cards?: readonly CardView[]): Fr
         machine(`${name}-worker`, 'worker', name),
       ]),
     ],
-    owners: [...members, ...(cards ? ['hub'] : [])].map((name) => ({
-      ...named('Deployment', name),
-      ...{ wanted: 1, actual: 1, ready: 1, selector: labels },
-    })),
+    owners: [
+      ...[...members, ...(cards ? ['hub'] : [])].map((name) => ({
+        ...named('Deployment', name),
+        ...{ wanted: 1, actual: 1, ready: 1, selector: labels },
+      })),
+      ...images.map((note, index) => ({
+        ...named('ReplicaSet', members[index]!),
+        ...{ wanted: 1, actual: 1, ready: 1, selector: labels },
+        ...{ note, owner: `${members[index]}-Deployment-web` },
+      })),
+    ],
     services: members.map((name) => ({
       ...named('Service', name),
       ...{ type: 'ClusterIP', clusterIP: '', ports: [], selector: labels, endpoints: [] },
@@ -156,6 +168,20 @@ it('shows where a binding sends replicas, and which member is lost', () => {
     'outline',
     'outline lost',
   ]);
+});
+
+it.each([
+  ['1.27', '3 replicas'],
+  ['1.28', '3 replicas · 1.28'],
+])('names the image %s of a copy only if the copies differ', (image, expected) => {
+  const frame = frameOf(1100, 480, federation, [image, '1.27']);
+  expect(wordsOf(frame, 'share/hub-ResourceBinding-web-deployment>a')).toEqual([expected]);
+});
+
+it("fills the view's width when Karmada has many objects", () => {
+  const more = ['c', 'd', 'e', 'f', 'g', 'h'].map((name) => card('OverridePolicy', name, {}));
+  const { bounds } = frameOf(596, 338, [...federation, ...more]);
+  expect(bounds.width / bounds.height).toBeCloseTo(596 / 338, 1);
 });
 
 it('draws no link to a cluster that has not joined', () => {

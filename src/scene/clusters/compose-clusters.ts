@@ -10,7 +10,7 @@ import { occupancyOf, placeMachineContents } from '../machine-contents.ts';
 import type { SceneModel } from '../model.ts';
 import { podFaces } from '../pod-face.ts';
 import { CABLE, type ClusterPart, type Glyphs, PADDING, RISER_X } from './cluster-part.ts';
-import { composeKarmada, KARMADA_HEIGHTS } from './karmada-part.ts';
+import { composeKarmada, KARMADA_HEIGHTS, karmadaSizes } from './karmada-part.ts';
 import { memberLinks } from './member-links.ts';
 import { composeMember, MEMBER_SIZES } from './member-part.ts';
 import type { ClustersMessages } from './messages.ts';
@@ -48,7 +48,7 @@ export function composeClusters(
   const clusters = splitByCluster(model);
   const nodeless = clusters.find(({ isNodeless }) => isNodeless);
   const others = clusters.filter((cluster) => cluster !== nodeless);
-  const arrangement = arrange(viewport, others.length, nodeless !== undefined);
+  const arrangement = arrange(viewport, others.length, nodeless);
   const { width, height, isStacked, hasLaptopRow } = arrangement;
   const y = MARGIN + (hasLaptopRow ? LAPTOP_ROW - 8 : 0);
   const whole = { x: MARGIN, y, width: width - 2 * MARGIN, height: height - BOTTOM_MARGIN - y };
@@ -63,7 +63,8 @@ export function composeClusters(
   const laptops = placeLaptops(model, hasLaptopRow, parts[0]?.machineBoxes[0]?.trunkY ?? y);
   const machineBoxes = [...laptops, ...parts.flatMap((part) => part.machineBoxes)];
   const links = members.map(
-    (member, index) => karmada && memberLinks(karmada, member, !isStacked || index === 0, messages),
+    (member, index) =>
+      karmada && memberLinks(karmada, member, members, !isStacked || index === 0, messages),
   );
   const context = laptops[0]?.machine.context;
   const outlines = parts.map((part) =>
@@ -103,7 +104,13 @@ export function composeClusters(
 }
 
 /** Returns the first arrangement that is easy to read in the view, or else the one that shrinks least. */
-function arrange({ width, height }: Viewport, members: number, hasKarmada: boolean): Arrangement {
+function arrange(
+  { width, height }: Viewport,
+  members: number,
+  nodeless: ClusterModel | undefined,
+): Arrangement {
+  const hasKarmada = nodeless !== undefined;
+  const sizes = nodeless ? karmadaSizes(nodeless) : [];
   const sized = (
     size: 'roomy' | 'tight',
     isStacked: boolean,
@@ -121,7 +128,14 @@ function arrange({ width, height }: Viewport, members: number, hasKarmada: boole
       down * (MEMBER_SIZES[size].height + GAP.stacked) -
       GAP.stacked +
       BOTTOM_MARGIN;
-    const factor = Math.max(1, leastWidth / width, heightWith(KARMADA_HEIGHTS[size]) / height);
+    const least = Math.max(1, leastWidth / width, heightWith(KARMADA_HEIGHTS[size]) / height);
+    const beside = 2 * MARGIN + (hasLaptopRow ? 0 : LAPTOP.width + GAP.beside);
+    // If Karmada's objects would wrap, a wider scene may have to shrink less than a taller one.
+    const wraps = sizes.some((each) => beside + each.width > width * least);
+    const factors = sizes.map((each) =>
+      Math.max(least, (beside + each.width) / width, heightWith(each.height) / height),
+    );
+    const factor = wraps ? Math.min(...factors) : least;
     const karmadaRows = heightWith(KARMADA_HEIGHTS.roomy) <= height * factor + 1 ? 2 : 1;
     return { width: width * factor, height: height * factor, isStacked, hasLaptopRow, karmadaRows };
   };

@@ -34,6 +34,18 @@ type View = OwnerView | ServiceView | CardView;
 /** The objects of a column, from the top. */
 type Column = readonly View[];
 
+const widthOf = (columns: number, machine: number): number =>
+  2 * PADDING.side + machine + columns * (CARD.least + GAP) + 1;
+
+/** Returns the least size of the outline for each number of columns at which its objects can wrap. */
+export function karmadaSizes({ model }: ClusterModel): Pick<Box, 'width' | 'height'>[] {
+  const length = Math.max(1, columnsOf(model, 2).length);
+  return Array.from({ length }, (_, index) => ({
+    width: widthOf(index + 1, MACHINE.mini),
+    height: TOP + heightOf(2 * Math.ceil(length / (index + 1))) + PADDING.bottom,
+  }));
+}
+
 export function composeKarmada(
   cluster: ClusterModel,
   room: Box,
@@ -42,7 +54,9 @@ export function composeKarmada(
 ): ClusterPart {
   const height = heightOf(rows);
   const { model } = cluster;
-  const detail: keyof typeof MACHINE = rows === 1 || room.width < MIN_FULL_WIDTH ? 'mini' : 'full';
+  const columns = columnsOf(model, rows);
+  const fullWidth = Math.max(MIN_FULL_WIDTH, widthOf(columns.length, MACHINE.full));
+  const detail: keyof typeof MACHINE = rows === 1 || room.width < fullWidth ? 'mini' : 'full';
   const corner = { x: room.x + PADDING.side, y: room.y + TOP };
   const machineBoxes = [...model.machines.values()].map((machine, index): MachineBox => {
     const width = MACHINE[detail];
@@ -51,7 +65,6 @@ export function composeKarmada(
   });
   const x = corner.x + machineBoxes.length * (MACHINE[detail] + GAP);
   const area = { ...corner, x, width: room.x + room.width - PADDING.side - x, height };
-  const columns = columnsOf(model, rows);
   // A row that wraps would separate a binding from its template.
   if (rows === 1 && columns.length > columnsIn(area))
     return composeKarmada(cluster, room, viewState, 2);

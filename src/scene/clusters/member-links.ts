@@ -24,6 +24,7 @@ const SPARE_STEP = 84;
 export function memberLinks(
   karmada: ClusterPart,
   member: ClusterPart,
+  members: readonly ClusterPart[],
   isAdjacent: boolean,
   messages: ClustersMessages,
 ): MemberLinks {
@@ -64,7 +65,9 @@ export function memberLinks(
     const tone = isLost ? 'lost' : target.isLeaving ? 'warn' : 'bound';
     const key = `${binding.key}>${name}`;
     if (isAdjacent) lines.push({ key, shapes: curve(bottomOf(binding.box), end, gap, tone) });
-    const words = shareText(target, messages);
+    const images = new Set(members.flatMap((each) => imageOf(binding.card, each) ?? []));
+    const image = images.size > 1 ? imageOf(binding.card, member) : '';
+    const words = [shareText(target, messages), image].filter(Boolean).join(' · ');
     if (words !== '')
       tags.push({
         key: `share/${key}`,
@@ -79,6 +82,22 @@ export const shareText = (
   messages: ClustersMessages,
 ): string =>
   isLeaving ? messages.evicting : replicas === undefined ? '' : messages.replicas(replicas);
+
+/** Returns the image of the latest revision of a member's copy, which an override can change. */
+function imageOf(
+  { namespace, leadsTo = [] }: CardView,
+  { model }: ClusterPart,
+): string | undefined {
+  const revisions = [...model.owners.values()].filter(({ owner = '' }) => {
+    const copy = model.owners.get(owner);
+    return (
+      copy !== undefined &&
+      copy.namespace === namespace &&
+      leadsTo.includes(`${copy.kind}/${copy.name}`)
+    );
+  });
+  return revisions.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0]?.note;
+}
 
 /** Returns the box of the member's object that a binding refers to, if it is drawn. */
 function copyOf({ namespace, leadsTo = [] }: CardView, { glyphs }: ClusterPart): Box | undefined {

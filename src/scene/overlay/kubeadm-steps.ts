@@ -38,7 +38,7 @@ const STEP_STATUS: Readonly<Record<KubeadmStep['state'], Status>> = {
 };
 
 /** The spacing of steps. Closer than `named`, only the current step's name is shown. */
-const PITCH = { named: 73, most: 150 };
+const PITCH = { named: 66, most: 150 };
 
 export function kubeadmFigures(
   machine: string,
@@ -148,12 +148,14 @@ function details(
 }
 
 const CHIP = 19;
+/** The objects that are listed first, since the last chips may not fit. */
+const WORKLOAD = /^(Deployment|DaemonSet|Service)\//;
 
 /** Draws a step's outputs: files with a folded corner, objects and images rounded. */
 function chips({ files, objects, images }: KubeadmStep, room: Box): Shape[] {
   const names = [
     ...fileNames(files),
-    ...objects,
+    ...objects.toSorted((a, b) => Number(WORKLOAD.test(b)) - Number(WORKLOAD.test(a))),
     ...images.map((each) => each.replace(/.*\//, '')),
   ];
   const papers = names.length - objects.length - images.length;

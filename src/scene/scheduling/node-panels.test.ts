@@ -9,6 +9,7 @@ import { schedulingAnnotation } from './node-panels.ts';
 
 it.each([
   [2, 820, 560],
+  [2, 1006, 290],
   [2, 390, 330],
   [10, 820, 560],
   [100, 820, 560],
@@ -21,11 +22,17 @@ it.each([
     ...{ score: 400, requested: amounts(1900), allocatable: amounts(2000), used: amounts(9000) },
   }));
   const data = { nodes, requests: amounts(9000), chosen: 'worker-1' } as unknown as SchedulingData;
-  const annotation = schedulingAnnotation(data, { memory: 'memory', verdict: () => ['passed'] });
+  const annotation = schedulingAnnotation(data, {
+    memory: 'memory',
+    used: 'used',
+    verdict: () => ['passed'],
+  });
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
   const frame = compose(model, viewport, { expanded: new Set(), messages: ENGLISH, annotation });
   const { figures = [] } = frame.annotated ?? {};
   expect(figures).toHaveLength(count);
+  if (count === 2 && width > 800)
+    expect(figures[1]?.shapes.map(({ words }) => words).join(' ')).toContain('m > 2000m');
   const contents = [...frame.pods.map(({ box }) => box), ...frame.dots];
   for (const { key, shapes } of figures) {
     const machine = frame.places.get(key)!;

@@ -10,6 +10,7 @@ import './node-panels.css';
 
 export interface PanelMessages {
   readonly memory: string;
+  readonly used: string;
   /** Returns the texts for a node's verdict, longest first. */
   verdict(node: EvaluatedNode, data: SchedulingData): readonly string[];
 }
@@ -19,6 +20,8 @@ const RESOURCES: readonly Resource[] = ['cpu', 'memory'];
 
 /** The heights of a panel: with amounts above the bars, with named bars, and with thin bars. */
 const HEIGHT = { large: 96, medium: 56, small: 30 };
+/** The height of the line with one resource's amounts, in a panel that is not large. */
+const SUM_HEIGHT = 15;
 
 const layer: Layer = {
   name: 'annotation',
@@ -28,11 +31,14 @@ const layer: Layer = {
 export function schedulingAnnotation(data: SchedulingData, messages: PanelMessages): Annotation {
   const nodes = new Map(data.nodes.map((node) => [node.machine, node]));
   return {
-    heightIn: ({ machine, box }) => (nodes.has(machine.name) ? heightFor(box) + 4 : 0),
+    heightIn: ({ machine, box }) => {
+      const node = nodes.get(machine.name);
+      return node === undefined ? 0 : heightFor(box, node) + 4;
+    },
     finish(frame) {
       const panels = frame.machines.flatMap((glyph) => {
         const node = nodes.get(glyph.machine.name);
-        return node === undefined ? [] : [{ glyph, node, box: panelBoxOf(glyph) }];
+        return node === undefined ? [] : [{ glyph, node, box: panelBoxOf(glyph, node) }];
       });
       const figures = panels.map(({ glyph, node, box }): Figure => {
         const ring =
@@ -48,11 +54,16 @@ export function schedulingAnnotation(data: SchedulingData, messages: PanelMessag
   };
 }
 
-const heightFor = ({ height }: Box): number =>
-  height >= 260 ? HEIGHT.large : height >= 150 ? HEIGHT.medium : HEIGHT.small;
+function heightFor({ width, height }: Box, { reasons }: EvaluatedNode): number {
+  if (height >= 260) return HEIGHT.large;
+  // Amounts do not explain why a node with a taint or the wrong labels was rejected.
+  const isRelevant = reasons.every((reason) => reason.startsWith('Insufficient'));
+  const sum = isRelevant && width >= 140 && height >= 100 ? SUM_HEIGHT : 0;
+  return sum + (height >= 150 + 2 * sum ? HEIGHT.medium : HEIGHT.small);
+}
 
 /** A panel is above the footer of a large box, and below the name of a small one. */
-function panelBoxOf(glyph: MachineGlyph): Box {
+function panelBoxOf(glyph: MachineGlyph, node: EvaluatedNode): Box {
   const { box, detail } = glyph;
   if (detail === 'speck') return inset(box, 2);
   if (detail === 'mini') {
@@ -62,7 +73,7 @@ function panelBoxOf(glyph: MachineGlyph): Box {
     );
     return { x: box.x + 3, y: box.y + box.height - height - 3, width: box.width - 6, height };
   }
-  const height = heightFor(box);
+  const height = heightFor(box, node);
   const y = box.y + box.height - footerHeight(glyph) - height - 3;
   return { x: box.x + 6, y, width: box.width - 12, height };
 }
@@ -107,6 +118,8 @@ function panelShapes(
       ...bar({ x, y: y + 8, width, height: 8 }),
     ];
   });
+  const hasSum = [HEIGHT.small, HEIGHT.medium].includes(box.height - SUM_HEIGHT);
+  const sum = hasSum ? [fitText(sumTexts(node, data, messages), width)] : [];
   return [
     rect(
       isChosen ? 'tile good strong' : `tile panel ${status === 'bad' ? status : ''}`,
@@ -117,6 +130,7 @@ function panelShapes(
     ...lines.map((words, index) =>
       text(`strong ${isChosen ? '' : status}`, { x: x + 15, y: top + 13 * index }, words),
     ),
+    ...sum.map((words) => text('', { x, y: top + SUM_HEIGHT - 1 }, words)),
     ...rows,
   ];
 }
@@ -169,6 +183,18 @@ export function formatAmount(resource: Resource, amount: number): string {
   return mebibytes < 1024
     ? `${Math.round(mebibytes)}Mi`
     : `${Math.round(mebibytes / 102.4) / 10}Gi`;
+}
+
+/** Returns the amounts and the usage of the resource that the Pod fills most, longest first. */
+function sumTexts(node: EvaluatedNode, data: SchedulingData, messages: PanelMessages): string[] {
+  const shareOf = (each: Resource): number =>
+    data.requests[each] && (node.requested[each] + data.requests[each]) / node.allocatable[each];
+  const resource = shareOf('memory') > shareOf('cpu') ? 'memory' : 'cpu';
+  const name = resource === 'cpu' ? 'CPU' : messages.memory;
+  const amounts = amountTexts(node, resource, data);
+  const named = amounts.map((each) => `${name} ${each}`);
+  const used = node.used && `${messages.used} ${formatAmount(resource, node.used[resource])}`;
+  return [...(used ? named.map((each) => `${each}, ${used}`) : []), ...named, ...amounts];
 }
 
 /** Returns `1300m + 500m ≤ 2000m`, and a shorter form. */

@@ -38,7 +38,11 @@
   $effect(() => {
     void signature;
     annotated.annotation = untrack(() =>
-      schedulingAnnotation(data, { memory: words.memory, verdict: verdictOf }),
+      schedulingAnnotation(data, {
+        memory: words.memory,
+        used: words.legend.used,
+        verdict: verdictOf,
+      }),
     );
     annotated.version += 1;
     requestDraw();
