@@ -194,6 +194,14 @@ describe('volume', () => {
     const data = await volume.build({ kind: 'PersistentVolumeClaim', name: 'notes' }, world.engine);
     expect(textOf(data)).toBe('Missing Released worker-1[a:hi] worker-2[]');
   });
+
+  test('a volume with node affinity has only the disk of its node', async () => {
+    world.apply(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: tied},
+    spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], local: {path: /mnt/notes},
+    nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [worker-1]}]}]}}}}`);
+    world.advance(2_000);
+    expect(await chainOf('PersistentVolume/tied')).toBe('claim Available worker-1[a:hi]');
+  });
 });
 
 describe('autoscaler', () => {

@@ -157,6 +157,11 @@ test('names the NetworkPolicy, and an Ingress that the controller ignores', asyn
   expect((await latest()).steps.at(-1)).toMatchObject({ ignored: 'classless' });
 });
 
+test('counts an error response as a failure', async () => {
+  world.run(viaIngress('/', 'unknown.test'));
+  expect((await latest()).tally.map(({ name }) => name)).toEqual(['']);
+});
+
 test('counts the Pods that answered, and keeps each request as it was', async () => {
   world.run(inPod(`sh -c 'for i in $(seq 12); do curl pair; done'`), inPod('curl web'));
   world.run('kubectl label pod a b app-', 'sleep 2', inPod('curl pair'));

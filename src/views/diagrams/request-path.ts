@@ -76,7 +76,7 @@ function tallyOf(
     if (hasPaths && titleOf(each) !== titleOf(request)) continue;
     const result = resultOf(each, now);
     if (result.type === 'waiting' || result.type === 'connected') continue;
-    const name = result.type === 'answered' ? result.by : '';
+    const name = result.type === 'answered' && !result.isError ? result.by : '';
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   return [...counts]

@@ -2,11 +2,13 @@
 import type { ApiObject } from '../../api/object.ts';
 import type {
   Event,
+  NodeSelector,
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
   Volume,
 } from '../../api/types.gen.ts';
+import { matchesNodeSelector } from '../../k8s/client/placement.ts';
 import type { Observer } from '../observer/observer.ts';
 import { byName, type DiagramBuilder, type DiagramSource, type DiagramSubject } from './builder.ts';
 import { latestOf, podsOf, podSummary } from './builder.ts';
@@ -21,6 +23,8 @@ const maxSearchedNodes = 12;
 /** A volume before its files are read. */
 interface VolumeUse extends Pick<VolumeChain, 'type' | 'claim' | 'volume' | 'path'> {
   readonly pods: readonly Pod[];
+  /** The nodes to which a PersistentVolume is tied. The same path on another node is unrelated. */
+  readonly affinity?: NodeSelector | undefined;
   /** Whether one of a Pod's volumes is this one. */
   isSame(volume: Volume, pod: Pod): boolean;
 }
@@ -121,11 +125,14 @@ function persistentUse(object: PersistentVolume, observer: Observer): VolumeUse 
 const statusOf = ({ metadata }: ApiObject, phase = 'Pending'): string =>
   metadata.deletionTimestamp === undefined ? phase : 'Terminating';
 
-function persistentPart(object: PersistentVolume | undefined): Pick<VolumeUse, 'volume' | 'path'> {
+function persistentPart(
+  object: PersistentVolume | undefined,
+): Pick<VolumeUse, 'volume' | 'path' | 'affinity'> {
   if (object === undefined) return { path: '' };
   const { metadata, spec, status } = object;
   return {
     path: (spec.hostPath ?? spec.local)?.path ?? '',
+    affinity: spec.nodeAffinity?.required,
     volume: {
       name: metadata.name,
       status: statusOf(object, status?.phase),
@@ -160,7 +167,7 @@ function claimSummary(claim: PersistentVolumeClaim, { cluster }: Observer): Clai
 }
 
 async function chainOf(use: VolumeUse, source: DiagramSource): Promise<VolumeChain> {
-  const { pods, isSame, ...rest } = use;
+  const { pods, isSame, affinity: _, ...rest } = use;
   const mountPaths = pods.slice(0, maxPods).flatMap((pod) => {
     const { volumes = [], containers, initContainers = [] } = pod.spec;
     const names = volumes.filter((each) => isSame(each, pod)).map(({ name }) => name);
@@ -176,9 +183,12 @@ async function chainOf(use: VolumeUse, source: DiagramSource): Promise<VolumeCha
   };
 }
 
-async function disksOf({ type, path, pods }: VolumeUse, source: DiagramSource) {
+async function disksOf({ type, path, pods, affinity }: VolumeUse, source: DiagramSource) {
   const { observer } = source;
-  const nodes = [...observer.machines.keys()].filter((name) => observer.nodeOn(name));
+  const nodes = [...observer.machines.keys()].filter((name) => {
+    const node = observer.nodeOn(name);
+    return node !== undefined && (affinity === undefined || matchesNodeSelector(affinity, node));
+  });
   const withPod = nodes.filter((node) => pods.some((pod) => observer.machineOf(pod) === node));
   const isOwn = type === 'emptyDir' || type === 'memory';
   // The system's directories have a node's keys and the files of Secrets, so no text is read there.

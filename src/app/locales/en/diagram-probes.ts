@@ -17,7 +17,7 @@ export const messages = {
   state({ state, type, failureThreshold }: ProbeTrack): string {
     const isReadiness = type === 'readiness';
     return {
-      waiting: 'No result yet',
+      waiting: 'No result since the container started',
       blocked: 'Waits for the startup probe',
       stopped: 'The container is not running',
       passing: type === 'startup' ? 'Passed, so it does not run again' : '',

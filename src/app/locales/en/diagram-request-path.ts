@@ -132,6 +132,7 @@ export const messages = {
   },
   by: (name: string) => `from ${name}`,
   dns: 'DNS lookup',
+  dnsServer: 'server',
   noAnswer: 'no answer',
   links: {
     network: 'network',
@@ -144,7 +145,7 @@ export const messages = {
   viaEndpoints: 'endpoints only',
   notReady: 'not ready',
   tally: (count: number) => `Last ${count} requests to this address`,
-  failed: 'no answer',
+  failed: 'failed',
   problem: describeProblem,
   client: (who: string, program: string) => `${program} starts the request in ${who}.`,
   server: (who: string, address: string) => `It reaches ${who} at ${address}.`,

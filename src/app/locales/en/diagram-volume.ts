@@ -5,6 +5,7 @@ export const messages = {
   empty:
     'There is no volume to show. Once a PersistentVolumeClaim or a Pod with a volume exists, its files appear here.',
   noPod: 'No Pod uses it',
+  onNode: (node: string) => `on ${node}`,
   mounts: 'mounts it at',
   notMounted: 'no container mounts it',
   missing: 'does not exist',

@@ -12,7 +12,7 @@ export const messages: typeof english = {
   state({ state, type, failureThreshold }) {
     const isReadiness = type === 'readiness';
     return {
-      waiting: '还没有结果',
+      waiting: '容器本次启动后还没有结果',
       blocked: '等待启动探针成功',
       stopped: '容器未运行',
       passing: type === 'startup' ? '已成功，不再探测' : '',

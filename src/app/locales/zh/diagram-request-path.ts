@@ -110,6 +110,7 @@ export const messages: typeof english = {
   },
   by: (name) => `来自 ${name}`,
   dns: 'DNS 查询',
+  dnsServer: '服务器',
   noAnswer: '没有应答',
   links: {
     network: '网络',
@@ -122,7 +123,7 @@ export const messages: typeof english = {
   viaEndpoints: '只使用端点',
   notReady: '未就绪',
   tally: (count) => `发往该地址的最近 ${count} 个请求`,
-  failed: '没有响应',
+  failed: '失败',
   problem: describeProblem,
   client: (who, program) => `${program} 在 ${who} 中发起请求。`,
   server: (who, address) => `请求到达 ${who}，地址为 ${address}。`,

@@ -4,6 +4,7 @@ export const messages: typeof english = {
   title: '卷',
   empty: '没有可显示的卷。有了 PersistentVolumeClaim 或带卷的 Pod，这里就会显示其中的文件。',
   noPod: '没有 Pod 使用它',
+  onNode: (node: string) => `位于 ${node}`,
   mounts: '挂载路径',
   notMounted: '没有容器挂载它',
   missing: '不存在',

@@ -154,7 +154,7 @@
     transform: scaleX(-1);
   }
   input {
-    flex: 1 1 150px;
+    flex: 1 1 200px;
     width: 0;
     min-width: 0;
     height: 26px;

@@ -101,7 +101,7 @@
             <div class="small">
               <b>{plugin}</b>
               <span class="quiet">{words.changed}</span>
-              <span class="mono">
+              <span class="mono cut paths" title={paths.join(', ')}>
                 {paths.slice(0, MAX_PATHS).join(', ')}{paths.length > MAX_PATHS ? ', …' : ''}
               </span>
             </div>
@@ -137,6 +137,11 @@
   .facts {
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  .paths {
+    display: block;
+    contain: inline-size;
+    color: var(--quiet);
   }
   .caller {
     display: inline-block;

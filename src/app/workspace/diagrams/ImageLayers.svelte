@@ -18,7 +18,6 @@
   const placesOf = (wanted: LayerPlace['kind']) =>
     data.places.filter(({ kind }) => kind === wanted);
   const isPushed = $derived(placesOf('registry').some(({ hasImage }) => hasImage));
-  const isPulled = $derived(isPushed && placesOf('node').some(({ hasImage }) => hasImage));
 </script>
 
 {#snippet chip(index: number, isThere: boolean)}
@@ -89,9 +88,13 @@
       {/each}
     </div>
     {#if placesOf('node').length > 0}
-      <div class="arrow" class:dashed={!isPulled}>pull</div>
       <div class="places">
-        {#each placesOf('node') as place (place.name)}{@render store(place)}{/each}
+        {#each placesOf('node') as place (place.name)}
+          <div class="pull">
+            <div class="arrow" class:dashed={!isPushed || !place.hasImage}>pull</div>
+            {@render store(place)}
+          </div>
+        {/each}
       </div>
     {/if}
     {#if data.moreNodes > 0}<div class="quiet small">{words.moreNodes(data.moreNodes)}</div>{/if}
@@ -138,6 +141,10 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(7em, 1fr));
     gap: 0.4em;
+  }
+  .pull {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
   }
   .places .wrap {
     gap: 0.15em 0.5em;

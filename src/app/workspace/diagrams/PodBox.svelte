@@ -8,7 +8,7 @@
 
   const COLOURS: Readonly<Record<string, string>> = {
     ready: 'ready',
-    running: 'running',
+    running: 'warning',
     backoff: 'warning',
     failed: 'failed',
     terminating: 'leaving',

@@ -26,7 +26,7 @@
   <div class="box">
     <div class="row">
       <span class="quiet small">{words.dns}</span><span class="end mono quiet">
-        {step.server}
+        {step.server && `${words.dnsServer} ${step.server}`}
       </span>
     </div>
     {#each step.lookups as { name, answer, isFound } (name)}

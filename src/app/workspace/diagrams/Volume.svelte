@@ -29,16 +29,25 @@
   </div>
 {/snippet}
 
-{#snippet users({ pods, morePods, mountPaths }: VolumeChain)}
-  <div class="stack">
-    {#each pods as pod (pod.uid)}<PodBox {pod} />{:else}
+{#snippet users({ type, pods, morePods, mountPaths }: VolumeChain)}
+  <div class="stack" class:several={pods.length > 1}>
+    {#each pods as pod (pod.uid)}
+      <PodBox {pod}>
+        {#if type === 'claim' && pod.node}<div class="small">{words.onNode(pod.node)}</div>{/if}
+      </PodBox>
+    {:else}
       <div class="box dashed quiet small">{words.noPod}</div>
     {/each}
     {#if morePods > 0}<div class="quiet small">{messages.current.morePods(morePods)}</div>{/if}
   </div>
   <div class="arrow" class:dashed={mountPaths.length === 0}>
     {#if mountPaths.length > 0}
-      <span>{words.mounts} <b class="mono">{mountPaths.join(', ')}</b></span>
+      <span>
+        {words.mounts}
+        <b class="mono">
+          {#each mountPaths.join(', ').split(/(?=\/)/) as part, i (i)}<wbr />{part}{/each}
+        </b>
+      </span>
     {:else if pods.length > 0}{words.notMounted}{/if}
   </div>
 {/snippet}
@@ -146,6 +155,12 @@
     margin: 0.4em 0 0;
   }
   @container (min-width: 40em) {
+    /* A bracket joins the Pods that share the arrow. */
+    .several {
+      padding-right: 0.4em;
+      border-right: 1.5px solid var(--quiet);
+      border-radius: 0 0.7em 0.7em 0;
+    }
     .chain .flow > .box {
       min-width: min-content;
     }
