@@ -29,7 +29,7 @@ export interface ClusterPart extends ClusterModel {
 }
 
 /** The space between an outline and its contents. The cables run in the space at the bottom. */
-export const PADDING = { side: 12, top: 18, bottom: 22 };
+export const PADDING = { side: 12, top: 24, bottom: 22 };
 /** An outline narrower than this has short tags. */
 export const NARROW_OUTLINE = 350;
 /** The distance from the bottom of a machine to the trunk cable. */
