@@ -145,6 +145,7 @@
     /* The browser would move the task when a note replaces a guess. */
     overflow-anchor: none;
     outline-offset: -2px;
+    outline-color: var(--rim);
     scroll-padding-block: var(--end) calc(var(--button) + var(--end));
     /* A scrollbar that appears must not wrap the text anew. */
     scrollbar-gutter: stable;

@@ -26,12 +26,12 @@ export const messages = {
   settings: 'Settings',
   singleKeys: 'Single-key shortcuts in the cluster view',
   reduceMotion: 'Reduce motion',
-  legend: 'How to read the cluster view',
+  legend: 'How to read the node view',
   legendRim:
-    'A capsule is a Pod. Its IP address is on its border, and all its containers share that address.',
+    'A capsule is a Pod, with its name and status. All its containers share one IP address.',
   legendAnchor:
     'The squares are containers. The anchor is the pause container, which holds the Pod’s IP address.',
-  legendFlag: 'Flags are labels. A label has the same colour everywhere.',
+  legendFlag: 'Coloured tags are labels. Point at one to highlight the Pods that have it.',
   legendLines:
     'Grey lines go from an owner to the objects it owns. Coloured lines go from a Service to the Pods it selects, and are dotted if the Pod is not ready.',
   legendRing:

@@ -92,7 +92,7 @@
   <rect class="core" x="28" y="10" width="4" height="4" rx="1.200" />
 {/snippet}
 {#snippet flag()}
-  <path class="flag" d="M2 5H38L33 12L38 19H2Z" />
+  <rect class="flag" x="2" y="5" width="36" height="14" rx="4" />
 {/snippet}
 {#snippet lines()}
   <path class="owner-line" d="M10 1C10 14 4 10 4 23M10 1C10 14 16 10 16 23" />
