@@ -161,6 +161,9 @@
       border-right: 1.5px solid var(--quiet);
       border-radius: 0 0.7em 0.7em 0;
     }
+    .chain .flow > .several {
+      min-width: 9.5em;
+    }
     .chain .flow > .box {
       min-width: min-content;
     }
