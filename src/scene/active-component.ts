@@ -11,7 +11,10 @@ const FRESH_MS = 3_000;
 export function activeComponentCheck(
   newest: Activity | undefined,
   now: number,
-  views?: ReadonlyMap<string, InCluster>,
+  views?: ReadonlyMap<
+    string,
+    InCluster & { readonly raft?: { readonly leases: readonly string[] } }
+  >,
 ): (machine: string, component: string) => boolean {
   if (newest === undefined || now > Math.max(newest.at + FRESH_MS, newest.dueAt ?? 0)) {
     return () => false;
@@ -25,8 +28,12 @@ export function activeComponentCheck(
   if (own === undefined) {
     const program = programOf(by);
     const { cluster } = newest;
+    // Of several replicas, only the one that holds the Lease acts.
+    const leader = [...(views ?? [])].find(([, { raft }]) => raft?.leases.includes(program))?.[0];
     return (machine, component) =>
-      component === program && (views?.get(machine)?.cluster ?? cluster) === cluster;
+      component === program &&
+      (leader ?? machine) === machine &&
+      (views?.get(machine)?.cluster ?? cluster) === cluster;
   }
   // The sentence may also cover the kubelets of other nodes.
   const machines = new Set([

@@ -42,6 +42,7 @@ const PAD = { least: 7, most: 14 };
 export function placeControlPlane(
   { name: machine, components: known }: MachineView,
   room: Box,
+  apiServerVersion?: string,
 ): ComponentGlyph[] {
   const rows = room.height >= 96 ? THREE_ROWS : room.height >= 52 ? TWO_ROWS : ONE_ROW;
   const step = room.height / rows.length;
@@ -51,8 +52,13 @@ export function placeControlPlane(
       labels.reduce((sum, label) => sum + sansWidth(label), 0);
     const free = (labels: readonly string[]): number =>
       (room.width - letters(labels) - GAP * (labels.length - 1)) / 2 / labels.length;
-    const isWhole = free(names) >= PAD.least;
-    const labels = isWhole ? names : names.map((name) => SHORT[name] ?? name);
+    const short = names.map((name) => SHORT[name] ?? name);
+    const versioned = (labels: readonly string[]): string[] =>
+      labels.map((label) =>
+        apiServerVersion && label.endsWith('apiserver') ? `${label} ${apiServerVersion}` : label,
+      );
+    const labels =
+      [versioned(names), versioned(short), names].find((each) => free(each) >= PAD.least) ?? short;
     const pad = Math.min(PAD.most, free(labels));
     if (pad < 2) return [];
     const span = letters(labels) + 2 * pad * labels.length + GAP * (labels.length - 1);

@@ -15,6 +15,7 @@ import { isRevealed, type SceneModel } from './model.ts';
 import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './components.ts';
 import { familiesOf, isTooMany, packDots, type PackedPods, packPods, smallWidth } from './pack.ts';
 import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
+import { nodeFacts } from './node-facts.ts';
 import type { FaceOf, PodForm } from './pod-face.ts';
 import { gridWidth, MAX_PODS, placeGrid } from './pod-grid.ts';
 import { isSystem, sansWidth } from './text.ts';
@@ -201,18 +202,21 @@ export function placeMachineContents(
   const typed = model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= model.now)?.what;
   // A machine's address matters when a Service opens a node port.
   const hasPorts = [...model.services.values()].some(({ type }) => /^(Node|Load)/.test(type));
+  const facts = nodeFacts(model, (name) => occupancy.allOn(name));
   for (const machineBox of machineBoxes) {
     const { machine, box, detail } = machineBox;
+    const own = facts.get(machine.name);
     const glyph = machineGlyph(
       machineBox,
       viewState.messages,
       viewState.expanded.has(machine.name),
       hasPorts,
+      own?.texts ?? [],
     );
     if (machine.role === 'workstation')
       contents.machines.push(typed === undefined ? glyph : { ...glyph, typed });
     else if (detail === 'full' || detail === 'bar') {
-      if (detail === 'full') fillBox(machineBox, filling, contents);
+      if (detail === 'full') fillBox(machineBox, filling, contents, own?.apiServerVersion);
       const taken = detail === 'bar' ? fillBar(machineBox, contents) : 0;
       contents.machines.push({
         ...glyph,
@@ -258,7 +262,12 @@ function fillBar({ machine, box }: MachineBox, contents: MachineContents): numbe
 }
 
 /** Places the Pods, and a control plane's components in the height that they leave. */
-function fillBox(machineBox: MachineBox, filling: Filling, contents: MachineContents): void {
+function fillBox(
+  machineBox: MachineBox,
+  filling: Filling,
+  contents: MachineContents,
+  apiServerVersion: string | undefined,
+): void {
   const { box, machine } = machineBox;
   const { model, occupancy, form, viewport, viewState } = filling;
   const footer = footerHeight(machineBox);
@@ -267,7 +276,7 @@ function fillBox(machineBox: MachineBox, filling: Filling, contents: MachineCont
   const taken = footer + panelHeight(machineBox, viewState) + height;
   if (height > 0) {
     const area = { x: box.x + 4, y: box.y + box.height - taken, width: box.width - 8, height };
-    contents.components.push(...placeControlPlane(machine, area));
+    contents.components.push(...placeControlPlane(machine, area, apiServerVersion));
   }
   const pods = occupancy.shownOn(machine.name);
   const room = podRoom(box, form, taken);
@@ -341,8 +350,10 @@ function placeSystemPods(
     return right - 6;
   const left = right - 6 - pods.length * step;
   const sorted = pods.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  // Narrow capsules would look like zeros, so they become dots.
+  const [width, height] = step < 13 ? [4, 4] : [step * 0.72, 8];
   sorted.forEach((pod, index) => {
-    const box = { x: left + index * step, y: footer.y + 6, width: step * 0.72, height: 8 };
+    const box = { x: left + index * step, y: footer.y + 10 - height / 2, width, height };
     contents.pods.push({ key: pod.uid, size: 'quiet', pod, box } satisfies PodGlyph);
   });
   return left;
@@ -353,11 +364,12 @@ function machineGlyph(
   messages: SceneMessages,
   isOpen: boolean,
   hasPorts: boolean,
+  texts: readonly string[],
 ): MachineGlyph {
   const { machine, box, detail } = machineBox;
   const { cpu, memory, ip, role } = machine;
   const isNode = role !== 'workstation' && detail === 'full';
-  const facts = isNode && (isOpen || hasPorts) ? [ip] : [];
+  const facts = isNode && (isOpen || hasPorts) ? [...texts, ip] : [...texts];
   const base = {
     key: machineKey(machine.name),
     box,

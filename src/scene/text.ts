@@ -122,7 +122,7 @@ export function flagsOf(
   labels: Readonly<Record<string, string>>,
 ): readonly { readonly text: string; readonly hue: number }[] {
   return Object.entries(labels)
-    .filter(([key]) => !/-hash$|-uid$|kubernetes\.io\//.test(key))
+    .filter(([key]) => !/-hash$|-uid$|^pod-template-generation$|kubernetes\.io\//.test(key))
     .map(([key, value]) => ({ text: `${key}=${value}`, hue: hueOf(key, value) }));
 }
 

@@ -45,6 +45,9 @@ export interface MachineView extends InCluster {
   readonly podCIDR?: string;
   readonly cpu?: ResourceLevel;
   readonly memory?: ResourceLevel;
+  readonly kubeletVersion?: string;
+  /** The Node's labels outside Kubernetes' own prefixes, as `key=value`. */
+  readonly customLabels?: readonly string[];
   readonly taints: readonly string[];
   readonly components: readonly ComponentView[];
   /** Set for a control plane that is not a node. systemd runs its components. */

@@ -60,6 +60,7 @@ steps:
       - {id: too-few-were-ready, when: 'deploy["web"].status.readyReplicas < 3'}
     wait: 10s
   - id: your-turn
+    reveal: [kubelet]
     setup:
       run:
         - 'kubectl delete pdb --all; kubectl create pdb web --selector=app=web --min-available=3'

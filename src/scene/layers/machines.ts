@@ -72,7 +72,13 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, machine, detail, messages } = glyph;
   setMachineAttrs(g, glyph);
   const isFull = detail === 'full';
-  const isRoomy = isFull && !glyph.plateTaken && box.width >= plateWidth(machine) + 40;
+  const isRoomy =
+    isFull &&
+    !glyph.plateTaken &&
+    box.width >=
+      plateWidth(machine) +
+        40 +
+        (glyph.facts[0] === machine.ip ? 0 : sansWidth(glyph.facts[0] ?? ''));
   const edge = isRoomy ? 12 : 8;
   const room = box.width - 2 * edge - (glyph.plateTaken ?? 0);
   // The name is at the bottom of a machine box, but above the laptop's screen.

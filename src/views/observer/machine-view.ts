@@ -70,6 +70,10 @@ export const shownComponents = [
 export function machineView(facts: MachineFacts, node: Node | undefined): MachineView {
   const { description, isOn, isCableCut, components, requested, system, kubeadm, raft } = facts;
   const notReady = node && notReadyOf(node);
+  const kubeletVersion = node?.status?.nodeInfo?.kubeletVersion;
+  const customLabels = Object.entries(node?.metadata.labels ?? {})
+    .filter(([key]) => !/(kubernetes|k8s)\.io\//.test(key))
+    .map(([key, value]) => `${key}=${value}`);
   const allocatable = node?.status?.allocatable ?? {};
   const level = (name: string) => ({
     requested: requested[name] ?? 0,
@@ -91,6 +95,8 @@ export function machineView(facts: MachineFacts, node: Node | undefined): Machin
           memory: level('memory'),
           ...(node.spec?.podCIDR === undefined ? {} : { podCIDR: node.spec.podCIDR }),
         }),
+    ...(kubeletVersion ? { kubeletVersion } : {}),
+    ...(customLabels.length > 0 && { customLabels }),
     taints: (node?.spec?.taints ?? []).map(
       ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
     ),
