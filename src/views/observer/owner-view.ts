@@ -86,8 +86,8 @@ export function ownerView(object: ApiObject): OwnerView {
     ...counts,
     ...usesOf(withoutClaimTemplates(template, claimTemplates), metadata.namespace),
     ...(claimTemplates && { claimTemplates }),
-    ...(image && { image }),
-    ...(condition && { condition }),
+    ...(typeof image === 'string' && { image }),
+    ...(typeof condition === 'string' && { condition }),
     podLabels: template.metadata?.labels ?? {},
     isTerminating: metadata.deletionTimestamp !== undefined,
   };
