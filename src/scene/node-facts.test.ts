@@ -29,6 +29,12 @@ it('shows custom labels, and the control plane taint while a DaemonSet skips the
   expect(written(model, [{ owner: 'd' } as PodView])[0]).toBe('');
 });
 
+it('shows other taints only if they are revealed', () => {
+  const model = modelOf({ taints: ['team=data:NoSchedule'] });
+  expect(written(model)).toEqual(['']);
+  expect(written({ ...model, revealed: ['taints'] })).toEqual(['team=data:NoSchedule']);
+});
+
 it('highlights only the scheduler that holds the Lease', () => {
   const views = new Map([
     ['a', { raft: { leases: [] } }],

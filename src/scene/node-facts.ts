@@ -21,8 +21,8 @@ function apiServerVersionOf(pods: readonly PodView[]): string | undefined {
 
 /**
  * Returns the facts by machine name: versions while they differ or a lesson reveals `kubelet`, the
- * control plane's taint while a DaemonSet skips that node, and the user's labels. Other taints are
- * left out, because finding them is the task of troubleshooting lessons.
+ * control plane's taint while a DaemonSet skips that node, and the user's labels. Other taints
+ * appear only if a lesson reveals `taints`, because finding them is often the task.
  */
 export function nodeFacts(
   model: SceneModel,
@@ -47,6 +47,9 @@ export function nodeFacts(
       const texts = [
         ...(hasVersions && kubeletVersion ? [kubeletVersion] : []),
         ...(isSkipped ? ['NoSchedule', 'taint'] : []),
+        ...(model.revealed?.includes('taints')
+          ? taints.filter((taint) => taint !== CONTROL_PLANE_TAINT)
+          : []),
         ...customLabels,
       ];
       return [name, { texts, apiServerVersion: hasVersions ? serverOf(machine) : undefined }];

@@ -15,12 +15,14 @@ names:
 pane: nodes
 steps:
   - id: many-projects
+    reveal: [coredns, kube-flannel]
     goals:
       - {id: etcd-version, answer: {type: text, cel: 'answer.trim().matches("^v?3[.][0-9]+") && allPods.exists(p, p.spec.containers[0].image.contains("/etcd:" + answer.trim().replace("v", "")))'}}
     hints:
       - {id: after-the-colon}
     wait: 2s
   - id: open-standards
+    pane: diagram
     diagram: {show: machine, of: machine/worker-1}
     predict:
       id: without-docker

@@ -33,6 +33,7 @@ steps:
       - {id: add-then-remove}
     wait: 15s
   - id: taint-a-node
+    reveal: [taints]
     setup:
       files: [reports.yaml]
       run: ['kubectl delete deployments --all']
@@ -103,6 +104,7 @@ steps:
       - {id: class-first}
     wait: 20s
   - id: your-turn
+    reveal: [taints]
     setup:
       files: [payments.yaml]
       run:

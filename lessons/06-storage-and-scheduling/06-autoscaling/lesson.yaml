@@ -83,7 +83,7 @@ steps:
       - {id: where-behavior-goes}
     wait: 35s
   - id: your-turn
-    pane: application
+    pane: nodes
     setup:
       files: [{path: hpa.yaml, from: solutions/hpa.yaml}]
       apply: [shop.yaml]
