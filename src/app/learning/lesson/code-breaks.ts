@@ -9,7 +9,9 @@ const splitLong = (text: string, at: RegExp): string[] =>
 /** Splits code into words and spaces, and each long word into the parts between which it may wrap. */
 export const splitAtBreaks = (code: string): string[][] =>
   (code.match(/\s+|\S+/g) ?? []).map((word) =>
-    splitLong(word, /(?<=\w[/=:,]+)(?![/=:,])/).flatMap((part) => splitLong(part, /(?<=\w[.-])\b/)),
+    splitLong(word, /(?<=\w[/=:,]+)(?![/=:,])/)
+      .flatMap((part) => splitLong(part, /(?<=\w[.-])\b/))
+      .flatMap((part) => splitLong(part, /(?<=[a-z])(?=[A-Z])/)),
   );
 
 /** Whether a part has a hyphen at which it must not wrap. */
