@@ -416,7 +416,10 @@ export const messages: NarrationSentences = {
     why: say`its ${Number(activity.facts['nodes'])} hollow nodes are starting`,
   }),
   booted: (activity) => ({
-    what: say`${what(activity)} has booted${activity.facts['isBare'] ? '' : ' and is starting its kubelet'}`,
+    what:
+      activity.count > 1
+        ? say`${what(activity)} have booted`
+        : say`${what(activity)} has booted${activity.facts['isBare'] ? '' : ' and is starting its kubelet'}`,
   }),
   'cable-cut': (activity) => ({
     what: say`${who(activity)} cut the cable of ${what(activity)}`,
