@@ -83,6 +83,9 @@ export interface ManifestEditor {
   dispose(): void;
 }
 
+/** When a command changes the file, this many lines after the first change come into view. */
+const LINES_AFTER_CHANGE = 8;
+
 const EDITOR_OPTIONS = {
   automaticLayout: true,
   minimap: { enabled: false },
@@ -165,11 +168,9 @@ export function createManifestEditor(
         model.pushStackElement();
         isLoading = false;
         monaco.editor.setModelMarkers(model, 'yaml', []);
+        const line = firstChangedLine(before, text);
         if (editor.getModel() === model)
-          editor.revealLineInCenterIfOutsideViewport(
-            firstChangedLine(before, text),
-            monaco.editor.ScrollType.Immediate,
-          );
+          editor.revealLines(line, line + LINES_AFTER_CHANGE, monaco.editor.ScrollType.Immediate);
       }
       if (editor.getModel() === model) return;
       editor.setModel(model);
