@@ -117,6 +117,7 @@ steps:
     setup:
       files: [advertisement.yaml]
     open: advertisement.yaml
+    diagram: {show: request-path}
     goals:
       - {id: page-loads, cel: 'requests.exists(r, r.status == 200 && r.host.startsWith("192.168.56.240"))'}
       - id: address-has-moved
