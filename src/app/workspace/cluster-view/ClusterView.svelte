@@ -356,6 +356,8 @@
   function doubleClick(): void {
     if (firstClick === undefined) return;
     const { key } = firstClick;
+    // The second click may have selected the inspector's text.
+    getSelection()?.removeAllRanges();
     if (isMark(key)) zoomTo(key);
     else showAll();
   }

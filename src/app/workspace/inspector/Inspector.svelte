@@ -283,8 +283,8 @@
   .tabs {
     display: flex;
     flex: none;
-    gap: 2px;
-    padding: 0 10px;
+    flex-wrap: wrap;
+    padding: 0 0 0 9px;
     border-bottom: 1px solid var(--hairline);
   }
   .tabs button {
