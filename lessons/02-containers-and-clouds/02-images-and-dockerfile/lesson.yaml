@@ -101,8 +101,6 @@ solutions:
     build-an-image: &build ['docker build -t learner/site:v1 site']
     delete-a-file: &delete ['echo "RUN rm /big.bin" >> hello/Dockerfile; docker build -t hello:v2 hello']
     pass-an-argument: &argument
-      - 'docker run hello:v2'
-      - 'docker run hello:v2 Jane'
       - {answer: what-it-prints, type: 'Hello, Jane'}
     run-it-in-the-cluster: &create ['kubectl create deployment site --image=learner/site:v1']
     push-it: &push ['docker login -u learner -p secret; docker push learner/site:v1']
