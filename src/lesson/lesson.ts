@@ -91,6 +91,8 @@ export interface Step extends Permissions {
   readonly predict?: Prediction;
   /** Empty in a question-only step. */
   readonly goals: readonly Goal[];
+  /** The goals of its earlier editions, the first edition first. */
+  readonly earlierGoals?: readonly (readonly Goal[])[];
   /** Makes it a question-only step, which is solved when all of them are answered correctly. */
   readonly questions?: readonly Quiz[];
   readonly hints: readonly Hint[];

@@ -17,7 +17,8 @@ import {
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
-  | { readonly do: 'begin'; readonly step: string }
+  /** `edition` is that of the step's goals. Release 0.1.0 stored none, and had only the first. */
+  | { readonly do: 'begin'; readonly step: string; readonly edition?: number }
   /** The inputs from this moment to the next `begin` are the step's setup, not the learner's. */
   | { readonly do: 'setup'; readonly step: string }
   /** From here on "Show me" solves the step, which earns no credit. */
@@ -208,6 +209,9 @@ function movesProblem(moves: unknown): string | undefined {
     const isTimed = isObject(timed) && isObject(timed['move']) && Number.isFinite(timed['at']);
     if (!isTimed || (timed['at'] as number) < last)
       return `move ${i} of the lesson has no valid time`;
+    const { edition = 1 } = timed['move'] as { readonly edition?: number };
+    if (!Number.isInteger(edition) || edition < 1)
+      return `move ${i} of the lesson has no valid edition`;
     last = timed['at'] as number;
   }
   return undefined;

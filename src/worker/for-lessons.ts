@@ -21,6 +21,7 @@ export {
   rightOption,
   type Task,
   type TaskGoal,
+  taskInEdition,
   type TaskName,
   taskStep,
 } from '../lesson/exam/exam.ts';

@@ -13,6 +13,7 @@ import {
   type SourceLocation,
   type Problems,
 } from '../read/index.ts';
+import { keyedEditions } from '../read/earlier-goals.ts';
 import { resourceTypes } from '../goals/resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../goals/scope.ts';
 import { clusterNamesOf, suggestWorldNames, worldByName } from '../../world/definition.ts';
@@ -66,15 +67,16 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
       if (machine !== undefined) scope.checkMachine(at(`${prefix}setup`), machine);
     }
   }
-  for (const { id, predict, goals, hints, camera = [], faults = [] } of lesson.steps) {
+  for (const step of lesson.steps) {
+    const { id, predict, hints, camera = [], faults = [] } = step;
     if (predict !== undefined) {
       scope.check(at(`${id}/done`), predict.done, [typed]);
       for (const [option, expression] of Object.entries(predict.options)) {
         scope.check(at(`${id}/option/${option}`), expression, [typed]);
       }
     }
-    for (const goal of goals) {
-      const place = at(`${id}/goal/${goal.id}`);
+    for (const { goal, key } of keyedEditions(step).flat()) {
+      const place = at(key);
       const lacks = goal.answer === undefined ? [typed, answer] : [typed];
       for (const expression of goalExpressions(goal)) scope.check(place, expression, lacks);
       if (goal.cluster !== undefined) scope.checkCluster(place, goal.cluster);

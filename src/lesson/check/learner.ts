@@ -9,6 +9,7 @@ import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
 import type { ClickedObject, SessionFile } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
+import { beginMove } from '../results/editions.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
@@ -153,7 +154,7 @@ export class Learner {
     this.stuck = undefined;
     this.prepare(step);
     this.printed = '';
-    this.move({ do: 'begin', step });
+    this.move(beginMove(this.lesson, step));
   }
 
   /**

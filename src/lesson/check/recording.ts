@@ -7,6 +7,7 @@ import type { Lesson, LessonMove } from '../lesson.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { ClusterState, type MachineState } from '../../trace/cluster-state.ts';
 import type { MachineFacts } from '../../trace/machine-facts.ts';
+import { beginMove } from '../results/editions.ts';
 import { type StepSnapshot, LessonEvaluator } from './lesson-evaluator.ts';
 
 export interface Recording {
@@ -82,8 +83,11 @@ export function replayRecording(
     if ('record' in item) evaluator.handleEntry(item);
     else {
       evaluator.advanceTo(item.at);
-      if ('move' in item) evaluator.move(item.at, item.move);
-      else {
+      if ('move' in item) {
+        // The goals may have a newer edition than when this was recorded.
+        const { at, move } = item;
+        evaluator.move(at, move.do === 'begin' ? beginMove(lesson, move.step) : move);
+      } else {
         const { look, at, ...details } = item;
         results.set(look, { ...evaluator.snapshot(at), ...details });
       }

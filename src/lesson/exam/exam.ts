@@ -49,6 +49,10 @@ export interface Task {
   readonly host: string | undefined;
   readonly points: number;
   readonly goals: readonly TaskGoal[];
+  /** The edition of those goals. */
+  readonly edition: number;
+  /** The goals of its earlier editions, the first edition first, and the modules with their texts. */
+  readonly earlierEditions: readonly Pick<Task, 'goals' | 'module'>[];
   /** The simulated ms for which the cluster runs on before it is judged. */
   readonly settleMs: number;
   /**
@@ -58,6 +62,12 @@ export interface Task {
   readonly module: LessonModule;
   /** Their commands are typed on the host, after `ssh`. A command may have several lines. */
   readonly solutions: Solutions;
+}
+
+/** Returns a task with the goals of an edition. An edition that it lacks gives the newest. */
+export function taskInEdition(task: Task, edition = 1): Task {
+  const earlier = task.earlierEditions[edition - 1];
+  return earlier === undefined ? task : { ...task, ...earlier, edition };
 }
 
 export interface TaskGoal {

@@ -8,7 +8,7 @@ import type { World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import { LessonScope } from '../goals/scope.ts';
-import { type CommandTest, type Task, type TaskGoal, taskStep } from './exam.ts';
+import { type CommandTest, type Task, type TaskGoal, taskInEdition, taskStep } from './exam.ts';
 import { examine } from './finding/examine.ts';
 import type { Finding } from './finding/finding.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
@@ -41,6 +41,8 @@ export function judgedLesson({ module, goals }: Task): Lesson {
 export class TaskJudge {
   readonly progress: Progress;
   private readonly task: Task;
+  /** Whether release 0.1.0 began the task. It is then judged by that release's rules. */
+  private readonly isLegacy: boolean;
   private readonly cluster = new ClusterState();
   private readonly histories = new Map<string, GoalHistory>();
   private lastView: LessonView | undefined;
@@ -48,9 +50,11 @@ export class TaskJudge {
   private begunAt: Ms = 0;
   private running = { run: firstRun, output: '', code: undefined as number | undefined };
 
-  constructor(task: Task) {
-    this.task = task;
-    this.progress = new Progress(judgedLesson(task), this.cluster);
+  /** @param edition that of the session's `begin` move. */
+  constructor(task: Task, edition: number | undefined) {
+    this.task = taskInEdition(task, edition);
+    this.isLegacy = edition === undefined;
+    this.progress = new Progress(judgedLesson(this.task), this.cluster);
   }
 
   handleEntry(entry: TraceEntry): void {
@@ -67,7 +71,8 @@ export class TaskJudge {
   /** Marks the end of the setup. */
   begin(at: Ms): void {
     this.begunAt = at;
-    this.progress.move(at, { do: 'begin', step: taskStep });
+    const { edition } = this.task;
+    this.progress.move(at, { do: 'begin', step: taskStep, ...(!this.isLegacy && { edition }) });
     this.observe(at);
   }
 

@@ -32,6 +32,8 @@ export interface TaskScore {
   readonly points: number;
   /** In the order of the task's goals; empty if the task was not started. */
   readonly goals: readonly GoalScore[];
+  /** The edition of those goals. Defaults to 1. */
+  readonly edition?: number;
 }
 
 export const notStarted: TaskScore = { points: 0, goals: [] };

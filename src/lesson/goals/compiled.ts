@@ -34,6 +34,7 @@ export interface CompiledStep {
   /** The `until` of its setup. */
   readonly until: CompiledExpression | undefined;
   readonly goals: readonly CompiledGoal[];
+  readonly earlierGoals: readonly (readonly CompiledGoal[])[];
   readonly questions: readonly Quiz[];
   readonly prediction: CompiledPrediction | undefined;
   /** Hints that appear automatically. */
@@ -66,15 +67,15 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
   const until = lesson.setup.until === undefined ? undefined : scope.compile(lesson.setup.until);
   const steps = lesson.steps.map((step) => compileStep(scope, step));
   const kinds = new Set(scope.kinds);
-  for (const { goals } of steps)
-    for (const goal of goals) for (const kind of goal.kinds) kinds.add(kind);
+  const allGoals = steps.flatMap(({ goals, earlierGoals }) => goals.concat(...earlierGoals));
+  for (const goal of allGoals) for (const kind of goal.kinds) kinds.add(kind);
   const watch = {
     paths: [...scope.paths].toSorted(),
     hasContainers: kinds.has(containerKind),
     hasHttp: kinds.has(callKind),
     hasSsh:
       (kinds.has(lineKind) && kinds.has(machineKind)) ||
-      steps.some(({ goals }) => goals.some(({ test }) => test.type === 'history')),
+      allGoals.some(({ test }) => test.type === 'history'),
   };
   const isWatched = watch.paths.length > 0 || watch.hasContainers || watch.hasHttp || watch.hasSsh;
   const world = worldByName(lesson.world.name);
@@ -93,6 +94,9 @@ const compileStep = (scope: LessonScope, step: Step): CompiledStep => ({
   until: step.setup?.until === undefined ? undefined : scope.compile(step.setup.until),
   questions: step.questions ?? [],
   goals: step.goals.map((goal) => compileGoal(scope, goal)),
+  earlierGoals: (step.earlierGoals ?? []).map((goals) =>
+    goals.map((goal) => compileGoal(scope, goal)),
+  ),
   prediction: step.predict === undefined ? undefined : compilePrediction(scope, step.predict),
   automaticHints: step.hints.flatMap((hint) => compileAutomaticHint(scope, hint)),
   ladder: step.hints.filter(({ when }) => when === undefined).map((hint) => hint.id),

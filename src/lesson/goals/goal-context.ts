@@ -16,6 +16,8 @@ export interface GoalContext {
   readonly defaultCluster: string | undefined;
   /** The lesson's names for objects. */
   readonly names: readonly string[];
+  /** Whether release 0.1.0 began the step. Its goals then compare values as that release did. */
+  readonly isLegacy: boolean;
   readonly effort: EffortMeter;
   readonly commands: UsedCommands;
   /** Set only if the lesson depends on requests. */

@@ -33,7 +33,7 @@ class SharedWorld {
     const lesson: Lesson = { ...base, names, steps };
     const progress = new Progress(lesson, this.cluster);
     this.all.push(progress);
-    progress.move(this.player.world.now, { do: 'begin', step: 'step' });
+    progress.move(this.player.world.now, { do: 'begin', step: 'step', edition: 1 });
     return progress;
   }
 

@@ -158,7 +158,7 @@ export class Progress {
     const current = this.steps.at(-1);
     switch (move.do) {
       case 'begin':
-        return this.begin(at, move.step);
+        return this.begin(at, move.step, move.edition);
       case 'setup':
         this.preparing = { step: move.step, hasScriptEnded: false };
         return;
@@ -182,10 +182,11 @@ export class Progress {
     }
   }
 
-  private begin(at: Ms, id: string): void {
+  private begin(at: Ms, id: string, edition: number | undefined): void {
     const number = this.compiled.steps.findIndex((each) => each.id === id);
-    const step = this.compiled.steps[number];
-    if (step === undefined) return;
+    const newest = this.compiled.steps[number];
+    if (newest === undefined) return;
+    const step = { ...newest, goals: newest.earlierGoals[(edition ?? 1) - 1] ?? newest.goals };
     const { cluster } = this;
     this.preparing = undefined;
     const [defaultCluster] = this.compiled.clusters;
@@ -195,6 +196,7 @@ export class Progress {
       state: cluster,
       defaultCluster,
       names: this.compiled.names.map(({ name }) => name),
+      isLegacy: edition === undefined,
       effort: new EffortMeter(at, cluster),
       commands: new UsedCommands(),
       calls: this.compiled.kinds.has(callKind) ? new RequestLog(cluster) : undefined,

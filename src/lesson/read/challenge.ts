@@ -10,6 +10,7 @@ import { readBlocks, readParagraph } from './blocks.ts';
 import { expandManifest } from './challenge-manifest.ts';
 import { SharedTemplates } from './challenge-shared.ts';
 import { readWrongRepair } from './challenge-wrong.ts';
+import { earlierGoalKey, earlierGoalParts } from './earlier-goals.ts';
 import { readGoal } from './goal-part.ts';
 import { bilingualFields, onlyLanguageOf } from './languages.ts';
 import { readNames } from './lesson-file.ts';
@@ -59,7 +60,7 @@ class ChallengeParser {
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
-      [...syllabusKeys, 'apply', 'run', 'names', 'wait', 'waive'],
+      [...syllabusKeys, 'apply', 'run', 'names', 'wait', 'waive', 'earlierGoals'],
     );
     const onlyLanguage = (this.onlyLanguage = onlyLanguageOf(fields.title));
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
@@ -69,7 +70,14 @@ class ChallengeParser {
     at('rejects', fields.wrong);
     at(`${step}/done`, fields.mended);
     at('end', fields.mended);
-    const goals = fields.goals.items().map((part) => this.goal(part));
+    const goalParts = fields.goals.items();
+    const goals = goalParts.map((part) => this.goal(part));
+    const earlier = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) =>
+      parts.map((part) => this.goal(part, i + 1)),
+    );
+    const earlierGoals = earlier.map((edition) => edition.map(({ goal }) => goal));
+    // An id that several editions have gets its newest text.
+    const everyGoal = [...earlier.flat(), ...goals];
     const hints = fields.hints.items();
     if (hints.length !== hintIds.length)
       fields.hints.report(`a challenge needs ${hintIds.length} hints`);
@@ -101,6 +109,7 @@ class ChallengeParser {
         {
           id: step,
           goals: goals.map(({ goal }) => goal),
+          ...(earlierGoals.length > 0 && { earlierGoals }),
           hints: [
             ...hintIds.map((hint) => ({ id: hint })),
             ...wrong.map(({ name, when }) => ({ id: name, when })),
@@ -113,14 +122,14 @@ class ChallengeParser {
     const words = (language: LessonLanguage): LessonWords => {
       const stepWords: StepWords = {
         task: complaint[language],
-        goals: Object.fromEntries(goals.map(({ goal, said: all }) => [goal.id, all[language]])),
+        goals: Object.fromEntries(everyGoal.map(({ goal, said: all }) => [goal.id, all[language]])),
         hints: Object.fromEntries([
           ...said.map((all, i) => [hintIds[i], all[language]] as const),
           ...wrong.map(({ name, why }) => [name, why[language]] as const),
         ]),
         done: doneText[language],
         // The reason would give away the cause, so it is replaced by an empty text.
-        fails: Object.fromEntries(goals.map(({ goal }) => [goal.id, []])),
+        fails: Object.fromEntries(everyGoal.map(({ goal }) => [goal.id, []])),
         cues: {},
         notes: {},
       };
@@ -174,14 +183,19 @@ class ChallengeParser {
   }
 
   /** Parses a shared goal, `{ready: {of: web, count: 3}}`, or `{id: …, cel: …, en: …, zh: …}`. */
-  private goal(part: YamlPart): { goal: Goal; said: Bilingual<readonly Span[]> } {
+  private goal(
+    part: YamlPart,
+    earlierEdition?: number,
+  ): { goal: Goal; said: Bilingual<readonly Span[]> } {
     const isOwn = part.entries().some(([key]) => key === 'id');
     const { name, value } = isOwn
       ? { name: '', value: part.data() }
       : this.shared.instantiate('goals', part);
     const { en, zh, ...condition } = value as Record<string, unknown>;
     const goal = readGoal(part.withData({ id: name, ...condition }));
-    const key = `${step}/goal/${goal.id}`;
+    const key = earlierEdition
+      ? earlierGoalKey(step, earlierEdition, goal.id)
+      : `${step}/goal/${goal.id}`;
     if (this.places.has(key)) part.report(`duplicate goal "${goal.id}"`);
     this.places.set(key, part.place);
     const said = bilingualFields(part.withData({ en, zh }), this.onlyLanguage);

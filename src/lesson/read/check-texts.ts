@@ -12,6 +12,7 @@ function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
     id: step,
     predict,
     goals,
+    earlierGoals = [],
     hints,
     quiz,
     questions = [],
@@ -24,7 +25,8 @@ function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
         all.set(`${step}/option/${option}`, `- ${option}: …`);
       }
     }
-    for (const { id } of goals) all.set(`${step}/goal/${id}`, `### goal ${id}`);
+    for (const { id } of goals.concat(...earlierGoals))
+      all.set(`${step}/goal/${id}`, `### goal ${id}`);
     for (const { id } of hints) all.set(`${step}/hint/${id}`, `### hint ${id}`);
     for (const each of quiz === undefined ? questions : [quiz]) {
       const [what, prefix] = each === quiz ? ['quiz', ''] : ['question', `${each.id}.`];
@@ -46,9 +48,17 @@ function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
 /** Returns the keys of the optional texts. */
 function optionalTexts(lesson: Lesson): Set<string> {
   const all = new Set(lesson.kind === 'sandbox' ? [] : ['end', 'recap']);
-  for (const { id: step, goals, quiz, questions = [], camera = [] } of lesson.steps) {
+  for (const {
+    id: step,
+    goals,
+    earlierGoals = [],
+    quiz,
+    questions = [],
+    camera = [],
+  } of lesson.steps) {
     all.add(`${step}/notes/${step}`);
-    for (const { id } of goals) all.add(`${step}/fail/${id}`).add(`${step}/notes/${id}`);
+    for (const { id } of goals.concat(...earlierGoals))
+      all.add(`${step}/fail/${id}`).add(`${step}/notes/${id}`);
     for (const { id } of camera) all.add(`${step}/notes/${id}`);
     for (const option of quiz === undefined ? [] : choicesOf(quiz)) {
       all.add(`${step}/feedback/${option}`);

@@ -1,6 +1,7 @@
 /** Checks a lesson's references: names in braces, and the steps, goals and hints in its tests. */
 import { actionText } from '../course.ts';
 import type { Step } from '../lesson.ts';
+import { keyedEditions } from './earlier-goals.ts';
 import type { LessonFile } from './lesson-file.ts';
 import { namesIn } from './names.ts';
 import { suggestName, type SourceLocation, type Problems } from './problems.ts';
@@ -11,7 +12,10 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
     if (!ids.includes(id)) problems.add(place, `unknown ${what} "${id}"${suggestName(id, ids)}`);
   };
   const steps = lesson.steps.map(({ id }) => id);
-  for (const step of lesson.steps) checkStep(step, lesson.names, places, problems);
+  for (const step of lesson.steps) {
+    checkNeeds(step, places, problems);
+    checkStep(step, lesson.names, places, problems);
+  }
   const checkActions = (actions: readonly PlacedAction[], id: string): void => {
     const asking = lesson.steps
       .filter((step) => step.id === id)
@@ -52,25 +56,31 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
   }
 }
 
-/** Checks a step's references to other goals and to objects. */
+/** Checks that each goal needs only goals above it, in every edition. */
+function checkNeeds(step: Step, places: LessonFile['places'], problems: Problems): void {
+  for (const goals of keyedEditions(step)) {
+    const ids = goals.map(({ goal }) => goal.id);
+    for (const [i, { goal, key }] of goals.entries()) {
+      const before = ids.slice(0, i);
+      for (const need of goal.needs ?? []) {
+        if (before.includes(need)) continue;
+        const cause = ids.includes(need)
+          ? 'must be listed before it'
+          : `does not exist${suggestName(need, before)}`;
+        const place = places.get(key) as SourceLocation;
+        problems.add(place, `goal "${goal.id}" needs "${need}", which ${cause}`);
+      }
+    }
+  }
+}
+
+/** Checks a step's references to objects. */
 function checkStep(
-  { id: step, goals, camera = [], faults = [] }: Step,
+  { id: step, camera = [], faults = [] }: Step,
   names: Readonly<Record<string, string>>,
   places: LessonFile['places'],
   problems: Problems,
 ): void {
-  for (const [i, { id, needs = [] }] of goals.entries()) {
-    const before = goals.slice(0, i).map((goal) => goal.id);
-    const place = places.get(`${step}/goal/${id}`) as SourceLocation;
-    for (const need of needs) {
-      if (before.includes(need)) continue;
-      const isLater = goals.some((goal) => goal.id === need);
-      const cause = isLater
-        ? 'must be listed before it'
-        : `does not exist${suggestName(need, before)}`;
-      problems.add(place, `goal "${id}" needs "${need}", which ${cause}`);
-    }
-  }
   for (const { id, follow = '', highlight } of camera) {
     const place = places.get(`${step}/cue/${id}`) as SourceLocation;
     for (const target of [follow, ...highlight]) checkNames(target, place, names, problems);

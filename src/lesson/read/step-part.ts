@@ -1,5 +1,6 @@
 /** Parses a step in `lesson.yaml`: its questions, goals, hints, cues and faults. */
 import type { Hint, Prediction, Step } from '../lesson.ts';
+import { earlierGoalKey, earlierGoalParts } from './earlier-goals.ts';
 import { readGoal } from './goal-part.ts';
 import { readPane } from './pane-part.ts';
 import type { SourceLocation } from './problems.ts';
@@ -15,7 +16,7 @@ export type SourceLocations = Map<string, SourceLocation>;
 const defaultWaitMs = 60_000;
 
 /** Keys that have no meaning in a question-only step. */
-const taskKeys = ['goals', 'predict', 'quiz', 'faults', 'allow', 'deny'] as const;
+const taskKeys = ['goals', 'earlierGoals', 'predict', 'quiz', 'faults', 'allow', 'deny'] as const;
 
 export function readStep(
   part: YamlPart,
@@ -51,7 +52,15 @@ export function readStep(
     return thing;
   };
   const predict = fields.predict && readPrediction(fields.predict, id, places);
-  const goals = fields.goals?.items().map((each) => read(each, 'goal', readGoal)) ?? [];
+  const goalParts = fields.goals?.items() ?? [];
+  const goals = goalParts.map((each) => read(each, 'goal', readGoal));
+  const earlierGoals = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) =>
+    parts.map((each) => {
+      const goal = readGoal(each);
+      claim(places, earlierGoalKey(id, i + 1, goal.id), each, 'goal');
+      return goal;
+    }),
+  );
   const questions = fields.questions?.items().map((each) => read(each, 'question', readQuiz));
   if (questions !== undefined) {
     for (const key of taskKeys) fields[key]?.report(`a step with questions cannot have "${key}"`);
@@ -74,6 +83,7 @@ export function readStep(
     ...(questions && { questions }),
     ...(predict === undefined ? {} : { predict }),
     goals,
+    ...(earlierGoals.length > 0 && { earlierGoals }),
     hints: fields.hints?.items().map((each) => read(each, 'hint', readHint)) ?? [],
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),

@@ -5,6 +5,7 @@ import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
 import { isMove, mergeEntries, type TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson, LessonMove } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
+import { beginMove } from '../../lesson/results/editions.ts';
 import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
@@ -36,7 +37,8 @@ export async function playMove(
   options: AdvanceOptions,
 ): Promise<void> {
   if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, options))) return;
-  const moved = timeline.record(engine.reached, (at) => ({ at, move }));
+  const recorded = move.do === 'begin' ? beginMove(timeline.lesson, move.step) : move;
+  const moved = timeline.record(engine.reached, (at) => ({ at, move: recorded }));
   engine.setInputs(timeline.current.inputs);
   await advanceInSlices(engine, moved, options);
 }

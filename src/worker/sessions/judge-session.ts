@@ -16,13 +16,14 @@ export function judgeSession(
 ): TaskScore {
   const { id, world } = task.module.lesson;
   const moves = session.lesson?.moves ?? [];
-  const begunAt = moves.find(({ move }) => move.do === 'begin')?.at;
+  const [begin] = moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []));
   const isOfTask =
     session.lesson?.id === id && session.world === world.name && session.seed === world.seed;
-  if (!isOfTask || begunAt === undefined || moves.some(({ move }) => move.do === 'show'))
+  if (!isOfTask || begin === undefined || moves.some(({ move }) => move.do === 'show'))
     return notStarted;
+  const { at: begunAt, edition } = begin;
   const { engine, session: played } = migrateSession(session, (history) => {
-    const judge = new TaskJudge(task);
+    const judge = new TaskJudge(task, edition);
     let hasBegun = false;
     const opened = new HeadlessEngine({
       ...{ ...history, descriptions },
@@ -37,7 +38,11 @@ export function judgeSession(
   });
   engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
   const { points, goals } = engine.judge.judge(engine.world);
-  return { points, goals: goals.map((goal) => withLine(goal, played)) };
+  return {
+    points,
+    goals: goals.map((goal) => withLine(goal, played)),
+    ...(edition && { edition }),
+  };
 }
 
 /** Adds the last command before a goal was lost or changed that can have caused it. */

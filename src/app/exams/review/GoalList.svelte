@@ -5,6 +5,7 @@
     type GoalScore,
     type Task,
     type TaskGoal,
+    taskInEdition,
     type TaskScore,
     taskStep,
   } from '../../../worker/for-lessons.ts';
@@ -17,11 +18,14 @@
   let {
     task,
     score,
+    only,
     hasPoints = true,
     afterMiss,
   }: {
     task: Task;
     score: TaskScore;
+    /** The id of the only goal to show. */
+    only?: string;
     hasPoints?: boolean;
     /** Rendered below each missed goal. */
     afterMiss?: Snippet<[TaskGoal, GoalScore]>;
@@ -30,12 +34,14 @@
   const ROWS = ['checked', 'wanted', 'found'] as const;
 
   const words = $derived(goalMessages.current);
+  const judged = $derived(score.goals.length > 0 ? taskInEdition(task, score.edition) : task);
+  const goals = $derived(judged.goals.filter(({ id }) => id === (only ?? id)));
   const textOf = (id: string): readonly Span[] =>
-    task.module.words[i18n.lessonLanguage].steps[taskStep]?.goals[id] ?? [id];
+    judged.module.words[i18n.lessonLanguage].steps[taskStep]?.goals[id] ?? [id];
 </script>
 
 <ul class="goal-list">
-  {#each task.goals as goal (goal.id)}
+  {#each goals as goal (goal.id)}
     {@const own = score.goals.find(({ id }) => id === goal.id)}
     {@const isEarned = own?.isMet === true && own.blockedBy === undefined}
     <li class:met={isEarned} class:blocked={own?.blockedBy !== undefined}>

@@ -1,20 +1,19 @@
 <script lang="ts">
   /** The missed goal for which the cluster was rewound. */
-  import type { GoalScore, Task } from '../../../worker/for-lessons.ts';
+  import type { GoalScore, Task, TaskScore } from '../../../worker/for-lessons.ts';
   import { world } from '../../state/world.svelte.ts';
   import GoalList from './GoalList.svelte';
   import { reviewMessages } from './messages.ts';
   import MomentText from './MomentText.svelte';
 
-  let { task, goal }: { task: Task; goal: GoalScore } = $props();
+  let { task, score, goal }: { task: Task; score: TaskScore; goal: GoalScore } = $props();
 
   const words = $derived(reviewMessages.current);
-  const alone = $derived({ ...task, goals: task.goals.filter(({ id }) => id === goal.id) });
   const { moment } = $derived(goal);
 </script>
 
 <div class="moment">
-  <GoalList task={alone} score={{ points: 0, goals: [goal] }} />
+  <GoalList {task} {score} only={goal.id} />
   {#if moment}<MomentText {moment} />{/if}
   {#if moment?.line}
     {@const { at } = moment.line}

@@ -48,9 +48,8 @@
   const hasBegun = $derived(world.lesson?.id === id && world.lesson.step !== undefined);
   const isReady = $derived(hasBegun && !world.isOpening && !world.playback.isSeeking);
   const isShown = $derived(world.lesson?.isShown === true);
-  const missed = $derived(
-    visit.fileOf(name)?.scores[name.id]?.goals.find((goal) => goal.id === visit.goal),
-  );
+  const score = $derived(visit.fileOf(name)?.scores[name.id]);
+  const missed = $derived(score?.goals.find((goal) => goal.id === visit.goal));
 
   let checked = $state.raw<{ score: TaskScore; at: number } | { failure: string } | undefined>();
   let isChecking = $state(false);
@@ -133,7 +132,7 @@
         {@render explanation()}
       {/if}
     {:else if task}
-      {#if missed}<MomentCard {task} goal={missed} />{/if}
+      {#if score && missed}<MomentCard {task} {score} goal={missed} />{/if}
       {#if !hasBegun && !lesson.isInPast}
         <p class="quiet" role="status">{messages.current.preparing}</p>
       {/if}

@@ -28,7 +28,7 @@ export class Candidate {
 
   constructor(task: Task) {
     this.task = task;
-    this.judge = new TaskJudge(task);
+    this.judge = new TaskJudge(task, task.edition);
     const { name, seed } = task.module.lesson.world;
     const sink = (entry: TraceEntry): void => this.handleEntry(entry);
     this.player = new Player({ world: name, seed, epoch: defaultEpoch, sink });
@@ -42,7 +42,12 @@ export class Candidate {
       ...{ format: 'kubarium-session', version: 1, world: world.name, ...openingOf(world.name) },
       ...{ seed: world.seed, epoch: defaultEpoch, until: this.player.world.now },
       inputs: this.player.inputs,
-      lesson: { id, moves: [{ at: this.begunAt, move: { do: 'begin', step: taskStep } }] },
+      lesson: {
+        id,
+        moves: [
+          { at: this.begunAt, move: { do: 'begin', step: taskStep, edition: this.task.edition } },
+        ],
+      },
     };
   }
 

@@ -1,17 +1,18 @@
 /** The checks of a task that need no cluster. */
 import { checkExpressions } from '../../check/expressions.ts';
 import type { Findings } from '../../check/findings.ts';
+import type { Lesson } from '../../lesson.ts';
 import { plainText, sentencesIn } from '../../plain-text.ts';
 import type { ReadFile, SourceLocation } from '../../read/index.ts';
 import type { Span } from '../../words.ts';
-import { taskStep } from '../exam.ts';
+import { type Task, taskStep } from '../exam.ts';
 import { judgedLesson } from '../judge.ts';
 import type { TaskSource } from '../read/read-task.ts';
 
 export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Findings): void {
   const { task, places } = source;
   const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
-  checkExpressions({ lesson: judgedLesson(task), places }, findings);
+  checkExpressions({ lesson: lessonOfAllEditions(task), places }, findings);
   for (const id of new Set([task.lessonId, ...task.goals.map(({ lessonId }) => lessonId)])) {
     if (read(`${id}/lesson.yaml`) === undefined)
       findings.add(at('lesson'), `"${id}" is not the id of a lesson`);
@@ -26,6 +27,14 @@ export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Fin
   }
   if (/[\u4e00-\u9fff][,;:?!]/.test(plainText(zh)))
     findings.report('G12', at('text'), 'use Chinese punctuation in the Chinese text');
+}
+
+function lessonOfAllEditions(task: Task): Lesson {
+  const lesson = judgedLesson(task);
+  const earlierGoals = task.earlierEditions.map((edition) =>
+    judgedLesson({ ...task, ...edition }).steps.flatMap(({ goals }) => goals),
+  );
+  return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, earlierGoals })) };
 }
 
 const codeIn = (spans: readonly Span[]): string[] =>

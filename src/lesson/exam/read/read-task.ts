@@ -1,6 +1,7 @@
 /** Reads a task of an exam or a drill of the daily review, with the names and numbers of a seed. */
 import type { Lesson } from '../../lesson.ts';
 import { readBlocks, readParagraph } from '../../read/blocks.ts';
+import { earlierGoalKey, earlierGoalParts } from '../../read/earlier-goals.ts';
 import { Problems, type SourceLocation } from '../../read/problems.ts';
 import type { ParseResult } from '../../read/read-lesson.ts';
 import { readSyllabus } from '../../read/syllabus.ts';
@@ -8,7 +9,7 @@ import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
 import type { Block, LessonWords } from '../../words.ts';
 import { drillSet, lessonIdOfTask, type Task, type TaskName, taskStep } from '../exam.ts';
-import { type ParsedGoal, readTaskGoal } from './task-goal.ts';
+import { type ParsedGoal, readTaskGoals } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
 import { substituteVariables } from './variables.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
@@ -55,22 +56,28 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
       ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
       ...(['solutions', 'wrong', 'undo'] as const),
     ],
-    [...setupKeys, 'bullets', 'world', 'host', 'wait'],
+    [...setupKeys, 'bullets', 'world', 'host', 'wait', 'earlierGoals'],
   );
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
   for (const key of ['setup', 'until']) places.set(key, places.get(key) ?? whole.place);
   const lessonId = fields.lesson.id();
   const host = fields.host?.text() ?? (name.set === drillSet ? undefined : 'control-plane');
-  const parsed: ParsedGoal[] = [];
-  for (const part of fields.goals.items()) {
-    const earlier = parsed.map(({ goal }) => goal.id);
-    const each = readTaskGoal(part, earlier, lessonId);
-    places.set(`${taskStep}/goal/${each.goal.id}`, part.place);
-    parsed.push(each);
-  }
-  const goals = parsed.map(({ goal }) => goal);
-  const points = goals.reduce((sum, goal) => sum + goal.points, 0);
+  const goalParts = fields.goals.items();
+  const parsed = readTaskGoals(goalParts, lessonId);
+  for (const { goal, place } of parsed) places.set(`${taskStep}/goal/${goal.id}`, place);
+  const points = pointsOf(parsed);
+  const earlier = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) => {
+    const goals = readTaskGoals(parts, lessonId);
+    for (const { goal, place } of goals)
+      places.set(earlierGoalKey(taskStep, i + 1, goal.id), place);
+    if (pointsOf(goals) !== points) {
+      fields.earlierGoals?.report(
+        `edition ${i + 1} has ${pointsOf(goals)} points, but the task has ${points}`,
+      );
+    }
+    return goals;
+  });
   const lesson: Lesson = {
     id: lessonIdOfTask(name),
     kind: 'task',
@@ -78,13 +85,14 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     world: { name: fields.world?.text() ?? 'three-nodes', seed: 1 },
     setup: readTaskSetup(fields, host),
     names: {},
-    steps: [{ id: taskStep, goals: [], hints: [] }],
+    // The empty editions make a session record the task's edition when it begins.
+    steps: [{ id: taskStep, goals: [], earlierGoals: earlier.map(() => []), hints: [] }],
   };
-  const wordsIn = (language: LessonLanguage): LessonWords => {
+  const wordsIn = (language: LessonLanguage, goals: readonly ParsedGoal[]): LessonWords => {
     const [title, text, explanation] = [fields.title, fields.text, fields.explanation].map(
       (part) => part.fields(['en', 'zh'])[language],
     ) as [YamlPart, YamlPart, YamlPart];
-    const goalWords = parsed.map(({ goal, [language]: part }) => [
+    const goalWords = goals.map(({ goal, [language]: part }) => [
       goal.id,
       readParagraph([{ text: part.text(), place: part.place }], problems),
     ]);
@@ -95,6 +103,10 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     };
     return { title: title.text(), about: '', steps: { [taskStep]: step }, end: [] };
   };
+  const editionWith = (goals: readonly ParsedGoal[]): Pick<Task, 'goals' | 'module'> => ({
+    goals: goals.map(({ goal }) => goal),
+    module: { lesson, words: { en: wordsIn('en', goals), zh: wordsIn('zh', goals) }, par: {} },
+  });
   const solutions = fields.solutions.entries().map(([key, part]) => attempt(key, part, points));
   const wrong = fields.wrong.entries().map(([key, part]) => {
     const own = part.fields(['run', 'points']);
@@ -102,14 +114,19 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   });
   checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
-    ...{ id: name.id, lessonId, host, points, goals },
+    ...{ id: name.id, lessonId, host, points },
+    ...editionWith(parsed),
+    edition: earlier.length + 1,
+    earlierEditions: earlier.map(editionWith),
     bullets: readSyllabus(fields.bullets ? { bullets: fields.bullets } : {}, places).bullets ?? [],
     settleMs: fields.wait?.duration() ?? defaultSettleMs,
-    module: { lesson, words: { en: wordsIn('en'), zh: wordsIn('zh') }, par: {} },
     solutions: solutions.map(({ actions }) => ({ [taskStep]: actions })),
   };
   return { task, solutions, wrong, undo: attempt('undo', fields.undo, 0), places };
 }
+
+const pointsOf = (goals: readonly ParsedGoal[]): number =>
+  goals.reduce((sum, { goal }) => sum + goal.points, 0);
 
 /** `lesson play` selects an attempt by its name, and has two names of its own. */
 function checkAttemptNames(attempts: readonly TaskAttempt[], problems: Problems): void {

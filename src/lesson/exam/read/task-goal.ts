@@ -1,5 +1,6 @@
 /** Parses a goal of a task: its points, and a condition on the cluster or a command that tests it. */
 import { readGoal } from '../../read/goal-part.ts';
+import type { SourceLocation } from '../../read/problems.ts';
 import type { YamlPart } from '../../read/yaml-part.ts';
 import type { CommandTest, TaskGoal } from '../exam.ts';
 
@@ -7,16 +8,22 @@ const stateKeys = ['assert', 'error', 'cel', 'always', 'never'] as const;
 
 export interface ParsedGoal {
   readonly goal: TaskGoal;
+  readonly place: SourceLocation;
   readonly en: YamlPart;
   readonly zh: YamlPart;
 }
 
+export function readTaskGoals(parts: readonly YamlPart[], lessonId: string): ParsedGoal[] {
+  const parsed: ParsedGoal[] = [];
+  for (const part of parts) {
+    const earlier = parsed.map(({ goal }) => goal.id);
+    parsed.push(readTaskGoal(part, earlier, lessonId));
+  }
+  return parsed;
+}
+
 /** @param earlier the ids of the goals above it. */
-export function readTaskGoal(
-  part: YamlPart,
-  earlier: readonly string[],
-  lessonId: string,
-): ParsedGoal {
+function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: string): ParsedGoal {
   const fields = part.fields(
     ['id', 'points', 'en', 'zh'],
     [...stateKeys, 'run', 'prints', 'fails', 'needs', 'lesson'],
@@ -37,7 +44,12 @@ export function readTaskGoal(
       ? { state: readGoal(part.withData({ id, [key]: fields[key]?.data() ?? 'false' })) }
       : { command: readCommandTest(run, prints, fails) };
   const points = fields.points.count();
-  return { goal: { id, points, needs, lessonId: fields.lesson?.id() ?? lessonId, test }, en, zh };
+  return {
+    goal: { id, points, needs, lessonId: fields.lesson?.id() ?? lessonId, test },
+    place: part.place,
+    en,
+    zh,
+  };
 }
 
 function readCommandTest(run: YamlPart, prints?: YamlPart, fails?: YamlPart): CommandTest {
