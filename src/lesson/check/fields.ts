@@ -6,7 +6,7 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
-import { addLessonFunctions } from '../goals/functions.ts';
+import { addLessonFunctions } from '../goals/functions/index.ts';
 import type { Expression, Lesson } from '../lesson.ts';
 import { emptyPage, emptyWrite } from '../goals/step-history.ts';
 import { buildValue } from '../goals/build-value.ts';
@@ -61,32 +61,29 @@ function scopeOf(
   named: Readonly<Record<string, string>>,
   fields: Set<string>,
 ): CelScope {
-  return new CelScope(
-    (environment) => {
-      const types = new CelTypeRegistry(environment, fields);
-      const all: Record<string, string> = {
-        ...hideableTypes,
-        containers: `list<${types.like('WatchedContainer', exampleContainer)}>`,
-        dockerContainers: `list<${types.like('DockerContainer', { name: '', image: '', machine: '', labels: {} })}>`,
-        requests: `list<${types.like('WatchedRequest', emptyRequest)}>`,
-        pages: `list<${types.like('Page', emptyPage)}>`,
-        writes: `list<${types.like('Write', emptyWrite)}>`,
-        builds: `list<${types.like('Build', buildValue({ names: [], layers: [] }))}>`,
-        ...named,
-      };
-      const objects = Object.fromEntries(variables.map((one) => [one, types.typeOfVariable(one)]));
-      const cluster = types.register('OneCluster', { ...objects, custom: hideableTypes.custom });
-      Object.assign(all, objects, { clusters: named['clusters'] ?? `map<string, ${cluster}>` });
-      all['machines'] =
-        `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
-      all['start'] = types.register('Start', all);
-      all['now'] = 'int';
-      all['typed'] = 'list<string>';
-      all['answer'] = 'dyn';
-      return all;
-    },
-    (environment) => addLessonFunctions(environment, () => false),
-  );
+  return new CelScope((environment) => {
+    const types = new CelTypeRegistry(environment, fields);
+    const all: Record<string, string> = {
+      ...hideableTypes,
+      containers: `list<${types.like('WatchedContainer', exampleContainer)}>`,
+      dockerContainers: `list<${types.like('DockerContainer', { name: '', image: '', machine: '', labels: {} })}>`,
+      requests: `list<${types.like('WatchedRequest', emptyRequest)}>`,
+      pages: `list<${types.like('Page', emptyPage)}>`,
+      writes: `list<${types.like('Write', emptyWrite)}>`,
+      builds: `list<${types.like('Build', buildValue({ names: [], layers: [] }))}>`,
+      ...named,
+    };
+    const objects = Object.fromEntries(variables.map((one) => [one, types.typeOfVariable(one)]));
+    const cluster = types.register('OneCluster', { ...objects, custom: hideableTypes.custom });
+    Object.assign(all, objects, { clusters: named['clusters'] ?? `map<string, ${cluster}>` });
+    all['machines'] =
+      `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
+    all['start'] = types.register('Start', all);
+    all['now'] = 'int';
+    all['typed'] = 'list<string>';
+    all['answer'] = 'dyn';
+    return all;
+  }, addLessonFunctions);
 }
 
 /** Registers API schemas as CEL types. Scalars are `dyn`; they are checked elsewhere. */

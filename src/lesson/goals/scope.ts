@@ -1,7 +1,7 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
 import { CelScope } from '../../api/cel/index.ts';
-import { rbacKinds } from './permissions.ts';
-import { addLessonFunctions, type PermissionCheck } from './functions.ts';
+import { addLessonFunctions, kindsOfCallsIn } from './functions/index.ts';
+import type { FunctionContext } from './functions/lesson-function.ts';
 import { shortenComparedImages } from './image-names.ts';
 import type { Expression } from '../lesson.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
@@ -28,8 +28,8 @@ export const hideableTypes = {
   clusters: 'map<string, dyn>',
 } as const;
 
-/** The key under which a `LookUp` returns its `PermissionCheck`; no variable can have this name. */
-export const permissionsKey = 'can()';
+/** The key under which a `LookUp` returns its `FunctionContext`; no variable can have this name. */
+export const functionContextKey = '()';
 
 /** Returns the value of a variable. */
 export type LookUp = (variable: string) => unknown;
@@ -96,9 +96,7 @@ export class LessonScope {
     this.cel = new CelScope(
       () => types,
       (environment) =>
-        addLessonFunctions(environment, (query) =>
-          (this.lookUp?.(permissionsKey) as PermissionCheck)(query),
-        ),
+        addLessonFunctions(environment, () => this.lookUp?.(functionContextKey) as FunctionContext),
     );
   }
 
@@ -122,7 +120,7 @@ export class LessonScope {
     if (program === undefined) throw new Error(problem);
     const variables = this.known.filter((name) => program.uses(name));
     const kinds = new Set(variables.flatMap((name) => this.kindsOf(name)));
-    if (/\bcan\(/.test(expression)) for (const kind of rbacKinds) kinds.add(kind);
+    for (const kind of kindsOfCallsIn(expression)) kinds.add(kind);
     if (variables.includes('clusters'))
       for (const kind of kindsNamedIn(expression)) kinds.add(kind);
     for (const kind of customKindsIn(expression)) {

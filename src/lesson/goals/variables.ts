@@ -1,11 +1,10 @@
 /** The current values of the variables that a lesson's expressions can read. */
 import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
-import type { ClusterState } from '../../trace/cluster-state.ts';
-import { isPermitted } from './permissions.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
 import type { WatchedMachine } from '../../trace/watch-records.ts';
 import { buildValue } from './build-value.ts';
 import type { CompiledLesson } from './compiled.ts';
-import type { PermissionCheck } from './functions.ts';
+import type { FunctionContext } from './functions/lesson-function.ts';
 import { machineValue } from './machine-value.ts';
 import {
   kindOfVariable,
@@ -14,7 +13,7 @@ import {
   resourceValue,
   resourcesOf,
 } from './resources.ts';
-import { type LookUp, machineKind, permissionsKey } from './scope.ts';
+import { type LookUp, machineKind, functionContextKey } from './scope.ts';
 import { StepHistory } from './step-history.ts';
 import { toCelObject } from './values.ts';
 
@@ -57,7 +56,7 @@ export class Variables {
   readonly lookUp: LookUp = (name) => {
     if (name === 'typed') return this.typed;
     if (this.named.has(name)) return this.named.get(name);
-    if (name === permissionsKey) return this.can;
+    if (name === functionContextKey) return this.functionContext;
     if (name === 'files') return this.laptopFiles();
     if (name === 'containers') return this.containers();
     if (name === 'dockerContainers') return this.dockerContainers();
@@ -154,10 +153,11 @@ export class Variables {
     );
   }
 
-  private readonly can: PermissionCheck = (query) => {
-    const { cluster = this.clusters[0] } = query;
-    const isKnown = cluster === undefined || this.clusters.includes(cluster);
-    return isKnown && isPermitted(this.cluster.forCluster(cluster), query);
+  private readonly functionContext: FunctionContext = {
+    cluster: (name = this.clusters[0]) =>
+      name === undefined || this.clusters.includes(name)
+        ? this.cluster.forCluster(name)
+        : new ClusterState(),
   };
 
   private laptopFiles(): Values {

@@ -1,13 +1,34 @@
 /** Answers `kubectl auth can-i` from the roles and bindings of a cluster's state, without a request. */
-import { kinds } from '../../api/kinds/index.ts';
-import type { Role, RoleBinding } from '../../api/types.gen.ts';
-import { isAllowedByRule, isBound } from '../../k8s/apiserver/rbac.ts';
-import type { User } from '../../k8s/apiserver/request-context.ts';
-import type { ClusterState } from '../../trace/cluster-state.ts';
+import { kinds } from '../../../api/kinds/index.ts';
+import type { Role, RoleBinding } from '../../../api/types.gen.ts';
+import { isAllowedByRule, isBound } from '../../../k8s/apiserver/rbac.ts';
+import type { User } from '../../../k8s/apiserver/request-context.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { LessonFunction } from './lesson-function.ts';
 
-export const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
+const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
 
-export interface PermissionQuery {
+export const permissionFunctions: readonly LessonFunction[] = [
+  {
+    name: 'can',
+    signatures: [
+      '(string, string, string, string): bool',
+      '(string, string, string, string, string): bool',
+    ],
+    kinds: rbacKinds,
+    clusterArgument: 4,
+    call: (
+      context,
+      subject: string,
+      verb: string,
+      resource: string,
+      namespace: string,
+      cluster?: string,
+    ) => isPermitted(context.cluster(cluster), { subject, verb, resource, namespace }),
+  },
+];
+
+interface PermissionQuery {
   /** `jane`, `system:serviceaccount:NAMESPACE:NAME` or `group:NAME`. */
   readonly subject: string;
   readonly verb: string;
@@ -15,11 +36,9 @@ export interface PermissionQuery {
   readonly resource: string;
   /** Empty for all namespaces, and for resources that have none. */
   readonly namespace: string;
-  /** One of the world's clusters. Defaults to the first. */
-  readonly cluster?: string;
 }
 
-export function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
+function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
   const { subject, verb, namespace } = query;
   const [, resource = '', written, subresource = '', name = ''] =
     /^([^./:]*)(?:\.([^/:]+))?(?:\/([^:]+))?(?::(.+))?$/.exec(query.resource) ?? [];

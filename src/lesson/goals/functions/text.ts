@@ -1,0 +1,37 @@
+/** Functions that read and convert text. */
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { toCel } from '../../../api/cel/index.ts';
+import { shortenImages } from '../image-names.ts';
+import type { LessonFunction } from './lesson-function.ts';
+import type { Json } from '../../../lib/json.ts';
+import { readYaml, YamlError } from '../../../lib/yaml/index.ts';
+import { splitDocuments } from '../../../programs/kubectl/manifest/documents.ts';
+
+/** Returns the documents that are not empty; none if the text is not valid YAML. */
+function yamlDocuments(text: string): Json[] {
+  try {
+    return [...splitDocuments(text)].map((each) => readYaml(each)).filter((each) => each !== null);
+  } catch (error) {
+    if (error instanceof YamlError) return [];
+    throw error;
+  }
+}
+
+export const textFunctions: readonly LessonFunction[] = [
+  {
+    name: 'fromYaml',
+    signatures: ['(string): list<dyn>'],
+    call: (_, text: string) =>
+      yamlDocuments(text).map((document) => toCel(undefined, shortenImages(document))),
+  },
+  {
+    name: 'toBase64',
+    signatures: ['(string): string'],
+    call: (_, text: string) => encodeBase64(text),
+  },
+  {
+    name: 'fromBase64',
+    signatures: ['(string): string'],
+    call: (_, text: string) => decodeBase64(text.trim()) ?? '',
+  },
+];
