@@ -1,5 +1,6 @@
 /** Opens a saved session for `replay` and `serve`, and reports how it differs in this release. */
 import { describeDifference, englishDifferences } from '../lib/session-difference.ts';
+import { hollowWorkersIn } from '../session/migration/hollow-workers.ts';
 import type { SessionFile } from '../session/session-file.ts';
 import {
   type MigratedSession,
@@ -12,7 +13,8 @@ export function openSession<Engine extends SynchronousEngine>(
   saved: SessionFile,
   open: OpenEngine<Engine>,
 ): MigratedSession<Engine> {
-  const { differences, ...migrated } = restoreSession(saved, open);
+  const { differences: replayed, ...migrated } = restoreSession(saved, open);
+  const differences = [...hollowWorkersIn(saved.world), ...replayed];
   if (differences.length === 0) return migrated;
   // The sentences quote the file, which may contain a terminal's control characters.
   const lines = differences.map((one) =>

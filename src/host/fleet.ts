@@ -15,6 +15,8 @@ export interface Fleet {
   readonly realWorkers: readonly string[];
   /** The number of hollow nodes. */
   readonly hollowNodes: number;
+  /** Whether they are named `worker-3`, `worker-4`, … instead of `hollow-1`, `hollow-2`, …. */
+  readonly hasWorkerNames?: true;
   readonly zones: readonly [string, ...string[]];
   /** The address of the machine `hollowHost`, which every hollow node reports as its own. */
   readonly hostIp: string;
@@ -26,11 +28,16 @@ export interface HollowNodeDescription {
   readonly podCidr: string;
 }
 
+/** Returns the name of the hollow node with this index. */
+const hollowNodeName = ({ hasWorkerNames, realWorkers }: Fleet, index: number): string =>
+  hasWorkerNames ? `worker-${realWorkers.length + index + 1}` : `hollow-${index + 1}`;
+
 /** Returns the hollow nodes. With the real workers, they fill the zones evenly and in order. */
-export function hollowNodesOf({ realWorkers, hollowNodes, zones }: Fleet): HollowNodeDescription[] {
+export function hollowNodesOf(fleet: Fleet): HollowNodeDescription[] {
+  const { realWorkers, hollowNodes, zones } = fleet;
   const real = realWorkers.length;
   return Array.from({ length: hollowNodes }, (_, i) => ({
-    name: `hollow-${i + 1}`,
+    name: hollowNodeName(fleet, i),
     zone: zones[Math.floor(((real + i) * zones.length) / (real + hollowNodes))] ?? zones[0],
     podCidr: `10.${225 + (i >> 8)}.${i & 255}.0/24`,
   }));
@@ -42,12 +49,16 @@ export const fleetPodSubnet = '10.224.0.0/11';
 /** Returns the name of the hollow node whose Pod range has this address. */
 export function hollowNodeAt(fleet: Fleet, ip: string): string | undefined {
   const [, second, third] = /^10\.(\d+)\.(\d+)\.\d+$/.exec(ip) ?? [];
-  const name = `hollow-${(Number(second) - 225) * 256 + Number(third) + 1}`;
+  const name = hollowNodeName(fleet, (Number(second) - 225) * 256 + Number(third));
   return isHollowNode(fleet, name) ? name : undefined;
 }
 
-export const isHollowNode = ({ hollowNodes }: Fleet, name: string): boolean =>
-  Number(/^hollow-([1-9]\d*)$/.exec(name)?.[1]) <= hollowNodes;
+export function isHollowNode(fleet: Fleet, name: string): boolean {
+  const first = fleet.hasWorkerNames ? fleet.realWorkers.length + 1 : 1;
+  const index = Number(name.slice(name.lastIndexOf('-') + 1)) - first;
+  const isInRange = Number.isInteger(index) && index >= 0 && index < fleet.hollowNodes;
+  return isInRange && name === hollowNodeName(fleet, index);
+}
 
 /** Whether a name is that of a hollow node or of a zone. */
 export const isHollowTarget = (fleet: Fleet, name: string): boolean =>

@@ -30,6 +30,8 @@ export type SessionDifference =
   | { readonly what: 'missing' | 'changed' | 'extra'; readonly object: string }
   /** An object that the replay did not create, and that was restored from the session's record. */
   | { readonly what: 'restored'; readonly object: string }
+  /** The world is too large now, so it has hollow nodes. `object` is the last of them. */
+  | { readonly what: 'hollow'; readonly object: string }
   /** The path of a file whose content differs. */
   | { readonly what: 'file'; readonly object: string }
   /** The session uses something that is simulated more exactly now. `object` is a Pod that fails. */
@@ -53,6 +55,8 @@ export const englishDifferences: DifferenceWords = {
   restored: (object) =>
     `Your commands no longer create ${object}. It was restored from the session.`,
   file: (path) => `The file ${path} has different content.`,
+  hollow: (last) =>
+    `This cluster is too large to simulate every machine. It now has worker-1, worker-2, and the hollow nodes worker-3 to ${last}, which accept Pods but run no containers.`,
   notReady: (pod) => `${pod} is not ready. `,
   corrected: {
     iptables: 'iptables in a Pod now needs NET_ADMIN, and changes only the rules of that Pod.',

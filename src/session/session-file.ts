@@ -13,6 +13,7 @@ import {
   isWorldTooLarge,
   maxFleetWorkers,
   maxWorkers,
+  worldOfStoredSession,
 } from '../world/definition.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
@@ -133,7 +134,8 @@ export function readSession(value: unknown): SessionFile | SessionProblem {
   }
   const problem = problemOf(value);
   if (problem !== undefined) return damaged(problem);
-  const given = { ...value, version: 1 } as unknown as SessionFile;
+  const world = worldOfStoredSession(value['world'] as string);
+  const given = { ...value, version: 1, world } as unknown as SessionFile;
   if (isWorldTooLarge(given.world)) return unknownWorld(given.world);
   const session = shiftToCurrentOpening(given);
   return sizeProblem(given) ?? sizeProblem(session) ?? session;

@@ -16,7 +16,7 @@ it.each([
   ['years', { lesson: { id: 'a', moves: [{ ...late, move: { do: 'show' } }] } }],
   ['years', { record: { mark: { ...late, hash: '' }, book: {}, failed: [] } }],
   ['branches', { branches: Array.from({ length: 10_001 }, () => branch) }],
-  ['workers', { world: 'nodes-501' }],
+  ['workers', { world: 'nodes-10000' }],
   ['fleet', { world: 'fleet-5001' }],
   ['workers', { world: 'nodes-100000@1.33.0' }],
 ])('refuses too many %s (case %#)', (unit, fields) =>

@@ -66,6 +66,7 @@ export class SessionDirector implements Director {
   private crashed: ((crash: CrashReport) => void) | undefined;
   private isCrashed = false;
   private lastGood = 0;
+  private worldDifferences: readonly SessionDifference[] = [];
 
   constructor(environment: DirectorEnvironment) {
     this.environment = environment;
@@ -90,6 +91,7 @@ export class SessionDirector implements Director {
     this.host.reset();
     const maxCheckpoints = checkpointsFor(definition.machines);
     this.replayer.open(requested.timeline, lesson, maxCheckpoints, this.isCrashed);
+    this.worldDifferences = requested.worldDifferences;
     this.lastGood = 0;
     const { current } = this.timeline;
     const { inputs } = current;
@@ -266,7 +268,7 @@ export class SessionDirector implements Director {
   }
 
   async differences(): Promise<readonly SessionDifference[]> {
-    return this.replayer.differences;
+    return [...this.worldDifferences, ...this.replayer.differences];
   }
 
   async replayProgress(): Promise<ReplayProgress | undefined> {

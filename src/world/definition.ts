@@ -105,7 +105,7 @@ const cluster = (name: string, workers: number): WorldDefinition => ({
 });
 
 /** A cluster with two real workers, and a machine that hosts the others as hollow nodes. */
-function fleet(name: string, workers: number): WorldDefinition {
+function fleet(name: string, workers: number, hasWorkerNames = false): WorldDefinition {
   const real = cluster(name, Math.min(workers, 2));
   const realWorkers = real.machines.filter(({ role }) => role === 'worker').map((one) => one.name);
   const host = machine(hollowHost, 'hollow-host', 100);
@@ -115,6 +115,7 @@ function fleet(name: string, workers: number): WorldDefinition {
     podSubnet: fleetPodSubnet,
     fleet: {
       realWorkers,
+      ...(hasWorkerNames && { hasWorkerNames }),
       hostIp: host.ip,
       hollowNodes: workers - realWorkers.length,
       zones: workers > 600 ? ['zone-a', 'zone-b', 'zone-c'] : ['zone-a', 'zone-b'],
@@ -217,6 +218,8 @@ function define(name: string): WorldDefinition | undefined {
     return { ...cluster(name, 2), setup: 'bare', system: 'rocky', openAt: 30_000 };
   if (name === 'borg-cell') return { ...cluster(name, 10), hasBorg: true };
   if (name === 'rig') return { ...cluster(name, 0), setup: 'rig' };
+  const stored = Number(/^nodes-([1-9]\d{2,3})-hollow$/.exec(name)?.[1]);
+  if (stored > maxWorkers) return fleet(name, Math.min(stored, maxFleetWorkers), true);
   const [, kind, workers] = /^(nodes|fleet)-([1-9]\d*)$/.exec(name) ?? [];
   if (kind === undefined || isWorldTooLarge(name)) return undefined;
   return (kind === 'fleet' ? fleet : cluster)(name, Number(workers));
@@ -238,6 +241,13 @@ export function isWorldTooLarge(name: string): boolean {
   const [, kind, workers] = /^(nodes|fleet)-([1-9]\d*)(@|$)/.exec(name) ?? [];
   return Number(workers) > (kind === 'fleet' ? maxFleetWorkers : maxWorkers);
 }
+
+/**
+ * Returns the world in which a stored session opens. Early releases accepted up to `nodes-9999`. Above
+ * `maxWorkers`, the workers become hollow nodes that keep their names.
+ */
+export const worldOfStoredSession = (name: string): string =>
+  /^nodes-\d{3,4}$/.test(name) && isWorldTooLarge(name) ? `${name}-hollow` : name;
 
 /** The names shown in menus and error messages. */
 const worldNames = [

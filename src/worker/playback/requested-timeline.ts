@@ -1,6 +1,7 @@
+import { hollowWorkersIn } from '../../session/migration/hollow-workers.ts';
 import { isSessionProblem, readSession, unknownWorld } from '../../session/session-file.ts';
 import { defaultWorld, type WorldDefinition, worldByName } from '../../world/index.ts';
-import type { OpenRequest, SessionProblem, SessionFile } from '../protocol.ts';
+import type { OpenRequest, SessionDifference, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
 
 export interface RequestedTimeline {
@@ -8,6 +9,8 @@ export interface RequestedTimeline {
   readonly definition: WorldDefinition;
   /** The validated session, if the request has one. */
   readonly saved: SessionFile | undefined;
+  /** Says so if that session opens in another world than the one that it names. */
+  readonly worldDifferences: readonly SessionDifference[];
 }
 
 /** Returns the timeline that a request opens, or why it cannot be opened. */
@@ -23,5 +26,6 @@ export function requestedTimeline(request: OpenRequest): RequestedTimeline | Ses
     ? Timeline.fromSession(saved)
     : Timeline.fresh(name, seed, definition.openAt);
   timeline.lesson = lesson;
-  return { timeline, definition, saved };
+  const isReplaced = saved !== undefined && (session as SessionFile).world !== name;
+  return { timeline, definition, saved, worldDifferences: isReplaced ? hollowWorkersIn(name) : [] };
 }

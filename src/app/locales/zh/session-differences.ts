@@ -10,6 +10,8 @@ export const messages: typeof english = {
   extra: (object) => `多出了 ${object}。`,
   restored: (object) => `你的命令不再创建 ${object}，已从会话中恢复。`,
   file: (path) => `文件 ${path} 的内容不同。`,
+  hollow: (last) =>
+    `这个集群太大，无法模拟每一台机器。它现在有 worker-1、worker-2，以及空心节点 worker-3 到 ${last}。空心节点接受 Pod，但不运行容器。`,
   notReady: (pod) => `${pod} 未就绪。`,
   corrected: {
     iptables: 'Pod 中的 iptables 现在需要 NET_ADMIN，而且只修改这个 Pod 的规则。',
