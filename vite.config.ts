@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { currentCommit } from './build/commit.ts';
 import { CSP, csp } from './build/csp.ts';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
@@ -27,6 +28,7 @@ const checks = { bundlerTimings: false };
 
 export default defineConfig({
   base: './',
+  define: { RELEASE_COMMIT: JSON.stringify(currentCommit()) },
   resolve: { alias: [monacoAlias, prettierAlias] },
   plugins: [svelte(), lessons(), csp(), visit.page, credits.main, offline('src/app/sw.js')],
   worker: {

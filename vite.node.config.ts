@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { build, defineConfig, type Plugin } from 'vite';
+import { currentCommit } from './build/commit.ts';
 import { licences } from './build/licences.ts';
 
 /**
@@ -52,7 +53,10 @@ const snapshotScript = (): Plugin => ({
 /** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
   plugins: [licences().main, snapshotScript()],
-  define: { SIMULATION_HASH: JSON.stringify(simulationHash()) },
+  define: {
+    SIMULATION_HASH: JSON.stringify(simulationHash()),
+    RELEASE_COMMIT: JSON.stringify(currentCommit()),
+  },
   build: {
     ssr: true,
     outDir,

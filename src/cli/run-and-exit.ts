@@ -1,4 +1,5 @@
 /** Runs the command that the process's arguments name, or prints help or a usage error. */
+import { currentRelease } from '../lib/release.ts';
 import { type CliCommand, UsageError, parseArguments, type Usage } from './command.ts';
 import { usages } from './usages.ts';
 
@@ -18,6 +19,10 @@ async function main(argv: readonly string[], load: CommandLoader): Promise<numbe
   const [name = '--help', ...rest] = argv;
   if (name === '--help' || name === '-h' || name === 'help') {
     process.stdout.write(help());
+    return 0;
+  }
+  if (name === '--version' || name === '-v' || name === 'version') {
+    process.stdout.write(`kubarium ${currentRelease}\n`);
     return 0;
   }
   try {
@@ -47,10 +52,11 @@ function isHelpAsked(args: readonly string[]): boolean {
 }
 
 function help(): string {
-  const lines = Object.values(usages).map(
+  const version = { usage: '--version', about: 'Prints the name of this release.' };
+  const lines = [...Object.values(usages), version].map(
     ({ usage, about }) => `  kubarium ${usage}\n      ${about}\n`,
   );
-  return `Kubarium: a whole Kubernetes cluster, simulated.\n\n${lines.join('')}`;
+  return `Kubarium ${currentRelease}: a whole Kubernetes cluster, simulated.\n\n${lines.join('')}`;
 }
 
 function helpOf({ usage, about, details }: Usage): string {

@@ -42,7 +42,7 @@ export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyCommand } from '../lesson/goals/read-only-commands.ts';
-export { resultOf, solvedStepsOf } from '../lesson/results/result.ts';
+export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   domainsOf,
   marksCsv,

@@ -2,7 +2,11 @@
  * The result that a learner hands in: the session and the learner's name. The steps that it lists
  * are only a claim, which a replay verifies.
  */
+import { isObject } from '../../lib/json.ts';
+import { currentRelease, firstRelease, isReleaseName } from '../../lib/release.ts';
 import type { SessionFile } from '../../session/session-file.ts';
+import type { Lesson } from '../lesson.ts';
+import { editionOf, goalEditionsOf } from './editions.ts';
 
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
@@ -13,11 +17,25 @@ export interface LessonResult {
   readonly reached: readonly string[];
   /** The edition of the lesson that was taken. Defaults to 1. */
   readonly edition?: number;
+  /** The release that gave the mark. Defaults to 0.1.0. */
+  readonly release?: string;
+  /** The edition of the goals of each step that was begun, by step. */
+  readonly goalEditions?: Readonly<Record<string, number>>;
 }
 
 export interface ResultFile extends SessionFile {
   readonly result: LessonResult;
 }
+
+/** Returns the fields of a new result that say what it was judged by. */
+export const resultVersions = (
+  session: SessionFile,
+  lesson: Lesson,
+): Pick<LessonResult, 'edition' | 'release' | 'goalEditions'> => ({
+  edition: editionOf(lesson),
+  release: currentRelease,
+  goalEditions: goalEditionsOf(session),
+});
 
 /** Returns the steps that the learner solved. A step solved by "Show me" does not count. */
 export function solvedStepsOf(view: {
@@ -35,11 +53,17 @@ export function solvedStepsOf(view: {
 export function resultOf(session: unknown): LessonResult | undefined {
   const { result } = session as { readonly result?: Partial<LessonResult> };
   if (typeof result !== 'object' || result === null) return undefined;
-  const { name, at, reached, edition = 1 } = result;
+  const { name, at, reached, edition = 1, release, goalEditions } = result;
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
     reached: Array.isArray(reached) ? reached.filter((id) => typeof id === 'string') : [],
     edition: Number.isInteger(edition) && edition > 1 ? edition : 1,
+    release: isReleaseName(release) ? release : firstRelease,
+    goalEditions: Object.fromEntries(
+      Object.entries(isObject(goalEditions) ? goalEditions : {}).filter(([, each]) =>
+        Number.isInteger(each),
+      ),
+    ),
   };
 }

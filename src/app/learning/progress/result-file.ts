@@ -1,5 +1,5 @@
 /** The result file that a learner hands in, at any step. Anyone can replay it to verify it. */
-import { editionOf, solvedStepsOf } from '../../../worker/for-lessons.ts';
+import { resultVersions, solvedStepsOf } from '../../../worker/for-lessons.ts';
 import type { ResultFile } from '../../../worker/protocol.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -40,7 +40,7 @@ export async function createResult(name: string): Promise<SavedResult | undefine
       name: name.trim(),
       at: new Date().toISOString(),
       reached,
-      edition: editionOf(module.lesson),
+      ...resultVersions(session, module.lesson),
     },
   } satisfies ResultFile;
   const fileName = `${[lesson.id, ...fileNameParts(name)].join('-')}.json`;

@@ -1,6 +1,6 @@
 /** Joins the class, and sends the learner's progress and sessions until the server has them. */
 import { classLimits, classTimes, sandboxKey } from '../../../lib/classroom.ts';
-import { editionOf, parseTaskName, solvedStepsOf } from '../../../worker/for-lessons.ts';
+import { resultVersions, parseTaskName, solvedStepsOf } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
 import { lessonOf } from '../../session/check.ts';
@@ -169,7 +169,12 @@ class Reporter {
     if (session !== undefined) {
       const lesson = key === sandboxKey ? undefined : (await fetchLesson(key))?.lesson;
       const at = new Date().toISOString();
-      const result = lesson && { name, at, reached: unsent[key], edition: editionOf(lesson) };
+      const result = lesson && {
+        name,
+        at,
+        reached: unsent[key],
+        ...resultVersions(session, lesson),
+      };
       const body = JSON.stringify({ ...session, result });
       if (readMembership().is !== 'member') return;
       const reply =

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The help dialog: shortcuts, the legend of the cluster view, and settings. */
   import { type Snippet, onMount } from 'svelte';
+  import { currentRelease } from '../../../lib/release.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { helpMessages } from './help-messages.ts';
@@ -115,6 +116,7 @@
 <dialog bind:this={dialog} aria-labelledby="help-title" onclose={() => (isOpen = false)}>
   <div class="head">
     <h2 id="help-title">{messages.helpTitle}</h2>
+    <span class="small">{messages.appName} {currentRelease}</span>
     <a class="small" href="licences.txt" target="_blank" rel="noopener">{messages.licences}</a>
     <!-- svelte-ignore a11y_autofocus (the dialog would focus the link otherwise) -->
     <button class="button" autofocus aria-label={messages.close} onclick={() => dialog.close()}>
