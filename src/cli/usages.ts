@@ -71,7 +71,7 @@ export const usages = {
   },
   lesson: {
     usage: [
-      'lesson check [ID...] [--watch] [--all | --seeds N] [--port P] [--folder lessons]',
+      'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP] [--threads N] [--port P] [--folder lessons]',
       'lesson play ID [WAY] [--seed N]',
       'lesson par ID',
       'lesson coverage',
@@ -96,6 +96,8 @@ export const usages = {
       lang: languageCodes.join(' or '),
       port: 'a port',
       seeds: 'the number of seeds to run each solution with',
+      step: 'the id of a step, or last',
+      threads: 'the most lessons to check at the same time',
       seed: 'the seed of an exam task or a drill',
     },
   },

@@ -1,7 +1,7 @@
 /** The gates that check mutants, translations, other seeds and the lesson's text. */
 import { describe, expect, it } from 'vitest';
 import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
-import { isInBuiltInCourse } from '../../src/lesson/check/built-in.ts';
+import { builtInLessons } from '../../src/lesson/check/built-in.ts';
 import { checkLesson } from '../../src/lesson/check/check.ts';
 import { type Finding, Findings } from '../../src/lesson/check/findings.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
@@ -171,8 +171,9 @@ describe('without playing', () => {
     const [read, { courses }] = [readerOf('lessons'), contentsOf('lessons')];
     const ids = courses.flatMap((each) => readCourse(read, each).value?.lessons ?? []);
     expect(ids.length).toBeGreaterThan(13);
-    expect(ids.filter((each) => !isInBuiltInCourse(read, courses, each.id))).toEqual([]);
-    expect(isInBuiltInCourse(read, courses, 'open-all-night')).toBe(false);
+    const listed = builtInLessons(read, courses);
+    expect(ids.filter((each) => !listed.includes(each.id))).toEqual([]);
+    expect(listed).not.toContain('open-all-night');
   });
 
   it('G7 reports Chinese text that is older than its English', () => {

@@ -142,11 +142,15 @@ async function check(
   const ids = idsToCheck(folder, requested);
   const seeds = args.flags['all'] === true ? allSeeds : numberFlag(args, 'seeds', 0);
   const port = numberFlag(args, 'port', previewPort);
+  const step = textFlag(args, 'step');
+  if (step !== undefined) for (const id of ids) requireStep(folder, id, step);
   let isPassing = true;
-  await checkAll(folder, ids, { seeds, hasMutants: true, usesCache: true }, (id, verdict) => {
+  const onVerdict = (id: string, verdict: TimedVerdict): void => {
     isPassing &&= verdict.problems.length === 0;
-    printVerdict(folder, id, verdict, port);
-  });
+    printVerdict(folder, id, verdict, port, step);
+  };
+  const options = { seeds, step, hasMutants: true, usesCache: true };
+  await checkAll(folder, ids, options, onVerdict, numberFlag(args, 'threads', Infinity));
   for (const problem of requested.length === 0 ? checkFolder(folder) : []) {
     printProblem(folder, problem);
     if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
@@ -155,13 +159,29 @@ async function check(
   return isPassing ? 0 : 1;
 }
 
+/** Throws if a lesson lacks the step that `--step` names. */
+function requireStep(folder: string, id: string, step: string): void {
+  if (step === 'last') return;
+  if (isPractice(id)) throw new UsageError(`--step is only for lessons: ${id} has no steps`);
+  const steps = loadLesson(folder, id).lesson.steps.map((each) => each.id);
+  if (!steps.includes(step))
+    throw new UsageError(`unknown step "${step}" in ${id}; available: ${steps.join(', ')}`, 1);
+}
+
 const printProblem = (folder: string, problem: Problem): void =>
   console.log(new LessonFolder(folder).describe(problem));
 
-function printVerdict(folder: string, id: string, verdict: TimedVerdict, port: number): void {
-  const { problems, solutions, rejects, seconds } = verdict;
+function printVerdict(
+  folder: string,
+  id: string,
+  verdict: TimedVerdict,
+  port: number,
+  step: string | undefined,
+): void {
+  const { problems, warnings = [], solutions, rejects, seconds } = verdict;
   const beside = folder === 'lessons' ? '' : ` --folder ${folder}`;
-  for (const problem of problems) {
+  const marked = warnings.map((each) => ({ ...each, cause: `warning: ${each.cause}` }));
+  for (const problem of [...problems, ...marked]) {
     printProblem(folder, problem);
     const { gate = 'G1', way } = problem;
     const again =
@@ -169,9 +189,9 @@ function printVerdict(folder: string, id: string, verdict: TimedVerdict, port: n
     console.log(`    ${gate}${again}`);
     if (!isPractice(id)) console.log(`    with lesson preview: ${linkOf(id, problem, port)}`);
   }
-  const proven = id.startsWith('exams/')
-    ? 'works'
-    : `works: ${solutions} solutions, ${rejects} rejects`;
+  const attempts =
+    step === undefined || isPractice(id) ? `${rejects} rejects` : `the rejects of step "${step}"`;
+  const proven = id.startsWith('exams/') ? 'works' : `works: ${solutions} solutions, ${attempts}`;
   console.log(`${id} ${problems.length === 0 ? proven : 'does not work'}, ${seconds.toFixed(1)} s`);
 }
 

@@ -15,8 +15,9 @@ export async function checkAll(
   ids: readonly string[],
   options: FolderCheckOptions,
   onVerdict: (id: string, verdict: TimedVerdict) => void,
+  maxThreads: number = Infinity,
 ): Promise<void> {
-  const threads = Math.min(ids.length, availableParallelism());
+  const threads = Math.min(ids.length, maxThreads, availableParallelism());
   if (threads < 2) {
     for (const id of ids) onVerdict(id, timedCheck(folder, id, options));
     return;

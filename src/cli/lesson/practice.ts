@@ -1,6 +1,7 @@
 /** Lists and plays the exams, tasks and drills in a folder's `practice`. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { habits } from '../../lesson/check/gates/habits.ts';
 import { Candidate } from '../../lesson/exam/check/candidate.ts';
 import { practiceKinds, taskNameOf } from '../../lesson/exam/check/check-practice.ts';
 import { describeScore } from '../../lesson/exam/check/check-task.ts';
@@ -24,7 +25,7 @@ export function tasksOf(folder: string, path: string): string[] {
   return entry?.taskIds.map((task) => `tasks/${task}`) ?? [];
 }
 
-/** Prints a solution, a wrong attempt, `undo` or `nothing`, and its score. */
+/** Prints a solution, a wrong attempt, `undo`, `nothing`, `leftovers` or `slowly`, and its score. */
 export function playTask(
   folder: string,
   id: string,
@@ -36,6 +37,8 @@ export function playTask(
   const { task, solutions, wrong, undo } = source;
   const ways = new Map([...solutions, ...wrong].map(({ name, actions }) => [name, actions]));
   ways.set('undo', [...(solutions[0]?.actions ?? []), ...undo.actions]).set('nothing', []);
+  const available = habits.filter((habit) => !ways.has(habit));
+  for (const habit of available) ways.set(habit, solutions[0]?.actions ?? []);
   const actions = way === undefined ? solutions[0]?.actions : ways.get(way);
   if (actions === undefined)
     throw new UsageError(`unknown attempt "${way}"; available: ${[...ways.keys()].join(', ')}`, 1);
@@ -43,7 +46,10 @@ export function playTask(
   const isReady = candidate.setUp();
   if (isReady) {
     candidate.logIn();
-    candidate.act(actions);
+    candidate.act(
+      actions,
+      available.filter((habit) => habit === way),
+    );
   }
   console.log(candidate.transcript);
   if (!isReady) throw new UsageError('the setup fails, or "until" stays false', 1);

@@ -8,7 +8,7 @@ import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
-export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants'> {
+export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants' | 'step'> {
   /** Whether plays are read from the cache on disk and written to it. */
   readonly usesCache: boolean;
 }

@@ -1,8 +1,9 @@
 /** Checks anything that a lessons folder can hold: a lesson, a challenge, an exam, a task or a drill. */
 import { checkPractice, isPractice } from '../exam/check/check-practice.ts';
 import type { ReadFile } from '../read/index.ts';
-import { isInBuiltInCourse } from './built-in.ts';
+import { builtInLessons } from './built-in.ts';
 import { checkLesson, type Verdict } from './check.ts';
+import { splitWarnings } from './gates/habits.ts';
 import type { CheckOptions } from './play.ts';
 
 /** @param courses the ids of the folder's courses, which decide whether a lesson is built in. */
@@ -13,7 +14,12 @@ export function checkById(
   options: Omit<CheckOptions, 'isBuiltIn'>,
 ): Verdict {
   const { seeds, hasMutants } = options;
-  return isPractice(id)
+  const builtIn = builtInLessons(read, courses);
+  const verdict = isPractice(id)
     ? checkPractice(read, id, { seeds, isBrief: !hasMutants })
-    : checkLesson(read, id, { ...options, isBuiltIn: isInBuiltInCourse(read, courses, id) });
+    : checkLesson(read, id, { ...options, isBuiltIn: builtIn.includes(id) });
+  // Challenges and tasks are in no course. They are built in if their folder has a built-in one.
+  const isLesson = !isPractice(id) && read(`${id}/lesson.yaml`) !== undefined;
+  const isBuiltIn = isLesson ? builtIn.includes(id) : builtIn.length > 0;
+  return { ...verdict, ...splitWarnings(verdict.problems, isBuiltIn) };
 }

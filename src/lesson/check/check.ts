@@ -3,6 +3,7 @@ import type { LessonKind } from '../lesson.ts';
 import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
 import { type Finding, Findings } from './findings.ts';
+import { splitWarnings } from './gates/habits.ts';
 import { checkIntroduced } from './gates/introduced.ts';
 import { checkOwnTask } from './gates/own-task.ts';
 import { checkPermissions } from './gates/permissions.ts';
@@ -13,6 +14,8 @@ import { checkWords } from './wording.ts';
 
 export interface Verdict {
   readonly problems: readonly Finding[];
+  /** Findings that do not fail the check. */
+  readonly warnings?: readonly Finding[];
   /** The numbers of solutions and wrong attempts that were played. */
   readonly solutions: number;
   readonly rejects: number;
@@ -79,7 +82,8 @@ export function checkLesson(
   // Playing takes seconds, so do it only if the quick checks pass.
   if (problems.found.length === 0) {
     playLesson(source, problems, options);
-    if (options.hasMutants && problems.found.length === 0) problems.checkWaivers();
+    const isComplete = options.hasMutants && options.step === undefined;
+    if (isComplete && splitWarnings(problems.all).problems.length === 0) problems.checkWaivers();
   }
   return { problems: problems.all, solutions, rejects };
 }

@@ -18,6 +18,7 @@ import { setupInputs, stepSetupInputs, stepSetupLimit } from '../setup-inputs.ts
 import { defaultEpoch } from '../../world/definition.ts';
 import { busyUntil, isHeartbeat, quietMs } from './settled.ts';
 import { isForLessons, startRecording, type StepResult, type Recording } from './recording.ts';
+import { type Leftovers, leftoverStartMs } from './leftovers.ts';
 import { LessonEvaluator } from './lesson-evaluator.ts';
 
 /** Simulated ms between two checks of a condition. */
@@ -247,6 +248,15 @@ export class Learner {
     this.printed = player.command(terminal, typed, watchesMs);
     if (this.printed.endsWith(stillRunning)) player.answer(terminal, '^C');
     this.catchUp();
+  }
+
+  /** Creates the leftover objects that are still missing, outside the console. */
+  leave(leftovers: Leftovers): void {
+    this.printed = '';
+    const input = leftovers.nextInput(this.cluster);
+    if (input === undefined) return;
+    this.player.plan({ at: this.now, input });
+    this.wait(leftoverStartMs);
   }
 
   wait(ms: Ms): void {

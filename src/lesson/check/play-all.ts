@@ -35,7 +35,7 @@ export interface PlayResults {
 export const seedSeparator = ', seed + ';
 
 /** Returns the parts of a lesson that affect what happens when it is played. */
-const cacheKeyOf = (lesson: Lesson): unknown => [
+export const cacheKeyOf = (lesson: Lesson): unknown => [
   ...[lesson.world, lesson.setup, lesson.names, compileLesson(lesson).watch],
   lesson.steps.map(({ id, setup, predict, faults }) => [id, setup, predict?.afterMs, faults]),
 ];

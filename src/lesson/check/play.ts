@@ -1,6 +1,7 @@
 /** Plays a lesson, and reports where the results differ from what it declares. */
 import type { LessonSource } from '../read/index.ts';
 import type { Findings } from './findings.ts';
+import { checkHabits } from './gates/habits.ts';
 import { attemptOfMutant, checkMutants } from './gates/mutants.ts';
 import { checkClicking, clickOnlyAttempts } from './gates/own-task.ts';
 import { checkPace } from './gates/pace.ts';
@@ -10,6 +11,7 @@ import { checkClicks, checkRejects, namedAttempts } from './gates/rejects.ts';
 import { checkSandbox } from './gates/sandbox.ts';
 import { checkSolutions } from './gates/solutions.ts';
 import { noCache, type PlayCache } from './play-cache.ts';
+import { lastTaskOf, missedWithHabits } from './play-habits.ts';
 import { mutantsOf } from './mutants.ts';
 import { type PlayResults, playAll } from './play-all.ts';
 
@@ -22,6 +24,8 @@ export interface CheckOptions {
   readonly seeds: number;
   /** Whether to play mutants, and run the gates that need them. */
   readonly hasMutants: boolean;
+  /** Plays only the attempts at this step. `last` names the last task, unless a step has that id. */
+  readonly step?: string | undefined;
   /** Plays of earlier checks. Without it, everything is played. */
   readonly cache?: PlayCache;
   /** Whether the lesson is in a built-in course. */
@@ -36,26 +40,36 @@ export function playLesson(
   if (source.lesson.kind === 'sandbox') return checkSandbox(source, findings);
   // A demo has no learner who could make an error.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
+  const lastTask = lastTaskOf(source);
+  const isKnown = source.lesson.steps.some(({ id }) => id === options.step);
+  const only = options.step === 'last' && !isKnown ? lastTask?.id : options.step;
+  const isPlayed = (step: string): boolean => only === undefined || step === only;
   const mutants = hasMutants ? mutantsOf(source) : [];
   const attempts = [
     ...namedAttempts(source).values(),
     ...mutants.map((mutant) => attemptOfMutant(source, mutant)),
     ...(options.isBuiltIn === true ? clickOnlyAttempts(source) : []),
-  ];
+  ].filter(({ step }) => isPlayed(step));
   // A challenge has only a command or two, so lessons test determinism better.
-  const minSeeds = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
+  const minSeeds = hasMutants && only === undefined && source.lesson.kind !== 'challenge' ? 1 : 0;
   const plays = playAll(source, attempts, Math.max(seeds, minSeeds), cache);
-  cache.save();
-  checkPlays(source, plays, findings, hasMutants);
+  checkPlays(source, plays, findings, hasMutants, only);
   if (options.isBuiltIn === true) checkClicking(source, plays, findings);
+  if (hasMutants && lastTask && isPlayed(lastTask.id) && findings.found.length === 0)
+    checkHabits((habits) => missedWithHabits(source, lastTask, habits, cache), findings);
+  cache.save();
 }
 
-/** Runs all gates that check playthroughs. */
+/**
+ * Runs all gates that check playthroughs.
+ * @param only the step whose attempts were played, if not all were.
+ */
 export function checkPlays(
   source: LessonSource,
   plays: PlayResults,
   findings: Findings,
   hasMutants: boolean,
+  only?: string,
 ): void {
   checkSolutions(source, plays, findings);
   checkRejects(source, plays, findings);
@@ -63,9 +77,10 @@ export function checkPlays(
   checkNarrative(source, plays, findings);
   if (findings.found.length > 0) return;
   checkPace(source, plays, findings);
-  checkCues(source, plays, findings);
+  if (only === undefined) checkCues(source, plays, findings);
   if (!hasMutants) return;
   const mutants = mutantsOf(source);
   checkMutants(source, mutants, plays, findings);
-  checkExercised(source, mutants, plays, findings);
+  const steps = source.lesson.steps.filter(({ id }) => only === undefined || id === only);
+  checkExercised({ ...source, lesson: { ...source.lesson, steps } }, mutants, plays, findings);
 }

@@ -4,17 +4,22 @@
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
-import type { World } from '../../world/index.ts';
+import type { TimedInput, World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import { LessonScope } from '../goals/scope.ts';
 import { type CommandTest, type Task, type TaskGoal, taskInEdition, taskStep } from './exam.ts';
 import { examine } from './finding/examine.ts';
 import type { Finding } from './finding/finding.ts';
+import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
 
 /** A state counts once it has lasted this long, so a crashing Pod is not ready by chance. */
 const stableMs: Ms = 5_000;
+/** The same for a goal that is met late or after a restart, as a crash loop would meet it too. */
+const confirmMs: Ms = 2 * 60_000;
+/** The time between two looks at a cluster that runs on. */
+const recheckMs: Ms = 5_000;
 const commandLimitMs: Ms = 60_000;
 const pollMs: Ms = 100;
 /** The run number of the first test command; far above those of any session. */
@@ -38,12 +43,17 @@ export function judgedLesson({ module, goals }: Task): Lesson {
   return { ...module.lesson, steps: [step] };
 }
 
+/** Whether an input does more than open the console and log in. */
+const isWork = ({ input }: TimedInput): boolean =>
+  input.type === 'line' ? !/^(ssh [\w-]+|exit)?$/.test(input.text.trim()) : input.type !== 'resize';
+
 export class TaskJudge {
   readonly progress: Progress;
   private readonly task: Task;
   /** Whether release 0.1.0 began the task. It is then judged by that release's rules. */
   private readonly isLegacy: boolean;
-  private readonly cluster = new ClusterState();
+  readonly cluster = new ClusterState();
+  private readonly recovery = new RecoveryTracker(this.cluster);
   private readonly histories = new Map<string, GoalHistory>();
   private lastView: LessonView | undefined;
   private scope: LessonScope | undefined;
@@ -61,6 +71,7 @@ export class TaskJudge {
     const { at, record } = entry;
     this.progress.advanceTo(at);
     this.cluster.apply(entry);
+    this.recovery.handleEntry(entry);
     this.progress.handleEntry(entry);
     this.observe(at);
     if (record['run'] !== this.running.run) return;
@@ -76,13 +87,74 @@ export class TaskJudge {
     this.observe(at);
   }
 
-  /** Lets the cluster settle, runs the test commands, and returns the score. */
-  judge(world: World): TaskScore {
+  /**
+   * Lets the cluster settle and its back-offs run out, and returns the score of one moment.
+   * @param inputs those of the session.
+   */
+  judge(world: World, inputs: readonly TimedInput[]): TaskScore {
     const handedInAt = world.now;
     world.runUntil(handedInAt + this.task.settleMs);
+    const hasWorked = inputs.some((timed) => timed.at >= this.begunAt && isWork(timed));
+    if (this.isLegacy || !hasWorked)
+      return this.score(world, handedInAt, this.metSince(world.now - stableMs));
+    const moments = this.runOn(world, handedInAt);
+    // Test commands may change the cluster, so they run only once, at the last moment.
+    if (this.hasCommands) return this.score(world, handedInAt, [...moments].at(-1) ?? []);
+    const scores = Array.from(moments, (met) => this.score(world, handedInAt, met));
+    return scores.reduce((best, score) => (score.points > best.points ? score : best));
+  }
+
+  private get hasCommands(): boolean {
+    return this.task.goals.some(({ test }) => 'command' in test);
+  }
+
+  /**
+   * Runs the cluster while waiting can still earn points. Yields the ids of the state goals that
+   * count: at the start, and whenever they change.
+   */
+  private *runOn(world: World, handedInAt: Ms): Generator<readonly string[]> {
+    const trustedAt = Math.min(world.now - stableMs, ...this.recentRestarts(world));
+    let previous: string | undefined;
+    let limitMs = 0;
+    for (; ; world.runUntil(world.now + recheckMs)) {
+      const { now } = world;
+      const met = this.metSince(Math.max(trustedAt, now - confirmMs));
+      if (met.join() !== previous) yield met;
+      previous = met.join();
+      const open = this.task.goals
+        .flatMap(({ id }) => this.histories.get(id)?.view ?? [])
+        .filter(({ id, brokenAt }) => !met.includes(id) && brokenAt === undefined);
+      const isConfirming =
+        open.some(({ isMet }) => isMet) ||
+        (this.hasCommands && this.recentRestarts(world).length > 0);
+      const mayImprove =
+        open.length > 0 || (this.hasCommands && this.recovery.isRecovering(handedInAt, now));
+      if (!isConfirming && !mayImprove) return;
+      limitMs = Math.max(limitMs, this.recovery.limitMs, this.task.settleMs);
+      if (now >= handedInAt + limitMs + (isConfirming ? confirmMs : 0)) return;
+    }
+  }
+
+  /** Returns the ids of the state goals that have been met without a break since a time. */
+  private metSince(at: Ms): string[] {
+    return [...this.histories].flatMap(([id, { view, since }]) =>
+      view.isMet && since <= at ? id : [],
+    );
+  }
+
+  /** Returns when the containers that may be between two crashes were restarted. */
+  private recentRestarts({ now, plan }: World): Ms[] {
+    return this.recovery.restartTimes(plan.epoch).filter((at) => now - at < confirmMs);
+  }
+
+  /**
+   * Runs the test commands, and returns the score of this moment.
+   * @param met the ids of the state goals that count.
+   */
+  private score(world: World, handedInAt: Ms, met: readonly string[]): TaskScore {
     // Read the state first: the commands may change it.
     const { goals: all } = this.task;
-    const states = all.map((goal) => this.scoreState(goal, handedInAt, world.now));
+    const states = all.map((goal) => this.scoreState(goal, handedInAt, met.includes(goal.id)));
     const goals: GoalScore[] = [];
     for (const [i, goal] of all.entries()) {
       const { id, test, needs, points } = goal;
@@ -119,11 +191,15 @@ export class TaskJudge {
     }
   }
 
-  private scoreState({ id, test }: TaskGoal, handedInAt: Ms, now: Ms): GoalScore | undefined {
+  private scoreState(
+    { id, test }: TaskGoal,
+    handedInAt: Ms,
+    isMet: boolean,
+  ): GoalScore | undefined {
     const history = this.histories.get(id);
     if (history === undefined) return undefined;
     const { view, since, lostAt } = history;
-    if (view.isMet && now - since >= stableMs) return { id, points: 0, isMet: true };
+    if (isMet) return { id, points: 0, isMet };
     const changed: Moment | undefined =
       lostAt === undefined
         ? since > this.begunAt

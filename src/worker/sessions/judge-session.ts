@@ -37,7 +37,7 @@ export function judgeSession(
     return Object.assign(opened, { judge });
   });
   engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
-  const { points, goals } = engine.judge.judge(engine.world);
+  const { points, goals } = engine.judge.judge(engine.world, played.inputs);
   return {
     points,
     goals: goals.map((goal) => withLine(goal, played)),

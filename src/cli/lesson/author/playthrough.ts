@@ -2,6 +2,8 @@
 import { type LessonSource, readLesson } from '../../../lesson/read/index.ts';
 import { UsageError } from '../../command.ts';
 import { LessonFolder } from '../folder.ts';
+import { habits } from '../../../lesson/check/gates/habits.ts';
+import { lastTaskOf, playWithHabits } from '../../../lesson/check/play-habits.ts';
 import { namedAttempts } from '../../../lesson/check/gates/rejects.ts';
 import type { Learner } from '../../../lesson/check/learner.ts';
 import { mutantsOf } from '../../../lesson/check/mutants.ts';
@@ -28,7 +30,8 @@ export function loadLesson(root: string, id: string): LessonSource {
 /**
  * Finds a playthrough by name.
  * @param asked `solutions/by-label`, with another seed `solutions/by-label/7`,
- * `rejects/deleted-it`, `offers/STEP` or `mutants/STEP/drop`. Defaults to the first solution.
+ * `rejects/deleted-it`, `offers/STEP`, `mutants/STEP/drop`, `leftovers` or `slowly`.
+ * Defaults to the first solution.
  */
 export function findPlaythrough(source: LessonSource, asked?: string): Playthrough {
   const solutions = Object.keys(source.proofs.solutions);
@@ -39,6 +42,10 @@ export function findPlaythrough(source: LessonSource, asked?: string): Playthrou
     const pace = { number, isCurious: number === 0 };
     return { seedOffset: number, play: (learner) => playSolution(source, name, learner, pace) };
   }
+  const habit = habits.find((each) => each === asked);
+  const lastTask = lastTaskOf(source);
+  if (habit !== undefined && lastTask !== undefined)
+    return { seedOffset: 0, play: (learner) => playWithHabits(source, lastTask, [habit], learner) };
   const others = new Map<string | undefined, Attempt>([
     ...namedAttempts(source),
     ...mutantsOf(source).map(({ id, attempt }) => [`mutants/${id}`, attempt] as const),
@@ -46,6 +53,10 @@ export function findPlaythrough(source: LessonSource, asked?: string): Playthrou
   const attempt = others.get(asked);
   if (attempt !== undefined)
     return { seedOffset: 0, play: (learner) => playAlone(source, attempt, learner) };
-  const known = [...solutions.map((each) => `solutions/${each}`), ...others.keys()];
+  const known = [
+    ...solutions.map((each) => `solutions/${each}`),
+    ...others.keys(),
+    ...(lastTask ? habits : []),
+  ];
   throw new UsageError(`unknown playthrough "${asked}"; available: ${known.join(', ')}`, 1);
 }

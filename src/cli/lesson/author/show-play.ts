@@ -1,6 +1,7 @@
 /** `lesson play`: prints one playthrough as on the console, with the lesson's goals and hints. */
 import { type PlacedAction, withNames } from '../../../lesson/read/index.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
+import type { Leftovers } from '../../../lesson/check/leftovers.ts';
 import type { StepResult } from '../../../lesson/check/recording.ts';
 import { formatAction } from '../../../lesson/check/attempts.ts';
 import { loadLesson, findPlaythrough } from './playthrough.ts';
@@ -37,6 +38,11 @@ class VerboseLearner extends Learner {
     this.printed = '';
     super.do(action);
     process.stdout.write(this.printed);
+  }
+
+  override leave(leftovers: Leftovers): void {
+    super.leave(leftovers);
+    if (this.printed !== '') process.stdout.write(`# leftovers\n${this.printed}`);
   }
 
   override click(command: string): void {

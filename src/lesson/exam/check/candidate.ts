@@ -5,6 +5,8 @@ import { openingOf } from '../../../session/session-clock.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import { defaultEpoch } from '../../../world/definition.ts';
 import { mainTerminal } from '../../../world/index.ts';
+import { type Habit, pauseBefore } from '../../check/gates/habits.ts';
+import { leftoverRun, Leftovers, leftoverStartMs } from '../../check/leftovers.ts';
 import { setupRun } from '../../progress/progress.ts';
 import { setupInputs } from '../../setup-inputs.ts';
 import { endsInPrompt, type Task, taskStep } from '../exam.ts';
@@ -68,11 +70,14 @@ export class Candidate {
   }
 
   /** Does the actions in order. Returns the first command that does not end, if any. */
-  act(actions: readonly TaskAction[]): string | undefined {
-    for (const action of actions) {
+  act(actions: readonly TaskAction[], habits: readonly Habit[] = []): string | undefined {
+    for (const [index, action] of actions.entries()) {
+      if (habits.includes('slowly')) this.pause(pauseBefore(index));
       if ('waitMs' in action) this.player.advance(action.waitMs);
       else if (!this.type(action.command)) return action.command;
     }
+    // Only the end state is judged, and at the end the leftovers cannot block a command.
+    if (habits.includes('leftovers')) this.leaveObjects(actions);
     return undefined;
   }
 
@@ -90,7 +95,23 @@ export class Candidate {
 
   /** Returns the score that a hand-in would get now. */
   handIn(): TaskScore {
-    return this.judge.judge(this.player.world);
+    return this.judge.judge(this.player.world, this.player.inputs);
+  }
+
+  private pause(ms: Ms): void {
+    this.player.advance(ms);
+    this.transcript += `(${ms / 1_000} s later) `;
+  }
+
+  private leaveObjects(actions: readonly TaskAction[]): void {
+    const { player, task, judge } = this;
+    const text = JSON.stringify(task.module.words.en.steps[taskStep]?.task);
+    const commands = actions.flatMap((action) => ('command' in action ? action.command : []));
+    const input = new Leftovers([text, ...commands].join('\n')).nextInput(judge.cluster);
+    if (input === undefined) return;
+    this.transcript += '# leftovers\n';
+    player.plan({ at: player.world.now + 1, input });
+    player.advance(leftoverStartMs);
   }
 
   private until(condition: () => boolean, limitMs: Ms): boolean {
@@ -103,7 +124,8 @@ export class Candidate {
   private handleEntry(entry: TraceEntry): void {
     const { record } = entry;
     const isSetup = record['run'] === setupRun;
-    if (record.type === 'terminal' || (record.type === 'output' && isSetup))
+    const isShown = isSetup || record['run'] === leftoverRun;
+    if (record.type === 'terminal' || (record.type === 'output' && isShown))
       this.transcript += String(record['text']);
     if (record.type === 'ran' && isSetup) this.hasSetupFailed = record['code'] !== 0;
     this.judge.handleEntry(entry);

@@ -1,6 +1,7 @@
 /** Proves the scoring of a task, by playing its solutions and wrong attempts. */
 import type { Verdict } from '../../check/check.ts';
 import { Findings, type Gate } from '../../check/findings.ts';
+import { checkHabits, type Habit, type MissedGoal } from '../../check/gates/habits.ts';
 import type { ReadFile, SourceLocation } from '../../read/index.ts';
 import { drillSet, type TaskName, taskStep } from '../exam.ts';
 import { readTask, type TaskAttempt, type TaskSource } from '../read/read-task.ts';
@@ -23,7 +24,6 @@ export function checkTask(
   name: Pick<TaskName, 'set' | 'id'>,
   { seeds, isBrief }: TaskCheckOptions,
 ): Verdict {
-  const findings = new Findings();
   const sources: TaskSource[] = [];
   for (let seed = 1; seed <= Math.max(isBrief ? 1 : readSeeds, seeds + 2); seed++) {
     const { value, problems } = readTask(read, { ...name, seed });
@@ -31,6 +31,7 @@ export function checkTask(
     sources.push(value);
   }
   const first = sources[0] as TaskSource;
+  const findings = new Findings(first.waivers);
   checkTaskTexts(read, first, findings);
   checkCounts(first, name.set === drillSet ? 1 : 2, findings);
   for (let round = 0; round <= seeds && findings.found.length === 0; round++) {
@@ -40,7 +41,26 @@ export function checkTask(
     // Another seed shows that the solutions do not depend on one set of values.
     prover.playOthers(sources[round + 1] as TaskSource, round + 2);
   }
+  if (!isBrief && findings.found.length === 0) {
+    checkHabits((habits) => missedWithHabits(first, habits), findings);
+    findings.checkWaivers();
+  }
   return { problems: findings.all, solutions: first.solutions.length, rejects: first.wrong.length };
+}
+
+/** Returns the goals that the first solution misses with these habits. */
+function missedWithHabits(source: TaskSource, habits: readonly Habit[]): MissedGoal[] {
+  const candidate = new Candidate(source.task);
+  candidate.setUp();
+  candidate.logIn();
+  const stuck = candidate.act(source.solutions[0]?.actions ?? [], habits);
+  const missed = candidate.handIn().goals.filter(({ isMet }) => !isMet);
+  return missed.map((goal) => ({
+    id: goal.id,
+    place: source.places.get(`${taskStep}/goal/${goal.id}`) as SourceLocation,
+    detail:
+      stuck === undefined ? `: it ${describeGoal(goal)}` : `: this command does not exit: ${stuck}`,
+  }));
 }
 
 function checkCounts(source: TaskSource, minWrong: number, findings: Findings): void {

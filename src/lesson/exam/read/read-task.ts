@@ -3,6 +3,7 @@ import type { Lesson } from '../../lesson.ts';
 import { readBlocks, readParagraph } from '../../read/blocks.ts';
 import { earlierGoalKey, earlierGoalParts } from '../../read/earlier-goals.ts';
 import { Problems, type SourceLocation } from '../../read/problems.ts';
+import { type Proofs, readWaivers } from '../../read/proofs.ts';
 import type { ParseResult } from '../../read/read-lesson.ts';
 import { readSyllabus } from '../../read/syllabus.ts';
 import { openText, type ReadFile } from '../../read/text.ts';
@@ -34,6 +35,7 @@ export interface TaskSource {
   readonly wrong: readonly TaskAttempt[];
   /** Follows the first solution. */
   readonly undo: TaskAttempt;
+  readonly waivers: Proofs['waivers'];
   readonly places: ReadonlyMap<string, SourceLocation>;
 }
 
@@ -56,7 +58,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
       ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
       ...(['solutions', 'wrong', 'undo'] as const),
     ],
-    [...setupKeys, 'bullets', 'world', 'host', 'wait', 'earlierGoals'],
+    [...setupKeys, 'bullets', 'world', 'host', 'wait', 'waive', 'earlierGoals'],
   );
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
@@ -122,7 +124,8 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     settleMs: fields.wait?.duration() ?? defaultSettleMs,
     solutions: solutions.map(({ actions }) => ({ [taskStep]: actions })),
   };
-  return { task, solutions, wrong, undo: attempt('undo', fields.undo, 0), places };
+  const waivers = fields.waive === undefined ? {} : readWaivers(fields.waive);
+  return { task, solutions, wrong, waivers, undo: attempt('undo', fields.undo, 0), places };
 }
 
 const pointsOf = (goals: readonly ParsedGoal[]): number =>
