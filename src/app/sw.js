@@ -1,25 +1,48 @@
 // Caches every file on install and serves from the cache first, so that the page works offline.
-const CACHE = `kubarium-${__VERSION__}`;
+const FOLDER = new URL('./', location).href;
+// Copies of the site in other folders of this host use the same cache storage.
+const CACHE = `kubarium-${__VERSION__} ${FOLDER}`;
 const FILES = __FILES__;
 
-self.addEventListener('install', (event) => {
+/** Downloads the files that this release's cache lacks: all of them, or none if one fails. */
+async function fillCache() {
+  const cache = await caches.open(CACHE);
+  const cached = new Set((await cache.keys()).map(({ url }) => url));
   // File names in assets/ contain a hash, so the HTTP cache's copies are never stale.
   const cacheModeOf = (file) => (file.startsWith('assets/') ? 'default' : 'no-cache');
-  const fresh = FILES.map((file) => new Request(file, { cache: cacheModeOf(file) }));
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(fresh)));
-});
+  const requests = FILES.map((file) => new Request(file, { cache: cacheModeOf(file) }));
+  await cache.addAll(requests.filter(({ url }) => !cached.has(url)));
+}
+
+self.addEventListener('install', (event) => event.waitUntil(fillCache()));
 
 // Some servers answer `Vary: Origin`, which would miss for crossorigin scripts.
 const findIn = (cacheName, request) => caches.match(request, { cacheName, ignoreVary: true });
 
-/** Returns the names of the releases' caches, newest first. Each is empty or complete: `addAll` is atomic. */
+/** Whether a cache is from a release whose copies on one host all used the same name. */
+const isShared = (name) => /^kubarium-\S+$/.test(name);
+const isOwn = (name) => name.startsWith('kubarium-') && name.endsWith(` ${FOLDER}`);
+
+/** Returns the names of the caches that may have this folder's releases, newest first. */
 const releases = async () =>
-  (await caches.keys()).filter((name) => name.startsWith('kubarium-')).reverse();
+  (await caches.keys()).filter((name) => isOwn(name) || isShared(name)).reverse();
+
+/** Deletes this copy's files from a shared cache, and the cache if no other copy uses it. */
+async function leaveSharedCache(name) {
+  const cache = await caches.open(name);
+  const all = await cache.keys();
+  const own = all.filter(({ url }) =>
+    [FOLDER, `${FOLDER}assets/`].includes(new URL('./', url).href),
+  );
+  if (own.length === all.length) await caches.delete(name);
+  else await Promise.all(own.map((request) => cache.delete(request)));
+}
 
 async function dropOldCaches() {
   for (const name of await releases()) {
     // A cache without this page is still being filled, or belongs to a copy in another folder.
-    if (name !== CACHE && (await findIn(name, './'))) await caches.delete(name);
+    if (name === CACHE || !(await findIn(name, './'))) continue;
+    await (isShared(name) ? leaveSharedCache(name) : caches.delete(name));
   }
   await self.clients.claim();
 }
@@ -45,12 +68,14 @@ async function respond(request, isPage) {
 
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  const folder = new URL('./', location).href;
-  if (request.method !== 'GET' || !request.url.startsWith(folder)) return;
-  const file = request.url.slice(folder.length).replace(/[?#].*/, '');
+  if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
+  const file = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
   const isPage = file === '' || file === 'index.html';
   // Other files in the folder are a teacher's own. `assets/` may be those of another release.
   if (isPage || file.startsWith('assets/') || FILES.includes(file)) {
-    event.respondWith(respond(request, isPage));
+    const response = respond(request, isPage);
+    event.respondWith(response);
+    // The cache may have been emptied. Without a connection, the next visit tries again.
+    if (isPage) event.waitUntil(response.then(fillCache).catch(() => undefined));
   }
 });
