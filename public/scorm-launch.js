@@ -83,8 +83,6 @@
   const startedAt = performance.now();
   const hasCredit =
     get('cmi.core.credit') !== 'no-credit' && !/review|browse/.test(get('cmi.core.lesson_mode'));
-  // Without an id, nothing that this browser has stored is known to be this learner's.
-  const profile = `scorm-${get('cmi.core.student_id') || Math.random()}`;
   const earlierScore = Number(get('cmi.core.score.raw')) || 0;
   const wasCompleted = /^(completed|passed)$/.test(get('cmi.core.lesson_status'));
 
@@ -102,18 +100,41 @@
   let revision = Number(stored[2]);
   let packedSession = stored[3];
   let step = get('cmi.core.lesson_location');
-  const suspendData = (session, number) => `1;${[...solved].join(',')};${number};${session}`;
 
-  const revisionKey = `kubarium.scorm/${profile}/${lesson}`;
-  /** Returns the revision that this browser saved last, after storing a new one if given. */
-  function ownRevision(next) {
+  /** Returns a value from local storage, or null, after storing a new one if given. */
+  function remembered(key, next) {
     try {
-      if (next !== undefined) localStorage.setItem(revisionKey, next);
-      return Number(localStorage.getItem(revisionKey));
+      if (next !== undefined) localStorage.setItem(key, next);
+      return localStorage.getItem(key);
     } catch {
-      return 0;
+      return null;
     }
   }
+
+  // Without an id, nothing that this browser has stored is known to be this learner's.
+  const student = `scorm-${get('cmi.core.student_id') || Math.random()}`;
+  /** The key of the last registration at this address, which a new attempt continues. */
+  const lastKey = `kubarium.scorm-last/${student}${location.pathname}${location.search}`;
+
+  /**
+   * Returns the id of this registration: one learner's work on the lesson in one course. SCORM 1.2
+   * names no course, and a package's address may change with an update. So the first launch draws an
+   * id, which suspend_data lists after the solved steps. Data of earlier releases has the id ''.
+   */
+  function findRegistration() {
+    if (stored[0] !== '') return /@\w+/.exec(stored[1])?.[0] ?? '';
+    const isResumed = get('cmi.core.entry') === 'resume' || step !== '' || earlierScore > 0;
+    return remembered(lastKey) ?? (isResumed ? '' : `@${Math.random().toString(36).slice(2, 10)}`);
+  }
+
+  const registration = findRegistration();
+  remembered(lastKey, registration);
+  const profile = student + registration;
+  const suspendData = (session, number) =>
+    `1;${[...solved, registration].filter(Boolean).join(',')};${number};${session}`;
+
+  /** Returns the revision that this browser saved last, after storing a new one if given. */
+  const ownRevision = (next) => Number(remembered(`kubarium.scorm/${profile}/${lesson}`, next));
 
   /** `starting`, `resuming`, `running` or `finished`. */
   let phase = 'starting';
@@ -188,7 +209,8 @@
   }
 
   /** Whether a session fits into suspend_data, also after all steps have been added. */
-  const fits = (session) => session.length + stepList.length + 16 <= maxSuspendData;
+  const fits = (session) =>
+    session.length + stepList.length + registration.length + 16 <= maxSuspendData;
 
   const convert = (data, stream) => new Response(new Blob([data]).stream().pipeThrough(stream));
 
