@@ -232,6 +232,7 @@ describe('languages', () => {
     'public/browser-check.js': 'shown in browsers that cannot run the page',
     'public/scorm-launch.js': 'runs in the learning platform, outside the page and its build',
     'src/app/learning/catalogue/match.ts': 'the words that a Chinese search ignores',
+    'src/cli/classroom/wrong-address.ts': 'shown where the page is not served',
     'src/cli/lesson/author/lesson-template.ts': 'lesson content: the files of a new lesson',
     'src/cli/lesson/scorm/documents.ts': 'shown without JavaScript',
     'src/lesson/assignment': 'lesson content: the goals of a generated lesson',

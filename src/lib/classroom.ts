@@ -7,9 +7,10 @@ export const classLimits = {
   reportBytes: 128 * 1024,
   answers: 500,
   sessionBytes: 2 * 2 ** 20,
-  /** The number and the total size of one learner's sessions. */
-  sessions: 100,
-  learnerBytes: 10 * 2 ** 20,
+  examBytes: 8 * 2 ** 20,
+  /** The number and the total size of one learner's sessions and exams. */
+  files: 500,
+  learnerBytes: 40 * 2 ** 20,
 } as const;
 
 /** Real ms. */
@@ -26,6 +27,15 @@ export const classTimes = {
 
 /** The key of a session without a lesson. No lesson's id has an underscore. */
 export const sandboxKey = '_sandbox';
+/** The key of the session of a running exam's open task. */
+export const taskKey = '_task';
+
+/** The kinds of a learner's files: live sessions, furthest sessions, and handed-in exams. */
+export const workKinds = ['sessions', 'best', 'exams'] as const;
+export type WorkKind = (typeof workKinds)[number];
+
+export const maxBytesOf = (kind: WorkKind): number =>
+  kind === 'exams' ? classLimits.examBytes : classLimits.sessionBytes;
 
 /** A learner's place in a lesson. It contains only ids; the board loads the texts. */
 export interface Position {
@@ -48,6 +58,33 @@ export interface Answer {
   readonly outcome?: string | undefined;
 }
 
+export interface RunningExam {
+  readonly exam: string;
+  readonly isPractice: boolean;
+  /** The number of opened tasks or answered questions. */
+  readonly started: number;
+  readonly minutesLeft: number;
+  /** Whether the page shows the cluster of one of its tasks. */
+  readonly isInTask: boolean;
+}
+
+export interface HandedInExam {
+  readonly exam: string;
+  readonly isPractice: boolean;
+  /** When it was handed in, by the learner's clock. */
+  readonly at: string;
+  /** Absent until the learner's page has judged every task. */
+  readonly percent?: number | undefined;
+}
+
+/** The work that the server has of a learner. */
+export interface Inventory {
+  /** The number of steps that the furthest session solves, by lesson. */
+  readonly lessons: Readonly<Record<string, number>>;
+  /** The attempts at exams, by key. */
+  readonly exams: Readonly<Record<string, HandedInExam>>;
+}
+
 /** A learner's whole state. Each report replaces the previous one, so a lost one does no harm. */
 export interface Report {
   /** Absent outside a lesson. */
@@ -55,6 +92,11 @@ export interface Report {
   /** Real ms with the page open since the learner last started a step or reached a goal. */
   readonly waitedMs: number;
   readonly answers: readonly Answer[];
+  readonly exam?: RunningExam | undefined;
+  /** Whether the page shows a session from a link or a file, which is not sent. */
+  readonly isForeign?: boolean | undefined;
+  /** The keys of the sessions and exams that were too large to send. */
+  readonly tooLarge?: readonly string[] | undefined;
 }
 
 export interface BoardRow extends Omit<Report, 'answers'> {
@@ -62,6 +104,10 @@ export interface BoardRow extends Omit<Report, 'answers'> {
   readonly name: string;
   /** Real ms since the last report. */
   readonly silentMs: number;
+  /** The number of steps that the furthest session of the learner's current lesson solves. */
+  readonly bestSolved: number;
+  /** Oldest first. */
+  readonly handedIn: readonly HandedInExam[];
 }
 
 export interface OptionCount {
@@ -83,10 +129,7 @@ export interface BoardState {
   readonly counts: readonly OptionCount[];
 }
 
-/** A learner with the keys of their stored sessions. */
-export interface LearnerDetails extends BoardRow {
-  readonly sessions: readonly string[];
-}
+export type LearnerDetails = BoardRow & Inventory;
 
 /** The `code` of a refusal. The page has a text for those that a learner can meet. */
 export type RefusalCode =
@@ -94,15 +137,23 @@ export type RefusalCode =
   | 'name'
   | 'forbidden'
   | 'unknown'
+  | 'removed'
   | 'not-found'
   | 'full'
   | 'too-large'
   | 'too-fast'
   | 'storage';
 
-/** Whether a text can be a session's key, which is also its file name. */
-export const isSessionKey = (key: string): boolean =>
-  key === sandboxKey || /^[a-z0-9-]{1,80}$/.test(key);
+export const isLessonKey = (key: string): boolean => /^[a-z0-9-]{1,80}$/.test(key);
+
+/** Whether a text can be the key of a file, and so its name. An exam's is `EXAM.SEED.TIME`. */
+export function isWorkKey(kind: WorkKind, key: string): boolean {
+  if (kind === 'exams') return /^[a-z0-9-]{1,60}(\.\d{1,16}){2}$/.test(key);
+  return isLessonKey(key) || (kind === 'sessions' && [sandboxKey, taskKey].includes(key));
+}
+
+export const isToken = (value: unknown): value is string =>
+  typeof value === 'string' && /^[0-9a-f]{32}$/.test(value);
 
 /** Returns a name without control characters, or undefined if it is empty or too long. */
 export function readName(value: unknown): string | undefined {
@@ -114,16 +165,25 @@ export function readName(value: unknown): string | undefined {
 /** Returns the known fields of an untrusted report, or undefined if one is invalid. */
 export function readReport(value: unknown): Report | undefined {
   if (!isObject(value)) return undefined;
-  const { waitedMs, answers: given } = value;
+  const { waitedMs, answers: given, tooLarge } = value;
   if (!isCount(waitedMs) || !Array.isArray(given) || given.length > classLimits.answers)
     return undefined;
   const position = readPosition(value['position']);
   if (position === undefined && value['position'] !== undefined) return undefined;
+  const exam = readRunningExam(value['exam']);
+  if (exam === undefined && value['exam'] !== undefined) return undefined;
   const answers = given.map(readAnswer).filter((answer) => answer !== undefined);
   if (answers.length < given.length) return undefined;
   // A learner has one vote for each prediction.
   const unique = new Map(answers.map((one) => [`${one.lesson} ${one.prediction}`, one]));
-  return { position, waitedMs, answers: [...unique.values()] };
+  return {
+    position,
+    waitedMs,
+    answers: [...unique.values()],
+    exam,
+    isForeign: value['isForeign'] === true || undefined,
+    tooLarge: Array.isArray(tooLarge) ? tooLarge.filter(isId).slice(0, 20) : undefined,
+  };
 }
 
 /** Returns as many of a lesson's names as a report may have. */
@@ -145,6 +205,19 @@ function readPosition(value: unknown): Position | undefined {
   if (!isId(lesson) || !isId(step) || !(goal === undefined || isId(goal))) return undefined;
   if (!isCount(solved) || !isCount(steps) || !Array.isArray(names)) return undefined;
   return { lesson, step, solved, steps, goal, names: limitNames(names) };
+}
+
+function readRunningExam(value: unknown): RunningExam | undefined {
+  if (!isObject(value)) return undefined;
+  const { exam, started, minutesLeft, isPractice, isInTask } = value;
+  if (!isId(exam) || !isCount(started) || !isCount(minutesLeft)) return undefined;
+  return {
+    exam,
+    started,
+    minutesLeft,
+    isPractice: isPractice === true,
+    isInTask: isInTask === true,
+  };
 }
 
 function readAnswer(value: unknown): Answer | undefined {

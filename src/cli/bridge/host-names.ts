@@ -36,5 +36,5 @@ const addresses = (): readonly string[] =>
 /** Returns whether the Host header is an IP address, `localhost`, or the bound host. */
 export function isOwnHost({ headers }: IncomingMessage, bound: string): boolean {
   const name = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
-  return isIP(name) !== 0 || name === 'localhost' || name === bound;
+  return isIP(name) !== 0 || name === 'localhost' || name.toLowerCase() === bound.toLowerCase();
 }

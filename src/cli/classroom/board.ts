@@ -4,11 +4,13 @@ import type { Learner } from './store.ts';
 
 const maxLessons = 200;
 
-export function rowOf({ id, stored }: Learner, now: number): BoardRow {
+export function rowOf({ id, stored, work }: Learner, now: number): BoardRow {
   const { name, seenAt, report } = stored;
   const silentMs = Math.max(0, now - seenAt);
   const waitedMs = report.waitedMs + (silentMs < classTimes.offline ? silentMs : 0);
-  return { id, name, position: report.position, waitedMs, silentMs };
+  const { answers: _, ...shown } = report;
+  const bestSolved = report.position ? work.solvedIn(report.position.lesson) : 0;
+  return { ...shown, id, name, waitedMs, silentMs, bestSolved, handedIn: work.handedIn };
 }
 
 /** @param asked the lesson whose predictions are counted. */

@@ -4,6 +4,7 @@ const statuses: Readonly<Record<RefusalCode, number>> = {
   invalid: 400,
   name: 400,
   unknown: 401,
+  removed: 401,
   forbidden: 403,
   'not-found': 404,
   full: 409,

@@ -144,20 +144,87 @@ it('keeps the previous session if the connection is lost during an upload', asyn
   expect((await send('PUT /class/me/pods', anna, 'next')).status).toBe(200);
 });
 
-it('deletes the data of a learner who leaves or is removed', async () => {
+it('deletes the data of a learner who asks for it, also after their removal', async () => {
   const tokens = [await joinAs('Anna'), await joinAs('Bo')];
   await send('PUT /class/me/pods', tokens[0], 'session');
   await send('DELETE /class/me', tokens[0]);
   await send(`DELETE /class/learners/${store.learners[0].id}`, store.secret);
+  await send('DELETE /class/me', tokens[1]);
+  expect(readdirSync(join(root, 'data/removed'))).toEqual([]);
   for (const token of tokens)
     expect((await send('PUT /class/me', token, reportAt('one'))).json().code).toBe('unknown');
   expect(readdirSync(join(root, 'data/learners'))).toEqual([]);
 });
 
+it("keeps a removed learner's work, and returns it when they join again", async () => {
+  const token = await joinAs('Anna');
+  await send('PUT /class/me/pods', token, 'session');
+  await send(`DELETE /class/learners/${store.learners[0].id}`, store.secret);
+  await stop();
+  await start();
+  expect((await board()).learners).toEqual([]);
+  expect((await send('GET /class/me', token)).json().code).toBe('removed');
+  expect((await send('POST /class/known', '', [token, '0'.repeat(32)])).json()).toEqual([token]);
+  // The second request repeats the first, as after a lost response.
+  for (let i = 0; i < 2; i += 1) await send('POST /class/join', '', { name: 'Anna', token });
+  expect(await Promise.all((await board()).learners.map(sessionOf))).toEqual(['session']);
+});
+
+it('keeps the furthest session beside the live one', async () => {
+  const anna = await joinAs('Anna');
+  const session = (moves, steps) => ({
+    lesson: { moves: [...moves] },
+    result: { reached: [...steps] },
+  });
+  const movesOf = async (kind) => {
+    const reply = await send(
+      `GET /class/learners/${store.learners[0].id}/${kind}/pods`,
+      store.secret,
+    );
+    return reply.json().lesson.moves.join('');
+  };
+  for (const [what, kind, sent, live, best] of [
+    ['a first run', 'sessions', session('a', '12'), 'a', 'a'],
+    ['it continues', 'sessions', session('ab', '12'), 'ab', 'ab'],
+    ['a restart', 'sessions', session('x', ''), 'x', 'ab'],
+    ['practice gets as far', 'sessions', session('xy', '12'), 'xy', 'ab'],
+    ['practice gets further', 'sessions', session('xyz', '123'), 'xyz', 'xyz'],
+    ['an old best result', 'best', session('a', '12'), 'xyz', 'xyz'],
+    ["another tab's best result", 'best', session('q', '1234'), 'xyz', 'q'],
+  ]) {
+    await send(`PUT /class/me/${kind}/pods`, anna, sent);
+    await stop();
+    await start();
+    expect([await movesOf('sessions'), await movesOf('best')], what).toEqual([live, best]);
+  }
+});
+
+it('keeps every attempt at an exam, and does not change one that has its score', async () => {
+  const anna = await joinAs('Anna');
+  for (const [time, percent] of [
+    [2, 10],
+    [1, undefined],
+    [1, 80],
+    [1, undefined],
+    [2, 99],
+  ]) {
+    const file = { format: 'kubarium-exam', exam: 'kcna', at: new Date(time), percent };
+    await send(`PUT /class/me/exams/kcna.7.${time}`, anna, file);
+  }
+  expect((await board()).learners[0].handedIn).toMatchObject([{ percent: 80 }, { percent: 10 }]);
+});
+
+it('explains a refused host name to a browser, in both languages', async () => {
+  const { status, text } = await send('GET /', '', '', { host: 'other.test', accept: 'text/html' });
+  expect(status).toBe(403);
+  expect(text).toContain(`<a href="http://127.0.0.1:${port}/">`);
+  expect(text).toMatch(/--host NAME.*--host 主机名/s);
+});
+
 it('refuses what is invalid or too large, with a reason', async () => {
   const anna = await joinAs('Anna');
   const largest = 'x'.repeat(classLimits.sessionBytes);
-  for (const key of 'abcde') await send(`PUT /class/me/${key}`, anna, largest);
+  for (const key of 'abcdefghijklmnopqrst') await send(`PUT /class/me/${key}`, anna, largest);
   const cases = [
     ['POST /class/join', { name: ' ' }, '400 a name has 1 to 60 characters'],
     ['POST /class/join', { name: 'x'.repeat(61) }, '400 a name has 1 to 60 characters'],
@@ -165,7 +232,9 @@ it('refuses what is invalid or too large, with a reason', async () => {
     ['PUT /class/me', reportAt(7), '400 this is not a report'],
     ['PUT /class/me', largest, '413 the limit for this request is 128 kB'],
     ['PUT /class/me/a', `${largest}x`, '413 the limit for this request is 2048 kB'],
-    ['PUT /class/me/f', 'x', '413 the limit for one learner is 100 sessions and 10 MB'],
+    ['PUT /class/me/z', 'x', '413 the limit for one learner is 500 files and 40 MB'],
+    ['PUT /class/me/exams/kcna.1.1', {}, "400 this is not an exam's file"],
+    ['POST /class/join', { name: 'A', token: '' }, '400 a token has 32 hexadecimal digits'],
   ];
   for (const [line, body, expected] of cases) {
     const { status, json } = await send(line, anna, body);

@@ -1,21 +1,31 @@
 /**
  * The HTTP server of a class. A learner's requests name no learner: the token alone decides whose
- * data they change, and none of them reads data.
+ * data they change, and none of them reads a session. KIND is a `WorkKind`, by default `sessions`.
  *
- *     POST   /class/join                      {name} → {token}
+ *     POST   /class/join                      {name, token?} → {token}
+ *     POST   /class/known                     tokens → those of this class
+ *     GET    /class/me                        the inventory      (learner's token)
  *     PUT    /class/me                        a report           (learner's token)
- *     PUT    /class/me/KEY                    a session          (learner's token)
- *     DELETE /class/me                                           (learner's token)
+ *     PUT    /class/me/[KIND/]KEY             a file             (learner's token)
+ *     DELETE /class/me                        deletes their data (learner's token)
  *     GET    /class/board?lesson=ID                              (secret)
- *     GET    /class/learners/ID[/KEY]         details, a session (secret)
- *     DELETE /class/learners/ID                                  (secret)
+ *     GET    /class/learners/ID[/[KIND/]KEY]  details, a file    (secret)
+ *     DELETE /class/learners/ID               keeps their data   (secret)
  *     GET    /class/assets                    the page's files
  */
-import { createReadStream } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { json } from 'node:stream/consumers';
-import { pipeline } from 'node:stream/promises';
-import { classLimits, isSessionKey, readName, readReport } from '../../lib/classroom.ts';
+import { buffer, json } from 'node:stream/consumers';
+import {
+  classLimits,
+  type Inventory,
+  isToken,
+  isWorkKey,
+  maxBytesOf,
+  readName,
+  readReport,
+  type WorkKind,
+  workKinds,
+} from '../../lib/classroom.ts';
 import { isObject } from '../../lib/json.ts';
 import { answerClientErrors } from '../bridge/client-errors.ts';
 import { isOwnHost } from '../bridge/host-names.ts';
@@ -26,7 +36,8 @@ import { boardOf, rowOf } from './board.ts';
 import type { PageFiles } from './page-files.ts';
 import { RateLimit } from './rate-limit.ts';
 import { RefusalError } from './refusal.ts';
-import type { ClassStore } from './store.ts';
+import type { ClassStore, Learner } from './store.ts';
+import { wrongAddressPage } from './wrong-address.ts';
 
 export interface ClassroomOptions {
   readonly host: string;
@@ -46,7 +57,7 @@ export function classroomServer(options: ClassroomOptions): Server {
   // A whole class may be behind one address.
   const joins = new RateLimit('new learners from this address', 1, 120);
   const requests = new RateLimit('requests', 10, 40);
-  const uploads = new RateLimit('sessions', 1, 10);
+  const uploads = new RateLimit('sessions', 1, 30);
 
   async function join(request: IncomingMessage): Promise<object> {
     joins.take(request.socket.remoteAddress ?? '', now());
@@ -54,52 +65,74 @@ export function classroomServer(options: ClassroomOptions): Server {
     const name = readName(isObject(body) ? body['name'] : undefined);
     if (name === undefined)
       throw new RefusalError('name', `a name has 1 to ${classLimits.nameLength} characters`);
-    return { token: await store.add(name, now()) };
+    // A page that chooses the token can repeat its request without joining twice.
+    const token = isObject(body) ? body['token'] : undefined;
+    if (token !== undefined && !isToken(token))
+      throw new RefusalError('invalid', 'a token has 32 hexadecimal digits');
+    return { token: await store.add(name, now(), token) };
   }
 
-  async function handleLearner(request: IncomingMessage, key?: string): Promise<void> {
+  async function knownTokens(request: IncomingMessage): Promise<readonly string[]> {
+    const tokens = await readJson(request, 32 * 1024);
+    if (!Array.isArray(tokens)) throw new RefusalError('invalid', 'this is not a list of tokens');
+    return tokens.filter(isToken).filter((token) => store.knows(token));
+  }
+
+  async function handleLearner(
+    request: IncomingMessage,
+    path: readonly string[],
+  ): Promise<Inventory | void> {
+    if (request.method === 'DELETE' && path.length === 0) return store.erase(tokenOf(request));
     const learner = store.withToken(tokenOf(request));
-    if (learner === undefined) throw notInClass();
     requests.take(learner.id, now());
-    if (request.method === 'DELETE' && key === undefined) return store.remove(learner);
+    if (request.method === 'GET' && path.length === 0) return learner.work.inventory;
     if (request.method !== 'PUT') throw notFound();
+    if (path.length > 0) return upload(request, learner, path);
+    const report = readReport(await readJson(request, classLimits.reportBytes));
+    if (report === undefined) throw new RefusalError('invalid', 'this is not a report');
+    return store.setReport(learner, report, now());
+  }
+
+  async function upload(
+    request: IncomingMessage,
+    learner: Learner,
+    path: readonly string[],
+  ): Promise<void> {
+    const { kind, key } = parseWorkPath(path);
+    uploads.take(learner.id, now());
+    checkSize(request, maxBytesOf(kind));
+    if (learner.isUploading) throw new RefusalError('too-fast', 'send one session at a time');
+    learner.isUploading = true;
     try {
-      if (key === undefined) {
-        const report = readReport(await readJson(request, classLimits.reportBytes));
-        if (report === undefined) throw new RefusalError('invalid', 'this is not a report');
-        return await store.setReport(learner, report, now());
-      }
-      if (!isSessionKey(key)) throw new RefusalError('invalid', "this is not a lesson's id");
-      uploads.take(learner.id, now());
-      await store.setSession(learner, key, sizeOf(request, classLimits.sessionBytes), request);
-    } catch (problem) {
-      throw store.has(learner) ? problem : notInClass();
+      await store.storeWork(learner, kind, key, await buffer(request));
+    } finally {
+      learner.isUploading = false;
     }
   }
 
-  /** Returns the response's body, unless it is empty or has been sent. */
-  async function handleApi(url: URL, request: IncomingMessage, out: ServerResponse) {
-    const [resource, first, second, ...more] = url.pathname.split('/').slice(2);
+  /** Returns the response's body: a stored file, a value to send as JSON, or nothing. */
+  async function handleApi(url: URL, request: IncomingMessage): Promise<unknown> {
+    const [resource, ...path] = url.pathname.split('/').slice(2);
     const route = `${request.method} ${resource}`;
-    if (more.length > 0) throw notFound();
     if (route === 'GET assets') return files.assets;
     if (route === 'POST join') return join(request);
-    if (resource === 'me' && second === undefined) return handleLearner(request, first);
+    if (route === 'POST known') return knownTokens(request);
+    if (resource === 'me') return handleLearner(request, path);
     if (!isSameToken(tokenOf(request), store.secret))
       throw new RefusalError('unknown', 'open the board address that kubarium classroom printed');
     if (route === 'GET board') {
       const board = boardOf(store.learners, url.searchParams.get('lesson') ?? undefined, now());
       return { ...board, joinAddresses: options.joinAddresses() };
     }
-    const learner = store.learners.find(({ id }) => id === first);
+    const learner = store.learners.find(({ id }) => id === path[0]);
     if (learner === undefined) throw notFound();
-    if (route === 'DELETE learners' && second === undefined) return store.remove(learner);
+    if (route === 'DELETE learners' && path.length === 1) return store.remove(learner);
     if (route !== 'GET learners') throw notFound();
-    if (second === undefined)
-      return { ...rowOf(learner, now()), sessions: [...learner.sessions.keys()] };
-    if (!learner.sessions.has(second)) throw notFound();
-    out.writeHead(200, jsonHeaders);
-    return pipeline(createReadStream(store.sessionFile(learner, second)), out);
+    if (path.length === 1) return { ...rowOf(learner, now()), ...learner.work.inventory };
+    const { kind, key } = parseWorkPath(path.slice(1));
+    const content = await store.readWork(learner, kind, key);
+    if (content === undefined) throw notFound();
+    return content;
   }
 
   async function handle(request: IncomingMessage, out: ServerResponse): Promise<void> {
@@ -109,8 +142,10 @@ export function classroomServer(options: ClassroomOptions): Server {
     const url = parseRequestTarget(request.url);
     if (url === undefined) throw new RefusalError('invalid', 'this address cannot be read');
     if (url.pathname.startsWith('/class/')) {
-      const body = await handleApi(url, request, out);
-      if (!out.headersSent) out.writeHead(200, jsonHeaders).end(JSON.stringify(body ?? {}));
+      const body = await handleApi(url, request);
+      out
+        .writeHead(200, jsonHeaders)
+        .end(Buffer.isBuffer(body) ? body : JSON.stringify(body ?? {}));
       return;
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') throw notFound();
@@ -129,7 +164,10 @@ export function classroomServer(options: ClassroomOptions): Server {
         : new RefusalError('storage', `cannot store the data: ${describeSystemError(problem)}`);
     if (code === 'storage') options.warn(message);
     if (code === 'too-fast') out.setHeader('retry-after', '1');
-    out.writeHead(status, jsonHeaders).end(JSON.stringify({ code, message }));
+    const { headers, socket } = out.req;
+    if (headers.accept?.includes('text/html'))
+      out.writeHead(status, htmlHeaders).end(wrongAddressPage(socket));
+    else out.writeHead(status, jsonHeaders).end(JSON.stringify({ code, message }));
   }
 
   const server = createServer(
@@ -143,23 +181,33 @@ export function classroomServer(options: ClassroomOptions): Server {
 }
 
 const jsonHeaders = { 'content-type': 'application/json', 'cache-control': 'no-store' };
+const htmlHeaders = { ...jsonHeaders, 'content-type': 'text/html; charset=utf-8' };
 
 const notFound = () => new RefusalError('not-found', 'not found');
-const notInClass = () => new RefusalError('unknown', 'you are not in this class: join it again');
+
+/** Parses `[KIND/]KEY`. */
+function parseWorkPath(path: readonly string[]): { kind: WorkKind; key: string } {
+  const folder = path.slice(0, -1).join('/') || 'sessions';
+  const kind = workKinds.find((each) => each === folder);
+  const key = path.at(-1) ?? '';
+  if (kind === undefined) throw notFound();
+  if (!isWorkKey(kind, key)) throw new RefusalError('invalid', 'this names no lesson or exam');
+  return { kind, key };
+}
 
 const tokenOf = ({ headers }: IncomingMessage): string =>
   /^Bearer (.+)$/.exec(headers.authorization ?? '')?.[1] ?? '';
 
-/** Returns the size of a request's body. Node reads no more than the request has declared. */
-function sizeOf({ headers }: IncomingMessage, limit: number): number {
+/** Throws if a request's body is too large. Node reads no more than the request has declared. */
+function checkSize({ headers }: IncomingMessage, limit: number): void {
   const size = Number(headers['content-length']);
   if (Number.isNaN(size)) throw new RefusalError('invalid', 'Content-Length is required');
-  if (size <= limit) return size;
+  if (size <= limit) return;
   throw new RefusalError('too-large', `the limit for this request is ${limit / 1024} kB`);
 }
 
 async function readJson(request: IncomingMessage, limit: number): Promise<unknown> {
-  sizeOf(request, limit);
+  checkSize(request, limit);
   return json(request).catch(() => {
     throw new RefusalError('invalid', 'the body is not JSON');
   });

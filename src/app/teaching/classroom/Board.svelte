@@ -2,6 +2,12 @@
   /** The teacher's board: each learner's progress, and the answers to predictions. */
   import { onMount } from 'svelte';
   import { type BoardRow, type BoardState, classTimes } from '../../../lib/classroom.ts';
+  import {
+    closeCatalogue,
+    followAddress,
+    route,
+    showCatalogue,
+  } from '../../learning/lesson/route.svelte.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
@@ -15,7 +21,7 @@
   let board = $state.raw<BoardState>();
   let problem = $state<RequestProblem>();
   let hasFailed = $state(false);
-  let isDownloading = $state(false);
+  let isCollecting = $state(false);
   let chosenLesson = $state('');
   let stuckMinutes = $state(3);
 
@@ -55,16 +61,40 @@
     hasFailed = 'problem' in (await askAsTeacher(`learners/${id}`, 'DELETE'));
   }
 
-  async function download(): Promise<void> {
-    isDownloading = true;
-    hasFailed = !(await import('./download-sessions.ts')
-      .then(({ downloadSessions }) => downloadSessions(board?.learners ?? []))
-      .catch(() => false));
-    isDownloading = false;
+  async function collect(action: 'downloadWork' | 'markWork'): Promise<void> {
+    isCollecting = true;
+    try {
+      await (await import('./collect-work.ts'))[action](board?.learners ?? []);
+      hasFailed = false;
+      if (action === 'markWork') showCatalogue('marks');
+    } catch {
+      hasFailed = true;
+    }
+    isCollecting = false;
+  }
+
+  async function markDropped(event: DragEvent): Promise<void> {
+    event.preventDefault();
+    // The items can be read only during the event.
+    const sources = [...(event.dataTransfer?.items ?? [])].flatMap(
+      (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
+    );
+    if (sources.length > 0) await (await import('../marks/mark-files.ts')).markFiles(sources, true);
   }
 </script>
 
-<div class="board">
+<svelte:window
+  onhashchange={() => void followAddress()}
+  ondragover={(event) => event.preventDefault()}
+  ondrop={(event) => void markDropped(event)}
+/>
+
+{#if route.page === 'marks'}
+  {#await import('./BoardMarks.svelte') then { default: BoardMarks }}
+    <BoardMarks onclose={closeCatalogue} />
+  {/await}
+{/if}
+<div class="board" hidden={route.page === 'marks'}>
   <header>
     <h1>{words.board}</h1>
     {#if board}
@@ -74,8 +104,13 @@
       </p>
     {/if}
     <div class="tools">
+      <button class="button" disabled={isCollecting} onclick={() => collect('markWork')}>
+        {words.marks}
+      </button>
       {#if rows.length > 0}
-        <button class="button" disabled={isDownloading} onclick={download}>{words.download}</button>
+        <button class="button" disabled={isCollecting} onclick={() => collect('downloadWork')}>
+          {words.download}
+        </button>
       {/if}
       <LookButtons />
     </div>

@@ -9,10 +9,10 @@
   import { world } from '../../state/world.svelte.ts';
   import Timeline from '../../workspace/timeline/Timeline.svelte';
   import Notice from '../../ui/Notice.svelte';
-  import { goalTextOf, stepNumberOf, titleOf } from './lesson-texts.svelte.ts';
+  import { goalTextOf, stepNumberOf, titleOf, workTitleOf } from './lesson-texts.svelte.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { messages } from './messages.ts';
-  import { openCopy, refuseChange, startReadOnly } from './open-copy.ts';
+  import { liveKeyOf, openCopy, refuseChange, startReadOnly } from './open-copy.ts';
   import { askAsTeacher } from './teacher.ts';
 
   let { id }: { id: string } = $props();
@@ -73,6 +73,9 @@
         {words.step(stepNumberOf(position), position.steps)} · {titleOf(position.lesson)}
         {#if position.goal !== undefined}· <b>{words.goal}{goalTextOf(position)}</b>{/if}
       </p>
+    {/if}
+    {#if learner?.tooLarge?.includes(liveKeyOf(learner))}
+      <p class="problem">{words.outdated([workTitleOf(liveKeyOf(learner))])}</p>
     {/if}
   </header>
   <main class:failed={problem}>

@@ -1,8 +1,15 @@
 <script lang="ts">
   /** One learner on the board. A click opens the read-only copy of their cluster. */
-  import type { BoardRow } from '../../../lib/classroom.ts';
+  import type { BoardRow, HandedInExam } from '../../../lib/classroom.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { goalTextOf, stepNumberOf, titleOf } from './lesson-texts.svelte.ts';
+  import {
+    examProgressOf,
+    examTitleOf,
+    goalTextOf,
+    stepNumberOf,
+    titleOf,
+    workTitleOf,
+  } from './lesson-texts.svelte.ts';
   import { messages } from './messages.ts';
 
   let {
@@ -20,15 +27,20 @@
   } = $props();
 
   const words = $derived(messages.current);
-  const position = $derived(learner.position);
+  const { position, exam, handedIn, bestSolved, tooLarge = [] } = $derived(learner);
+  const handedInExams = $derived(new Set(handedIn.map((attempt) => attempt.exam)));
   const isFinished = $derived(position !== undefined && position.solved >= position.steps);
   const status = $derived.by(() => {
     const waited = words.duration(learner.waitedMs);
+    if (exam && !position && !isOffline) return words.inExam;
     if (isFinished) return words.finished;
     if (isStuck) return words.stuck(waited);
     if (position === undefined || isOffline) return '';
     return position.goal === undefined ? words.noOpenGoal : words.working(waited);
   });
+
+  const scoreOf = ({ percent, isPractice }: HandedInExam): string =>
+    (percent === undefined ? words.notScored : `${percent}%`) + (isPractice ? words.practice : '');
 </script>
 
 <li class:stuck={isStuck} class:offline={isOffline} class:finished={isFinished}>
@@ -38,7 +50,15 @@
       {#if position}
         <b class="number">{words.step(stepNumberOf(position), position.steps)}</b> ·
         {titleOf(position.lesson)}
-      {:else}{words.noLesson}{/if}
+        {#if bestSolved > position.solved}· {words.best(bestSolved, position.steps)}{/if}
+      {:else if learner.isForeign}{words.inForeign}
+      {:else if !exam}{words.noLesson}{/if}
+      {#if exam}
+        <span class="exam number">
+          <b>{examTitleOf(exam.exam)}</b>{exam.isPractice ? words.practice : ''} ·
+          {examProgressOf(exam.exam, exam.started)} · {words.timeLeft(exam.minutesLeft)}
+        </span>
+      {/if}
     </span>
     <span class="status number">
       {#if isOffline}<span class="silent">
@@ -46,9 +66,18 @@
         </span>{/if}
       <span>{status}</span>
     </span>
-    {#if position?.goal !== undefined}
-      <span class="goal">{words.goal}{goalTextOf(position)}</span>
-    {/if}
+    <span class="details">
+      {#if position?.goal !== undefined}
+        <span class="goal">{words.goal}{goalTextOf(position)}</span>
+      {/if}
+      {#each handedInExams as id (id)}
+        {@const scores = handedIn.filter((attempt) => attempt.exam === id).map(scoreOf)}
+        <span class="number">{words.handedIn(examTitleOf(id), scores)}</span>
+      {/each}
+      {#if tooLarge.length > 0}
+        <span class="outdated">{words.outdated(tooLarge.map(workTitleOf))}</span>
+      {/if}
+    </span>
   </a>
   <button
     class="button danger"
@@ -75,7 +104,7 @@
   }
   a {
     display: grid;
-    grid-template: 'name lesson' auto 'status goal' auto / 160px minmax(0, 1fr);
+    grid-template: 'name lesson' auto 'status details' auto / 160px minmax(0, 1fr);
     gap: 0 var(--s3);
     padding: 4px var(--s3);
     color: inherit;
@@ -97,8 +126,15 @@
     display: grid;
     align-content: start;
   }
-  .goal {
-    grid-area: goal;
+  .details {
+    grid-area: details;
+    display: grid;
+  }
+  .exam {
+    display: block;
+  }
+  .outdated {
+    color: var(--warning);
   }
   .status,
   .goal,
@@ -123,7 +159,10 @@
   }
   @media (max-width: 560px) {
     a {
-      grid-template: 'name status' auto 'lesson lesson' auto 'goal goal' auto / minmax(0, 1fr) auto;
+      grid-template: 'name status' auto 'lesson lesson' auto 'details details' auto / minmax(
+          0,
+          1fr
+        ) auto;
     }
   }
 </style>

@@ -1,9 +1,11 @@
 /** The texts for the ids in learners' reports. A lesson that the teacher does not have shows ids. */
-import type { Position } from '../../../lib/classroom.ts';
+import { type Position, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { plainText } from '../../../worker/for-lessons.ts';
 import type { LessonModule, Span, StepWords } from '../../../worker/protocol.ts';
+import { examEntries } from '../../exams/practice/library.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { messages } from './messages.ts';
 
 let modules = $state.raw<ReadonlyMap<string, LessonModule>>(new Map());
 const requested = new Set<string>();
@@ -21,6 +23,25 @@ const own = <Value>(record: Readonly<Record<string, Value>> | undefined, key: st
   record !== undefined && Object.hasOwn(record, key) ? record[key] : undefined;
 
 export const titleOf = (id: string): string => moduleOf(id)?.words[i18n.lessonLanguage].title ?? id;
+
+const examOf = (id: string) => examEntries.find((exam) => exam.id === id);
+
+export const examTitleOf = (id: string): string => examOf(id)?.title[i18n.lessonLanguage] ?? id;
+
+/** Returns how many of an exam's tasks are opened, or how many of its questions are answered. */
+export function examProgressOf(id: string, started: number): string {
+  const { taskIds = [], questionCount = 0 } = examOf(id) ?? {};
+  return questionCount > 0
+    ? messages.current.answered(started, questionCount)
+    : messages.current.opened(started, taskIds.length);
+}
+
+/** Returns the title for the key of a session or of a handed-in exam. */
+export function workTitleOf(key: string): string {
+  if (key === sandboxKey) return messages.current.ownCluster;
+  if (key === taskKey) return messages.current.examTask;
+  return key.includes('.') ? examTitleOf(key.replace(/\..*/, '')) : titleOf(key);
+}
 
 export const stepWordsOf = (id: string, step: string): StepWords | undefined =>
   own(moduleOf(id)?.words[i18n.lessonLanguage].steps, step);

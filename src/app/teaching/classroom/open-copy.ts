@@ -1,5 +1,5 @@
 /** Replays a learner's session in this page, read-only. The page is a guest, so it stores nothing. */
-import { type LearnerDetails, sandboxKey } from '../../../lib/classroom.ts';
+import { type LearnerDetails, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -20,10 +20,14 @@ export async function startReadOnly(): Promise<void> {
   world.director = { ...director, ...refused, undo: refuseChange };
 }
 
+/** Returns the key of the session that a learner is in. */
+export const liveKeyOf = ({ position, exam }: LearnerDetails): string =>
+  position?.lesson ?? (exam?.isInTask ? taskKey : sandboxKey);
+
 /** Opens the session that the learner is in, paused. Returns false if that is not possible. */
-export async function openCopy({ id, position }: LearnerDetails): Promise<boolean> {
-  const key = encodeURIComponent(position?.lesson ?? sandboxKey);
-  const reply = await askAsTeacher(`learners/${id}/${key}`);
+export async function openCopy(learner: LearnerDetails): Promise<boolean> {
+  const key = encodeURIComponent(liveKeyOf(learner));
+  const reply = await askAsTeacher(`learners/${learner.id}/sessions/${key}`);
   const saved = checkSession('value' in reply ? reply.value : undefined);
   if (isRefusal(saved)) return false;
   const lessonId = lessonOf(saved);

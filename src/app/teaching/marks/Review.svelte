@@ -4,7 +4,7 @@
   import { sanitize } from '../../../worker/for-lessons.ts';
   import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
-  import { isServed } from '../../state/page-mode.ts';
+  import { isGuest, isServed } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
@@ -60,7 +60,7 @@
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>
-    {#if !isServed()}
+    {#if !isGuest()}
       <button class="button own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</button>
     {/if}
   </header>

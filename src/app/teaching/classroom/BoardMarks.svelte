@@ -1,0 +1,30 @@
+<script lang="ts">
+  /** The marks page, in place of the board. */
+  import '../../learning/catalogue/catalogue.css';
+  import LookButtons from '../../ui/LookButtons.svelte';
+  import Notice from '../../ui/Notice.svelte';
+  import Marks from '../marks/Marks.svelte';
+  import { messages } from './messages.ts';
+
+  let { onclose }: { onclose: () => void } = $props();
+</script>
+
+<div class="catalogue">
+  <header>
+    <button class="button" onclick={onclose}>← {messages.current.back}</button>
+    <LookButtons />
+  </header>
+  <Marks title={messages.current.marks} />
+</div>
+<Notice onopen={onclose} />
+
+<style>
+  header {
+    display: flex;
+    padding: 6px var(--s2);
+    border-bottom: 1px solid var(--hairline);
+  }
+  button {
+    margin-right: auto;
+  }
+</style>

@@ -1,0 +1,46 @@
+/** Reads what an uploaded file says about its own result. Only a replay verifies that. */
+import { createHash } from 'node:crypto';
+import { resultOf } from '../../lesson/results/result.ts';
+import type { HandedInExam } from '../../lib/classroom.ts';
+import { isObject } from '../../lib/json.ts';
+
+export interface SessionClaim {
+  /** The number of solved steps. */
+  readonly solved: number;
+  /** The number of the learner's moves in the lesson, and their hash. */
+  readonly moves: number;
+  readonly movesHash: string;
+}
+
+/** Returns the claim of a session, with at most `maxMoves` moves. A damaged one solves nothing. */
+export function readSessionClaim(content: Buffer, maxMoves = Infinity): SessionClaim {
+  try {
+    const session = JSON.parse(String(content)) as { lesson?: { moves: unknown[] } };
+    const moves = session.lesson?.moves.slice(0, maxMoves) ?? [];
+    return {
+      solved: new Set(resultOf(session)?.reached).size,
+      moves: moves.length,
+      movesHash: createHash('sha256').update(JSON.stringify(moves)).digest('base64'),
+    };
+  } catch {
+    return { solved: 0, moves: 0, movesHash: '' };
+  }
+}
+
+/** Returns undefined if the content is not an exam's file. */
+export function readExamClaim(content: Buffer): HandedInExam | undefined {
+  try {
+    const file: unknown = JSON.parse(String(content));
+    if (!isObject(file) || file['format'] !== 'kubarium-exam') return undefined;
+    const { exam, at, isPractice, percent } = file;
+    if (typeof exam !== 'string' || typeof at !== 'string') return undefined;
+    return {
+      exam: exam.slice(0, 80),
+      at: new Date(at).toISOString(),
+      isPractice: isPractice === true,
+      percent: typeof percent === 'number' ? percent : undefined,
+    };
+  } catch {
+    return undefined;
+  }
+}
