@@ -44,6 +44,8 @@ function openPack(): void {
 openPack();
 addEventListener('hashchange', () => location.hash && openPack());
 
+void world.worked.then(async () => (await import('./storage/upkeep.ts')).startUpkeep());
+
 // An embedded page installs no service worker: its visitors did not ask to cache the app.
 const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;
 // Load the fonts after the director, unless they are cached. Nothing waits for them.

@@ -29,6 +29,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   diff: true,
   schema: true,
   export: true,
+  exportCounted: true,
   differences: true,
   replayProgress: true,
   stats: true,

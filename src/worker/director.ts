@@ -3,6 +3,8 @@
  * player and the replayer, answers queries, and publishes updates.
  */
 import { timeResolution } from '../kernel/index.ts';
+import { editionOf } from '../lesson/results/editions.ts';
+import { solvedStepsOf } from '../lesson/results/result.ts';
 import { setupInputs } from '../lesson/setup-inputs.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
@@ -29,6 +31,7 @@ import type { Timeline } from './playback/timeline.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import type {
   Breakpoint,
+  CountedSession,
   CrashReport,
   SessionDifference,
   DiffView,
@@ -265,6 +268,22 @@ export class SessionDirector implements Director {
       isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.host.engine;
     if (engine) await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
     return this.timeline.session(this.host.engine?.now);
+  }
+
+  async exportCounted(): Promise<CountedSession> {
+    const before = this.countSteps();
+    const { current } = this.timeline;
+    await this.export();
+    // A seek or an undo may have started while the record was made.
+    return this.seeking.isRunning || this.timeline.current !== current ? before : this.countSteps();
+  }
+
+  private countSteps(): CountedSession {
+    const { engine } = this.host;
+    const { lesson } = this.timeline;
+    const session = this.timeline.session(engine?.now);
+    if (!lesson || !engine?.lesson || this.seeking.isRunning) return { session };
+    return { session, reached: solvedStepsOf(engine.lesson.view), edition: editionOf(lesson) };
   }
 
   async differences(): Promise<readonly SessionDifference[]> {

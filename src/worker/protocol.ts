@@ -198,6 +198,8 @@ export interface Director {
   schema(): Promise<unknown>;
   /** @param isQuick whether to leave the session's record as it is, and answer at once. */
   export(isQuick?: boolean): Promise<SessionFile>;
+  /** Exports the session together with the steps that it has solved at the time that is shown. */
+  exportCounted(): Promise<CountedSession>;
   /** Returns undefined if no replay is running. */
   replayProgress(): Promise<ReplayProgress | undefined>;
   /** Returns performance counters. It waits for the shards, so an answer shows that all are alive. */
@@ -219,3 +221,12 @@ export type PageMessage =
 export type ServedMessage =
   | { readonly id: number; readonly value?: unknown; readonly failed?: string }
   | { readonly update: ViewUpdate; readonly playback: Playback; readonly count: number };
+
+/** A session, and the steps that its replay solves. */
+export interface CountedSession {
+  readonly session: SessionFile;
+  /** The ids of the steps. Undefined without a lesson, and during a seek. */
+  readonly reached?: readonly string[] | undefined;
+  /** The lesson's edition. */
+  readonly edition?: number | undefined;
+}

@@ -1,34 +1,31 @@
-/** Saves the session shortly after each change, with a debounce. */
+/** Saves the session shortly after each change, with a debounce, and again after a failure. */
 
 const AFTER_MS = 400;
+const RETRY_MS = 10_000;
 
 export class AutoSaver {
-  private readonly save: () => Promise<void>;
-  private readonly failed: () => void;
+  private readonly save: () => Promise<boolean>;
   private waiting: ReturnType<typeof setTimeout> | undefined;
-  /** The number of consecutive failures. */
-  private failures = 0;
 
-  /** @param failed called once if a retry also fails. */
-  constructor(save: () => Promise<void>, failed: () => void) {
+  /** @param save returns false if something is still unsaved. */
+  constructor(save: () => Promise<boolean>) {
     this.save = save;
-    this.failed = failed;
   }
 
-  schedule(): void {
+  schedule(afterMs = AFTER_MS): void {
     clearTimeout(this.waiting);
-    this.waiting = setTimeout(() => void this.saveNow(), AFTER_MS);
+    this.waiting = setTimeout(() => void this.saveNow(), afterMs);
   }
 
   async saveNow(): Promise<void> {
     clearTimeout(this.waiting);
-    try {
-      await this.save();
-      this.failures = 0;
-    } catch {
-      this.failures += 1;
-      if (this.failures === 1) this.schedule();
-      if (this.failures === 2) this.failed();
-    }
+    this.waiting = undefined;
+    const isSaved = await this.save().catch(() => false);
+    if (!isSaved && this.waiting === undefined) this.schedule(RETRY_MS);
+  }
+
+  /** Saves at once if a save is scheduled. */
+  flush(): void {
+    if (this.waiting !== undefined) void this.saveNow();
   }
 }

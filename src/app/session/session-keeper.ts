@@ -1,17 +1,13 @@
 /**
- * Stores this tab's session, so that a reload finds it and no other tab overwrites it. A new tab
- * continues the newest session, or a copy if that one is open in another tab.
+ * Stores this tab's session, so that a reload finds it. A new tab continues the newest session. If
+ * two tabs change one session, the lock decides which keeps the key; without locks, the first write.
  */
-import type { Breakpoint, Pace, UpdateMessage, SessionFile } from '../../worker/protocol.ts';
-import { profile, storageKey } from '../state/page-mode.ts';
-import {
-  isLessonKey,
-  LESSON_KEY_PREFIX,
-  loadSession,
-  loadSessions,
-  saveSession,
-  pruneSessions,
-} from './store.ts';
+import type { Breakpoint, CountedSession, Pace, UpdateMessage } from '../../worker/protocol.ts';
+import { storageKey } from '../state/page-mode.ts';
+import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
+import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
+import { loadSessions, saveSession, solvedCount } from './store.ts';
+import { hasWork, isSameWork, lastCommand } from './work.ts';
 
 const TAB_KEY = 'kubarium.tab';
 const MOMENT_KEY = 'kubarium.moment';
@@ -22,9 +18,6 @@ const SANDBOX_KEY = 'kubarium.sandbox';
 const PICTURE_MAX = 600_000;
 /** How long to wait for the lock: a reloading page releases it shortly after the new one starts. */
 const LOCK_TIMEOUT_MS = 400;
-
-/** Old sessions are deleted only well after the first render. */
-const TIDY_AFTER_MS = 20_000;
 
 /** A stored session that is not open in this tab. */
 export interface EarlierSession {
@@ -45,6 +38,7 @@ export interface PlaybackPosition {
 
 /** A stored session to resume. */
 export interface ResumedSession {
+  readonly slot: SessionSlot;
   readonly session: unknown;
   readonly left?: PlaybackPosition;
   /** The last view, which is shown until the session has been replayed. */
@@ -52,67 +46,96 @@ export interface ResumedSession {
 }
 
 export class SessionKeeper {
-  private tab = newTab();
-  private releaseLock: () => void = () => undefined;
-  private isPersisted = false;
+  /** The open session's slot. */
+  slot: SessionSlot | undefined;
+  #lock: { readonly key: string; readonly held: ReturnType<typeof lock> } | undefined;
+  #saving: Promise<unknown> = Promise.resolve();
 
   /** Returns the session to resume, at the time at which it was left. */
-  async find(): Promise<ResumedSession> {
-    const own = read('session', TAB_KEY);
-    const isOwn = own !== undefined && (await this.acquire(own, LOCK_TIMEOUT_MS));
-    setTimeout(() => void pruneSessions().catch(() => undefined), TIDY_AFTER_MS);
+  async find(): Promise<ResumedSession | undefined> {
+    const ownKey = read('session', TAB_KEY);
     // A first visit: there is no need to wait for the store.
-    if (own === undefined && read('local', MOMENT_KEY) === undefined) return this.startEmpty();
-    const session = own === undefined ? undefined : await loadSession(own);
-    const [newest] = session === undefined ? await loadSessions() : [];
-    const found = newest?.[0] ?? own;
-    const isFree = found !== undefined && found !== own && (await this.acquire(found, 0));
-    if (!isOwn && !isFree) await this.startNew(lessonOf(found));
-    return withSavedPosition(found, newest?.[1].session ?? session);
+    if (ownKey === undefined && read('local', MOMENT_KEY) === undefined) return undefined;
+    const own = ownKey === undefined ? undefined : await slotOf(ownKey);
+    if (own?.stored !== undefined) return withSavedPosition(own);
+    const [key, stored] = [...(await loadSessions())].find(([each]) => !isForeignKey(each)) ?? [];
+    if (key === undefined) return undefined;
+    const lesson = lessonOfKey(key);
+    return withSavedPosition(lesson === undefined ? { key, stored } : await slotOfLesson(lesson));
   }
 
-  /**
-   * Starts without a session. Uses a new key, since an unresponsive store may still hold the old
-   * one.
-   */
-  async startEmpty(): Promise<ResumedSession> {
-    await this.startNew();
-    return { session: undefined };
-  }
-
-  async save(session: SessionFile): Promise<void> {
-    await saveSession(this.tab, session);
-    if (this.isPersisted || session.inputs.length === 0) return;
-    this.isPersisted = true;
-    // There is now something to lose, so ask the browser not to evict the storage.
-    void navigator.storage?.persist?.().catch(() => undefined);
-  }
-
-  /**
-   * Saves under a new key from now on, leaving the previous session as it is.
-   * @param lesson the new session's lesson.
-   */
-  async startNew(lesson?: string): Promise<void> {
-    await this.acquire(
-      (lesson === undefined ? '' : `${LESSON_KEY_PREFIX}${lesson}/`) + newTab(),
-      0,
-    );
-  }
-
-  /** Switches to a lesson's stored session. Returns undefined if the lesson was never started. */
-  async switchToLesson(lesson: string): Promise<unknown> {
-    return this.switchTo(LESSON_KEY_PREFIX + lesson);
-  }
-
-  /** Switches to the session from before the first lesson, or else the newest that is no lesson. */
-  async switchToSandbox(): Promise<unknown> {
-    const sessions = await loadSessions();
+  /** Returns the session from before the first lesson, or else the newest that is no lesson. */
+  async findSandbox(): Promise<SessionSlot> {
     const left = read('session', SANDBOX_KEY) ?? read('local', SANDBOX_KEY);
-    const isThere = left !== undefined && sessions.has(left);
-    const tab = isThere ? left : [...sessions.keys()].find((each) => !isLessonKey(each));
-    if (tab !== undefined) return this.switchTo(tab);
-    await this.startNew();
-    return undefined;
+    const all = [...(await loadSessions())].filter(([key]) => isSandboxKey(key));
+    const [key, stored] = all.find(([each]) => each === left) ?? all[0] ?? [];
+    return key === undefined ? newSlot() : { key, stored };
+  }
+
+  /** Saves to a slot from now on, and requests its lock. */
+  use(slot: SessionSlot | undefined): void {
+    this.slot = slot;
+    if (slot === undefined) return;
+    const { key } = slot;
+    if (this.#lock?.key !== key) {
+      void this.#lock?.held.then((release) => release?.());
+      this.#lock = { key, held: lock(key) };
+    }
+    slot.isTaken = this.#lock.held.then((release) => release === undefined);
+  }
+
+  /** Makes the open session the one that a reload resumes. */
+  remember(): void {
+    const key = this.slot?.key;
+    if (key === undefined) return;
+    write('session', TAB_KEY, key);
+    if (isSandboxKey(key)) writeBoth(SANDBOX_KEY, key);
+  }
+
+  /** Saves under a new key from now on, leaving the stored session as it is. */
+  fork(): void {
+    this.use(newSlot(this.slot?.key));
+  }
+
+  /** Saves the open session, after the saves that were requested before. */
+  async save(counted: CountedSession): Promise<void> {
+    const { slot } = this;
+    if (slot === undefined) return;
+    const run = (): Promise<void> => this.#write(slot, counted);
+    await (this.#saving = this.#saving.then(run, run));
+  }
+
+  async #write(slot: SessionSlot, counted: CountedSession): Promise<void> {
+    const { stored } = slot;
+    const { session } = counted;
+    const isSame = stored !== undefined && isSameWork(session, stored.session);
+    // Waiting can solve a step too.
+    const isChanged = !isSame || solvedCount(counted) > solvedCount(stored);
+    const isTaken = await slot.isTaken;
+    if (isTaken && !isChanged) return;
+    const savedAt = Date.now();
+    // A lesson that was merely opened must not hide the work of another tab.
+    const changedAt = stored !== undefined || hasWork(session) ? savedAt : 0;
+    // While the past is shown, fewer steps are solved than the session has.
+    const { reached, edition } = isChanged || !stored?.reached ? counted : stored;
+    const next = {
+      session,
+      reached,
+      edition,
+      savedAt,
+      workedAt: isSame ? stored.workedAt : changedAt,
+    };
+    slot.key = await saveSession({
+      key: isTaken ? newKeyLike(slot.key) : slot.key,
+      expected: isTaken ? undefined : stored?.session,
+      next,
+      isChanged,
+    });
+    slot.stored = next;
+    slot.isTaken = undefined;
+    if (slot !== this.slot) return;
+    this.use(slot);
+    this.remember();
   }
 
   /**
@@ -120,7 +143,8 @@ export class SessionKeeper {
    * @param picture a snapshot of the view at that time.
    */
   savePosition(left: PlaybackPosition, picture?: UpdateMessage): void {
-    const { tab } = this;
+    const tab = this.slot?.key;
+    if (tab === undefined) return;
     writeBoth(MOMENT_KEY, JSON.stringify({ ...left, tab } satisfies StoredPosition));
     if (picture === undefined) return;
     const { now } = left;
@@ -130,33 +154,12 @@ export class SessionKeeper {
 
   async earlier(): Promise<readonly EarlierSession[]> {
     const all = [...(await loadSessions())].filter(
-      ([tab]) => tab !== this.tab && !isLessonKey(tab),
+      ([tab]) => tab !== this.slot?.key && isSandboxKey(tab),
     );
     return all.flatMap(([tab, { savedAt, session }]) => {
       const last = lastCommand(session);
       return last === undefined ? [] : [{ tab, savedAt, last }];
     });
-  }
-
-  /** Switches to an earlier session, or to a copy if it is open in another tab. */
-  async switchTo(tab: string): Promise<unknown> {
-    const session = await loadSession(tab);
-    if (!(await this.acquire(tab, 0))) await this.startNew(lessonOf(tab));
-    return session;
-  }
-
-  /** Locks a session for this tab. Returns false if another tab has it. */
-  private async acquire(tab: string, timeoutMs: number): Promise<boolean> {
-    if (tab === this.tab) return true;
-    // Without TLS there are no locks, so assume that the session is free.
-    const release = navigator.locks === undefined ? () => undefined : await lock(tab, timeoutMs);
-    if (release === undefined) return false;
-    this.releaseLock();
-    this.releaseLock = release;
-    this.tab = tab;
-    write('session', TAB_KEY, tab);
-    if (!isLessonKey(tab)) writeBoth(SANDBOX_KEY, tab);
-    return true;
   }
 }
 
@@ -173,32 +176,29 @@ interface StoredSnapshot extends UpdateMessage {
 /** This chunk's URL. A snapshot is used only by the same build that saved it. */
 const program = import.meta.url;
 
-/** Returns the lesson id in a session's key. */
-const lessonOf = (tab: string | undefined): string | undefined =>
-  tab !== undefined && isLessonKey(tab) ? tab.split('/')[1] : undefined;
-
-const newTab = (): string =>
-  `tab/${Date.now().toString(36)}${Math.random().toString(36).slice(2, 8)}`;
-
-/** Holds a lock until the returned function is called or the page closes. */
-function lock(name: string, timeoutMs: number): Promise<(() => void) | undefined> {
-  return new Promise((resolve) => {
-    const options =
-      timeoutMs === 0 ? { ifAvailable: true } : { signal: AbortSignal.timeout(timeoutMs) };
+/**
+ * Holds a lock until the returned function is called or the page closes. Returns undefined if another
+ * tab has it. Without TLS or storage there are no locks, and every key counts as free.
+ */
+function lock(key: string): Promise<(() => void) | undefined> {
+  return new Promise<(() => void) | undefined>((resolve, reject) => {
+    const name = storageKey(`kubarium/${key}`);
+    const hold = (): Promise<void> => new Promise((release) => resolve(release));
+    const wait = (): Promise<unknown> =>
+      navigator.locks
+        .request(name, { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) }, hold)
+        .catch(() => resolve(undefined));
     navigator.locks
-      .request(`kubarium${profile()}/${name}`, options, (held) =>
-        held === null ? resolve(undefined) : new Promise<void>((release) => resolve(release)),
-      )
-      .catch(() => resolve(undefined));
-  });
+      .request(name, { ifAvailable: true }, (held) => (held ? hold() : wait()))
+      .catch(reject);
+  }).catch(() => () => undefined);
 }
 
 /** Extends a stored session with the playback state, which may be newer. */
-function withSavedPosition(
-  tab: string | undefined,
-  session: SessionFile | undefined,
-): ResumedSession {
-  if (tab === undefined || session === undefined) return { session };
+function withSavedPosition(slot: SessionSlot): ResumedSession {
+  const tab = slot.key;
+  const session = slot.stored?.session;
+  if (!session) return { slot, session };
   for (const storage of ['session', 'local'] as const) {
     const left = parsed<StoredPosition>(read(storage, MOMENT_KEY));
     if (left?.tab !== tab || left.pace === undefined || left.until < session.until) continue;
@@ -206,9 +206,9 @@ function withSavedPosition(
     const at = now < until || isPaused ? now : undefined;
     const picture = parsed<StoredSnapshot>(read(storage, PICTURE_KEY));
     const isOfThen = picture?.tab === tab && picture.now === now && picture.program === program;
-    return { session: { ...session, until, at }, left, ...(isOfThen ? { picture } : {}) };
+    return { slot, session: { ...session, until, at }, left, ...(isOfThen ? { picture } : {}) };
   }
-  return { session };
+  return { slot, session };
 }
 
 function parsed<T>(text: string | undefined): T | undefined {
@@ -217,11 +217,6 @@ function parsed<T>(text: string | undefined): T | undefined {
   } catch {
     return undefined;
   }
-}
-
-function lastCommand(session: SessionFile | undefined): string | undefined {
-  const lines = session?.inputs?.flatMap(({ input }) => (input.type === 'line' ? input.text : []));
-  return lines?.findLast((text) => text.trim() !== '');
 }
 
 /** Even reading these globals can throw. */

@@ -1,126 +1,178 @@
-/** The IndexedDB store: each tab's session, and the editor's drafts. */
-import type { DBSchema, IDBPDatabase } from 'idb';
-import { openDB } from 'idb';
-import type { SessionFile } from '../../worker/protocol.ts';
+/** The stored sessions, and each lesson's best result. No write replaces work that its tab has not seen. */
+import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
 import { storageKey } from '../state/page-mode.ts';
+import { Database, readEntries, type WritableStore } from '../storage/database.ts';
+import { bestKeyFor, isBestKey, newKeyLike } from './session-keys.ts';
+import { continues, isSameWork } from './work.ts';
 
-export interface StoredSession {
+/** A session in the store. Earlier releases did not count the solved steps. */
+export interface StoredSession extends CountedSession {
   /** Real ms since 1970. */
   readonly savedAt: number;
-  readonly session: SessionFile;
+  /** When its work last changed. A tab that is only looked at changes `savedAt` alone. */
+  readonly workedAt: number;
 }
 
-interface StoreSchema extends DBSchema {
-  /** Keyed by the tab that saved them last. */
-  sessions: { key: string; value: unknown };
-  drafts: { key: string; value: string };
+export type StoredSessions = ReadonlyMap<string, StoredSession>;
+
+export const database = new Database({
+  name: () => storageKey('kubarium'),
+  stores: { sessions: {}, drafts: {} },
+  timeoutMs: 5_000,
+});
+
+/** The sessions that could not be written. They can be opened and exported, and the next save retries. */
+const unstored = new Map<string, StoredSession>();
+
+/** Reads a stored value. Early releases stored a bare session, without `savedAt`. */
+export function toStoredSession(value: unknown): StoredSession {
+  const stored = value as StoredSession | undefined;
+  return typeof stored?.savedAt === 'number'
+    ? { ...stored, workedAt: stored.workedAt ?? stored.savedAt }
+    : { savedAt: 0, workedAt: 0, session: value as SessionFile };
 }
 
-/** The timeout for opening the database. Some browsers never respond, as in private windows. */
-const OPEN_TIMEOUT_MS = 5_000;
-/** Separate limits, so that lessons do not evict the user's own clusters, nor tasks the lessons. */
-const MAX_SESSIONS = 12;
-const MAX_LESSON_SESSIONS = 40;
+/**
+ * Returns the sessions whose keys have a prefix, newest first, including damaged ones.
+ * @param onError called if the database cannot be read. The result then has only what is in memory.
+ */
+export async function loadSessions(prefix = '', onError?: () => void): Promise<StoredSessions> {
+  const inMemory = [...unstored].filter(([key]) => key.startsWith(prefix));
+  const values = await database.read('sessions', prefix).catch(() => onError?.());
+  const all = new Map([...(values ?? [])].map(([key, value]) => [key, toStoredSession(value)]));
+  for (const [key, stored] of inMemory) {
+    if (!isBestKey(key) || improveBest(all.get(key), stored)) all.set(key, stored);
+  }
+  return new Map([...all].toSorted(([, a], [, b]) => b.savedAt - a.savedAt));
+}
 
-/** The key prefix of lesson sessions. The lesson's id follows. */
-export const LESSON_KEY_PREFIX = 'lesson/';
-export const isLessonKey = (tab: string): boolean => tab.startsWith(LESSON_KEY_PREFIX);
-/** The id of an exam's task or of a drill ends in its seed. */
-const isTaskKey = (tab: string): boolean => /\.\d+(\/|$)/.test(tab);
+async function get(store: WritableStore, key: string): Promise<StoredSession | undefined> {
+  const value: unknown = await store.get(key);
+  return value === undefined ? undefined : toStoredSession(value);
+}
 
-let opening: Promise<IDBPDatabase<StoreSchema>> | undefined;
+export const solvedCount = (counted: CountedSession | undefined): number =>
+  counted?.reached?.length ?? 0;
 
-/** Opens the database once. After a timeout, a later call may still succeed. */
-const database = (): Promise<IDBPDatabase<StoreSchema>> => {
-  opening ??= openDB<StoreSchema>(storageKey('kubarium'), 1, {
-    upgrade(db) {
-      db.createObjectStore('sessions');
-      db.createObjectStore('drafts');
-    },
-    // A later release in another tab wants to migrate the store, so close this connection.
-    blocking: (_now, _wanted, event) => (event.target as IDBDatabase).close(),
-  });
-  const late = new Promise<never>((_, reject) => {
-    setTimeout(() => reject(new Error('the browser’s store does not answer')), OPEN_TIMEOUT_MS);
-  });
-  return Promise.race([opening, late]);
-};
+/**
+ * Returns the new best result, or undefined if `best` stays. With as many steps, only a continuation
+ * replaces it, since that may have answered the last quiz.
+ */
+function improveBest(
+  best: StoredSession | undefined,
+  next: StoredSession,
+): StoredSession | undefined {
+  const gain = solvedCount(next) - solvedCount(best);
+  if (gain < 0 || (gain === 0 && !(best && continues(next.session, best.session))))
+    return undefined;
+  const { branches: _branches, at: _at, ...session } = next.session;
+  return { ...next, session, edition: gain > 0 ? next.edition : best?.edition };
+}
 
-/** The errors of a connection that the browser closed in the background, as iOS does. */
-const CONNECTION_LOST_ERRORS = ['InvalidStateError', 'UnknownError'];
+/** Makes a session its lesson's best result, if it is. */
+async function offerBest(store: WritableStore, key: string, next: StoredSession): Promise<void> {
+  const bestKey = bestKeyFor(key);
+  const best = bestKey && improveBest(await get(store, bestKey), next);
+  if (best) await store.put(best, bestKey);
+}
 
-/** Runs a database operation. Reopens and retries once if the connection was lost. */
-async function inStore<Result>(
-  run: (db: IDBPDatabase<StoreSchema>) => Promise<Result>,
-): Promise<Result> {
-  const db = await database();
+/** Whether a lesson's session is from an earlier release, and only a replay can tell its result. */
+export const isUncounted = (key: string, { reached }: StoredSession): boolean =>
+  reached === undefined && bestKeyFor(key) !== undefined;
+
+interface SessionWrite {
+  readonly key: string;
+  readonly next: StoredSession;
+  /** The session that the tab last read or wrote under the key. */
+  readonly expected: SessionFile | undefined;
+  /** Whether the tab has done work since. Otherwise the write is skipped on a conflict. */
+  readonly isChanged: boolean;
+}
+
+/**
+ * Saves a session by compare-and-set, and returns its key. The key is a new one if another tab has
+ * stored other work under the old one, or if the session could only be kept in memory.
+ */
+export async function saveSession(write: SessionWrite): Promise<string> {
+  const waiting = new Map(unstored);
   try {
-    return await run(db);
-  } catch (problem) {
-    if (!(problem instanceof DOMException) || !CONNECTION_LOST_ERRORS.includes(problem.name))
-      throw problem;
-    opening = undefined;
-    return run(await database());
+    const key = await database.change('sessions', async (store) => {
+      await merge(store, waiting);
+      return compareAndSet(store, write);
+    });
+    for (const each of waiting.keys()) unstored.delete(each);
+    return key;
+  } catch {
+    return write.isChanged || unstored.has(write.key) ? keepInMemory(write) : write.key;
   }
 }
 
-/** Returns all sessions by tab, newest first, including damaged ones. */
-export async function loadSessions(): Promise<Map<string, StoredSession>> {
-  const [keys, values] = await inStore((db) =>
-    Promise.all([db.getAllKeys('sessions'), db.getAll('sessions')]),
-  );
-  const stored = keys.map((key, i): [string, StoredSession] => [key, toStoredSession(values[i])]);
-  return new Map(stored.toSorted(([, a], [, b]) => b.savedAt - a.savedAt));
+async function compareAndSet(store: WritableStore, write: SessionWrite): Promise<string> {
+  const { next, expected, isChanged } = write;
+  const found = await get(store, write.key);
+  const isExpected = found && expected ? isSameWork(found.session, expected) : !found && !expected;
+  if (!isExpected && !isChanged) return write.key;
+  const key = isExpected ? write.key : newKeyLike(write.key);
+  if (isExpected && found && isUncounted(key, found)) {
+    const isCountedNow =
+      next.reached && next.session.at === undefined && continues(next.session, found.session);
+    if (!isCountedNow) await store.put(found, newKeyLike(key));
+  }
+  await store.put({ ...next, reached: next.reached ?? [] }, key);
+  await offerBest(store, key, next);
+  return key;
 }
 
-export async function loadSession(tab: string): Promise<SessionFile | undefined> {
-  const value = await inStore((db) => db.get('sessions', tab));
-  return value === undefined ? undefined : toStoredSession(value).session;
+function keepInMemory({ key, next }: SessionWrite): string {
+  const ownKey = unstored.has(key) ? key : newKeyLike(key);
+  const bestKey = bestKeyFor(key);
+  const best = bestKey && improveBest(unstored.get(bestKey), next);
+  if (best) unstored.set(bestKey, best);
+  unstored.set(ownKey, next);
+  return ownKey;
 }
 
-/** Reads a stored value. Early releases stored a bare session, without `savedAt`. */
-function toStoredSession(value: unknown): StoredSession {
-  const stored = value as Partial<StoredSession> | undefined;
-  return typeof stored?.savedAt === 'number'
-    ? (stored as StoredSession)
-    : { savedAt: 0, session: value as SessionFile };
+/** Whether some session is only in this page's memory. */
+export const hasUnstoredSessions = (): boolean => unstored.size > 0;
+
+/** Adds sessions without replacing any. Each lesson keeps the better of its best results. */
+export const addSessions = (sessions: StoredSessions): Promise<void> =>
+  database.change('sessions', (store) => merge(store, sessions));
+
+async function merge(store: WritableStore, sessions: StoredSessions): Promise<void> {
+  for (const [key, added] of sessions) {
+    await offerBest(store, key, added);
+    if (isBestKey(key)) continue;
+    const found = await get(store, key);
+    if (found === undefined) await store.put(added, key);
+    // This key depends only on the session, so adding it twice makes one copy.
+    else if (!isSameWork(found.session, added.session))
+      await store.put(added, `${key}/${added.savedAt}`);
+  }
 }
 
-export async function saveSession(tab: string, session: SessionFile): Promise<void> {
-  const stored: StoredSession = { savedAt: Date.now(), session };
-  await inStore((db) => db.put('sessions', stored, tab));
-}
+/** Stores the steps that the replay of an uncounted session solved, unless it was replaced meanwhile. */
+export const saveCount = (key: string, counted: StoredSession): Promise<void> =>
+  database.change('sessions', async (store) => {
+    if ((await get(store, key))?.savedAt !== counted.savedAt) return;
+    await store.put(counted, key);
+    await offerBest(store, key, counted);
+  });
 
-/** Deletes all lesson sessions, or those whose keys have a longer prefix, and returns them. */
-export async function removeLessons(
-  prefix = LESSON_KEY_PREFIX,
-): Promise<ReadonlyMap<string, StoredSession>> {
-  const all = new Map([...(await loadSessions())].filter(([tab]) => tab.startsWith(prefix)));
-  await inStore((db) => Promise.all([...all.keys()].map((tab) => db.delete('sessions', tab))));
-  return all;
-}
-
-/** Deletes the oldest sessions beyond the limits. */
-export async function pruneSessions(): Promise<void> {
-  const tabs = [...(await loadSessions()).keys()];
-  const old = [
-    ...tabs.filter((tab) => !isLessonKey(tab)).slice(MAX_SESSIONS),
-    ...tabs.filter((tab) => isLessonKey(tab) && !isTaskKey(tab)).slice(MAX_LESSON_SESSIONS),
-    ...tabs.filter(isTaskKey).slice(MAX_LESSON_SESSIONS),
-  ];
-  await inStore((db) => Promise.all(old.map((tab) => db.delete('sessions', tab))));
-}
-
-/** Stores a file's unsaved editor text, or deletes the draft if `text` is undefined. */
-export async function saveDraft(path: string, text: string | undefined): Promise<void> {
-  await inStore<unknown>((db) =>
-    text === undefined ? db.delete('drafts', path) : db.put('drafts', text, path),
-  );
-}
-
-export async function loadDrafts(): Promise<Map<string, string>> {
-  const [paths, texts] = await inStore((db) =>
-    Promise.all([db.getAllKeys('drafts'), db.getAll('drafts')]),
-  );
-  return new Map(paths.map((path, index) => [path, texts[index] ?? '']));
+/** Deletes the sessions that `isRemoved` selects, and returns them. */
+export async function removeSessions(
+  isRemoved: (key: string, all: StoredSessions) => boolean,
+): Promise<StoredSessions> {
+  const removed = new Map([...unstored].filter(([key]) => isRemoved(key, unstored)));
+  for (const key of removed.keys()) unstored.delete(key);
+  await database.change('sessions', async (store) => {
+    const values = [...(await readEntries(store))];
+    const all = new Map(values.map(([key, value]) => [key, toStoredSession(value)]));
+    for (const [key, stored] of all) {
+      if (!isRemoved(key, all)) continue;
+      if (solvedCount(stored) >= solvedCount(removed.get(key))) removed.set(key, stored);
+      await store.delete(key);
+    }
+  });
+  return removed;
 }

@@ -16,12 +16,22 @@ import {
   type ResumedSession,
   SessionKeeper,
 } from '../session/session-keeper.ts';
+import { isForeignKey, LESSON_KEY_PREFIX } from '../session/session-keys.ts';
+import {
+  newSlot,
+  type SessionSlot,
+  slotForImport,
+  slotOf,
+  slotOfLesson,
+} from '../session/session-slots.ts';
+import { hasUnstoredSessions } from '../session/store.ts';
+import { continues, hasWork } from '../session/work.ts';
 import { download } from '../ui/download.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { opening } from './opening.ts';
-import { isGuest } from './page-mode.ts';
+import { isGuest, isReview } from './page-mode.ts';
 
 const DEFAULT_WORLD = 'three-nodes';
 
@@ -36,7 +46,8 @@ interface SessionHost {
   readonly onOpening: (request: OpenRequest) => void;
   /** Called when another session has replaced the open one. */
   readonly onSwitched: () => void;
-  readonly onSaveFailed: () => void;
+  /** Called after a save of a session in which the learner has done something. */
+  readonly onWorkSaved: () => void;
 }
 
 export class Sessions {
@@ -47,21 +58,33 @@ export class Sessions {
   isNew = $state(true);
   /** The session's lesson. Undefined in free play. */
   lessonId = $state<string | undefined>();
+  /** Whether the lesson's session came from someone's link or file. Its steps earn nothing. */
+  isForeign = $state(false);
   /** The stored sessions other than the open one. */
   earlier = $state.raw<readonly EarlierSession[]>([]);
   #markOpened: () => void = () => undefined;
   /** Resolves when the first world is open. Inputs typed before that wait for it. */
   readonly opened = new Promise<void>((resolve) => (this.#markOpened = resolve));
   readonly keeper = new SessionKeeper();
-  readonly #saver: AutoSaver;
+  readonly #saver = new AutoSaver(() => this.#save());
+  /** The number of sessions that the director is opening. */
+  #openings = 0;
   readonly #host: SessionHost;
 
   constructor(host: SessionHost) {
     this.#host = host;
-    this.#saver = new AutoSaver(async () => {
-      const session = await host.director()?.export();
-      if (session !== undefined) await this.keeper.save(session);
-    }, host.onSaveFailed);
+  }
+
+  /** Returns false if some session is only in memory. */
+  async #save(): Promise<boolean> {
+    const { slot } = this.keeper;
+    if (slot === undefined || this.#openings > 0 || isGuest() || isReview()) return true;
+    const counted = await this.#host.director()?.exportCounted();
+    // An export that overlaps an opening may be of either session.
+    if (counted === undefined || slot !== this.keeper.slot || this.#openings > 0) return true;
+    await this.keeper.save(counted);
+    if (hasWork(counted.session)) this.#host.onWorkSaved();
+    return !hasUnstoredSessions();
   }
 
   markOpen(): void {
@@ -71,12 +94,12 @@ export class Sessions {
 
   /** Opens the session from the address or the store, or else a new one. */
   async openFirst(): Promise<void> {
-    const found = await this.keeper.find().catch(() => this.keeper.startEmpty());
+    const found = await this.keeper.find();
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
     const id = lessonInAddress();
-    const isOpen = id === undefined || id === lessonOf(found.session);
+    const isOpen = id === undefined || id === lessonOf(found?.session);
     if (!isOpen && (await this.#openLesson(id))) return;
-    if (!(await this.#resume(found))) await this.#openNew();
+    if (found === undefined || !(await this.#resume(found))) await this.#openNew();
   }
 
   /** Resumes a stored session. Returns false if there is none or it is damaged. */
@@ -84,30 +107,32 @@ export class Sessions {
     const saved = found.session;
     if (saved === undefined) return false;
     const session = checkSession(saved);
-    if (!isRefusal(session)) this.#showSnapshot(found);
-    const refusal = isRefusal(session) ? session : await this.openSaved(session);
-    if (refusal === undefined) {
-      this.saveSoon();
-      return true;
-    }
-    // Keep the damaged session, and save further work under a new key.
-    await this.keeper.startNew();
+    if (!isRefusal(session) && !this.isOpen) this.#showSnapshot(found);
+    const refusal = isRefusal(session) ? session : await this.openSaved(session, found.slot);
+    if (refusal !== undefined) this.#reportUnopened(saved, refusal);
+    return refusal === undefined;
+  }
+
+  /** Offers a session that was not opened as a file. It also stays in the store. */
+  #reportUnopened(saved: unknown, refusal: SessionProblem): void {
     const run = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
     const text = refusal.error === 'cancelled' ? i18n.current.cancelled : i18n.current.saveDamaged;
     this.#host.showNotice({ text, kind: 'bad', action: { text: i18n.current.download, run } });
-    return false;
   }
 
   /** Opens a session with its lesson. Shows a notice if it replays differently now. */
-  async openSaved(session: SessionFile): Promise<SessionProblem | undefined> {
+  async openSaved(
+    session: SessionFile,
+    slot = this.keeper.slot ?? newSlot(),
+  ): Promise<SessionProblem | undefined> {
     const id = lessonOf(session);
     const found = id === undefined ? undefined : await fetchLesson(id);
     if (id && !found) return { error: 'damaged', detail: `there is no lesson ${id}` };
-    const refusal = await this.#open({ session, ...(found && { lesson: found.lesson }) });
+    const refusal = await this.#open({ session, ...(found && { lesson: found.lesson }) }, slot);
     const differences =
       refusal === undefined ? await this.#host.director()?.differences() : undefined;
     if (!differences?.length) return refusal;
-    await this.keeper.startNew(id);
+    this.keeper.fork();
     (await import('../session/differences.ts')).showDifferences(differences, session);
     return undefined;
   }
@@ -138,16 +163,27 @@ export class Sessions {
     }
     const { lesson } = found;
     await this.#saver.saveNow();
-    const stored = await this.keeper.switchToLesson(id).catch(() => undefined);
-    const session = isAnew ? undefined : checkSession(saved ?? stored);
-    const isStored = session !== undefined && !isRefusal(session);
-    const refusal = isStored ? await this.#open({ session, lesson }) : undefined;
-    if (refusal?.error === 'cancelled') await this.keeper.startNew(id);
-    if (!isStored || refusal !== undefined) {
-      await this.#open({ lesson, world: lesson.world.name, seed: lesson.world.seed });
+    let slot = await slotOfLesson(id);
+    const stored = slot.stored?.session;
+    // Only a restart replaces the learner's work, and nothing replaces a damaged session.
+    const isKept =
+      stored !== undefined &&
+      (isAnew
+        ? isRefusal(checkSession(stored))
+        : saved && hasWork(stored) && !continues(saved, stored));
+    if (isKept) slot = newSlot(slot.key);
+    const wanted = isAnew ? undefined : (saved ?? stored);
+    const fresh = { lesson, world: lesson.world.name, seed: lesson.world.seed };
+    if (wanted === undefined) await this.#open(fresh, slot);
+    else {
+      const session = checkSession(wanted);
+      const refusal = isRefusal(session) ? session : await this.#open({ session, lesson }, slot);
+      if (refusal !== undefined) {
+        this.#reportUnopened(wanted, refusal);
+        await this.#open(fresh, newSlot(slot.key));
+      }
     }
     this.#host.onSwitched();
-    this.saveSoon();
     return true;
   }
 
@@ -155,19 +191,14 @@ export class Sessions {
   async openSandbox(): Promise<void> {
     await this.opened;
     await this.#saver.saveNow();
-    const stored = await this.keeper.switchToSandbox().catch(() => undefined);
-    const session = checkSession(stored);
-    const refusal = isRefusal(session) ? session : await this.openSaved(session);
-    if (refusal !== undefined) {
-      await this.keeper.startNew();
-      await this.#openNew();
-    }
+    const slot = await this.keeper.findSandbox();
+    if (!(await this.#resume({ slot, session: slot.stored?.session }))) await this.#openNew();
     this.#host.onSwitched();
-    this.saveSoon();
   }
 
   /** Shows the saved snapshot and playback state until the replay catches up. */
-  #showSnapshot({ session, left, picture }: ResumedSession): void {
+  #showSnapshot({ slot, session, left, picture }: ResumedSession): void {
+    this.isForeign = isForeignKey(slot.key);
     this.lessonId = lessonOf(session);
     if (picture !== undefined) this.#host.showPicture(picture);
     if (left !== undefined) this.#host.restorePlayback(left);
@@ -176,38 +207,55 @@ export class Sessions {
   async #openLink(): Promise<boolean> {
     const { fromFragment } = await import('../session/share.ts');
     const linked = fromFragment(location.hash);
-    const refusal = isRefusal(linked) ? linked : await this.openSaved(linked);
-    if (refusal !== undefined)
-      this.#host.showNotice({ text: refusalText(refusal, 'link'), kind: 'bad' });
-    else await this.#startAnother().then(this.#host.play);
+    const refusal = isRefusal(linked) ? linked : await this.#import(linked);
+    if (refusal === undefined) this.#host.play();
+    else this.#host.showNotice({ text: refusalText(refusal, 'link'), kind: 'bad' });
     return refusal === undefined;
   }
 
-  /** Saves under a new key from now on. The previous session stays as it was last saved. */
-  async #startAnother(): Promise<void> {
-    this.#host.onSwitched();
-    await this.keeper.startNew(this.lessonId);
-    this.saveSoon();
+  async #import(session: SessionFile): Promise<SessionProblem | undefined> {
+    return this.openSaved(session, isReview() ? newSlot() : await slotForImport(session));
   }
 
-  async #open(opening: OpenRequest): Promise<SessionProblem | undefined> {
+  #use(slot: SessionSlot | undefined): void {
+    this.keeper.use(slot);
+    this.isForeign = isForeignKey(slot?.key ?? '');
+  }
+
+  /** Opens a session, and saves it to `slot` from now on. After a refusal, the previous one stays. */
+  async #open(opening: OpenRequest, slot = newSlot()): Promise<SessionProblem | undefined> {
     const { lessonId } = this;
+    const previous = this.keeper.slot;
+    this.#use(slot);
     this.isOpening = true;
     this.isNew = opening.session === undefined;
     this.lessonId = opening.lesson?.id;
     this.#host.onOpening(opening);
-    const refusal = await this.#host.director()?.open(opening);
+    this.#openings += 1;
+    const opened = Promise.resolve(this.#host.director()?.open(opening));
+    const refusal = await opened.finally(() => (this.#openings -= 1));
     if (refusal !== undefined) {
       this.isOpening = false;
       this.lessonId = lessonId;
+      this.#use(previous);
     }
+    if (!isGuest()) this.keeper.remember();
+    // An untouched first cluster is not worth storing.
+    if (this.isOpen || opening.session || opening.lesson) this.saveSoon();
     showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
     return refusal;
   }
 
   /** Opens an imported session. The previous one stays stored. */
   openSession(session: SessionFile): Promise<boolean> {
-    return this.#replace(() => this.openSaved(session));
+    return this.#replace(() => this.#import(session));
+  }
+
+  /** Makes the open foreign session the learner's own. Their earlier session stays stored. */
+  async adopt(): Promise<void> {
+    if (!this.isForeign) return;
+    this.#use(newSlot(`${LESSON_KEY_PREFIX}${this.lessonId}`));
+    await this.saveNow();
   }
 
   async openFresh(world: string): Promise<void> {
@@ -221,7 +269,7 @@ export class Sessions {
   ): Promise<boolean> {
     await this.#saver.saveNow();
     const refusal = await open();
-    if (refusal === undefined) await this.#startAnother();
+    if (refusal === undefined) this.#host.onSwitched();
     else this.#host.showNotice({ text: refusalText(refusal, 'file', world), kind: 'bad' });
     return refusal === undefined;
   }
@@ -230,16 +278,21 @@ export class Sessions {
     this.earlier = await this.keeper.earlier().catch(() => []);
   }
 
-  async openEarlier({ tab }: EarlierSession): Promise<void> {
-    await this.#saver.saveNow();
-    const session = checkSession(await this.keeper.switchTo(tab));
-    const refusal = isRefusal(session) ? session : await this.openSaved(session);
-    if (refusal === undefined) this.#host.onSwitched();
-    else {
-      await this.keeper.startNew();
-      this.#host.showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
-    }
-    this.saveSoon();
+  async openStored(key: string): Promise<boolean> {
+    return this.#replace(async () => {
+      const slot = await slotOf(key);
+      const session = checkSession(slot.stored?.session);
+      return isRefusal(session) ? session : this.openSaved(session, slot);
+    });
+  }
+
+  saveNow(): Promise<void> {
+    return this.#saver.saveNow();
+  }
+
+  /** Saves without the usual delay, because the page may be about to close. */
+  flush(): void {
+    this.#saver.flush();
   }
 
   /** A guest page does not save its world. */

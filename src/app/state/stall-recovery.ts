@@ -8,7 +8,6 @@ import type { Watchdog } from './watchdog.ts';
 interface PageState {
   notice: Notice | undefined;
   isOpening: boolean;
-  readonly lessonId: string | undefined;
 }
 
 export class StallRecovery {
@@ -69,14 +68,14 @@ export class StallRecovery {
     const action = { text: i18n.current.stopStalled, run: () => void this.#restart(watchdog) };
     this.#page.notice = this.#notice = { text: i18n.current.stalled, kind: 'bad', action };
     // A reload must not run into the same freeze.
-    if (!watchdog.isOpening) this.#keeper.save(session).catch(() => undefined);
+    if (!watchdog.isOpening) this.#keeper.save({ session }).catch(() => undefined);
   }
 
   async #restart(watchdog: Watchdog): Promise<void> {
     const page = this.#page;
     this.#isInterrupting = false;
     // Later inputs of a stored session are dropped too, so keep the stored one as it is.
-    if (watchdog.isOpening) void this.#keeper.startNew(page.lessonId);
+    if (watchdog.isOpening) this.#keeper.fork();
     page.notice = undefined;
     page.isOpening = true;
     this.onRestart();

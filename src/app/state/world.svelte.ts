@@ -25,7 +25,7 @@ import { IDLE_PLAYBACK } from './idle.ts';
 import type { Notice } from '../ui/notice.ts';
 import { showInAddress } from '../session/address.ts';
 import { offerBugReport } from '../session/bug-report.ts';
-import { isEmbedded, isGuest, isServed } from './page-mode.ts';
+import { isGuest, isServed } from './page-mode.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
@@ -35,6 +35,10 @@ import { StallRecovery } from './stall-recovery.ts';
 import { beforeNextDraw } from '../workspace/cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+
+/** Returns the number of steps whose goals have been reached. */
+const overCount = (view: LessonView | undefined): number =>
+  view?.steps.filter(({ solvedAt }) => solvedAt !== undefined).length ?? 0;
 
 class World {
   readonly model = emptyModel();
@@ -77,8 +81,7 @@ class World {
       if (session === undefined || this.lesson?.id !== lesson?.id) this.lesson = undefined;
     },
     onSwitched: () => (this.selected = undefined),
-    onSaveFailed: () =>
-      isEmbedded() || this.notify(i18n.current.saveFailed, 'bad', this.exportAction),
+    onWorkSaved: () => this.#markWorked(),
   });
   readonly stall = new StallRecovery(this, this.sessions.keeper, () => this.sessions.saveSoon());
   readonly #feed = new TerminalFeed(() => this.sessions.saveSoon());
@@ -94,6 +97,10 @@ class World {
   #markConnected: () => void = () => undefined;
   /** Resolves when the director has loaded, so that other downloads can start. */
   readonly connected = new Promise<void>((resolve) => (this.#markConnected = resolve));
+
+  #markWorked: () => void = () => undefined;
+  /** Resolves when the learner has work to lose. */
+  readonly worked = new Promise<void>((resolve) => (this.#markWorked = resolve));
 
   // Shortcuts to the state that many components read.
   get opened(): Promise<void> {
@@ -200,6 +207,8 @@ class World {
     this.version = this.model.version;
     // Save the position after a seek, in case the page is closed right away.
     if (update.reset) this.#savePosition();
+    // A solved step is saved at once, before an undo or a rewind can hide it.
+    if (overCount(update.lesson) > overCount(this.lesson)) void this.sessions.saveNow();
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
     if (update.openFiles !== undefined) this.openFiles = update.openFiles;
     if (!update.reset && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
@@ -249,7 +258,8 @@ class World {
 
   /** Saves the playback position and, if the page may be about to close, a snapshot. */
   #savePosition(isLeaving = document.hidden): void {
-    if (!this.isOpen || isGuest()) return;
+    if (!this.isOpen || this.isOpening || isGuest()) return;
+    if (isLeaving) this.sessions.flush();
     const picture = isLeaving
       ? viewSnapshotOf(this.model, this.playback, this.#feed.whole, this.lesson)
       : undefined;

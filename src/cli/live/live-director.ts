@@ -197,6 +197,10 @@ export class LiveDirector implements Director {
     return this.session();
   }
 
+  async exportCounted(): Promise<{ session: SessionFile }> {
+    return { session: await this.export() };
+  }
+
   /** A served world has no differences from a saved session. */
   async differences(): Promise<readonly []> {
     return [];

@@ -40,6 +40,8 @@ export interface Marker {
   ): HandedInFile | { readonly refusal: SessionProblem; readonly message: string };
   /** Replays a file that `read` has accepted. */
   verify(bytes: Uint8Array, lesson: Lesson): Mark;
+  /** Replays a stored session, and returns the ids of the steps that it solves. */
+  solvedSteps(session: SessionFile, lesson: Lesson): readonly string[];
   /** Validates the file of an exam. Returns undefined if it is another kind of file. */
   readExam(bytes: Uint8Array): ExamFile | SessionProblem | undefined;
   /** Scores the session of an exam task or a drill. */
@@ -64,6 +66,11 @@ export function createMarker(descriptions: () => Descriptions): Marker {
       if (isSessionProblem(session)) throw new Error(session.detail);
       const solved = verifySolvedSteps(session, lesson, descriptions);
       return markOf(session, lesson, solved);
+    },
+    solvedSteps(stored, lesson) {
+      const session = readSession(stored);
+      if (isSessionProblem(session)) throw new Error(session.detail);
+      return verifySolvedSteps(session, lesson, descriptions);
     },
     judge(stored, task) {
       // The session may be from an earlier release, whose world opened at another time.

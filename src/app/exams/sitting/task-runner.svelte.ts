@@ -1,12 +1,12 @@
 /**
  * Runs the cluster of the task that is shown. The attempt keeps its own copy of each session, because
- * the store of lessons may drop one, and a review or another tab may change it.
+ * a reset, a review or another tab may change the one in the store of lessons.
  */
 import type { Task } from '../../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../learning/lesson/route.svelte.ts';
-import { loadDrafts, saveDraft } from '../../session/store.ts';
+import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
@@ -142,7 +142,5 @@ function isSameWork(open: SessionFile | undefined, saved: SessionFile): boolean 
 
 /** Deletes the editor's unsaved texts from an earlier try of a task. */
 async function deleteDrafts(lessonId: string): Promise<void> {
-  const drafts = await loadDrafts().catch(() => new Map<string, string>());
-  const keys = [...drafts.keys()].filter((key) => key.includes(`:${lessonId}:`));
-  await Promise.all(keys.map((key) => saveDraft(key, undefined).catch(() => undefined)));
+  await removeDrafts((key) => key.includes(`:${lessonId}:`)).catch(() => undefined);
 }

@@ -22,6 +22,7 @@ export class OpenDrill {
 
   /** Undefined for a drill outside the current round, such as one from an old link. */
   get attempt(): Attempt | undefined {
+    if (world.sessions.isForeign) return undefined;
     return reviews.round?.attempts.find((each) => lessonIdOf(each) === this.#lessonId);
   }
 

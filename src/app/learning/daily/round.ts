@@ -2,7 +2,9 @@
 import { type DrillEntry, drillSet, lessonIdOfTask } from '../../../worker/for-lessons.ts';
 import { goToLesson, showCatalogue } from '../lesson/route.svelte.ts';
 import { addressOfLesson } from '../../session/address.ts';
-import { LESSON_KEY_PREFIX, loadDrafts, removeLessons, saveDraft } from '../../session/store.ts';
+import { removeDrafts } from '../../session/drafts.ts';
+import { LESSON_KEY_PREFIX } from '../../session/session-keys.ts';
+import { removeSessions } from '../../session/store.ts';
 import { isServed } from '../../state/page-mode.ts';
 import type { Attempt } from './attempt.ts';
 import { localDay } from './days.ts';
@@ -27,10 +29,8 @@ export function startRound(drills: readonly DrillEntry[]): void {
 }
 
 async function removeStoredDrills(): Promise<void> {
-  await removeLessons(`${LESSON_KEY_PREFIX}${drillSet}.`);
-  const paths = [...(await loadDrafts()).keys()];
-  const old = paths.filter((path) => path.startsWith(`lesson:${drillSet}.`));
-  await Promise.all(old.map((path) => saveDraft(path, undefined)));
+  await removeSessions((key) => key.startsWith(`${LESSON_KEY_PREFIX}${drillSet}.`));
+  await removeDrafts((key) => key.startsWith(`lesson:${drillSet}.`));
 }
 
 /** Opens the round's next drill, or after the last one the summary. */

@@ -8,7 +8,7 @@
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './route.svelte.ts';
-  import { resetLesson } from '../progress/resets.ts';
+  import { restartLesson } from '../progress/resets.ts';
   import ScrollingText from './ScrollingText.svelte';
   import { messages } from './messages.ts';
 
@@ -51,7 +51,7 @@
   {#if lesson.isLast}<ChallengesLink />{/if}
   <div class="others">
     <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
-    <button class="button" onclick={() => void resetLesson()}>{messages.current.anew}</button>
+    <button class="button" onclick={() => void restartLesson()}>{messages.current.anew}</button>
   </div>
 </ScrollingText>
 <div class="foot">

@@ -2,6 +2,7 @@
   /** The lesson panel while a lesson or a challenge is open: its title, and the current step or the end. */
   import './lesson.css';
   import { untrack } from 'svelte';
+  import { solvedStepsOf } from '../../../worker/for-lessons.ts';
   import type { Action } from '../../state/actions.ts';
   import { quotedTerms } from './quoted-terms.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
@@ -33,15 +34,17 @@
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
   const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
+  const isOwn = $derived(!world.isOpening && !world.sessions.isForeign);
+  const solved = $derived(isOwn && world.lesson?.id === id ? solvedStepsOf(world.lesson) : []);
+  const solvedCount = $derived(solved.length);
+
   $effect(() => {
-    if (isSolved && stepId !== undefined && !world.isOpening) {
-      untrack(() => progress.markSolved(id, stepId));
-    }
+    if (solvedCount > 0) untrack(() => solved.forEach((each) => progress.markSolved(id, each)));
   });
   // A challenge has no Finish button. Going back in time leaves the end screen.
   $effect(() => {
     if (!isLastSolved) lesson.isAtEnd = false;
-    else if (lesson.isChallenge) untrack(() => markFinished(id));
+    else if (lesson.isChallenge && isOwn) untrack(() => markFinished(id));
   });
 
   // Progress in the current step ends the rereading of an earlier one.

@@ -21,7 +21,7 @@
   import Prediction from './Prediction.svelte';
   import Quiz from './Quiz.svelte';
   import Prerequisite from './Prerequisite.svelte';
-  import { resetLesson, resetStep } from '../progress/resets.ts';
+  import { restartLesson, resetStep } from '../progress/resets.ts';
   import { reveal } from './reveal.ts';
   import { demonstration } from './demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
@@ -151,7 +151,7 @@
   {#if lesson.isPreparing}
     <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
-    <button class="button" onclick={() => void resetLesson()}>
+    <button class="button" onclick={() => void restartLesson()}>
       {messages.current.sandboxAnew}
     </button>
   {:else if question?.isRight && !lesson.isInPast}

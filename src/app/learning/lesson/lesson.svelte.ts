@@ -257,7 +257,7 @@ class OpenLesson {
     if (next !== undefined) return this.#begin(next.id);
     if (this.isChallenge) showCatalogue('challenges');
     else this.isAtEnd = true;
-    markFinished(world.lessonId ?? '');
+    if (!world.sessions.isForeign) markFinished(world.lessonId ?? '');
   }
 
   async #begin(step: string): Promise<void> {

@@ -1,5 +1,7 @@
 /** Resets the step, the lesson or all progress. Each shows a notice with an Undo button. */
-import { removeLessons, saveSession, LESSON_KEY_PREFIX } from '../../session/store.ts';
+import { isSandboxKey } from '../../session/session-keys.ts';
+import { slotOfLesson } from '../../session/session-slots.ts';
+import { addSessions, removeSessions } from '../../session/store.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
@@ -21,32 +23,44 @@ export async function resetStep(): Promise<void> {
   });
 }
 
-export async function resetLesson(): Promise<void> {
-  const id = world.lessonId ?? '';
-  const session = await world.director?.export();
+/** Starts the open lesson with a new cluster. Returns a function that reopens the learner's session. */
+async function startAnew(id: string): Promise<() => Promise<void>> {
+  await world.sessions.saveNow();
+  const { stored } = await slotOfLesson(id);
+  const session = world.sessions.isForeign ? stored?.session : await world.director?.export();
   lesson.reset();
   await world.openLesson(id, true);
+  return () => world.openLesson(id, false, session);
+}
+
+/** Starts the open lesson again, for practice. Its progress and its best result stay. */
+export async function restartLesson(): Promise<void> {
+  notifyWithUndo(messages.current.lessonRestarted, await startAnew(world.lessonId ?? ''));
+}
+
+/** Restarts the open lesson and clears its progress. Its best result stays. */
+export async function resetLesson(): Promise<void> {
+  const id = world.lessonId ?? '';
+  const reopen = await startAnew(id);
   const restore = progress.resetLesson(id);
   notifyWithUndo(messages.current.lessonReset, async () => {
     restore();
-    await world.openLesson(id, false, session);
+    await reopen();
   });
 }
 
-/** Resets all lessons. The user's own cluster and the settings are kept. */
+/** Resets all lessons, with their best results. The user's own cluster and the settings are kept. */
 export async function resetAll(): Promise<void> {
-  const { lessonId } = world;
-  const session = lessonId === undefined ? undefined : await world.director?.export();
-  const removed = await removeLessons().catch(() => new Map<string, never>());
+  const { lessonId, sessions } = world;
+  const reopen = lessonId === undefined ? undefined : await startAnew(lessonId);
+  await sessions.saveNow();
+  const isRemoved = (key: string): boolean =>
+    !isSandboxKey(key) && key !== sessions.keeper.slot?.key;
+  const removed = await removeSessions(isRemoved).catch(() => new Map<string, never>());
   const restore = progress.reset();
-  lesson.reset();
-  if (lessonId !== undefined) await world.openLesson(lessonId, true);
   notifyWithUndo(messages.current.allReset, async () => {
     restore();
-    for (const [tab, kept] of removed) {
-      if (tab !== LESSON_KEY_PREFIX + lessonId)
-        await saveSession(tab, kept.session).catch(() => undefined);
-    }
-    if (lessonId !== undefined) await world.openLesson(lessonId, false, session);
+    await addSessions(removed).catch(() => undefined);
+    await reopen?.();
   });
 }

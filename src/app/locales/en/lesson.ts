@@ -148,7 +148,9 @@ export const messages = {
   sandbox: 'Your own cluster',
   sandboxAnew: 'Reset the cluster',
   stepReset: 'The step was restarted. Your changes in it were undone.',
-  lessonReset: 'The lesson was restarted with a new cluster, and its progress was cleared.',
+  lessonRestarted: 'The lesson was restarted with a new cluster. Your best result is kept.',
+  lessonReset:
+    'The lesson was restarted with a new cluster, and its progress was cleared. You can still hand in your best result.',
   allReset: 'All lesson progress was cleared. Your own cluster is unchanged.',
   // Handing in, and certificates
   handIn: 'Hand in',

@@ -135,7 +135,8 @@ export const messages: LessonMessages = {
   sandbox: '你自己的集群',
   sandboxAnew: '重置集群',
   stepReset: '这一步已重新开始，其中的操作都已撤销。',
-  lessonReset: '这一课已重新开始：集群是新的，进度也已清除。',
+  lessonRestarted: '这一课已在新集群中重新开始。你的最好成绩仍然保留。',
+  lessonReset: '这一课已重新开始：集群是新的，进度也已清除。你仍然可以提交最好成绩。',
   allReset: '所有课程的进度都已清除，你自己的集群不受影响。',
   handIn: '交作业',
   handInAbout:

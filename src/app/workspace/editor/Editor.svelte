@@ -6,6 +6,7 @@
   import { messages } from '../../learning/lesson/messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { watchDrafts } from '../../session/drafts.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
@@ -252,6 +253,8 @@
     if (name !== '') open(name, files.names.includes(name) ? undefined : '');
     focus();
   }
+
+  $effect(() => watchDrafts(() => void files.load()));
 </script>
 
 <svelte:window onpagehide={files.store} />

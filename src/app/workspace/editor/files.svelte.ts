@@ -4,7 +4,7 @@
  */
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
-import { loadDrafts, saveDraft } from '../../session/store.ts';
+import { loadDrafts, saveDraft } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const FIRST = 'nginx-deployment.yaml';
@@ -24,11 +24,16 @@ export class EditorFiles {
   readonly #bases = new Map<string, string | undefined>();
   /** By file: what the user saved last, and on which replay of the history. */
   readonly #saved = new Map<string, { readonly text: string; readonly resets: number }>();
+  /** The drafts as this tab last read or wrote them in the database. */
+  readonly #stored = new Map<string, string | undefined>();
   readonly #unstored = new Set<string>();
+  /** The drafts that this tab has written or discarded. */
+  readonly #touched = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   get #prefix(): string {
-    return world.lessonId === undefined ? '' : `lesson:${world.lessonId}:`;
+    const owner = world.sessions.isForeign ? 'foreign/' : '';
+    return world.lessonId === undefined ? '' : `lesson:${owner}${world.lessonId}:`;
   }
 
   /** "Show me" plays on its own branch, and leaves the user's drafts alone. */
@@ -70,8 +75,15 @@ export class EditorFiles {
     return this.#drafts.has(this.#prefix + path);
   }
 
+  /** Reads the stored drafts. Another tab changes neither the shown text nor a file edited here. */
   async load(): Promise<void> {
-    this.#drafts = await loadDrafts().catch(() => new Map<string, string>());
+    const found = await loadDrafts().catch(() => new Map<string, string>());
+    const added = [...found].filter(
+      ([key, text]) =>
+        !this.#touched.has(key) && key !== this.#read?.key && text !== this.#drafts.get(key),
+    );
+    for (const [key, text] of added) this.#stored.set(key, text);
+    if (added.length > 0) this.#drafts = new Map([...this.#drafts, ...added]);
   }
 
   /** Lists the editable files on the laptop, and the drafts. */
@@ -149,6 +161,7 @@ export class EditorFiles {
   }
 
   #storeSoon(key: string): void {
+    this.#touched.add(key);
     this.#unstored.add(key);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(this.store, STORE_AFTER_MS);
@@ -156,7 +169,9 @@ export class EditorFiles {
 
   store = (): void => {
     for (const key of this.#unstored) {
-      void saveDraft(key, this.#drafts.get(key)).catch(() => undefined);
+      const text = this.#drafts.get(key);
+      saveDraft(key, text, this.#stored.get(key)).catch(() => this.#unstored.add(key));
+      this.#stored.set(key, text);
     }
     this.#unstored.clear();
   };

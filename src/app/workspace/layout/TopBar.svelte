@@ -126,7 +126,7 @@
         <hr />
         <h3>{i18n.current.earlierSessions}</h3>
         {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
-          <button class="item" onclick={() => void world.sessions.openEarlier(each)}>
+          <button class="item" onclick={() => void world.sessions.openStored(each.tab)}>
             <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
           </button>
         {/each}

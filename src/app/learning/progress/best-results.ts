@@ -1,0 +1,67 @@
+/** Each lesson's best result: the learner's own session that solved the most steps. */
+import { editionOf } from '../../../worker/for-lessons.ts';
+import type { SessionFile } from '../../../worker/protocol.ts';
+import { checkSession, isRefusal } from '../../session/check.ts';
+import { isBestKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
+import { sessionsOfLesson } from '../../session/session-slots.ts';
+import {
+  database,
+  isUncounted,
+  loadSessions,
+  saveCount,
+  type StoredSession,
+} from '../../session/store.ts';
+import { runTask } from '../../state/run-task.ts';
+import { fetchLesson } from '../lesson/fetch-lesson.ts';
+
+export interface BestResult {
+  readonly lesson: string;
+  /** The session that proves it, without other branches. */
+  readonly session: SessionFile;
+  /** The ids of the solved steps; at least one. */
+  readonly reached: readonly string[];
+  /** The lesson's edition when they were solved. */
+  readonly edition: number;
+  /** When its work last changed, in real ms since 1970. */
+  readonly savedAt: number;
+}
+
+const REPLAY_TIMEOUT_MS = 180_000;
+
+/** The replays that this page has started, by the session's key. */
+const replays = new Map<string, Promise<void>>();
+
+/** Returns the best results of all lessons. The first call replays the sessions of earlier releases. */
+export const bestResults = (): Promise<BestResult[]> =>
+  findResults(async () => [...(await loadSessions(LESSON_KEY_PREFIX))]);
+
+export const bestResultOf = async (lessonId: string): Promise<BestResult | undefined> =>
+  (await findResults(() => sessionsOfLesson(lessonId)))[0];
+
+/** Calls `listener` when any tab may have changed a best result. Returns a function that stops this. */
+export const watchBestResults = (listener: () => void): (() => void) =>
+  database.watch('sessions', listener);
+
+async function findResults(load: () => Promise<[string, StoredSession][]>): Promise<BestResult[]> {
+  const found = await load();
+  const uncounted = found.filter(([key, stored]) => isUncounted(key, stored));
+  for (const [key, stored] of uncounted) {
+    // A session that cannot be replayed stays as it is, and the next page tries again.
+    const replay = replays.get(key) ?? countSteps(key, stored).catch(() => undefined);
+    replays.set(key, replay);
+    await replay;
+  }
+  return (uncounted.length > 0 ? await load() : found).flatMap(([key, stored]) => {
+    const { session, reached, edition = 1, workedAt: savedAt } = stored;
+    const lesson = lessonOfKey(key);
+    const isResult = lesson && reached && isBestKey(key) && !isRefusal(checkSession(session));
+    return isResult ? [{ lesson, session, reached, edition, savedAt }] : [];
+  });
+}
+
+async function countSteps(key: string, stored: StoredSession): Promise<void> {
+  const { lesson } = (await fetchLesson(lessonOfKey(key) ?? '')) ?? {};
+  if (lesson === undefined) return;
+  const reached = await runTask('solvedSteps', [stored.session, lesson], REPLAY_TIMEOUT_MS);
+  await saveCount(key, { ...stored, reached, edition: editionOf(lesson) });
+}
