@@ -80,6 +80,13 @@ export class ClusterState {
     return undefined;
   }
 
+  /** Returns the objects of all kinds in a namespace. */
+  inNamespace(namespace: string): ApiObject[] {
+    return [...this.kinds.values()].flatMap((objects) =>
+      [...objects.values()].filter(({ metadata }) => metadata.namespace === namespace),
+    );
+  }
+
   /** Returns a copy that has only the objects of some kinds. */
   copyOf(kinds: RegExp): ClusterState {
     const copy = new ClusterState();

@@ -6,6 +6,7 @@ import {
   goalExpressions,
   stepExpressions,
 } from '../goals/expressions.ts';
+import { callsIn } from '../goals/functions/index.ts';
 import type { Expression, Lesson } from '../lesson.ts';
 import {
   type LessonSource,
@@ -32,9 +33,8 @@ const typed = [
 const requests = ['requests', 'no step has started yet'] as const;
 const answer = ['answer', 'only a goal with an answer field can use it'] as const;
 
-/** Matches `clusters["NAME"]`, `clusters.NAME`, and the fifth argument of `can`. */
-const clusterUse =
-  /(?:(?<![.\w])|\bstart\.)clusters(?:\[["']([^"']*)["']\]|\.(\w+)\b(?!\())|\bcan\((?:[^(),]*,){4}\s*["']([^"']*)["']\s*\)/g;
+/** Matches `clusters["NAME"]` and `clusters.NAME`. */
+const clusterUse = /(?:(?<![.\w])|\bstart\.)clusters(?:\[["']([^"']*)["']\]|\.(\w+)\b(?!\())/g;
 
 /** The proofs are optional, since a task of an exam has its own. */
 type CheckedSource = Pick<LessonSource, 'lesson' | 'places'> &
@@ -174,6 +174,10 @@ class ExpressionChecker {
       this.checkMachine(place, machine);
     }
     if (!this.names.includes('clusters')) this.checkClustersIn(place, expression);
+    for (const { callee, args } of callsIn(expression)) {
+      const cluster = args[callee.clusterArgument ?? -1];
+      if (cluster?.op === 'value') this.checkCluster(place, String(cluster.args));
+    }
     this.checkLiterals(place, expression);
   }
 

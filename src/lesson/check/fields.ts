@@ -7,6 +7,7 @@ import { CelScope } from '../../api/cel/index.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
 import { addLessonFunctions } from '../goals/functions/index.ts';
+import { noMount } from '../goals/functions/pod-spec.ts';
 import type { Expression, Lesson } from '../lesson.ts';
 import { emptyPage, emptyWrite } from '../goals/step-history.ts';
 import { buildValue } from '../goals/build-value.ts';
@@ -46,7 +47,9 @@ export class FieldChecker {
 
   /** Returns an error message if an expression uses an unknown field. */
   problemOf(expression: Expression): string | undefined {
-    const { problem = '' } = this.scope.compile(expression);
+    // `byName` returns `dyn`, and an index keeps the item's type. Only `dyn` compares with null.
+    const typed = expression.replaceAll(/\.byName\([^()]*\)(?!\s*[=!]=)/g, '[0]');
+    const { problem = '' } = this.scope.compile(typed);
     const field = /undefined field '(.*)'/.exec(problem)?.[1];
     if (field === undefined) return undefined;
     return `unknown field "${field}"${suggestName(field, this.known)}`;
@@ -82,8 +85,12 @@ function scopeOf(
     all['now'] = 'int';
     all['typed'] = 'list<string>';
     all['answer'] = 'dyn';
+    const mount = types.like('Mount', noMount);
+    addLessonFunctions(environment, undefined, (name) =>
+      name === 'Mount' ? mount : name === 'WatchedContainer' ? name : types.typeInPod(name),
+    );
     return all;
-  }, addLessonFunctions);
+  });
 }
 
 /** Registers API schemas as CEL types. Scalars are `dyn`; they are checked elsewhere. */
@@ -104,6 +111,12 @@ class CelTypeRegistry {
     return resourceTypes[variable]?.startsWith('map') === true
       ? `map<string, ${type}>`
       : `list<${type}>`;
+  }
+
+  /** Returns the type of a Pod, or of a definition in it, such as `Container`. */
+  typeInPod(definition: string): string {
+    this.typeOfVariable('pods');
+    return [...this.types.keys()].find((name) => name.split('_').at(-1) === definition) ?? 'dyn';
   }
 
   /** Returns a type with the fields of an example. An example without fields is `dyn`. */

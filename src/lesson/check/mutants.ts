@@ -5,7 +5,7 @@
 import type { PlacedAction, LessonSource, SourceLocation } from '../read/index.ts';
 import { compileLesson } from '../goals/compiled.ts';
 import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
-import { machineKind } from '../goals/scope.ts';
+import { machineKind } from '../goals/pseudo-kinds.ts';
 import { formatAction, type Attempt } from './attempts.ts';
 
 export interface Mutant {

@@ -1,7 +1,9 @@
 /** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
+import { requiresVariables, variableKinds } from './container-variables.ts';
 import type { AnswerRule, Goal, PartialObject, Traffic } from '../lesson.ts';
-import { callKind, type CompiledExpression, type LessonScope, lineKind } from './scope.ts';
+import { callKind, lineKind } from './pseudo-kinds.ts';
+import type { CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledGoal {
   readonly id: string;
@@ -58,7 +60,8 @@ function compileTest(scope: LessonScope, goal: Goal): GoalTest {
 
 function kindsOf(test: GoalTest): Iterable<string> {
   if ('expr' in test) return test.expr.kinds;
-  if ('part' in test) return [test.part.kind];
+  if ('part' in test)
+    return [test.part.kind, ...(requiresVariables(test.part) ? variableKinds : [])];
   // The target's addresses decide which calls count.
   return test.type === 'traffic' ? [callKind, test.traffic.to.kind] : [lineKind];
 }

@@ -4,14 +4,8 @@ import { clusterNamesOf, worldByName } from '../../world/definition.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from '../lesson.ts';
-import {
-  callKind,
-  containerKind,
-  type CompiledExpression,
-  LessonScope,
-  lineKind,
-  machineKind,
-} from './scope.ts';
+import { callKind, containerKind, lineKind, machineKind } from './pseudo-kinds.ts';
+import { type CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledLesson {
   readonly lesson: Lesson;

@@ -1,9 +1,8 @@
 /** Explains why an expression has the wrong value, by finding the first subexpression at fault. */
 import type { UnmetReason } from '../lesson.ts';
 import type { CompiledExpression, LookUp } from './scope.ts';
+import { explainCall } from './functions/index.ts';
 import { noValue, formatValue } from './format-value.ts';
-
-type Untrue = UnmetReason & { readonly is: 'untrue' };
 
 /** The negation of each comparison operator. */
 const opposite: Readonly<Record<string, string>> = {
@@ -25,7 +24,19 @@ export function explain(
   wanted: boolean,
   lookUp: LookUp,
   names: readonly string[],
-): Untrue {
+): UnmetReason {
+  const callee = expr.call?.callee;
+  const mismatch =
+    wanted &&
+    callee?.explain &&
+    explainCall(
+      callee,
+      expr.callArguments().map(({ value }) => value(lookUp)),
+    );
+  if (mismatch) {
+    const { actual, want } = mismatch;
+    return { is: 'different', ...mismatch, actual: formatValue(actual), want: formatValue(want) };
+  }
   const split = expr.split();
   const [left, right] = split?.sides ?? [];
   if (split !== undefined && left !== undefined) {
@@ -47,6 +58,13 @@ export function explain(
     if (right !== undefined && operator in opposite) {
       const relation = wanted ? operator : opposite[operator];
       const want = formatValue(right.value(lookUp));
+      const changes =
+        relation === '==' &&
+        want === noValue &&
+        left.call?.callee.listsChanges &&
+        left.value(lookUp);
+      if (Array.isArray(changes))
+        return { is: 'changed', actual: formatValue(changes, Infinity), want };
       return {
         ...partOf(expr, lookUp, names),
         actual: formatValue(left.value(lookUp)),

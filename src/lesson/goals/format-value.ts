@@ -2,22 +2,23 @@
 
 /** The placeholder for a missing value. */
 export const noValue = '–';
-/** Longer strings are truncated. */
-const maxLength = 60;
 /** Longer lists are truncated. */
 const maxItems = 3;
 
-export function formatValue(value: unknown): string {
+/** @param maxLength the length at which a string is truncated. */
+export function formatValue(value: unknown, maxLength = 60): string {
   if (value === undefined || value === null || value === '') return noValue;
   if (typeof value !== 'object')
-    return truncate(String(value as string | number | bigint | boolean));
+    return truncate(String(value as string | number | bigint | boolean), maxLength);
   if (value instanceof Date) return value.toISOString();
   if (Array.isArray(value)) {
-    const items = (value as readonly unknown[]).slice(0, maxItems).map(formatValue);
+    const items = (value as readonly unknown[])
+      .slice(0, maxItems)
+      .map((item) => formatValue(item, maxLength));
     if (value.length > maxItems) items.push('…');
     return items.length === 0 ? noValue : items.join(', ');
   }
-  return nameOf(value) ?? truncate(formatMap(value));
+  return nameOf(value) ?? truncate(formatMap(value), maxLength);
 }
 
 /** Returns the name of an API object. */
@@ -30,5 +31,5 @@ const formatMap = (map: object): string =>
     .map(([key, value]) => `${key}=${typeof value === 'object' ? '…' : String(value)}`)
     .join(', ') || noValue;
 
-const truncate = (text: string): string =>
+const truncate = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;

@@ -1,9 +1,18 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
+import { serialize } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
-import { addLessonFunctions, kindsOfCallsIn } from './functions/index.ts';
+import { addLessonFunctions, callsIn, type FunctionCall } from './functions/index.ts';
 import type { FunctionContext } from './functions/lesson-function.ts';
 import { shortenComparedImages } from './image-names.ts';
 import type { Expression } from '../lesson.ts';
+import {
+  callKind,
+  clockKind,
+  containerKind,
+  historyKind,
+  lineKind,
+  machineKind,
+} from './pseudo-kinds.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
 
 /** Variables other than the cluster's objects and the lesson's names. */
@@ -42,6 +51,10 @@ export interface CompiledExpression {
   readonly variables: readonly string[];
   /** The kinds whose changes can affect its value. */
   readonly kinds: ReadonlySet<string>;
+  /** The call of a lesson function, if that is the whole expression. */
+  readonly call: FunctionCall | undefined;
+  /** Returns the arguments of `call`. */
+  readonly callArguments: () => readonly CompiledExpression[];
   /** Evaluates it. Returns undefined on an error, such as a missing key or a null. */
   readonly value: (lookUp: LookUp) => unknown;
   /**
@@ -51,16 +64,6 @@ export interface CompiledExpression {
     | { readonly operator: string; readonly sides: readonly CompiledExpression[] }
     | undefined;
 }
-
-/** Pseudo-kinds for what changes outside the API: machines, typed lines, time and containers. */
-export const machineKind = 'machine';
-export const lineKind = 'line';
-export const clockKind = 'clock';
-export const containerKind = 'container';
-/** The pseudo-kind for a finished request; see `in-flight-requests.ts`. */
-export const callKind = 'call';
-/** The pseudo-kind for `pages` and `writes`. */
-export const historyKind = 'history';
 
 /** Returns the paths in `files["PATH"]` and `"PATH" in x.files`. Only these files are watched. */
 export const pathsIn = (expression: Expression): string[] =>
@@ -119,8 +122,11 @@ export class LessonScope {
     const { program, problem } = this.cel.compile(shortenComparedImages(expression));
     if (program === undefined) throw new Error(problem);
     const variables = this.known.filter((name) => program.uses(name));
+    const calls = callsIn(expression);
+    if (calls.some(({ callee }) => callee.usesStart) && !variables.includes('start'))
+      variables.push('start');
     const kinds = new Set(variables.flatMap((name) => this.kindsOf(name)));
-    for (const kind of kindsOfCallsIn(expression)) kinds.add(kind);
+    for (const kind of calls.flatMap(({ callee }) => callee.kinds ?? [])) kinds.add(kind);
     if (variables.includes('clusters'))
       for (const kind of kindsNamedIn(expression)) kinds.add(kind);
     for (const kind of customKindsIn(expression)) {
@@ -129,8 +135,11 @@ export class LessonScope {
     }
     for (const kind of kinds) this.kinds.add(kind);
     for (const path of pathsIn(expression)) this.paths.add(path);
+    const call = calls.find(({ isWhole }) => isWhole);
     return {
       expression,
+      call,
+      callArguments: once(() => call?.args.map((each) => this.compile(serialize(each))) ?? []),
       type: program.type,
       variables,
       kinds,

@@ -20,6 +20,18 @@ const goals: Goal[] = [
   { id: 'name', cel: 'copy.spec.replicas == 2' },
   { id: 'can-by-default', cel: 'can("jane", "list", "pods", "default")' },
   { id: 'can-in-member2', cel: 'can("jane", "list", "pods", "default", "member2")' },
+  { id: 'pods-by-default', cel: 'size(podsOf(deploy["web"])) == 2' },
+  {
+    id: 'pods',
+    cel: 'isReady(copy, 2) && size(podsOf(copy)) == 2 && size(startPodsOf(copy)) == 1',
+  },
+  {
+    id: 'containers',
+    cel: 'runningContainersOf(copy).map(c, c.cluster) == ["member2", "member2"]',
+  },
+  { id: 'changes', cel: 'changes(start.copy) == ["Deployment/web spec.replicas"]' },
+  { id: 'changes-by-default', cel: 'changesIn("default") != []' },
+  { id: 'changes-in-member2', cel: 'size(changesIn("default", [], "member2")) == 1' },
   { id: 'served-by-default', traffic: served },
   { id: 'served-in-member2', cluster: 'member2', traffic: served },
   { id: 'request', cel: 'requests.exists(r, r.cluster == "member2" && r.service == "web")' },

@@ -5,7 +5,7 @@
 import { toCel } from '../../api/cel/index.ts';
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
 import { type Schema, fieldsOf, schemaOf } from '../../api/schema.ts';
 import { shortenImage, shortenImages } from './image-names.ts';
 
@@ -13,6 +13,7 @@ type Value = unknown;
 
 /** A cache of converted objects. Objects are immutable. */
 const converted = new WeakMap<object, Value>();
+const originals = new WeakMap<object, ApiObject>();
 
 /** Returns an API object as a CEL value. */
 export function toCelObject(object: ApiObject): Value {
@@ -21,7 +22,14 @@ export function toCelObject(object: ApiObject): Value {
   const name = kindByGvk(object.apiVersion, object.kind)?.schema;
   const value = read(name ? schemaOf(name) : undefined, object as unknown as Json);
   converted.set(object, value);
+  originals.set(value as object, object);
   return value;
+}
+
+/** Reverses `toCelObject`. Returns a document of `fromYaml` as it is, and throws for other values. */
+export function toApiObject(value: Value): ApiObject {
+  if (!isObject(value) || !isObject(value['metadata'])) throw new Error('not an API object');
+  return originals.get(value) ?? (value as unknown as ApiObject);
 }
 
 function read(schema: Schema | undefined, value: Json): Value {

@@ -13,7 +13,8 @@ import {
   resourceValue,
   resourcesOf,
 } from './resources.ts';
-import { type LookUp, machineKind, functionContextKey } from './scope.ts';
+import { machineKind } from './pseudo-kinds.ts';
+import { type LookUp, functionContextKey } from './scope.ts';
 import { StepHistory } from './step-history.ts';
 import { toCelObject } from './values.ts';
 
@@ -56,7 +57,7 @@ export class Variables {
   readonly lookUp: LookUp = (name) => {
     if (name === 'typed') return this.typed;
     if (this.named.has(name)) return this.named.get(name);
-    if (name === functionContextKey) return this.functionContext;
+    if (name === functionContextKey) return this.functionContext(this.cluster);
     if (name === 'files') return this.laptopFiles();
     if (name === 'containers') return this.containers();
     if (name === 'dockerContainers') return this.dockerContainers();
@@ -89,7 +90,11 @@ export class Variables {
     this.typed = [];
     this.builds = [];
     this.history = new StepHistory();
-    return (name) => (name === 'start' ? start : this.lookUp(name));
+    const context = this.functionContext(copy);
+    return (name) => {
+      if (name === functionContextKey) return context;
+      return name === 'start' ? start : this.lookUp(name);
+    };
   }
 
   type(line: string): void {
@@ -153,25 +158,35 @@ export class Variables {
     );
   }
 
-  private readonly functionContext: FunctionContext = {
-    cluster: (name = this.clusters[0]) =>
-      name === undefined || this.clusters.includes(name)
-        ? this.cluster.forCluster(name)
-        : new ClusterState(),
-  };
+  private functionContext(start: ClusterState): FunctionContext {
+    const { cluster, clusters } = this;
+    const select = (state: ClusterState, name = clusters[0]): ClusterState =>
+      name === undefined || clusters.includes(name) ? state.forCluster(name) : new ClusterState();
+    return {
+      cluster: (name) => select(cluster, name),
+      start: (name) => select(start, name),
+      clusterOf: ({ kind, metadata }) =>
+        clusters.find((name) =>
+          [cluster, start].some((state) => state.forCluster(name).of(kind).has(metadata.uid)),
+        ),
+      containersOf: ({ metadata }) => this.containers(metadata.uid),
+    };
+  }
 
   private laptopFiles(): Values {
     return this.watched.get('laptop')?.files ?? {};
   }
 
-  private containers(): Values[] {
+  private containers(podUid?: string): Values[] {
     const machines = [...this.watched.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
     return machines.flatMap(({ name: node, containers }) =>
-      containers.map(({ uid, ...container }) => {
-        const pod = this.cluster.objects.get(uid);
-        const cluster = (pod && this.cluster.clusterOf(pod)) ?? '';
-        return { ...container, node, cluster, labels: pod?.metadata.labels ?? {} };
-      }),
+      containers
+        .filter(({ uid }) => podUid === undefined || uid === podUid)
+        .map(({ uid, ...container }) => {
+          const pod = this.cluster.objects.get(uid);
+          const cluster = (pod && this.cluster.clusterOf(pod)) ?? '';
+          return { ...container, node, cluster, labels: pod?.metadata.labels ?? {} };
+        }),
     );
   }
 

@@ -4,6 +4,7 @@ import { explainCommandRule } from '../goals/command-goal.ts';
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
 import { explain } from '../goals/explain.ts';
 import type { GoalView, PartialObject, UnmetReason } from '../lesson.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { matches, findClosest } from '../goals/match.ts';
 import { objectsIn, type ObjectsOf } from '../goals/resources.ts';
 import type { CompiledExpression, LookUp } from '../goals/scope.ts';
@@ -17,6 +18,8 @@ export class GoalProgress {
   private readonly context: GoalContext;
   /** The objects of the goal's cluster. */
   private readonly objectsOf: ObjectsOf;
+  /** The goal's cluster, if it compares paths, schedules and variables by meaning. */
+  private readonly meaningIn: ClusterState | undefined;
   private readonly count: TrafficCount | undefined;
   /** The time since which the goal has been met; undefined while it is not. */
   private metAt: Ms | undefined;
@@ -33,6 +36,8 @@ export class GoalProgress {
     this.context = context;
     const cluster = goal.cluster ?? context.defaultCluster;
     this.objectsOf = objectsIn(context.state.forCluster(cluster));
+    if (goal.test.type === 'assert' && !context.isLegacy)
+      this.meaningIn = context.state.forCluster(cluster);
     if (goal.test.type === 'traffic') this.count = new TrafficCount(goal.test.traffic, cluster);
   }
 
@@ -128,7 +133,7 @@ export class GoalProgress {
     if (broken !== undefined) return broken.why;
     switch (test.type) {
       case 'assert':
-        return explainMismatch(test.part, this.objectsOf);
+        return explainMismatch(test.part, this.objectsOf, this.meaningIn);
       case 'error': {
         const { kind, metadata } = this.findMatch(test.part) ?? { kind: test.part.kind };
         const name = metadata?.name ?? noValue;
@@ -174,7 +179,8 @@ export class GoalProgress {
   }
 
   private findMatch(part: PartialObject) {
-    for (const object of this.objectsOf(part.kind)) if (matches(part, object)) return object;
+    for (const object of this.objectsOf(part.kind))
+      if (matches(part, object, this.meaningIn)) return object;
     return undefined;
   }
 }
@@ -182,9 +188,13 @@ export class GoalProgress {
 const percent = (share: number): string => `${Math.round(share * 1000) / 10}%`;
 
 /** Explains how the closest object differs from the expected one. */
-function explainMismatch(part: PartialObject, objectsOf: ObjectsOf): UnmetReason {
+function explainMismatch(
+  part: PartialObject,
+  objectsOf: ObjectsOf,
+  cluster?: ClusterState,
+): UnmetReason {
   const { kind } = part;
-  const nearest = findClosest(part, objectsOf(kind));
+  const nearest = findClosest(part, objectsOf(kind), cluster);
   const [first] = nearest?.differences ?? [];
   if (nearest === undefined || first === undefined) {
     const { name } = (part['metadata'] ?? {}) as { readonly name?: string };

@@ -90,6 +90,8 @@ export type UnmetReason = { readonly actual: string; readonly want: string } & (
       readonly expression: string;
       readonly values: Readonly<Record<string, string>>;
     }
+  /** `actual` lists the fields and objects that had to stay as they were. */
+  | { readonly is: 'changed' }
   /** The number of finished requests, and how many of them failed. */
   | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
   /** A required command was not used, a forbidden one was, or there were too many. */

@@ -16,14 +16,15 @@ import { namesIn, withNames } from '../read/names.ts';
 import { RequestLog } from '../goals/requests.ts';
 import { objectsIn } from '../goals/resources.ts';
 import {
+  anyObjectKind,
   callKind,
   clockKind,
   containerKind,
   historyKind,
   lineKind,
-  type LookUp,
   machineKind,
-} from '../goals/scope.ts';
+} from '../goals/pseudo-kinds.ts';
+import type { LookUp } from '../goals/scope.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from '../goals/used-commands.ts';
 import { Variables } from '../goals/variables.ts';
@@ -119,6 +120,8 @@ export class Progress {
       : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
+    if (record?.type === 'write' && !['Event', 'Lease'].includes(record.object.kind))
+      this.change(entry.at, anyObjectKind);
     // The objects of an erased machine disappear without writes.
     if (record?.type === 'power' && record.isErased)
       for (const each of this.compiled.kinds) this.change(entry.at, each);

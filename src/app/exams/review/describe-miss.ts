@@ -45,6 +45,8 @@ export function describeMiss({ test }: TaskGoal, score: GoalScore, words: GoalMe
           words.notSet,
         ),
       };
+    case 'changed':
+      return { found: value(words.changedOrDeleted, why.actual, words.nothing) };
     case 'untrue':
       return {
         ...(finding ? describeFinding(finding, words) : describeUntrue(why, test.state, words)),

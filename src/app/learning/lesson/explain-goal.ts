@@ -31,6 +31,8 @@ function sentence(why: UnmetReason, words: LessonMessages, isPast: boolean): str
       );
     case 'present':
       return words.whyPresent(`${why.kind} ${why.name}`);
+    case 'changed':
+      return words.whyChanged(actual);
     case 'untrue':
       // True and false describe the expression, not the cluster, so they would not help.
       return /^(!= )?(true|false|–)$/.test(want) || actual === '–'

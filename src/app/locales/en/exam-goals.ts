@@ -14,6 +14,7 @@ export const messages = {
   blockedBy: 'This is met, but earns nothing without:',
   unstable: 'It was true only for moments, or became true too late.',
   notTrue: 'This was not the case.',
+  changedOrDeleted: 'Changed or deleted: ',
   notAlways: 'This had to be true during the whole task, and at one moment it was not.',
   // Objects, files and fields
   missing: (kind: string, name: string | undefined) =>

@@ -76,6 +76,7 @@ export const messages = {
   whyDifferent: (what: string, field: string, actual: string, want: string) =>
     `${what}: ${field} is ${actual}, not ${want}.`,
   whyPresent: (what: string) => `${what} still exists.`,
+  whyChanged: (what: string) => `Changed or deleted: ${what}.`,
   whyUntrue: (actual: string, want: string) => `Now: ${actual}. Expected: ${want}.`,
   whyBroken: (actual: string, want: string) => `It was ${actual}. Expected: ${want}.`,
   whyNoTraffic: 'No request has been sent yet.',

@@ -13,6 +13,7 @@ export const messages: typeof english = {
   blockedBy: '这一项已达成，但还要满足下面这一项才能得分：',
   unstable: '这个状态只短暂成立过，或者成立得太晚。',
   notTrue: '实际情况并非如此。',
+  changedOrDeleted: '已被修改或删除：',
   notAlways: '这一项要求在做题过程中始终成立，但它曾在某一刻不成立。',
   missing: (kind, name) =>
     name === undefined ? `没有任何 ${kind}。` : `没有名为 \`${name}\` 的 ${kind}。`,

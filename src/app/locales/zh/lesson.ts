@@ -70,6 +70,7 @@ export const messages: LessonMessages = {
   whyMissing: (what) => `还没有 ${what}。`,
   whyDifferent: (what, field, actual, want) => `${what}：${field} 是 ${actual}，应为 ${want}。`,
   whyPresent: (what) => `${what} 仍然存在。`,
+  whyChanged: (what) => `已被修改或删除：${what}。`,
   whyUntrue: (actual, want) => `当前：${actual}；期望：${want}。`,
   whyBroken: (actual, want) => `当时：${actual}；期望：${want}。`,
   whyNoTraffic: '还没有发出任何请求。',

@@ -3,6 +3,7 @@
  * of the condition, and inside `all` the first that fails it.
  */
 import { type ASTNode, parse, serialize } from '@marcbachmann/cel-js';
+import { explainCall, findFunction } from '../../goals/functions/index.ts';
 import type { Finding, Relation, Subject } from './finding.ts';
 import {
   conjunctsOf,
@@ -84,11 +85,41 @@ class Examiner {
     const [first] = args;
     if (name === 'has' && first)
       return this.describe(first, 'set', isWanted, { actual: this.valueOf(first), want: '' });
-    if (name !== 'can') return undefined;
+    if (name !== 'can') return this.findInFunction(name, args, isWanted);
     const [user = '', verb = '', resource = '', namespace = ''] = args.map((each) =>
       printValue(this.valueOf(each)),
     );
     return { is: 'permission', user, verb, resource, namespace, isWanted };
+  }
+
+  private findInFunction(name: string, args: ASTNode[], wanted: boolean): Finding | undefined {
+    const values = args.map((each) => this.valueOf(each));
+    const mismatch = explainCall(findFunction(name), values);
+    if (mismatch) {
+      const { actual, want, ...subject } = mismatch;
+      return {
+        is: 'value',
+        subject,
+        relation: '==',
+        isNegated: false,
+        want: printValue(want),
+        actual: printValue(actual),
+      };
+    }
+    const [first, second] = args;
+    if (first === undefined) return undefined;
+    if (name === 'tolerates') {
+      const actual = this.evaluate(`podSpecOf(${serialize(first)}).tolerations`);
+      return this.describe(first, 'contains', wanted, { actual, want: values[1] }, ['tolerations']);
+    }
+    if (name === 'selects' && second) {
+      const actual = this.evaluate(`${serialize(second)}.metadata.labels`);
+      return this.describe(second, 'contains', wanted, { actual, want: values[0] }, [
+        'metadata.labels',
+      ]);
+    }
+    const source = sourceOf(first, this.sources);
+    return source?.exists !== undefined && !values[0] ? this.absent(source) : undefined;
   }
 
   private findInMethod(
@@ -167,9 +198,9 @@ class Examiner {
   }
 }
 
-/** A quantity is shown as it was written. */
+/** A quantity or a schedule is shown as it was written. */
 const shown = (node: ASTNode): ASTNode =>
-  (node.op === 'call' && node.args[0] === 'quantity' && node.args[1][0]) || node;
+  (node.op === 'call' && ['quantity', 'cron'].includes(node.args[0]) && node.args[1][0]) || node;
 
 const subjectOf = ({ exists: _exists, isAtStart: _isAtStart, ...subject }: Source): Subject =>
   subject;

@@ -13,6 +13,21 @@ export interface Source extends Subject {
 /** The sources of the variables of the enclosing macros. */
 export type Sources = ReadonlyMap<string, Source | undefined>;
 
+/** The part of its first argument that each function returns. */
+const partsOfObjects: Readonly<Record<string, string>> = {
+  podsOf: 'pods',
+  startPodsOf: 'pods',
+  podsSelectedBy: 'pods',
+  runningContainersOf: 'pods[].containers',
+  containerOf: 'containers',
+  envOf: 'env',
+  envSourcesOf: 'env',
+  commandOf: 'command',
+  mountAt: 'volumeMounts',
+  securityContextOf: 'securityContext',
+  portOf: 'port',
+};
+
 /** Returns undefined for a literal, and for a value that is computed from several sources. */
 export function sourceOf(node: ASTNode, sources: Sources): Source | undefined {
   switch (node.op) {
@@ -28,8 +43,13 @@ export function sourceOf(node: ASTNode, sources: Sources): Source | undefined {
     case '[]':
       return indexed(node, node.args, sources);
     case 'call': {
-      const [name, [first]] = node.args;
+      const [name, [first, ...rest]] = node.args;
       const source = first && sourceOf(first, sources);
+      const part = partsOfObjects[name];
+      if (source && part !== undefined) {
+        const keys = rest.map((each) => (each.op === 'value' ? `[${String(each.args)}]` : ''));
+        return withField(source, part + keys.join(''));
+      }
       return source && name === 'size' ? { ...source, isCount: true } : source;
     }
     case 'rcall':
@@ -74,6 +94,11 @@ function called(
 ): Source | undefined {
   const source = sourceOf(receiver, sources);
   if (source && method === 'size') return { ...source, isCount: true };
+  const key = body ?? item;
+  if (source && method === 'byName' && key?.op === 'value' && typeof key.args === 'string') {
+    if (source.field !== undefined) return { ...source, field: `${source.field}[${key.args}]` };
+    return { ...source, name: key.args, exists: `${serialize(node)} != null` };
+  }
   if (source === undefined || item?.op !== 'id' || body === undefined) return source;
   if (method === 'map')
     return sourceOf(body, new Map(sources).set(item.args, itemOf(source))) ?? source;

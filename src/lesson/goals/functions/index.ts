@@ -1,27 +1,79 @@
 /** The functions that lesson expressions can use in addition to those of Kubernetes' CEL. */
-import type { Environment } from '@marcbachmann/cel-js';
-import type { FunctionContext, LessonFunction } from './lesson-function.ts';
+import { type ASTNode, Environment } from '@marcbachmann/cel-js';
+import { changeFunctions } from './changes.ts';
+import type { FieldMismatch, FunctionContext, LessonFunction } from './lesson-function.ts';
+import { objectFunctions } from './objects.ts';
 import { permissionFunctions } from './permissions.ts';
+import { podSpecFunctions } from './pod-spec.ts';
+import { readinessFunctions } from './readiness.ts';
 import { textFunctions } from './text.ts';
 
-const lessonFunctions: readonly LessonFunction[] = [...permissionFunctions, ...textFunctions];
+const lessonFunctions: readonly LessonFunction[] = [
+  ...changeFunctions,
+  ...objectFunctions,
+  ...permissionFunctions,
+  ...podSpecFunctions,
+  ...readinessFunctions,
+  ...textFunctions,
+];
 
-/** @param contextOf returns the context of the expression being evaluated. */
+/**
+ * @param contextOf returns the context of the expression being evaluated.
+ * @param typeOf returns the CEL type for a name such as `$Pod` in a signature.
+ */
 export function addLessonFunctions(
   environment: Environment,
   contextOf?: () => FunctionContext,
+  typeOf: (name: string) => string = () => 'dyn',
 ): void {
-  for (const { name, signatures, call } of lessonFunctions) {
+  for (const { name, receiver, signatures, call } of lessonFunctions) {
     for (const signature of signatures) {
-      environment.registerFunction(name + signature, (...args: unknown[]) =>
-        call(contextOf?.() as FunctionContext, ...(args as never[])),
+      const typed = name + signature.replaceAll(/\$(\w+)/g, (_, type: string) => typeOf(type));
+      environment.registerFunction(
+        receiver ? `${receiver}.${typed}` : typed,
+        (...args: unknown[]) => call(contextOf?.() as FunctionContext, ...(args as never[])),
       );
     }
   }
 }
 
-/** Returns the kinds that the functions in an expression read. */
-export const kindsOfCallsIn = (expression: string): string[] =>
-  [...expression.matchAll(/(\w+)\(/g)].flatMap(
-    ([, called]) => lessonFunctions.find(({ name }) => name === called)?.kinds ?? [],
-  );
+export const findFunction = (called: string): LessonFunction | undefined =>
+  lessonFunctions.find(({ name }) => name === called);
+
+const parser = new Environment({ enableOptionalTypes: true });
+
+export interface FunctionCall {
+  readonly callee: LessonFunction;
+  readonly args: readonly ASTNode[];
+  /** Whether the call is the whole expression. */
+  readonly isWhole: boolean;
+}
+
+/** Returns the calls of lesson functions in a valid expression, without those of methods. */
+export function callsIn(expression: string): FunctionCall[] {
+  if (!lessonFunctions.some(({ name }) => expression.includes(name))) return [];
+  const { ast } = parser.parse(expression);
+  const visit = (value: unknown): FunctionCall[] => {
+    if (Array.isArray(value)) return value.flatMap(visit);
+    if (typeof value !== 'object' || value === null) return [];
+    const node = value as ASTNode;
+    const inner = visit(node.args);
+    if (node.op !== 'call') return inner;
+    const callee = findFunction(node.args[0]);
+    return callee ? [{ callee, args: node.args[1], isWhole: node === ast }, ...inner] : inner;
+  };
+  return visit(ast);
+}
+
+/** Returns the field because of which a call is false, if its function can name one. */
+export function explainCall(
+  callee: LessonFunction | undefined,
+  args: readonly unknown[],
+): FieldMismatch | undefined {
+  try {
+    return callee?.explain?.(...(args as never[]));
+  } catch {
+    // An argument is missing or has the wrong type, so the call itself has failed too.
+    return undefined;
+  }
+}

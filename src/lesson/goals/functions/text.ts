@@ -2,6 +2,7 @@
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { toCel } from '../../../api/cel/index.ts';
 import { shortenImages } from '../image-names.ts';
+import { cleanPath, normalizeCron } from '../meaning.ts';
 import type { LessonFunction } from './lesson-function.ts';
 import type { Json } from '../../../lib/json.ts';
 import { readYaml, YamlError } from '../../../lib/yaml/index.ts';
@@ -18,6 +19,35 @@ function yamlDocuments(text: string): Json[] {
 }
 
 export const textFunctions: readonly LessonFunction[] = [
+  {
+    name: 'cleanPath',
+    signatures: ['(string): string'],
+    call: (_, path: string) => cleanPath(path),
+  },
+  {
+    name: 'cron',
+    signatures: ['(string): string'],
+    call: (_, text: string) => normalizeCron(text),
+  },
+  {
+    name: 'lines',
+    signatures: ['(string): list<string>'],
+    call: (_, text: string) =>
+      text
+        .split('\n')
+        .map((line) => line.trim())
+        .filter(Boolean),
+  },
+  {
+    name: 'words',
+    signatures: ['(string): list<string>'],
+    call: (_, text: string) => text.split(/[\s,]+/).filter(Boolean),
+  },
+  {
+    name: 'sorted',
+    signatures: ['(list): list<dyn>'],
+    call: (_, items: readonly string[]) => items.toSorted((a, b) => (a < b ? -1 : Number(a > b))),
+  },
   {
     name: 'fromYaml',
     signatures: ['(string): list<dyn>'],

@@ -1,0 +1,13 @@
+/** The changes that an expression can depend on, besides those to one kind of object. */
+
+/** Pseudo-kinds for what changes outside the API: machines, typed lines, time and containers. */
+export const machineKind = 'machine';
+export const lineKind = 'line';
+export const clockKind = 'clock';
+export const containerKind = 'container';
+/** The pseudo-kind for a finished request; see `in-flight-requests.ts`. */
+export const callKind = 'call';
+/** The pseudo-kind for `pages` and `writes`. */
+export const historyKind = 'history';
+/** The pseudo-kind for a write to any object but an Event or a Lease. */
+export const anyObjectKind = 'object';
