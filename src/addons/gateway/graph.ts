@@ -82,6 +82,14 @@ export function buildGraph(
   return { classes: new Map(classes), gateways, routes };
 }
 
+/** Builds the graph that a class's controller would, from lists of a cluster's objects. */
+export function graphOfClass(list: ClusterObjects['list'], className: string): Graph {
+  const get = <T extends ApiObject>(kind: string, key: string): T | undefined =>
+    list<T>(kind).find((one) => keyOf(one) === key);
+  const controllerName = get<GatewayClass>('GatewayClass', className)?.spec.controllerName ?? '';
+  return buildGraph({ list, get }, { className, controllerName });
+}
+
 function classConditions(cluster: ClusterObjects, source: GatewayClass, isOwn: boolean) {
   if (!isOwn) {
     const message = 'The resource is ignored due to a conflicting GatewayClass resource';

@@ -28,7 +28,7 @@ const allowedBit = 0x20000;
 const allow: IptablesRule['target'] = { type: 'MARK', bits: allowedBit, mask: allowedBit };
 const mark = { value: allowedBit, mask: allowedBit };
 
-type Side = 'Ingress' | 'Egress';
+export type Side = 'Ingress' | 'Egress';
 
 const ipOf = ({ status }: Pod): string | undefined => status?.podIP;
 const hasNetwork = (pod: Pod): boolean =>
@@ -91,19 +91,27 @@ export function buildPolicyChains(
   return chains.set(rootChain, first);
 }
 
+interface PolicyRule {
+  readonly peers: readonly NetworkPolicyPeer[];
+  readonly ports: readonly NetworkPolicyPort[];
+}
+
+/** Returns a policy's rules for one direction. An empty list of peers or ports allows all. */
+export const rulesOf = ({ spec }: NetworkPolicy, side: Side): PolicyRule[] =>
+  side === 'Ingress'
+    ? (spec.ingress ?? []).map(({ from = [], ports = [] }) => ({ peers: from, ports }))
+    : (spec.egress ?? []).map(({ to = [], ports = [] }) => ({ peers: to, ports }));
+
 function allowRules(
   cluster: PolicySources,
-  { metadata, spec }: NetworkPolicy,
+  policy: NetworkPolicy,
   side: Side,
   pod: Pod,
   chains: Map<string, readonly IptablesRule[]>,
 ): IptablesRule[] {
-  const rules =
-    side === 'Ingress'
-      ? (spec.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports }))
-      : (spec.egress ?? []).map(({ to, ports }) => ({ peers: to, ports }));
+  const { metadata } = policy;
   const comment = metadata.name;
-  return rules.flatMap(({ peers = [], ports = [] }) => {
+  return rulesOf(policy, side).flatMap(({ peers, ports }) => {
     const at = (address: string) =>
       side === 'Ingress' ? { source: address } : { destination: address };
     const to = (match: Partial<IptablesRule>, other?: Pod): IptablesRule[] =>
@@ -155,7 +163,18 @@ function podsOf(
   );
 }
 
-/** Returns one match per port. A named port is resolved on the destination Pod. */
+/** Returns a port's number. A named port is resolved on the destination Pod. */
+export const portNumberOf = (
+  port: number | string,
+  destination: Pod | undefined,
+): number | undefined =>
+  typeof port === 'number'
+    ? port
+    : destination?.spec?.containers
+        .flatMap((container) => container.ports ?? [])
+        .find(({ name }) => name === port)?.containerPort;
+
+/** Returns one match per port. */
 function portsOf(
   ports: readonly NetworkPolicyPort[],
   destination: Pod | undefined,
@@ -164,12 +183,7 @@ function portsOf(
   return ports.flatMap(({ port, endPort, protocol = 'TCP' }) => {
     const kind = protocol.toLowerCase() as 'tcp' | 'udp';
     if (port === undefined) return [{ protocol: kind }];
-    const from =
-      typeof port === 'number'
-        ? port
-        : destination?.spec?.containers
-            .flatMap((container) => container.ports ?? [])
-            .find(({ name }) => name === port)?.containerPort;
+    const from = portNumberOf(port, destination);
     if (from === undefined) return [];
     return Array.from({ length: (endPort ?? from) - from + 1 }, (_, i) => ({
       protocol: kind,

@@ -19,6 +19,7 @@ import { resourceTypes } from '../goals/resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../goals/scope.ts';
 import { clusterNamesOf, suggestWorldNames, worldByName } from '../../world/definition.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
+import { argumentProblems } from './arguments.ts';
 import { FieldChecker } from './fields.ts';
 import { checkHollowFaults } from './hollow-faults.ts';
 import { partProblem } from './partial-objects.ts';
@@ -175,6 +176,7 @@ class ExpressionChecker {
     }
     if (!this.names.includes('clusters')) this.checkClustersIn(place, expression);
     for (const { callee, args } of callsIn(expression)) {
+      for (const malformed of argumentProblems(callee, args)) problems.add(place, malformed);
       const cluster = args[callee.clusterArgument ?? -1];
       if (cluster?.op === 'value') this.checkCluster(place, String(cluster.args));
     }

@@ -3,6 +3,7 @@ import type { Ingress, IngressClass, Pod } from '../../api/types.gen.ts';
 import { annotationsOf } from '../../addons/ingress-nginx/annotations.ts';
 import {
   type NginxLocation,
+  type NginxServer,
   RouteBuilder,
   compareAge,
   usesRegex,
@@ -35,11 +36,18 @@ export const matchIngress = (
 export function matchLocation(
   cluster: IngressSource,
   receiver: Pod,
-  { host, path }: HostAndPath,
+  request: HostAndPath,
 ): NginxLocation | undefined {
-  const servers = new RouteBuilder({
-    ingresses: [...cluster.of<Ingress>('Ingress').values()]
-      .filter((ingress) => isServedBy(receiver, ingress, cluster))
+  const served = [...cluster.of<Ingress>('Ingress').values()].filter((ingress) =>
+    isServedBy(receiver, ingress, cluster),
+  );
+  return findLocation(nginxServersOf(served), request);
+}
+
+/** Returns the servers that ingress-nginx configures for some Ingresses, without endpoints. */
+export const nginxServersOf = (ingresses: readonly Ingress[]): NginxServer[] =>
+  new RouteBuilder({
+    ingresses: ingresses
       .toSorted(compareAge)
       .map((ingress) => ({ ingress, settings: Object.fromEntries(annotationsOf(ingress)) })),
     defaultBackend: '',
@@ -47,6 +55,12 @@ export function matchLocation(
     slices: () => [],
     warn: () => undefined,
   }).build();
+
+/** Returns the location that nginx chooses for a request, if it leads to a Service. */
+export function findLocation(
+  servers: readonly NginxServer[],
+  { host, path }: HostAndPath,
+): NginxLocation | undefined {
   const { locations = [] } =
     [host, host.replace(/^[^.]+/, '*'), '_']
       .map((name) => servers.find((server) => [server.host, ...server.aliases].includes(name)))

@@ -120,9 +120,11 @@ function describeUntrue(
 }
 
 function describeSubject(subject: Subject, words: GoalMessages): Text {
-  const { kind, name, file, machine, field, isCount } = subject;
+  const { comparison, kind, name, file, machine, field, isCount } = subject;
   const parts = [
     kind && (name === undefined ? words.objects(kind) : `${kind} \`${name}\``),
+    comparison && name && `\`${name}\``,
+    comparison && words.comparisons[comparison],
     file && words.file(file),
     machine && words.machine(machine),
     field && `\`${field}\``,

@@ -45,6 +45,18 @@ export const messages = {
     set: ['set', 'not set'],
     any: ['not empty', 'empty'],
   } as Readonly<Record<Relation, readonly [string, string]>>,
+  comparisons: {
+    extraPermissions: 'extra permissions',
+    missingPermissions: 'missing permissions',
+    forbiddenPermissions: 'permissions that it must not have',
+    gainedPermissionsExcept: 'permissions that others gained',
+    lostPermissionsExcept: 'permissions that others lost',
+    extraTraffic: 'traffic that is allowed, but must be blocked',
+    missingTraffic: 'traffic that is blocked, but must be allowed',
+    extraSelectedPods: 'other Pods that it selects',
+    extraRoutes: 'routes that the task did not ask for',
+    missingRoutes: 'requests that do not reach the right Service',
+  },
   permission: (user: string, action: string, namespace: string) =>
     `whether \`${user}\` may \`${action}\` ${namespace ? `in \`${namespace}\`` : 'in the whole cluster'}`,
   allowed: 'allowed',

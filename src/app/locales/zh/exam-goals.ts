@@ -41,6 +41,18 @@ export const messages: typeof english = {
     set: ['已设置', '未设置'],
     any: ['不为空', '为空'],
   },
+  comparisons: {
+    extraPermissions: '多余的权限',
+    missingPermissions: '缺少的权限',
+    forbiddenPermissions: '不应拥有的权限',
+    gainedPermissionsExcept: '其他主体新增的权限',
+    lostPermissionsExcept: '其他主体失去的权限',
+    extraTraffic: '应阻止却被放行的流量',
+    missingTraffic: '应放行却被阻止的流量',
+    extraSelectedPods: '多选中的 Pod',
+    extraRoutes: '题目未要求的路由',
+    missingRoutes: '未到达正确 Service 的请求',
+  },
   permission: (user, action, namespace) =>
     `\`${user}\` 能否在${namespace ? `命名空间 \`${namespace}\` 中` : '整个集群中'}执行 \`${action}\``,
   allowed: '允许',

@@ -1,4 +1,5 @@
 /** The one fact that makes a goal's expression false, as data that the review puts into words. */
+import type { ComparisonName } from '../../goals/functions/access/names.ts';
 
 export type Finding =
   | { readonly is: 'absent'; readonly subject: Subject }
@@ -31,6 +32,8 @@ export type Relation =
 
 /** The object, file or field that was examined. */
 export interface Subject {
+  /** The function whose differences were examined. `name` is its first argument. */
+  readonly comparison?: ComparisonName;
   readonly kind?: string;
   readonly name?: string;
   readonly machine?: string;

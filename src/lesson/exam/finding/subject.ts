@@ -1,5 +1,6 @@
 /** Tells from the form of an expression which object, file or field it reads. */
 import { type ASTNode, serialize } from '@marcbachmann/cel-js';
+import { isComparison } from '../../goals/functions/access/index.ts';
 import { kindOfVariable } from '../../goals/resources.ts';
 import type { Subject } from './finding.ts';
 
@@ -44,6 +45,8 @@ export function sourceOf(node: ASTNode, sources: Sources): Source | undefined {
       return indexed(node, node.args, sources);
     case 'call': {
       const [name, [first, ...rest]] = node.args;
+      if (isComparison(name))
+        return { comparison: name, ...(first?.op === 'value' && { name: String(first.args) }) };
       const source = first && sourceOf(first, sources);
       const part = partsOfObjects[name];
       if (source && part !== undefined) {

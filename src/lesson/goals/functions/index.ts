@@ -1,5 +1,6 @@
 /** The functions that lesson expressions can use in addition to those of Kubernetes' CEL. */
 import { type ASTNode, Environment } from '@marcbachmann/cel-js';
+import { accessFunctions } from './access/index.ts';
 import { changeFunctions } from './changes.ts';
 import type { FieldMismatch, FunctionContext, LessonFunction } from './lesson-function.ts';
 import { objectFunctions } from './objects.ts';
@@ -9,6 +10,7 @@ import { readinessFunctions } from './readiness.ts';
 import { textFunctions } from './text.ts';
 
 const lessonFunctions: readonly LessonFunction[] = [
+  ...accessFunctions,
   ...changeFunctions,
   ...objectFunctions,
   ...permissionFunctions,

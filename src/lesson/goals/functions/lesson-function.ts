@@ -22,6 +22,9 @@ export interface FieldMismatch {
   readonly want: unknown;
 }
 
+/** Parses a string argument. Throws a `ParseError` if it is malformed. */
+export type ArgumentParser<Value = unknown> = (text: string) => Value;
+
 export interface LessonFunction {
   readonly name: string;
   /** The type whose method it is. `call` gets that value as its first argument. */
@@ -35,6 +38,8 @@ export interface LessonFunction {
   readonly kinds?: readonly string[];
   /** The index of the optional argument that names a cluster, which `lesson check` validates. */
   readonly clusterArgument?: number;
+  /** The parser of each argument, or of its items, which `lesson check` applies to literals. */
+  readonly parsers?: readonly ArgumentParser[];
   /** Whether it reads the state at the step's start. */
   readonly usesStart?: true;
   /** Whether it returns changes, which a missed goal then names. */

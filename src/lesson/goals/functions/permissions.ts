@@ -6,7 +6,7 @@ import type { User } from '../../../k8s/apiserver/request-context.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { LessonFunction } from './lesson-function.ts';
 
-const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
+export const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
 
 export const permissionFunctions: readonly LessonFunction[] = [
   {
@@ -59,7 +59,7 @@ function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
 }
 
 /** Returns a subject with the groups that authentication adds. */
-function userOf(subject: string): User {
+export function userOf(subject: string): User {
   const groups = ['system:authenticated'];
   if (subject.startsWith('group:')) return { name: '', groups: [...groups, subject.slice(6)] };
   const namespace = /^system:serviceaccount:([^:]+):/.exec(subject)?.[1];

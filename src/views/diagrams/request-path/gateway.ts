@@ -1,10 +1,10 @@
 /** Explains what a Gateway's proxy did with a request, from the cluster's Gateways and HTTPRoutes. */
-import type { Gateway, GatewayClass } from '../../../addons/gateway/api/types.ts';
-import { type Graph, buildGraph, coversHost } from '../../../addons/gateway/graph.ts';
+import type { Gateway } from '../../../addons/gateway/api/types.ts';
+import { coversHost, graphOfClass } from '../../../addons/gateway/graph.ts';
 import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
-import { type ClusterObjects, lastOfEachType } from '../../../addons/gateway/references.ts';
+import { lastOfEachType } from '../../../addons/gateway/references.ts';
 import { type ServerMatch, matchesRequest, serversOf } from '../../../addons/gateway/servers.ts';
-import { type ApiObject, keyOf } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { HttpRequest } from '../../../host/net/http.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
@@ -36,7 +36,8 @@ export function describeGateway(cluster: ClusterState, seen: ProxiedRequest): Ga
   const { proxy, request, status, endpoint } = seen;
   const { labels, namespace } = proxy.metadata;
   const source = cluster.find<Gateway>('Gateway', labels?.[gatewayLabel] ?? '', namespace);
-  const graph = source && graphOf(cluster, source.spec.gatewayClassName);
+  const list = <T extends ApiObject>(kind: string) => [...cluster.of<T>(kind).values()];
+  const graph = source && graphOfClass(list, source.spec.gatewayClassName);
   const gateway = graph?.gateways.find((one) => one.source === source);
   if (graph === undefined || gateway === undefined) return none;
   const host = (request.headers['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
@@ -88,15 +89,4 @@ function describeRule(
       };
   }
   return none;
-}
-
-function graphOf(cluster: ClusterState, className: string): Graph {
-  const list = <T extends ApiObject>(kind: string) => [...cluster.of<T>(kind).values()];
-  const objects: ClusterObjects = {
-    list,
-    get: <T extends ApiObject>(kind: string, key: string) =>
-      list<T>(kind).find((one) => keyOf(one) === key),
-  };
-  const controllerName = objects.get<GatewayClass>('GatewayClass', className)?.spec.controllerName;
-  return buildGraph(objects, { className, controllerName: controllerName ?? '' });
 }

@@ -1,0 +1,6 @@
+/** The names of the functions that compare whole sets. An exam's review has a text for each. */
+export type ComparisonName =
+  | `${'extra' | 'missing'}${'Permissions' | 'Traffic' | 'Routes'}`
+  | `${'gained' | 'lost'}PermissionsExcept`
+  | 'forbiddenPermissions'
+  | 'extraSelectedPods';
