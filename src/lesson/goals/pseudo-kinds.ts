@@ -11,3 +11,7 @@ export const callKind = 'call';
 export const historyKind = 'history';
 /** The pseudo-kind for a write to any object but an Event or a Lease. */
 export const anyObjectKind = 'object';
+
+/** Whether a change of a kind affects something that depends on `kinds`. Pseudo-kinds are in lower case. */
+export const dependsOn = (kinds: ReadonlySet<string>, kind: string): boolean =>
+  kinds.has(kind) || (kinds.has(anyObjectKind) && /^(?!Event$|Lease$)[A-Z]/.test(kind));

@@ -16,13 +16,13 @@ import { namesIn, withNames } from '../read/names.ts';
 import { RequestLog } from '../goals/requests.ts';
 import { objectsIn } from '../goals/resources.ts';
 import {
-  anyObjectKind,
   callKind,
   clockKind,
   containerKind,
   historyKind,
   lineKind,
   machineKind,
+  dependsOn,
 } from '../goals/pseudo-kinds.ts';
 import type { LookUp } from '../goals/scope.ts';
 import { StepProgress } from './step-progress.ts';
@@ -120,8 +120,6 @@ export class Progress {
       : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
-    if (record?.type === 'write' && !['Event', 'Lease'].includes(record.object.kind))
-      this.change(entry.at, anyObjectKind);
     // The objects of an erased machine disappear without writes.
     if (record?.type === 'power' && record.isErased)
       for (const each of this.compiled.kinds) this.change(entry.at, each);
@@ -137,7 +135,7 @@ export class Progress {
 
   /** Re-evaluates everything that depends on a kind. */
   private change(at: Ms, kind: string): void {
-    if (!this.compiled.kinds.has(kind)) return;
+    if (!dependsOn(this.compiled.kinds, kind)) return;
     this.variables.change(kind);
     const { until } = this.compiled;
     if ((!this.isReady || at <= this.openAt) && until?.kinds.has(kind) === true) {

@@ -1,6 +1,7 @@
 /** Tracks which goals of a step are active, and when all are met at the same time. */
 import type { Ms } from '../../kernel/index.ts';
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
+import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { GoalProgress } from './goal-progress.ts';
 import type { GoalView } from '../lesson.ts';
 import { noValue } from '../goals/format-value.ts';
@@ -35,7 +36,8 @@ export class StepGoals {
     for (const progress of this.active) {
       const { kinds, test } = progress.goal;
       // Any change may exceed a rule's maximum number of commands.
-      if (kind === undefined || kinds.has(kind) || test.type === 'history') progress.evaluate(now);
+      if (kind === undefined || dependsOn(kinds, kind) || test.type === 'history')
+        progress.evaluate(now);
     }
     this.updateSolved(now);
   }

@@ -5,7 +5,7 @@ import { watchRecordOf } from '../../trace/watch-records.ts';
 import type { CompiledStep } from '../goals/compiled.ts';
 import type { GoalView, StepCost, PredictionView, QuizView } from '../lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';
-import { callKind, clockKind } from '../goals/pseudo-kinds.ts';
+import { callKind, clockKind, dependsOn } from '../goals/pseudo-kinds.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { StepGoals } from './step-goals.ts';
@@ -106,7 +106,8 @@ export class StepProgress {
 
   /** Evaluates whatever depends on a kind, or everything if no kind is given. */
   evaluate(now: Ms, kind?: string): void {
-    const concerns = ({ kinds }: CompiledExpression) => kind === undefined || kinds.has(kind);
+    const concerns = ({ kinds }: CompiledExpression) =>
+      kind === undefined || dependsOn(kinds, kind);
     const { prediction } = this.step;
     if (prediction !== undefined && this.isOpen && concerns(prediction.done)) {
       if (this.isTrue(prediction.done)) this.doneAt = now;

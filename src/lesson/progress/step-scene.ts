@@ -1,6 +1,7 @@
 /** Tracks the automatic events of a step: camera cues and scripted faults. */
 import type { Ms } from '../../kernel/index.ts';
 import type { CompiledScene } from '../goals/compiled-scene.ts';
+import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
 import type { CueView } from '../lesson.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
@@ -28,7 +29,7 @@ export class StepScene {
   evaluate(now: Ms, kind?: string): void {
     const isTrue = (expr: CompiledExpression | undefined): boolean =>
       expr !== undefined &&
-      (kind === undefined || expr.kinds.has(kind)) &&
+      (kind === undefined || dependsOn(expr.kinds, kind)) &&
       expr.value(this.context.lookUp) === true;
     for (const [i, { when, pauseOn }] of this.scene.cues.entries()) {
       if (!this.triggeredAt.has(i) && isTrue(when)) this.triggeredAt.set(i, now);
