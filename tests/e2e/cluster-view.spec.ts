@@ -44,6 +44,7 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
   // If the browser refuses to copy, the text is selected so that the user can copy it.
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('refused'));
+    document.execCommand = () => false;
   });
   await inspector.getByRole('tab', { name: 'YAML' }).click();
   await inspector.getByRole('button', { name: 'Copy' }).click();

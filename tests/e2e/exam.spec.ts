@@ -83,3 +83,30 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   );
   expect(errors).toEqual([]);
 });
+
+test('without the Clipboard API, a click copies a name, and dragging selects it', async ({
+  page,
+}) => {
+  await page.goto('./?lang=en#exam=ckad-1&seed=7');
+  // Plain HTTP has no `navigator.clipboard`. The test keeps it to read what was copied.
+  const clipboard = await page.evaluateHandle(() => navigator.clipboard);
+  await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  const copied = () => clipboard.evaluate((kept) => kept.readText());
+  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await expect.poll(() => consoleText(page)).toContain('$');
+  const path = page.getByRole('button', { name: '/opt/answers/' }).first();
+  await path.click();
+  await expect.poll(copied).toBe(await path.innerText());
+  const host = page.getByRole('button', { name: 'ssh control-plane' });
+  await host.press('Enter');
+  await expect.poll(copied).toBe('ssh control-plane');
+  await expect(host).toBeFocused();
+
+  const width = await path.evaluate((name) => name.clientWidth);
+  await path.dragTo(path, {
+    sourcePosition: { x: 2, y: 10 },
+    targetPosition: { x: width - 2, y: 10 },
+    steps: 5,
+  });
+  expect(await page.evaluate(() => String(getSelection()))).toBe(await path.innerText());
+});

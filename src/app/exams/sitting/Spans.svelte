@@ -5,8 +5,22 @@
   import { messages } from './messages.ts';
 
   let { spans, oncopy }: { spans: readonly Span[]; oncopy?: (text: string) => void } = $props();
+
+  /** Copies a name, unless the click ends a drag that selected some of it. */
+  function copyOnClick(name: HTMLElement, text: string): void {
+    const selection = getSelection();
+    if (!selection || selection.isCollapsed || !selection.containsNode(name, true)) oncopy?.(text);
+  }
+
+  function copyOnKey(event: KeyboardEvent, text: string): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    event.stopPropagation();
+    oncopy?.(text);
+  }
 </script>
 
+<!-- A name is not a <button>, because dragging across one selects nothing. -->
 {#each spans as span, index (index)}{@const text =
     textOfSpan(
       span,
@@ -14,9 +28,15 @@
       {text}
     </strong>{:else if 'link' in span}<a href={span.href} target="_blank" rel="noopener">
       {text}
-    </a>{:else if oncopy}<button title={messages.current.copy} onclick={() => oncopy(text)}>
+    </a>{:else if oncopy}<span
+      role="button"
+      tabindex="0"
+      title={messages.current.copy}
+      onclick={({ currentTarget }) => copyOnClick(currentTarget, text)}
+      onkeydown={(event) => copyOnKey(event, text)}
+    >
       <code>{text}</code>
-    </button>{:else}<code>{text}</code>{/if}{/each}
+    </span>{:else}<code>{text}</code>{/if}{/each}
 
 <style>
   strong {
@@ -29,13 +49,12 @@
     font-size: 0.88em;
     overflow-wrap: anywhere;
   }
-  button {
+  span {
+    display: inline-block;
     max-width: 100%;
-    text-align: left;
     cursor: copy;
-    user-select: text;
   }
-  button:hover code {
-    background: var(--selection);
+  span:hover code {
+    outline: 1px solid var(--accent);
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A task's host and text. A click copies a name, the `ssh` command or a listing. */
+  import { copyText } from '../../ui/clipboard.ts';
   import { type Task, taskStep } from '../../../worker/for-lessons.ts';
   import Listing from '../../learning/lesson/Listing.svelte';
   import { world } from '../../state/world.svelte.ts';
@@ -12,10 +13,9 @@
   const blocks = $derived(task.module.words[i18n.lessonLanguage].steps[taskStep]?.task ?? []);
 
   async function copy(text: string): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(text);
+    if (await copyText(text)) {
       world.notice = { text: messages.current.copied, kind: 'good', closesOnInput: true };
-    } catch {
+    } else {
       world.notify(messages.current.notCopied, 'bad');
     }
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One lesson's part of the cheat sheet. */
+  import { copyText } from '../../ui/clipboard.ts';
   import { textOfSpan } from '../../../worker/for-lessons.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -26,10 +27,9 @@
   });
 
   async function copy(command: string, button: HTMLElement): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(command);
+    if (await copyText(command)) {
       copied = command;
-    } catch {
+    } else {
       const code = button.parentElement?.querySelector('code');
       if (code) getSelection()?.selectAllChildren(code);
       world.notify(messages.current.copyFailed, 'bad');

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The end of the assignment dialog: the check, its result, and the ways to share. */
+  import { copyText } from '../../ui/clipboard.ts';
   import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
   import { goToLesson } from '../../learning/lesson/route.svelte.ts';
   import { library } from '../packs/library.svelte.ts';
@@ -48,10 +49,9 @@
     const link = linkToPack(pack);
     if (link === undefined) return void (note = { pack, text: words.tooLong(maxLinkLength) });
     void library.add(pack);
-    try {
-      await navigator.clipboard.writeText(link);
+    if (await copyText(link)) {
       note = { pack, text: words.copied(link.length) };
-    } catch {
+    } else {
       note = { pack, text: words.copyByHand, link };
     }
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
+  import { copyText } from '../../ui/clipboard.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
 
@@ -21,9 +22,7 @@
   );
 
   async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(yaml);
-    } catch {
+    if (!(await copyText(yaml))) {
       // Select the text so that it can be copied by hand.
       return getSelection()?.selectAllChildren(text);
     }
