@@ -238,6 +238,8 @@ describe('languages', () => {
     'src/lesson/assignment': 'lesson content: the goals of a generated lesson',
     'src/lesson/check/gates/mutants.ts': 'the words that a gate looks for in Chinese lessons',
     'src/lesson/check/gates/prose.ts': 'the gate for the wording of Chinese lessons',
+    'src/lesson/check/guessing/strategies.ts': 'words that give an option away',
+    'src/lesson/read/numbers.ts': 'Chinese numerals and units',
     'src/lesson/exams-data.ts': "lesson content: the exams' curricula",
     'src/lib/languages.ts': "each language's own name",
   };

@@ -139,8 +139,16 @@ export interface Permissions {
   readonly deny?: readonly string[];
 }
 
+/** The order in which a question shows its options. */
+interface OptionOrder {
+  /** Whether the options are ordered values, which are not shuffled. By default, plain numbers are. */
+  readonly isOrdered?: boolean;
+  /** The ids of the options; for `match`, followed by those of the partners. */
+  readonly displayOrder: readonly string[];
+}
+
 /** A question that the simulation answers. */
-export interface Prediction {
+export interface Prediction extends OptionOrder {
   readonly id: string;
   /** True once the learner has done the action in question. Guessing ends then. */
   readonly done: Expression;
@@ -239,7 +247,7 @@ export interface Hint {
 }
 
 /** A question with a fixed answer, asked when its step is solved. */
-export interface Quiz {
+export interface Quiz extends OptionOrder {
   readonly id: string;
   /** Choose one option, choose several, put them in order, or match pairs. */
   readonly type: 'single' | 'multi' | 'order' | 'match';

@@ -58,10 +58,7 @@ export interface LessonWords {
 export interface StepWords {
   /** The step's instructions. */
   readonly task: readonly Block[];
-  readonly predict?: {
-    readonly question: readonly Span[];
-    readonly options: Readonly<Record<string, readonly Span[]>>;
-  };
+  readonly predict?: QuestionWords;
   readonly goals: Readonly<Record<string, readonly Span[]>>;
   /**
    * The author's message for each unmet goal. `{actual}` and `{want}` come from its `UnmetReason`.
@@ -79,10 +76,15 @@ export interface StepWords {
   readonly done: readonly Block[];
 }
 
-export interface QuizWords {
+export interface QuestionWords {
   readonly question: readonly Span[];
   /** The text of each option; for `match`, of the partners too. */
   readonly options: Readonly<Record<string, readonly Span[]>>;
+  /** The keys of `options`, in the order in which they are shown. */
+  readonly displayOrder: readonly string[];
+}
+
+export interface QuizWords extends QuestionWords {
   /** The feedback for choosing each option. */
   readonly feedback: Readonly<Record<string, readonly Span[]>>;
 }

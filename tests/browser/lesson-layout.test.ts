@@ -198,7 +198,7 @@ describe('a long made-up step', () => {
       id: 'only',
       goals: ids.map((id) => ({ id })),
       hints: [],
-      predict: { id: 'guess', done: '', afterMs: 0, options: each('') },
+      predict: { id: 'guess', done: '', afterMs: 0, options: each(''), displayOrder: ids },
     };
     const text = {
       ...{
@@ -210,7 +210,7 @@ describe('a long made-up step', () => {
         cues: {},
         notes: {},
       },
-      predict: { question: ['What happens?'], options: each(['An option']) },
+      predict: { question: ['What happens?'], options: each(['An option']), displayOrder: ids },
     };
     const words = { title: 'A title', about: '', end: [], steps: { only: text } };
     const base = { id: 'made-up', minutes: 1, names: {}, setup: { apply: [] } };

@@ -53,8 +53,8 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await atStep(page, 1);
   const command = inPanel(page, '.task .command');
   await expect(command).toContainText('Guess first');
-  const [wrong = '', right = ''] = await inPanel(page, '.option').allInnerTexts();
-  await guess(page);
+  const [wrong, right] = ['On your laptop', 'On one node'];
+  await press(page, `.option:has-text("${wrong}")`);
   await expect(command).toContainText('Run');
 
   await askForHints(page);
@@ -116,7 +116,7 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await keyboard.press('F9');
   await atStep(page, 2);
   await expect(consoleField(page)).toBeFocused();
-  await inPanel(page, '.option').nth(1).press('Enter');
+  await inPanel(page, '.option').filter({ hasText: 'One image' }).press('Enter');
   await expect(inPanel(page, '.foot .big')).toBeFocused();
   await readToEnd(page);
   await keyboard.press('Enter');
@@ -207,4 +207,21 @@ test("a lesson does not change the user's own cluster, and the user can return t
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('button', { name: /^Your own cluster/ }).click();
   await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
+});
+
+test('a new step opens at its task, also with a note about a stuck object', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openLesson(page, 'helm');
+  await run(page, 'helm repo add bitnami https://charts.bitnami.com/bitnami');
+  await run(page, 'helm install web bitnami/nginx');
+  const note = inPanel(page, '.lesson-note.stuck').filter({ hasText: 'load balancer' });
+  await advanceUntil(page, note);
+  await inPanel(page, '.goals input').fill('1.29.0');
+  await page.keyboard.press('Enter');
+  await finishStep(page);
+  await atStep(page, 1);
+  await expect(note).toBeAttached();
+  await expect(inPanel(page, '.quote')).toBeVisible();
+  await expect(inPanel(page, '.scroller')).toHaveJSProperty('scrollTop', 0);
+  await expect(inPanel(page, '.task p').first()).toBeInViewport({ ratio: 1 });
 });

@@ -66,14 +66,15 @@ export async function guess(page: Page): Promise<void> {
 
 /** Answers each question of a question-only step, first wrongly and then correctly. */
 export async function answerQuestions(page: Page): Promise<void> {
-  const { id, step } = await viewOf(page);
+  const { id, step, questions } = await viewOf(page);
   const { steps } = parse(
     readFileSync(new LessonFolder('lessons').locate(`${id}/lesson.yaml`), 'utf8'),
   );
   const options = inPanel(page, '.ask .option');
   const next = inPanel(page, '.foot .big');
   for (const question of steps.find((each: { id: string }) => each.id === step).questions) {
-    const right = question.options.indexOf(question.answer);
+    const shown = questions?.find((each) => each.id === question.id)?.options ?? [];
+    const right = shown.indexOf(question.answer);
     const wrong = options.nth(right === 0 ? 1 : 0);
     await expect(inPanel(page, '.ask')).toHaveCount(1);
     await (await turnTo(wrong)).click();

@@ -123,7 +123,8 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
   await expect(options).toHaveCount(4);
   await expect(inPanel(page, '.foot .big')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Skip the question' })).toBeVisible();
-  for (const right of [0, 2]) await options.nth(right).check();
+  for (const right of ['You scale', 'A rolling update'])
+    await page.getByRole('checkbox', { name: right }).check();
   await page.getByRole('button', { name: 'Answer', exact: true }).click();
   await pressNext(page);
   await atStep(page, 4);

@@ -271,6 +271,11 @@ describe('while playing, the checker reports', { timeout: 600_000 }, () => {
       '12: step "let-it-go" is solved by waiting',
     ],
     [
+      'a prediction whose answer does not come true',
+      [['after: 10s', 'after: 10s\n      answer: two']],
+      '14: the outcome of "how-many" is "three" in "by-label", but its answer is "two"',
+    ],
+    [
       'a prediction with no true option',
       [["three: 'size(pods) == 3'", "three: 'size(pods) == 4'"]],
       '14: no option of "how-many" becomes true in solution "by-label"',

@@ -43,6 +43,7 @@ describe('a valid lesson', () => {
     expect(zh?.steps['let-it-go']?.predict).toEqual({
       question: ['十秒以后有几个 Pod？'],
       options: { two: ['两个'], three: ['三个'] },
+      displayOrder: ['two', 'three'],
     });
     expect(zh?.steps['let-it-go']?.done).toEqual([{ text: ['ReplicaSet 数的是词，不是 Pod。'] }]);
   });

@@ -29,6 +29,7 @@ steps:
         laptop: 'pods.exists(p, p.spec.nodeName == "laptop")'
         one-node: 'pods.exists(p, p.spec.nodeName in no) && size(pods) < size(nodes)'
         every-node: 'nodes.all(n, pods.exists(p, p.spec.nodeName == n.metadata.name))'
+      answer: one-node
     goals:
       - id: web-runs
         cel: 'po["web"].spec.containers[0].image.matches("(^|/)nginx(:|$)") && po["web"].status.containerStatuses.exists(c, c.ready)'

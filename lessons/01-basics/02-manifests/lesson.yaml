@@ -43,6 +43,7 @@ steps:
         three: 'deploy["web"].spec.replicas == 3'
         five: 'deploy["web"].spec.replicas == 5'
         eight: 'deploy["web"].spec.replicas == 8'
+      answer: three
     goals:
       - {id: scaled, eventually: 'deploy["web"].spec.replicas == 5'}
       - {id: applied, history: {used: [kubectl apply]}}

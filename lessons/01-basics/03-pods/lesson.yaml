@@ -22,6 +22,7 @@ steps:
         a-server: 'web.status.phase == "Running"'
         an-entry: 'web.spec.nodeName == ""'
         half-a-server: 'web.status.phase == "Pending" && web.spec.nodeName != ""'
+      answer: an-entry
     goals:
       - id: it-serves
         cel: 'web.spec.containers[0].image.contains("nginx") && web.status.containerStatuses.exists(c, c.ready)'
@@ -42,6 +43,7 @@ steps:
         nothing: 'web == null'
         a-new-one: 'web.status.containerStatuses[0].ready && web.status.containerStatuses[0].restartCount == 0'
         the-same: 'web.status.containerStatuses[0].ready && web.status.containerStatuses[0].restartCount > 0'
+      answer: the-same
     goals:
       - id: program-died
         cel: 'web.status.containerStatuses.exists(c, has(c.state.terminated) || has(c.lastState.terminated))'
@@ -66,6 +68,7 @@ steps:
         everything: 'web.status.podIP == start.web.status.podIP'
         the-program: 'events.exists(e, e.reason == "SandboxChanged" && !(e in start.events) && web.status.containerStatuses[0].state.running.startedAt < e.lastTimestamp)'
         the-name: 'events.exists(e, e.reason == "SandboxChanged" && !(e in start.events) && web.status.containerStatuses[0].state.running.startedAt >= e.lastTimestamp)'
+      answer: the-name
     goals:
       - id: sleeper-died
         cel: 'events.exists(e, e.reason == "SandboxChanged" && e.involvedObject.uid == web.metadata.uid && !(e in start.events))'
@@ -89,6 +92,7 @@ steps:
         nobody: 'web == null'
         the-same-pod: 'start.pods.exists(s, s.metadata.uid == web.metadata.uid)'
         another-pod: 'web != null && !start.pods.exists(s, s.metadata.uid == web.metadata.uid)'
+      answer: nobody
     goals:
       - id: it-is-deleted
         cel: 'start.pods.exists(s, !pods.exists(p, p.metadata.uid == s.metadata.uid))'

@@ -26,6 +26,7 @@ steps:
         two: 'size(pods) == 2'
         three: 'size(pods) == 3'
         four: 'size(pods) == 4'
+      answer: four
     goals:
       - id: one-is-adrift
         cel: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "").size() == 1'
@@ -51,6 +52,8 @@ steps:
         nobody: 'size(pods) == 0'
         the-stray: 'size(pods) == 1'
         all-four: 'size(pods) == 4'
+      ordered: true
+      answer: the-stray
     goals:
       - id: deployment-is-gone
         cel: 'size(deployments) == 0'
@@ -73,6 +76,7 @@ steps:
         two: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 2'
         three: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 3'
         none: 'pods.all(p, p.metadata.name in start.po)'
+      answer: two
     goals:
       - id: it-has-an-owner
         cel: 'start.pods.exists(s, s.metadata.name in po && size(po[s.metadata.name].metadata.ownerReferences) > 0)'
@@ -95,6 +99,7 @@ steps:
       options:
         one: 'size(pods) == 1'
         three: 'size(pods) == 3'
+      answer: three
     goals:
       - id: one-is-left
         cel: 'deploy["web"].spec.replicas == 1 && size(pods) == 1'

@@ -25,6 +25,7 @@ steps:
         four: 'size(pods) == 4'
         an-old-one-goes: 'size(pods) == 3 && start.pods.exists(s, !(s.metadata.name in po))'
         yours-goes: 'size(pods) == 3 && start.pods.all(s, s.metadata.name in po)'
+      answer: yours-goes
     goals:
       - id: yours-was-counted
         # Either the Pod has an owner now, or an event says that it was deleted.
@@ -45,6 +46,8 @@ steps:
         all: 'pods.all(p, p.spec.containers[0].image.contains("1.28"))'
         one: 'pods.filter(p, p.spec.containers[0].image.contains("1.28")).size() == 1'
         none: 'pods.all(p, !p.spec.containers[0].image.contains("1.28"))'
+      ordered: true
+      answer: none
     goals:
       - id: recipe-is-new
         cel: 'rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
@@ -79,6 +82,7 @@ steps:
         three: 'size(pods) == 3'
         six: 'size(pods) == 6'
         never-the-same: 'events.exists(e, e.reason == "SuccessfulDelete" && e.involvedObject.name == "night")'
+      answer: six
     goals:
       - id: night-is-there
         cel: 'size(replicasets) == 2 && replicasets.all(r, r.spec.selector.matchLabels["app"] == "web" && r.spec.replicas == 3)'
@@ -102,6 +106,7 @@ steps:
         six: 'size(pods) == 6'
         three: 'size(pods) == 3'
         none: 'size(pods) == 0'
+      answer: three
     goals:
       - id: day-is-gone
         cel: '!("day" in rs)'
@@ -138,6 +143,8 @@ steps:
         all: 'pods.all(p, p.spec.containers[0].image.contains("1.28"))'
         one: 'pods.filter(p, p.spec.containers[0].image.contains("1.28")).size() == 1'
         none: 'pods.all(p, !p.spec.containers[0].image.contains("1.28"))'
+      ordered: true
+      answer: all
     goals:
       - id: template-is-new
         cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.28"'

@@ -29,6 +29,7 @@ steps:
         a-pod: 'start.pods.exists(p, p.status.podIP == address)'
         a-program: 'pods.exists(p, p.status.podIP == address && !(p.metadata.name in start.po))'
         nobody: 'pods.all(p, p.status.podIP != address) && nodes.all(n, n.status.addresses.all(a, a.address != address))'
+      answer: nobody
     goals:
       - id: it-knows-all-three
         cel: 'endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "web" && e.endpoints.filter(p, p.conditions.ready).size() == 3)'
@@ -49,6 +50,8 @@ steps:
         both: 'pinger.status.phase == "Succeeded" && guest.status.phase == "Succeeded"'
         only-the-page: 'pinger.status.phase == "Failed" && guest.status.phase == "Succeeded"'
         neither: 'pinger.status.phase == "Failed" && guest.status.phase == "Failed"'
+        only-the-ping: 'pinger.status.phase == "Succeeded" && guest.status.phase == "Failed"'
+      answer: only-the-page
     goals:
       - id: pinged
         cel: 'pinger.status.containerStatuses.exists(c, has(c.state.terminated))'

@@ -49,6 +49,8 @@ steps:
         all: 'ways.endpoints.exists(e, e.conditions.ready && e.nodeName == "worker-1") != ways.endpoints.exists(e, e.conditions.ready && e.nodeName == "worker-2")'
         half: 'ways.endpoints.exists(e, e.conditions.ready && e.nodeName == "worker-1") && ways.endpoints.exists(e, e.conditions.ready && e.nodeName == "worker-2")'
         none: 'ways.endpoints.all(e, !e.conditions.ready)'
+      ordered: true
+      answer: all
     goals:
       - id: cable-is-cut
         cel: '!machines["control-plane"].isCableCut && machines["worker-1"].isCableCut != machines["worker-2"].isCableCut && machines.all(m, machines[m].isOn)'
@@ -71,6 +73,7 @@ steps:
         never: 'start.pods.all(s, s.metadata.name in po && po[s.metadata.name].status.containerStatuses.all(c, c.restartCount == 0))'
         again-and-again: 'start.pods.all(s, s.metadata.name in po) && pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0))'
         replaced: 'start.pods.exists(s, !(s.metadata.name in po))'
+      answer: never
     goals:
       - id: cable-is-whole
         cel: 'machines.all(m, !machines[m].isCableCut && machines[m].isOn)'

@@ -31,6 +31,7 @@ steps:
         nothing: 'size(replicasets) == 1'
         its-pods: 'pods.exists(p, !has(p.metadata.deletionTimestamp) && p.spec.containers[0].image.contains("blue"))'
         a-zero: 'replicasets.exists(r, r.spec.replicas == 0 && r.spec.template.spec.containers[0].image.contains("blue"))'
+      answer: a-zero
     goals:
       - id: all-purple
         cel: 'serving == 3 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("purple"))'
@@ -51,6 +52,7 @@ steps:
         page-is-gone: 'serving == 0'
         went-back: 'wanted.contains("purple") && serving == 3'
         still-stuck: 'wanted.contains("gren") && serving == 3'
+      answer: still-stuck
     goals:
       - id: it-said-so
         cel: 'deploy["web"].status.conditions.exists(c, c.type == "Progressing" && c.status == "False")'
@@ -68,6 +70,7 @@ steps:
         three: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 3'
         one: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 1'
         none: 'pods.all(p, p.metadata.name in start.po)'
+      answer: none
     goals:
       - id: purple-again
         cel: 'wanted.contains("purple") && serving == 3 && size(pods) == 3'
@@ -88,6 +91,7 @@ steps:
       options:
         three: 'deploy["web"].spec.replicas == 3'
         five: 'deploy["web"].spec.replicas == 5'
+      answer: five
     goals:
       - id: blue-again
         cel: 'wanted.contains("blue") && serving == 5 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("blue"))'
@@ -108,6 +112,7 @@ steps:
         three: 'size(replicasets) == 3'
         one: 'size(replicasets) == 1'
         none: 'size(replicasets) == 0'
+      answer: one
     goals:
       - {id: zeros-are-gone, cel: 'replicasets.all(r, r.spec.replicas > 0)'}
       - {id: never-fewer, always: 'serving >= 3'}

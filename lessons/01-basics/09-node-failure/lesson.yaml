@@ -24,6 +24,7 @@ steps:
         not-ready: 'dead.status.conditions.exists(c, c.type == "Ready" && c.status != "True")'
         ready: 'dead.status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
         gone: 'size(nodes) < 3'
+      answer: ready
     goals:
       - id: one-worker-is-off
         cel: 'machines["control-plane"].isOn && machines["worker-1"].isOn != machines["worker-2"].isOn'
@@ -49,6 +50,7 @@ steps:
         they-move: 'pods.all(p, machines[p.spec.nodeName].isOn) && pods.all(p, p.metadata.name in start.po)'
         replaced: 'pods.all(p, machines[p.spec.nodeName].isOn) && pods.exists(p, !(p.metadata.name in start.po))'
         both: 'pods.exists(p, !machines[p.spec.nodeName].isOn) && pods.exists(p, !(p.metadata.name in start.po))'
+      answer: both
     goals:
       - id: it-stays-off
         cel: '!machines[dead.metadata.name].isOn'
@@ -68,6 +70,7 @@ steps:
         the-old-ones: 'pods.exists(p, p.spec.nodeName == dead.metadata.name && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True") && p.metadata.name in start.po)'
         new-ones: 'pods.exists(p, p.spec.nodeName == dead.metadata.name && !(p.metadata.name in start.po))'
         nobody: 'dead.status.conditions.exists(c, c.type == "Ready" && c.status == "True") && pods.all(p, p.spec.nodeName != dead.metadata.name)'
+      answer: nobody
     goals:
       - id: all-machines-ready
         cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'

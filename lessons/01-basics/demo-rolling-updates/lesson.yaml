@@ -20,6 +20,7 @@ steps:
         all-at-once: 'pods.all(p, has(p.metadata.deletionTimestamp))'
         old-one-first: 'serving < 3'
         new-one-first: 'serving == 3 && pods.exists(p, !(p.metadata.name in start.po))'
+      answer: new-one-first
     camera:
       - {cue: one-too-many, when: 'size(pods) > 3', view: all}
     goals:
@@ -35,6 +36,7 @@ steps:
         nothing: 'serving == 0'
         less: 'serving > 0 && serving < 3'
         the-page: 'serving == 3'
+      answer: the-page
     camera:
       - {cue: no-such-thing, when: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))', view: all}
     goals:

@@ -25,6 +25,7 @@ steps:
         two: 'size(pods) == 2'
         it-comes-back: 'size(pods) == 3 && pods.all(p, p.metadata.name in start.po)'
         a-successor: 'size(pods) == 3 && pods.exists(p, !(p.metadata.name in start.po))'
+      answer: a-successor
     camera:
       - {cue: somebody-noticed, when: 'pods.exists(p, !(p.metadata.name in start.po))', view: all, highlight: ['{replacement}']}
     goals:
@@ -39,6 +40,7 @@ steps:
         a-new-pod: 'pods.exists(p, !(p.metadata.name in start.po))'
         same-pod: 'pods.all(p, p.metadata.name in start.po && p.status.containerStatuses.exists(c, c.ready))'
         nobody: 'pods.exists(p, !p.status.containerStatuses.exists(c, c.ready))'
+      answer: same-pod
     goals:
       - id: started-again
         cel: 'size(pods) == 3 && pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && c.ready))'
@@ -52,6 +54,7 @@ steps:
         they-live-on: 'pods.all(p, p.metadata.name in start.po)'
         three-new-ones: 'size(pods) == 3 && pods.all(p, !(p.metadata.name in start.po))'
         all-gone: 'size(pods) == 0'
+      answer: three-new-ones
     goals:
       - id: counted-again
         cel: 'size(pods) == 3 && pods.all(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.ready))'

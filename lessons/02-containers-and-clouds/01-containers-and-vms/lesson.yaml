@@ -27,6 +27,7 @@ steps:
       options:
         three: 'files["kernels.txt"].trim().split("\n").exists(l, !l.startsWith("6.8.0"))'
         one: 'files["kernels.txt"].trim().split("\n").all(l, l.startsWith("6.8.0"))'
+      answer: one
     goals:
       - {id: all-asked, cel: 'versions >= 3'}
     hints:

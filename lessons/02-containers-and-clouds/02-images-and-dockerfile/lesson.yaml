@@ -32,6 +32,8 @@ steps:
       options:
         small: 'builds.size() > 0 && builds[0].sizeBytes < 50000000'
         same: 'builds.size() > 0 && builds[0].sizeBytes >= 50000000'
+      ordered: true
+      answer: same
     goals:
       - {id: file-deleted, cel: 'builds.exists(b, "hello:v2" in b.names && b.instructions.exists(i, i.startsWith("RUN rm")))'}
     hints:
@@ -54,6 +56,7 @@ steps:
         runs: 'pods.exists(p, p.status.phase == "Running")'
         not-scheduled: 'pods.exists(p, p.spec.nodeName == "")'
         no-image: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason.contains("Image")))'
+      answer: no-image
     goals:
       - {id: site-created, cel: 'site.spec.template.spec.containers[0].image.endsWith("learner/site:v1")', holdFor: 9s}
     hints:

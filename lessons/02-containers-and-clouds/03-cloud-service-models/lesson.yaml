@@ -34,6 +34,7 @@ steps:
         repairs: 'damaged == 0'
         reports: 'damaged > 0 && deploy["shop"].status.readyReplicas < 2'
         nothing: 'damaged > 0 && deploy["shop"].status.readyReplicas == 2'
+      answer: nothing
     goals:
       - {id: page-deleted, cel: 'damaged > 0', holdFor: 20s}
     hints:

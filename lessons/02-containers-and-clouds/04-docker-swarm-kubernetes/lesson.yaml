@@ -38,6 +38,7 @@ steps:
       options:
         moves: 'plain == 3 && !machines["worker-2"].isOn'
         nothing: 'plain < 3 || machines["worker-2"].isOn'
+      answer: nothing
     goals:
       - {id: off-for-a-while, eventually: '!machines["worker-2"].isOn', holdFor: 20s}
       - {id: back-again, needs: [off-for-a-while], cel: 'plain == 3 && machines["worker-2"].isOn'}
@@ -86,6 +87,7 @@ steps:
         swarm: 'tasks >= 3 && serving < 3'
         both: 'tasks >= 3 && serving >= 3'
         neither: 'tasks < 3 && serving < 3'
+      answer: swarm
     goals:
       - {id: stays-off, cel: '!machines["worker-2"].isOn'}
       - {id: swarm-recovered, needs: [stays-off], cel: 'tasks >= 3', holdFor: 1s}

@@ -41,6 +41,7 @@ steps:
         not-ready: '!firstIsReady'
         no-new-pods: 'firstIsReady && deploy["web"].status.readyReplicas < deploy["web"].spec.replicas'
         works: 'firstIsReady && deploy["web"].status.readyReplicas == deploy["web"].spec.replicas'
+      answer: works
     goals:
       - {id: blocked, history: {used: [iptables]}}
       - {id: six-for-a-minute, cel: 'deploy["web"].spec.replicas == 6', holdFor: 60s, needs: [blocked]}

@@ -29,6 +29,7 @@ steps:
         both: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest > 20 && c.apiserver.highest > 50)'
         borgmaster: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest > 20 && c.apiserver.highest <= 50)'
         api-server: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest <= 20 && c.apiserver.highest > 50)'
+      answer: api-server
     goals:
       - {id: highest-count, answer: {type: number, cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, answer == c.apiserver.highest)'}}
     hints:

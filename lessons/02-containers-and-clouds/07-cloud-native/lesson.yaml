@@ -31,6 +31,7 @@ steps:
         fails: 'po["web"].status.phase != "Running"'
         installs: 'po["web"].status.containerStatuses.exists(c, c.containerID.startsWith("docker://"))'
         runs: 'po["web"].status.containerStatuses.exists(c, c.containerID.startsWith("containerd://"))'
+      answer: runs
     goals:
       - {id: web-runs, cel: 'po["web"].status.phase == "Running" && po["web"].spec.containers[0].image.endsWith("nginx:1.27")'}
     hints:

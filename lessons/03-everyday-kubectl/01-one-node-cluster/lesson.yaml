@@ -37,6 +37,8 @@ steps:
         three: 'deploy["web"].status.readyReplicas == 3'
         one: 'deploy["web"].status.readyReplicas == 1'
         none: 'deploy["web"].status.readyReplicas == 0'
+      ordered: true
+      answer: none
     goals:
       - {id: web-exists, cel: 'deploy["web"].spec.replicas == 3 && size(pods) == 3', holdFor: 15s}
     hints:

@@ -30,6 +30,7 @@ steps:
         node: 'svc["web"].status.loadBalancer.ingress.exists(i, i.ip == "192.168.49.2")'
         other: 'svc["web"].status.loadBalancer.ingress.exists(i, i.ip != "192.168.49.2")'
         none: 'size(svc["web"].status.loadBalancer.ingress) == 0'
+      answer: none
     goals:
       - {id: web-exposed, cel: 'svc["web"].spec.type == "LoadBalancer" && deploy["web"].status.readyReplicas > 0', holdFor: 10s}
     hints:
@@ -61,6 +62,7 @@ steps:
         nothing: '!("web" in deploy)'
         objects: '"web" in deploy && "web" in svc'
         deployment: '"web" in deploy && !("web" in svc)'
+      answer: objects
     goals:
       - {id: was-stopped, eventually: '!machines["minikube"].isOn'}
       - id: web-is-back

@@ -43,6 +43,7 @@ steps:
       options:
         blocked: 'client.status.phase == "Failed"'
         answered: 'client.status.phase == "Succeeded"'
+      answer: answered
     goals:
       - {id: request-sent, cel: 'client.status.phase in ["Succeeded", "Failed"]'}
     hints:

@@ -29,6 +29,8 @@ steps:
       options:
         all: 'starts == 3'
         one: 'starts == 1'
+      ordered: true
+      answer: one
     goals:
       - {id: log-saved, cel: 'starts > 0'}
     hints:

@@ -34,6 +34,7 @@ steps:
         whole-pod: 'files["ps.txt"].contains("/whoami") && !files["ps.txt"].contains("kubelet")'
         only-itself: '!files["ps.txt"].contains("/whoami")'
         whole-node: 'files["ps.txt"].contains("kubelet")'
+      answer: only-itself
     goals:
       - id: ps-has-run
         cel: 'size(po["api"].spec.ephemeralContainers) > 0 && files["ps.txt"].contains("PID")'

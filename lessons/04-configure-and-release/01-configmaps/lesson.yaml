@@ -39,9 +39,11 @@ steps:
       done: 'cm["shop"].data["greeting"] == "bonjour"'
       after: 90s
       options:
-        both: 'containers.exists(c, c.name == "shop" && c.env["GREETING"] == "bonjour")'
+        both: 'containers.exists(c, c.name == "shop" && c.env["GREETING"] == "bonjour" && c.files["/etc/shop/greeting"] == "bonjour")'
         file: 'containers.exists(c, c.name == "shop" && c.env["GREETING"] != "bonjour" && c.files["/etc/shop/greeting"] == "bonjour")'
-        neither: 'containers.exists(c, c.name == "shop" && c.files["/etc/shop/greeting"] != "bonjour")'
+        neither: 'containers.exists(c, c.name == "shop" && c.files["/etc/shop/greeting"] != "bonjour" && c.env["GREETING"] != "bonjour")'
+        variable: 'containers.exists(c, c.name == "shop" && c.env["GREETING"] == "bonjour" && c.files["/etc/shop/greeting"] != "bonjour")'
+      answer: file
     goals:
       - {id: value-changed, cel: 'cm["shop"].data["greeting"] == "bonjour"'}
       - id: same-pod

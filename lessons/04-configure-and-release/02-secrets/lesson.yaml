@@ -38,6 +38,7 @@ steps:
         encrypted: 'files["stored.txt"].contains("k8s:enc:")'
         encoded: 'files["stored.txt"].contains(toBase64("tulip-42"))'
         plain: 'files["stored.txt"].contains("tulip-42")'
+      answer: plain
     goals:
       - {id: saved, cel: 'files["stored.txt"].contains("/registry/secrets/default/db")'}
     hints:

@@ -22,6 +22,7 @@ steps:
         restarted: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0))'
         replaced: 'start.pods.exists(p, !(p.metadata.name in po))'
         stays: 'pods.exists(p, p.metadata.name in start.po && p.status.containerStatuses.exists(c, !c.ready && c.restartCount == 0))'
+      answer: stays
     goals:
       - id: probe-fails
         cel: 'pods.exists(p, p.metadata.labels["app"] == "web" && p.status.phase == "Running" && !p.status.containerStatuses[0].ready)'

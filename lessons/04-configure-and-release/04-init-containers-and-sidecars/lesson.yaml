@@ -26,6 +26,7 @@ steps:
         same: 'containers.exists(c, c.pod == "web" && "/usr/share/nginx/html/index.html" in c.files) && po["web"].status.initContainerStatuses[0].containerID == start.po["web"].status.initContainerStatuses[0].containerID'
         new: 'po["web"].status.initContainerStatuses[0].containerID != start.po["web"].status.initContainerStatuses[0].containerID'
         none: 'containers.exists(c, c.pod == "web" && !("/usr/share/nginx/html/index.html" in c.files))'
+      answer: same
     goals:
       - id: restarted
         cel: 'po["web"].metadata.uid == start.po["web"].metadata.uid && po["web"].status.containerStatuses.exists(c, c.restartCount > 0 && c.ready)'
@@ -43,6 +44,7 @@ steps:
         completes: 'po["report"].status.phase == "Succeeded"'
         fails: 'po["report"].status.phase == "Failed"'
         keeps-running: 'po["report"].status.phase == "Running"'
+      answer: keeps-running
     goals:
       - id: work-finished
         cel: 'po["report"].status.containerStatuses.exists(c, c.name == "report" && has(c.state.terminated))'

@@ -28,6 +28,7 @@ steps:
         one: 'jobs.exists(j, j.metadata.name == "import" && j.status.failed == 1)'
         two: 'jobs.exists(j, j.metadata.name == "import" && j.status.failed == 2)'
         three: 'jobs.exists(j, j.metadata.name == "import" && j.status.failed == 3)'
+      answer: three
     goals:
       - {id: job-failed, cel: 'jobs.exists(j, j.metadata.name == "import" && j.status.conditions.exists(c, c.type == "Failed"))'}
     hints:
@@ -55,6 +56,7 @@ steps:
         one: 'ds["agent"].status.desiredNumberScheduled == 1'
         two: 'ds["agent"].status.desiredNumberScheduled == 2'
         three: 'ds["agent"].status.desiredNumberScheduled == 3'
+      answer: two
     goals:
       - {id: agents-ready, cel: 'ds["agent"].status.numberReady > 0 && ds["agent"].status.numberReady == ds["agent"].status.desiredNumberScheduled'}
     hints:

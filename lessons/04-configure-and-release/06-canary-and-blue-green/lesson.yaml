@@ -29,6 +29,7 @@ steps:
       options:
         by-pods: 'files["answers.txt"].contains("v1") && files["answers.txt"].contains("v2")'
         one-version: 'files["answers.txt"].contains("v1") != files["answers.txt"].contains("v2")'
+      answer: one-version
     goals:
       - {id: answers-saved, cel: 'size(files["answers.txt"]) >= 60'}
     hints:

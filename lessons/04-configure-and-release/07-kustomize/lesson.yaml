@@ -37,6 +37,7 @@ steps:
         keeps-the-old: 'pods.all(p, p.metadata.name in start.po) && containers.all(c, c.namespace != "default" || c.env["GREETING"] != "bonjour")'
         sees-the-new: 'containers.exists(c, c.pod in start.po && c.env["GREETING"] == "bonjour")'
         is-replaced: 'pods.exists(p, !(p.metadata.name in start.po))'
+      answer: is-replaced
     goals:
       - id: greeting-applied
         cel: 'files["base/kustomization.yaml"].contains("bonjour") && configmaps.exists(c, c.data["GREETING"] == "bonjour")'

@@ -41,6 +41,7 @@ steps:
         three: 'deploy["web-nginx"].spec.replicas == 3'
         one: 'deploy["web-nginx"].spec.replicas == 1'
         none: 'deploy["web-nginx"].spec.replicas == 0'
+      answer: one
     goals:
       - {id: says-sale, cel: 'cm["web-nginx"].data["index.html"].contains("Sale")', holdFor: 3s}
     hints:

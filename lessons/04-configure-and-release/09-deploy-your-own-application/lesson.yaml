@@ -53,6 +53,7 @@ steps:
         crashes: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && c.restartCount > 0))'
         not-ready: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && c.restartCount == 0 && !c.ready))'
         ready: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && c.restartCount == 0 && c.ready))'
+      answer: ready
     goals:
       - {id: api-runs, cel: 'pods.exists(p, p.metadata.labels["app"] == "api" && p.status.phase == "Running")', holdFor: 6s}
     hints:

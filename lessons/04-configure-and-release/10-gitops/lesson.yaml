@@ -56,6 +56,7 @@ steps:
         lasts: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision == sync.status.lastAppliedRevision)'
         commits: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision)'
         returns: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28"'
+      answer: returns
     goals:
       - {id: undone, eventually: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28"'}
       - {id: watched, needs: [undone], cel: '"web" in deploy', holdFor: 22s}

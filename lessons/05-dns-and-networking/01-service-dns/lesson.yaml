@@ -38,6 +38,8 @@ steps:
         all-three: 'requests.exists(r, r.host == "login" && r.status == 200)'
         the-longer-two: 'requests.all(r, r.host != "login") && requests.exists(r, r.host == "login.accounts.cluster.local")'
         only-the-last: 'requests.all(r, r.host != "login" && r.host != "login.accounts.cluster.local")'
+      ordered: true
+      answer: only-the-last
     goals:
       - id: login-answered
         cel: 'requests.exists(r, r.host == "login.accounts" && r.service == "login" && r.status == 200)'

@@ -66,6 +66,7 @@ steps:
         refused: '!corefile.contains("froward")'
         dns-stops: 'server.status.readyReplicas == 0'
         dns-works: 'corefile.contains("froward") && server.status.readyReplicas > 0'
+      answer: dns-works
     camera:
       - {cue: time-passes, when: 'corefile.contains("froward")', view: all, speed: 10}
     goals:

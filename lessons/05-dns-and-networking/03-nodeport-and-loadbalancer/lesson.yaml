@@ -27,6 +27,7 @@ steps:
         a-node: 'svc["web"].status.loadBalancer.ingress.exists(i, nodes.exists(n, n.status.addresses.exists(a, a.address == i.ip)))'
         a-new-one: 'svc["web"].status.loadBalancer.ingress.exists(i, nodes.all(n, n.status.addresses.all(a, a.address != i.ip)))'
         none: 'size(svc["web"].status.loadBalancer.ingress) == 0'
+      answer: none
     goals:
       - id: service-exists
         cel: 'svc["web"].spec.type == "LoadBalancer" && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "web" && size(e.endpoints) > 0)'
@@ -54,6 +55,7 @@ steps:
         both: 'requests.exists(r, r.host.startsWith("worker-2") && r.body.contains("RemoteAddr: 192.168.56.2:"))'
         only-worker-1: 'requests.filter(r, r.body.contains("RemoteAddr: 192.168.56.2:")).all(r, !r.host.startsWith("worker-2"))'
         neither: 'requests.all(r, r.status == 0)'
+      answer: only-worker-1
     goals:
       - {id: policy-is-local, cel: 'svc["web"].spec.externalTrafficPolicy == "Local"'}
       - id: both-were-asked
@@ -105,6 +107,7 @@ steps:
       options:
         loads: 'requests.exists(r, r.status == 200 && r.host.matches("^192[.]168[.]56[.]24"))'
         fails: '!requests.exists(r, r.status == 200 && r.host.matches("^192[.]168[.]56[.]24"))'
+      answer: fails
     goals:
       - {id: has-an-address, cel: 'svc["site"].status.loadBalancer.ingress.exists(i, i.ip == "192.168.56.240")'}
       - {id: address-was-tried, cel: 'requests.exists(r, r.service == "site" && (r.status == 0 || r.host.matches("^192[.]168[.]56[.]24")))'}

@@ -41,6 +41,7 @@ steps:
         the-shop: 'requests.exists(r, r.body.contains("Welcome to the shop"))'
         not-found: 'requests.all(r, !r.body.contains("Welcome to the shop")) && requests.exists(r, r.status == 404)'
         refused: 'requests.all(r, r.status == 0)'
+      answer: not-found
     goals:
       - {id: ingress-exists, cel: 'ingresses.exists(i, i.metadata.name == "shop")'}
       - id: page-requested
@@ -57,6 +58,7 @@ steps:
       options:
         whole: 'requests.exists(r, r.body.contains("GET /api/orders "))'
         shortened: 'requests.exists(r, r.body.contains("GET /orders "))'
+      answer: whole
     goals:
       - {id: shop-answers, cel: 'requests.exists(r, r.host == "shop.example.com" && r.body.contains("Welcome to the shop") && r.path == "/")'}
       - {id: api-answers, cel: 'requests.exists(r, r.ingress != "" && r.body.contains("Hostname: api-") && r.path == "/api/orders")'}

@@ -64,6 +64,7 @@ steps:
         the-blog: 'requests.exists(r, r.body.contains("Latest posts"))'
         rejected: '!custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog")'
         not-found: 'custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog") && !requests.exists(r, r.body.contains("Latest posts"))'
+      answer: not-found
     goals:
       - {id: route-was-sent, cel: 'custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog")'}
       - {id: page-requested, cel: 'requests.exists(r, r.pod.startsWith("web-nginx-") && r.host == "blog.example.com")'}

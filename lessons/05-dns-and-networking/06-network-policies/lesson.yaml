@@ -27,6 +27,7 @@ steps:
       options:
         answer: 'requests.exists(r, r.status == 200)'
         no-answer: 'requests.all(r, r.status == 0)'
+      answer: answer
     goals:
       - {id: policy-exists, assert: {kind: NetworkPolicy, metadata: {name: deny-all}}}
       - {id: request-sent, cel: 'requests.exists(r, r.service == "api")'}
@@ -61,9 +62,11 @@ steps:
       id: name-or-address
       done: 'networkpolicies.exists(n, "Egress" in n.spec.policyTypes) && requests.exists(r, r.from == "frontend" && r.host == address)'
       options:
-        both: 'requests.exists(r, r.host == "api" && r.status == 200)'
+        both: 'requests.exists(r, r.host == "api" && r.status == 200) && requests.exists(r, r.host != "api" && r.status == 200)'
         only-the-address: 'requests.all(r, r.host != "api") && requests.exists(r, r.status == 200)'
         neither: 'requests.all(r, r.status == 0)'
+        only-the-name: 'requests.exists(r, r.host == "api" && r.status == 200) && requests.all(r, r.host == "api" || r.status != 200)'
+      answer: only-the-address
     diagram: {show: request-path, of: pod/frontend}
     goals:
       - {id: egress-is-limited, assert: {kind: NetworkPolicy, metadata: {name: frontend-egress}}}

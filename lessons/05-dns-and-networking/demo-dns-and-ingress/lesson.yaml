@@ -35,6 +35,7 @@ steps:
         both: 'requests.exists(r, r.host == "api" && r.status == 200)'
         with-namespace: 'requests.all(r, r.host != "api") && requests.exists(r, r.status == 200)'
         neither: 'requests.all(r, r.status != 200)'
+      answer: with-namespace
     goals:
       - {id: api-answers, cel: 'requests.exists(r, r.host == "api.backend" && r.status == 200)'}
     wait: 5s
@@ -62,6 +63,7 @@ steps:
         the-shop: 'requests.exists(r, r.body.contains("Welcome to the shop"))'
         not-found: 'requests.exists(r, r.status == 404)'
         unavailable: 'requests.exists(r, r.status == 503)'
+      answer: unavailable
     goals:
       - {id: api-is-down, cel: 'requests.exists(r, r.ingress == "api" && r.status >= 400)'}
     wait: 5s

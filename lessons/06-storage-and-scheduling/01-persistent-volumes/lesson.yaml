@@ -27,6 +27,7 @@ steps:
       options:
         the-file: 'containers.exists(c, c.node == "worker-2" && "/data/todo.txt" in c.files)'
         nothing: '!containers.exists(c, c.node == "worker-2" && "/data/todo.txt" in c.files)'
+      answer: nothing
     goals:
       - id: on-the-other-node
         cel: 'pods.exists(p, p.metadata.labels["app"] == "notes" && p.spec.nodeName == "worker-2" && p.status.phase == "Running")'
@@ -56,6 +57,7 @@ steps:
         shares: 'pvc["photos"].status.phase == "Bound" && pvc["photos"].spec.volumeName == "notes-disk"'
         new-volume: 'size(persistentvolumes) > 1'
         waits: 'pvc["photos"].status.phase == "Pending"'
+      answer: waits
     goals:
       - id: two-claims
         cel: '"photos" in pvc && "notes" in pvc'

@@ -31,6 +31,7 @@ steps:
         bound: 'pvc["notes"].status.phase == "Bound"'
         unbound-volume: 'pvc["notes"].status.phase == "Pending" && size(persistentvolumes) > 0'
         no-volume: 'size(persistentvolumes) == 0'
+      answer: no-volume
     goals:
       - id: claim-exists
         cel: 'pvc["notes"].spec.storageClassName == "local-path"'
@@ -49,6 +50,7 @@ steps:
         one: 'deploy["notes"].status.readyReplicas == 1'
         same-node: 'deploy["notes"].status.readyReplicas > 1 && pods.all(p, p.spec.nodeName == pods[0].spec.nodeName)'
         two-nodes: 'deploy["notes"].status.readyReplicas > 1 && pods.exists(p, p.spec.nodeName != pods[0].spec.nodeName)'
+      answer: same-node
     goals:
       - id: volume-in-use
         cel: 'pvc["notes"].status.phase == "Bound" && deploy["notes"].status.readyReplicas > 0'
@@ -66,6 +68,7 @@ steps:
         available: 'persistentvolumes.exists(v, v.status.phase == "Available")'
         reserved: 'persistentvolumes.exists(v, v.status.phase != "Available")'
         deleted: 'size(persistentvolumes) == 0'
+      answer: deleted
     goals:
       - id: claim-is-gone
         cel: '!("notes" in pvc) && !("notes" in deploy)'

@@ -48,6 +48,8 @@ steps:
         name: 'pods.all(p, p.metadata.name in start.po) && pvc["data-cassandra-1"].metadata.uid != start.pvc["data-cassandra-1"].metadata.uid'
         name-and-data: 'pvc["data-cassandra-1"].metadata.uid == start.pvc["data-cassandra-1"].metadata.uid && pods.exists(p, start.po[p.metadata.name].status.podIP != p.status.podIP)'
         everything: 'pods.all(p, start.po[p.metadata.name].status.podIP == p.status.podIP)'
+      ordered: true
+      answer: name-and-data
     goals:
       - id: member-replaced
         cel: 'po["cassandra-1"].metadata.uid != start.po["cassandra-1"].metadata.uid && po["cassandra-1"].status.containerStatuses.exists(c, c.ready)'
@@ -64,6 +66,7 @@ steps:
       options:
         deleted: 'size(persistentvolumeclaims) < 2'
         kept: 'size(persistentvolumeclaims) >= 2'
+      answer: kept
     goals:
       - id: one-member
         cel: 'sts["cassandra"].spec.replicas == 1 && sts["cassandra"].status.replicas == 1'

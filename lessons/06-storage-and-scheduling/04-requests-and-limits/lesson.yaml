@@ -21,6 +21,7 @@ steps:
       options:
         runs: 'pods.all(p, p.spec.nodeName != "")'
         pending: 'pods.exists(p, p.spec.nodeName == "")'
+      answer: pending
     goals:
       - id: three-replicas
         cel: 'deploy["web"].spec.replicas == 3 && size(pods) == 3'
@@ -47,7 +48,9 @@ steps:
       options:
         both: 'po["cpu-test"].status.containerStatuses[0].restartCount > 0 && po["memory-test"].status.containerStatuses[0].restartCount > 0'
         memory: 'po["cpu-test"].status.containerStatuses[0].restartCount == 0 && po["memory-test"].status.containerStatuses[0].restartCount > 0'
-        neither: 'po["memory-test"].status.containerStatuses[0].restartCount == 0'
+        neither: 'po["memory-test"].status.containerStatuses[0].restartCount == 0 && po["cpu-test"].status.containerStatuses[0].restartCount == 0'
+        cpu: 'po["cpu-test"].status.containerStatuses[0].restartCount > 0 && po["memory-test"].status.containerStatuses[0].restartCount == 0'
+      answer: memory
     goals:
       - id: both-started
         cel: '["cpu-test", "memory-test"].all(n, po[n].status.phase == "Running")'
@@ -70,6 +73,7 @@ steps:
         running-pod: 'allPods.exists(p, p.metadata.namespace == "team" && p.spec.nodeName != "")'
         pending-pod: 'allPods.exists(p, p.metadata.namespace == "team" && p.spec.nodeName == "")'
         no-pod: 'allPods.all(p, p.metadata.namespace != "team")'
+      answer: no-pod
     goals:
       - id: blog-exists
         cel: 'blog.metadata.name == "blog"'

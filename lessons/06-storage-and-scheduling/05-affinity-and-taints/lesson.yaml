@@ -22,6 +22,7 @@ steps:
         evicted: 'pods.all(p, p.spec.nodeName == "")'
         moved: 'pods.exists(p, p.spec.nodeName == "worker-1")'
         stays: 'pods.exists(p, p.spec.nodeName == "worker-2")'
+      answer: stays
     goals:
       - id: was-scheduled
         eventually: 'pods.exists(p, p.spec.nodeName == "worker-2")'
@@ -46,6 +47,7 @@ steps:
         tainted: 'pods.all(p, p.spec.nodeName == "worker-2")'
         untainted: 'pods.all(p, p.spec.nodeName == "worker-1")'
         both: '["worker-1", "worker-2"].all(n, pods.exists(p, p.spec.nodeName == n))'
+      answer: both
     goals:
       - id: node-is-tainted
         cel: 'no["worker-2"].spec.taints.exists(t, t.key == "team" && t.value == "data" && t.effect == "NoSchedule")'
@@ -67,6 +69,7 @@ steps:
         finishes: 'pods.all(p, p.spec.containers[0].image != "nginx:1.27")'
         shares: 'pods.exists(p, p.spec.containers[0].image == "nginx:1.27") && pods.all(p, p.spec.nodeName != "")'
         stuck: 'pods.exists(p, p.spec.nodeName == "")'
+      answer: stuck
     goals:
       - id: update-started
         cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28"'

@@ -40,6 +40,8 @@ steps:
         stays: 'deploy["web"].spec.replicas == 1'
         some: 'deploy["web"].spec.replicas > 1 && deploy["web"].spec.replicas < 5'
         maximum: 'deploy["web"].spec.replicas == 5'
+      ordered: true
+      answer: some
     goals:
       - id: under-load
         cel: '"load" in po && hpa["web"].spec.maxReplicas == 5 && hpa["web"].spec.metrics[0].resource.target.averageUtilization == 50'
@@ -61,6 +63,8 @@ steps:
         one: 'deploy["web"].spec.replicas == 1'
         fewer: 'deploy["web"].spec.replicas > 1 && deploy["web"].spec.replicas < start.deploy["web"].spec.replicas'
         same: 'deploy["web"].spec.replicas >= start.deploy["web"].spec.replicas'
+      ordered: true
+      answer: same
     goals:
       - id: quiet-minute
         cel: '!("load" in po) && "web" in hpa'

@@ -27,6 +27,7 @@ steps:
         runs: 'po["search"].spec.nodeName != "" && size(pods) == 3'
         replaces: 'size(pods) < 3'
         waits: 'po["search"].spec.nodeName == "" && size(pods) == 3'
+      answer: waits
     goals:
       - {id: scheduler-decided, cel: 'po["search"].status.conditions.exists(c, c.type == "PodScheduled")', holdFor: 5s}
   - id: make-room
@@ -42,6 +43,7 @@ steps:
       options:
         stays: '"reports" in po && !po["reports"].status.conditions.exists(c, c.type == "DisruptionTarget")'
         evicted: '!("reports" in po) || po["reports"].status.conditions.exists(c, c.type == "DisruptionTarget")'
+      answer: stays
     goals:
       - {id: node-tainted, cel: 'no[first].spec.taints.exists(t, t.key == "team" && t.effect == "NoSchedule")', holdFor: 5s}
       - {id: cache-runs, cel: 'po["cache"].status.phase == "Running" && po["cache"].spec.nodeName != first'}

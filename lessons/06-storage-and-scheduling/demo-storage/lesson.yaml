@@ -25,6 +25,7 @@ steps:
       options:
         kept: 'containers.exists(c, c.namespace == "default" && !(c.pod in start.po) && "/data/todo.txt" in c.files)'
         lost: 'containers.all(c, c.namespace != "default" || c.pod in start.po || !("/data/todo.txt" in c.files))'
+      answer: lost
     goals:
       - {id: new-pod, cel: 'size(pods) == 1 && pods.all(p, !(p.metadata.name in start.po) && p.status.phase == "Running")'}
     wait: 15s
@@ -49,6 +50,7 @@ steps:
         with-file: 'containers.exists(c, c.namespace == "default" && c.node != home && "/data/todo.txt" in c.files)'
         without-file: 'containers.exists(c, c.namespace == "default" && c.node != home && !("/data/todo.txt" in c.files))'
         nowhere: 'pods.all(p, p.spec.nodeName == "")'
+      answer: nowhere
     goals:
       - id: node-is-empty
         cel: 'no[home].spec.unschedulable && size(pods) == 1 && pods.all(p, p.spec.nodeName != home)'

@@ -22,6 +22,8 @@ steps:
         all: 'size(pods) >= 850'
         half: 'size(pods) >= 700 && size(pods) < 850'
         few: 'size(pods) < 700'
+      ordered: true
+      answer: few
     camera:
       - {cue: leases-expire, when: 'serving < 600', view: all, speed: 5}
       - {cue: toleration-runs, when: 'serving < 320', view: all, speed: 30}

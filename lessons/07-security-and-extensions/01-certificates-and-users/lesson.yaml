@@ -63,6 +63,7 @@ steps:
         refused: 'files["after.txt"].contains("Unauthorized")'
         anonymous: 'files["after.txt"].contains("system:anonymous")'
         accepted: 'files["after.txt"].contains("developers")'
+      answer: accepted
     goals:
       - {id: deleted, cel: '!("jane" in csr)'}
       - {id: tested, cel: 'files["after.txt"].contains("Username")'}

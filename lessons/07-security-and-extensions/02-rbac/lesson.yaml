@@ -35,6 +35,7 @@ steps:
         refused: '!("read-password" in po)'
         no-start: '"read-password" in po && po["read-password"].status.phase != "Succeeded"'
         printed: 'po["read-password"].status.phase == "Succeeded"'
+      answer: printed
     goals:
       - {id: pod-ran, cel: 'po["read-password"].status.phase == "Succeeded"'}
     hints:

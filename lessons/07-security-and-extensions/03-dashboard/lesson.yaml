@@ -31,6 +31,7 @@ steps:
         everything: 'pages.exists(p, p.body.contains("<option value=\"kube-system\""))'
         own-namespace: 'pages.exists(p, p.body.contains(">web</a>") && !p.body.contains("<option value=\"kube-system\""))'
         nothing: '!pages.exists(p, p.body.contains(">web</a>") || p.body.contains("<option value=\"kube-system\""))'
+      answer: nothing
     goals:
       - {id: signed-in, cel: 'pages.exists(p, p.body.contains("title=\"system:serviceaccount:default:dev\""))'}
     hints:

@@ -50,6 +50,7 @@ steps:
         deleted: '!allPods.exists(p, p.metadata.namespace == "shop" && !has(p.metadata.deletionTimestamp))'
         changed: 'allPods.exists(p, p.metadata.namespace == "shop" && p.status.containerStatuses.exists(c, c.user.linux.uid != 0))'
         keeps-running: 'allPods.exists(p, p.metadata.namespace == "shop" && !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready && c.user.linux.uid == 0))'
+      answer: keeps-running
     goals:
       - {id: labelled, cel: 'enforced'}
     hints:

@@ -28,6 +28,7 @@ steps:
         two: 'size(horizontalpodautoscalers) == 2'
         replaced: 'size(horizontalpodautoscalers) == 1 && hpa["web"].metadata.uid != start.hpa["web"].metadata.uid'
         updated: 'size(horizontalpodautoscalers) == 1 && hpa["web"].metadata.uid == start.hpa["web"].metadata.uid'
+      answer: updated
     goals:
       - {id: new-target, cel: 'hpa["web"].spec.metrics.exists(m, m.resource.target.averageUtilization == 75)'}
     hints:

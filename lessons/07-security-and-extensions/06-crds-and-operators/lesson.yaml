@@ -32,6 +32,7 @@ steps:
         a-pod: 'size(pods) > 0 && size(deployments) == 0'
         a-deployment: 'size(deployments) > 0'
         nothing: 'size(pods) == 0 && size(deployments) == 0'
+      answer: nothing
     goals:
       - {id: site-exists, cel: 'custom["Site"].exists(s, s.metadata.name == "blog" && s.metadata.namespace == "default")'}
     hints:
@@ -55,6 +56,7 @@ steps:
         everything: 'size(custom["Site"]) > 0'
         the-pods: 'size(custom["Site"]) == 0 && "blog" in deploy'
         nothing: 'size(custom["Site"]) == 0 && !("blog" in deploy)'
+      answer: nothing
     goals:
       - {id: definition-is-gone, cel: 'customresourcedefinitions.all(d, d.metadata.name != "sites.example.com")'}
     hints:

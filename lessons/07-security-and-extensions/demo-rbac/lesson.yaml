@@ -35,6 +35,7 @@ steps:
         everyone: 'can("omar", "list", "pods", "default")'
         only-jane: 'can("jane", "list", "pods", "default") && !can("omar", "list", "pods", "default")'
         nobody: '!can("jane", "list", "pods", "default") && !can("omar", "list", "pods", "default")'
+      answer: nobody
     goals:
       - {id: role-exists, cel: 'roles.exists(r, r.metadata.name == "developer")'}
     wait: 2s
@@ -63,6 +64,7 @@ steps:
         later: 'can("jane", "list", "pods", "default")'
         access: '!can("jane", "list", "pods", "default") && "web" in po && po["web"].status.phase == "Running"'
         access-and-pod: '!can("jane", "list", "pods", "default") && !("web" in po)'
+      answer: access
     goals:
       - {id: access-is-gone, cel: '!can("jane", "list", "pods", "default")'}
     wait: 5s

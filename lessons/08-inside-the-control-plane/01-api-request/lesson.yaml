@@ -31,6 +31,7 @@ steps:
         what-you-sent: '!files["cart.yaml"].contains("tolerations")'
         more-fields: 'files["cart.yaml"].contains("tolerations") && !files["cart.yaml"].contains("podIP")'
         node-and-address: 'files["cart.yaml"].contains("podIP")'
+      answer: more-fields
     goals:
       - {id: response-saved, cel: 'files["cart.yaml"].contains("tolerations") && files["cart.yaml"].contains("name: cart")'}
       - {id: cpu-limit, answer: {type: text, cel: 'answer.trim() in ["200m", "0.2"]'}}

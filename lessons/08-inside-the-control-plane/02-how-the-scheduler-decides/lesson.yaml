@@ -24,6 +24,7 @@ steps:
         fuller: 'po["web"].spec.nodeName == "worker-1"'
         emptier: 'po["web"].spec.nodeName == "worker-2"'
         control-plane: 'po["web"].spec.nodeName == "control-plane"'
+      answer: emptier
     goals:
       - {id: web-has-a-node, cel: 'po["web"].spec.nodeName != ""'}
     hints:
@@ -42,6 +43,7 @@ steps:
         stays-pending: 'po["manual"].status.phase == "Pending"'
         fails: 'po["manual"].status.phase == "Failed"'
         runs: 'po["manual"].status.phase == "Running"'
+      answer: runs
     goals:
       - {id: manual-is-bound, cel: 'po["manual"].spec.nodeName == "control-plane"', holdFor: 10s}
     hints:
@@ -60,6 +62,7 @@ steps:
         every-second: 'events.exists(e, e.involvedObject.name == "cache" && has(e.series))'
         once: 'po["cache"].status.phase == "Pending" && !events.exists(e, e.involvedObject.name == "cache" && has(e.series))'
         gives-up: 'po["cache"].status.phase == "Failed"'
+      answer: once
     goals:
       - {id: cache-waits, eventually: 'po["cache"].spec.nodeName == ""', holdFor: 15s}
     hints:
@@ -90,6 +93,7 @@ steps:
         runs: 'po["checkout"].status.phase == "Running"'
         is-bound: 'po["checkout"].spec.nodeName != "" && po["checkout"].status.phase != "Running"'
         has-no-node: 'po["checkout"].spec.nodeName == ""'
+      answer: has-no-node
     goals:
       - {id: checkout-has-a-node, cel: 'po["checkout"].spec.nodeName != ""'}
     hints:

@@ -49,6 +49,7 @@ steps:
         replays: 'pods.filter(p, !(p.metadata.name in start.po)).size() > 4'
         replaces: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 4'
         adds-one: 'pods.filter(p, !(p.metadata.name in start.po)).size() == 1'
+      answer: adds-one
     goals:
       - {id: four-ready, cel: '"kube-controller-manager" in machines["control-plane"].daemons && deploy["web"].status.readyReplicas == 4', holdFor: 2s}
     hints:
@@ -65,6 +66,7 @@ steps:
       options:
         at-once: 'size(pods) >= 5'
         later: 'size(pods) < 5'
+      answer: later
     goals:
       - {id: quota-is-gone, cel: 'size(resourcequotas) == 0', holdFor: 5s}
     hints:

@@ -30,6 +30,7 @@ steps:
         builds: '"kube-apiserver" in box.daemons'
         waits: 'box.units["kubelet"] == "active" && !("kube-apiserver" in box.daemons)'
         dies: 'box.units["kubelet"] == "activating"'
+      answer: dies
     goals:
       - {id: all-three, cel: '["kubelet", "kubeadm", "kubectl"].all(p, p in box.packages)'}
     hints:
@@ -55,6 +56,8 @@ steps:
         all: '!box.hasSwap && box.isForwarding && "br_netfilter" in box.modules'
         some: 'box.hasSwap == box.isForwarding || box.isForwarding != ("br_netfilter" in box.modules)'
         none: 'box.hasSwap && !box.isForwarding && !("br_netfilter" in box.modules)'
+      ordered: true
+      answer: none
     goals:
       - {id: started-anew, cel: 'box.boots > start.box.boots'}
     hints:

@@ -34,6 +34,7 @@ steps:
         dies: 'box.units["kubelet"] != "active"'
         waits: 'box.units["kubelet"] == "active" && !("kube-scheduler" in box.daemons)'
         starts: 'box.units["kubelet"] == "active" && "kube-scheduler" in box.daemons'
+      answer: starts
     goals:
       - {id: three-files, cel: '"control-plane" in box.kubeadm.done || "kube-apiserver" in box.daemons'}
       - {id: kubelet-has-read, cel: '["kube-scheduler", "kube-controller-manager"].all(p, p in box.daemons)'}

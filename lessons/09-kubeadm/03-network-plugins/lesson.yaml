@@ -38,6 +38,7 @@ steps:
       options:
         both: 'po["web"].spec.nodeName != ""'
         only-dns: 'po["web"].spec.nodeName == ""'
+      answer: only-dns
     goals:
       - {id: asked-for-web, assert: {kind: Pod, metadata: {name: web}}}
       - {id: ready, cel: 'node.status.conditions.exists(c, c.type == "Ready" && c.status == "True")'}
@@ -64,6 +65,7 @@ steps:
         ends: '!("web" in po) || po["web"].status.phase != "Running"'
         no-address: 'po["web"].status.phase == "Running" && po["web"].status.podIP == ""'
         runs-on: 'po["web"].status.phase == "Running" && po["web"].status.podIP != ""'
+      answer: runs-on
     goals:
       - id: not-ready-again
         cel: 'node.status.conditions.exists(c, c.type == "Ready" && c.message.contains("NetworkPluginNotReady"))'

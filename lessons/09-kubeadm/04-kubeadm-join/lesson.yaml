@@ -27,6 +27,7 @@ steps:
         nobody: 'newcomer.kubeadm.outcome == "done"'
         the-cluster: 'newcomer.kubeadm.problem.matches("Unauthorized|forbidden")'
         the-machine: 'newcomer.kubeadm.outcome == "failed" && !newcomer.kubeadm.problem.matches("Unauthorized|forbidden")'
+      answer: the-machine
     goals:
       - {id: it-has-tried, cel: 'newcomer.kubeadm.command in ["join"] && newcomer.kubeadm.outcome in ["done", "failed"]'}
     hints:
@@ -70,6 +71,7 @@ steps:
         gone: '!("worker-1" in no)'
         locked-out: 'no["worker-1"].status.nodeInfo.bootID == start.no["worker-1"].status.nodeInfo.bootID'
         back: 'no["worker-1"].status.nodeInfo.bootID != start.no["worker-1"].status.nodeInfo.bootID'
+      answer: back
     goals:
       - {id: token-is-gone, error: {kind: Secret, metadata: {name: bootstrap-token-harbor, namespace: kube-system}}}
       - {id: went-down, eventually: '!newcomer.isOn', needs: [token-is-gone]}

@@ -47,6 +47,7 @@ steps:
         through: 'box.kubeadm.outcome == "done"'
         stops: 'box.kubeadm.outcome == "failed"'
         hangs: 'box.kubeadm.outcome in ["", "interrupted"]'
+      answer: hangs
     goals:
       - id: it-has-ended
         cel: '"kubelet-start" in box.kubeadm.done && box.kubeadm.outcome in ["done", "failed", "interrupted"]'

@@ -47,6 +47,8 @@ steps:
         all: 'deploy["web"].status.readyReplicas == size(pods)'
         some: 'deploy["web"].status.readyReplicas > 0 && deploy["web"].status.readyReplicas < size(pods)'
         none: 'deploy["web"].status.readyReplicas == 0'
+      ordered: true
+      answer: some
     goals:
       - id: both-have-work
         cel: '"web" in deploy && ["worker-1", "worker-2"].all(n, pods.exists(p, p.spec.nodeName == n))'

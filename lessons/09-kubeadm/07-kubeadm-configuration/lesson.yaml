@@ -45,6 +45,7 @@ steps:
         works: '"kubelet-start" in box.kubeadm.done && box.kubeadm.outcome == "done"'
         refuses: '!("kubelet-start" in box.kubeadm.done)'
         hangs: '"kubelet-start" in box.kubeadm.done && box.kubeadm.outcome != "done"'
+      answer: hangs
     goals:
       - {id: init-has-ended, cel: '"kubelet-start" in box.kubeadm.done && box.kubeadm.outcome != ""'}
     hints:

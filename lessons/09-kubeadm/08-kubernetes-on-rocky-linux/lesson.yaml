@@ -25,6 +25,7 @@ steps:
         crashes: 'box.units["kubelet"] == "activating"'
         waits: 'box.units["kubelet"] == "active"'
         nothing: '!("kubelet" in box.units) || box.units["kubelet"] == "inactive"'
+      answer: nothing
     goals:
       - {id: installed, cel: '["kubelet", "kubeadm", "kubectl"].all(p, p in box.packages)'}
     hints:

@@ -29,6 +29,7 @@ steps:
         nobody: 'leader == null'
         another: 'machines.filter(m, machines[m].raft.role == "leader").size() == 1'
         both: 'machines.filter(m, machines[m].raft.role == "leader").size() == 2'
+      answer: another
     goals:
       - {id: leader-is-off, cel: '!machines[start.leader].isOn'}
       - id: the-others-have-noticed
@@ -51,6 +52,7 @@ steps:
       options:
         rules-alone: 'leader != null'
         steps-down: 'leader == null'
+      answer: steps-down
     goals:
       - {id: one-is-left, cel: 'members == 1'}
       - {id: page-answers, traffic: {to: svc/web, success: '>0'}, needs: [one-is-left]}

@@ -24,6 +24,7 @@ steps:
         all-stops: '!firstIsReady && !containers.exists(c, c.node == "worker-1" && c.name == "nginx")'
         keeps-running: '!firstIsReady && containers.exists(c, c.node == "worker-1" && c.name == "nginx")'
         no-change: 'firstIsReady'
+      answer: keeps-running
     goals:
       - {id: status-changed, cel: 'machines["worker-1"].units["containerd"] == "inactive" && !firstIsReady'}
     hints:
@@ -42,6 +43,7 @@ steps:
         not-ready: '!firstIsReady'
         stuck: 'firstIsReady && deploy["web"].status.readyReplicas < deploy["web"].spec.replicas'
         starts: 'firstIsReady && deploy["web"].status.readyReplicas == deploy["web"].spec.replicas'
+      answer: stuck
     goals:
       - {id: program-removed, cel: '!("/opt/cni/bin/flannel" in machines["worker-1"].files)'}
       - id: new-pod-there

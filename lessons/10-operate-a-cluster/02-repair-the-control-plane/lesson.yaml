@@ -28,6 +28,7 @@ steps:
         refused: 'deploy["web"].spec.replicas == 2'
         pending: 'size(pods) > 2'
         no-pod: 'deploy["web"].spec.replicas > 2 && size(pods) == 2'
+      answer: no-pod
     goals:
       - {id: scaled, cel: 'deploy["web"].spec.replicas == 3'}
     hints:

@@ -35,6 +35,8 @@ steps:
         all: 'upgraded == 3'
         one: 'upgraded == 1'
         none: 'upgraded == 0'
+      ordered: true
+      answer: none
     goals:
       - id: applied
         cel: 'machines["control-plane"].kubeadm.outcome == "done" && machines["control-plane"].files["/etc/kubernetes/manifests/kube-scheduler.yaml"].contains("v1.33.1")'

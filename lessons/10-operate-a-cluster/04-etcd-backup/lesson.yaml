@@ -41,6 +41,7 @@ steps:
       options:
         back: '"shop" in deploy'
         unchanged: '!("shop" in deploy)'
+      answer: unchanged
     goals:
       - {id: directory-exists, cel: '"/var/lib/etcd-first/member/snap/db" in machines["control-plane"].files'}
     hints:
@@ -54,6 +55,7 @@ steps:
       options:
         stays: '"blog" in deploy'
         gone: '!("blog" in deploy)'
+      answer: gone
     goals:
       - {id: shop-restored, cel: '"team" in deploy["shop"].metadata.annotations'}
       - {id: shop-runs, cel: 'serving && containers.exists(c, c.labels["app"] == "shop")'}

@@ -62,6 +62,8 @@ steps:
         nobody: 'size(ready.nodes) == size(nodes)'
         worker: '!("worker-1" in ready.nodes) && "control-plane-1" in ready.nodes'
         all: 'size(ready.nodes) == 0'
+      ordered: true
+      answer: worker
     goals:
       - {id: a-minute-without, cel: '!balancing', holdFor: 60s}
     hints:

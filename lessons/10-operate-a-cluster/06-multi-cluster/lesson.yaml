@@ -60,6 +60,7 @@ steps:
         all-stop: 'web1.status.readyReplicas == 0'
         not-replaced: 'web1.status.readyReplicas > 0 && web2.status.readyReplicas < 2'
         replaced: 'web1.status.readyReplicas > 0 && web2.status.readyReplicas == 2'
+      answer: replaced
     goals:
       - {id: pods-deleted, eventually: '!machines["karmada"].isOn && web2.status.readyReplicas < 2'}
       - {id: stays-off, needs: [pods-deleted], cel: '!machines["karmada"].isOn', holdFor: 10s}

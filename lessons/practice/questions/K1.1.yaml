@@ -4,8 +4,8 @@
     en: Kubernetes keeps its objects in etcd. What kind of system is etcd?
     zh: Kubernetes 把对象保存在 etcd 中。etcd 是哪一类系统？
   right:
-    en: A strongly consistent, distributed key-value store
-    zh: 强一致的分布式键值存储
+    en: A strongly consistent key-value store
+    zh: 强一致键值存储
   wrong:
     - en: An eventually consistent document database
       zh: 最终一致的文档数据库
@@ -25,7 +25,7 @@
     zh: 一个 Pod 刚被分配到某个节点。该节点上的 kubelet 如何得知这件事？
   right:
     en: It watches the API server for changes
-    zh: 它监视 API 服务器上的变更
+    zh: 它监视 API 服务器
   wrong:
     - en: The scheduler sends it a request
       zh: 调度器向它发送请求
@@ -64,8 +64,8 @@
     en: Which of these tasks belongs to `cloud-controller-manager`?
     zh: 以下哪项任务由 `cloud-controller-manager` 负责？
   right:
-    en: Removing a Node object after the provider has deleted its VM
-    zh: 在云厂商删除虚拟机之后移除对应的 Node 对象
+    en: Removing Node objects of deleted VMs
+    zh: 为已删除的虚拟机清理 Node 对象
   wrong:
     - en: Adding VMs when Pods do not fit on the existing nodes
       zh: 在现有节点容纳不下 Pod 时增加虚拟机
@@ -364,8 +364,8 @@
     en: The StatefulSet `db` runs the Pods `db-0`, `db-1` and `db-2`. You delete `db-1`. What does the controller do?
     zh: StatefulSet `db` 运行着 `db-0`、`db-1` 和 `db-2` 三个 Pod。你删除了 `db-1`。控制器会怎么做？
   right:
-    en: It creates a new Pod named `db-1`
-    zh: 创建一个名为 `db-1` 的新 Pod
+    en: It recreates `db-1`
+    zh: 重新创建 `db-1`
   wrong:
     - en: It creates a new Pod named `db-3`
       zh: 创建一个名为 `db-3` 的新 Pod
@@ -544,8 +544,8 @@
     en: You delete a Pod that has default settings. How is the main process of its container stopped?
     zh: 你删除了一个使用默认设置的 Pod。它的容器主进程是如何被停止的？
   right:
-    en: It gets SIGTERM, then SIGKILL if it still runs after 30 seconds
-    zh: 先收到 SIGTERM，30 秒后仍在运行则收到 SIGKILL
+    en: SIGTERM comes first, then SIGKILL 30 seconds later if necessary
+    zh: 先发 SIGTERM，30 秒内不退出再发 SIGKILL
   wrong:
     - en: It gets SIGKILL at once, and the Pod is removed after 30 seconds
       zh: 立即收到 SIGKILL，30 秒后 Pod 被移除

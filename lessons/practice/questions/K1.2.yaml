@@ -84,7 +84,7 @@
     en: The namespace `test` contains Deployments, Services and Secrets. What does `kubectl delete namespace test` do?
     zh: 命名空间 `test` 中有若干 Deployment、Service 和 Secret。`kubectl delete namespace test` 会做什么？
   right:
-    en: It deletes the namespace and all those objects
+    en: It removes `test` with everything in it
     zh: 删除命名空间及其中的所有对象
   wrong:
     - en: It fails, because the namespace is not empty
@@ -164,7 +164,7 @@
     en: "An application has three replicas, and a PodDisruptionBudget with `minAvailable: 3`. Which of these does the budget block?"
     zh: "某应用有三个副本，并配置了 `minAvailable: 3` 的 PodDisruptionBudget。这个预算能阻止以下哪种情况？"
   right:
-    en: Evicting one of the ready replicas for node maintenance
+    en: Evicting a ready Pod for maintenance
     zh: 为了维护节点而驱逐其中一个就绪的副本
   wrong:
     - en: Removing a replica with `kubectl delete pod`
@@ -324,8 +324,8 @@
     en: After a cluster upgrade, applying an old manifest fails with `no matches for kind "CronJob" in version "batch/v1beta1"`. What is the fix?
     zh: 集群升级后，应用一份旧清单时报错 `no matches for kind "CronJob" in version "batch/v1beta1"`。应该如何解决？
   right:
-    en: Change the manifest to a version that is still served
-    zh: 把清单改为集群仍在提供的版本
+    en: Switch to a supported `apiVersion`
+    zh: 换成仍受支持的 `apiVersion`
   wrong:
     - en: Install the CustomResourceDefinition for CronJobs
       zh: 安装 CronJob 的 CustomResourceDefinition

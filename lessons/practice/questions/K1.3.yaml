@@ -4,8 +4,8 @@
     en: Which steps does `kube-scheduler` take for a new Pod?
     zh: "`kube-scheduler` 处理一个新 Pod 时要经过哪些步骤？"
   right:
-    en: It filters the nodes, scores the rest, and binds the Pod
-    zh: 过滤节点，为剩余节点打分，然后绑定 Pod
+    en: It filters nodes, ranks them, then binds
+    zh: 先过滤，再打分，最后绑定
   wrong:
     - en: It scores the nodes, pulls the image, and starts the Pod
       zh: 为节点打分，拉取镜像，然后启动 Pod
@@ -184,8 +184,8 @@
     en: All nodes are full of Pods with priority 0. You create a Pod whose PriorityClass has the value 1000 and otherwise default settings. What does the scheduler do?
     zh: 所有节点都被优先级为 0 的 Pod 占满。你创建了一个 Pod，它的 PriorityClass 值为 1000，其余设置均为默认。调度器会怎么做？
   right:
-    en: It removes some of the running Pods to make room
-    zh: 移除一部分正在运行的 Pod 来腾出空间
+    en: It evicts Pods to make room
+    zh: 驱逐部分 Pod，腾出空间
   wrong:
     - en: It waits until a running Pod ends by itself
       zh: 等待某个正在运行的 Pod 自行结束
@@ -244,7 +244,7 @@
     en: Six replicas of a Deployment run on two busy nodes. You add an empty third node to the cluster. What does the default scheduler do with these replicas?
     zh: 某个 Deployment 的六个副本运行在两个繁忙的节点上。你向集群添加了第三个空节点。默认调度器会如何处理这些副本？
   right:
-    en: It leaves all of them where they are
+    en: It leaves all six in place
     zh: 让它们全部留在原处
   wrong:
     - en: It moves two of them, with their memory
@@ -264,8 +264,8 @@
     en: What gives a Pod the QoS class `Guaranteed`?
     zh: 满足什么条件时，Pod 的 QoS 类是 `Guaranteed`？
   right:
-    en: Every container has CPU and memory requests equal to its limits
-    zh: 每个容器的 CPU 和内存请求都等于其限制
+    en: CPU and memory limits equal the requests in all containers
+    zh: 所有容器的 CPU、内存请求与限制相等
   wrong:
     - en: Every container has CPU and memory requests, and no limits
       zh: 每个容器都有 CPU 和内存请求，且没有限制

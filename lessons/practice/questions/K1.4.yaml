@@ -124,8 +124,8 @@
     en: Some Pods should run with gVisor, which is installed on the nodes, and all others with the default runtime. How does a Pod choose gVisor?
     zh: 节点上已经安装了 gVisor。部分 Pod 要用它运行，其余的仍使用默认运行时。Pod 如何选择 gVisor？
   right:
-    en: It names a RuntimeClass in its `spec`
-    zh: 在 `spec` 中指定一个 RuntimeClass
+    en: It names a RuntimeClass
+    zh: 指定 RuntimeClass
   wrong:
     - en: It uses gVisor as its base image
       zh: 把 gVisor 用作基础镜像
@@ -184,7 +184,7 @@
     en: A Dockerfile has two `FROM` instructions. The first stage compiles a program, and the second, based on Alpine, takes it with `COPY --from`. What does the final image contain?
     zh: 某个 Dockerfile 有两条 `FROM` 指令。第一阶段编译程序，第二阶段基于 Alpine，用 `COPY --from` 取得该程序。最终的镜像包含什么？
   right:
-    en: Alpine and the program, without the compiler
+    en: Alpine plus the program, but no build tools
     zh: Alpine 和程序，不含编译器
   wrong:
     - en: Alpine and the program, with the compiler in a hidden layer
@@ -244,8 +244,8 @@
     en: You create a Pod with the image `shop:v2` and no `imagePullPolicy`. Its node already has that tag, but newer content has since been pushed under it. What does the node do?
     zh: 你创建了一个使用镜像 `shop:v2` 的 Pod，没有设置 `imagePullPolicy`。节点上已有这个标签的镜像，但后来有人用同一标签推送了新内容。节点会怎么做？
   right:
-    en: It runs its own copy, without asking the registry
-    zh: 直接运行本地的镜像，不询问镜像仓库
+    en: It uses the cached image, with no check
+    zh: 不做检查，直接用已缓存的版本
   wrong:
     - en: It asks the registry, and pulls the newer content
       zh: 询问镜像仓库，并拉取新内容
@@ -304,8 +304,8 @@
     en: You fix a file inside a running container with `kubectl exec`. The file is not on a volume. How long does the fix last?
     zh: 你用 `kubectl exec` 修改了运行中容器里的一个文件，该文件不在任何卷上。这项修改能保留多久？
   right:
-    en: Until the container is restarted
-    zh: 直到容器重启
+    en: Until this container's next restart
+    zh: 保留至容器下次启动前
   wrong:
     - en: Until the Pod is deleted, even if the container restarts
       zh: 直到 Pod 被删除，容器重启不受影响

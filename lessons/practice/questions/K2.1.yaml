@@ -84,8 +84,8 @@
     en: A NodePort Service has the node port 30080 and otherwise default settings. Its only Pod runs on `worker-1`. What happens to a request to port 30080 of `worker-2`?
     zh: 一个 NodePort Service 的节点端口是 30080，其余均为默认设置。它唯一的 Pod 运行在 `worker-1` 上。发往 `worker-2` 的 30080 端口的请求会怎样？
   right:
-    en: It is forwarded to the Pod on `worker-1`
-    zh: 被转发给 `worker-1` 上的 Pod
+    en: It reaches the Pod anyway
+    zh: 照样转发给那个 Pod
   wrong:
     - en: It is refused, because `worker-2` has no such Pod
       zh: 被拒绝，因为 `worker-2` 上没有这样的 Pod
@@ -124,8 +124,8 @@
     en: "A Service has `clusterIP: None` and selects three ready Pods. What does a DNS lookup of its name return?"
     zh: "某个 Service 设置了 `clusterIP: None`，并选中了三个就绪的 Pod。对它的名称做 DNS 查询会返回什么？"
   right:
-    en: The IP addresses of the three Pods
-    zh: 这三个 Pod 的 IP 地址
+    en: Each Pod's own address
+    zh: 每个 Pod 各自的地址
   wrong:
     - en: The IP addresses of the Pods' nodes
       zh: 这些 Pod 所在节点的 IP 地址

@@ -45,7 +45,7 @@
     zh: 团队担心有人窃取 etcd 快照后读出其中的 Secret。哪项措施能解决这个问题？
   right:
     en: Configure encryption at rest in the API server's settings
-    zh: 在 API 服务器的配置中启用静态数据加密
+    zh: 为 API 服务器启用静态加密
   wrong:
     - en: Require TLS between the API server and etcd
       zh: 要求 API 服务器与 etcd 之间使用 TLS
@@ -124,8 +124,8 @@
     en: A person calls the API server with a client certificate that the cluster trusts. Where does the API server get the user name from?
     zh: 某人使用集群信任的客户端证书访问 API 服务器。API 服务器从哪里得到用户名？
   right:
-    en: The Common Name (CN) in the certificate
-    zh: 证书中的通用名称（CN）
+    en: The subject's Common Name (CN)
+    zh: 主体的通用名（CN）字段
   wrong:
     - en: The Organization (O) in the certificate
       zh: 证书中的组织（O）
@@ -145,7 +145,7 @@
     zh: API 服务器对某个脚本的请求返回了 `401 Unauthorized`。哪种原因与此相符？
   right:
     en: The token that was sent has expired
-    zh: 所发送的令牌已经过期
+    zh: 令牌已经过期
   wrong:
     - en: No Role allows the requested verb
       zh: 没有任何 Role 允许所请求的动作
@@ -204,8 +204,8 @@
     en: "An image runs as root by default. A Pod uses it with `runAsNonRoot: true`, and sets no `runAsUser`. What happens?"
     zh: "某个镜像默认以 root 运行。Pod 使用该镜像，设置了 `runAsNonRoot: true`，但没有设置 `runAsUser`。结果如何？"
   right:
-    en: The kubelet refuses to start the container
-    zh: kubelet 拒绝启动该容器
+    en: The kubelet will not start it
+    zh: kubelet 拒绝运行它
   wrong:
     - en: The container starts as the user `nobody`
       zh: 容器以 `nobody` 用户启动
@@ -284,8 +284,8 @@
     en: A team wants proof that an image was published by its own build pipeline and has not been changed since. What provides this proof?
     zh: 团队希望证明某个镜像确实由自己的构建流水线发布，且此后未被改动。什么能提供这种证明？
   right:
-    en: Verifying a signature of the image
-    zh: 验证镜像的签名
+    en: Verifying its signature
+    zh: 验证数字签名
   wrong:
     - en: Scanning the image for vulnerabilities
       zh: 扫描镜像中的漏洞

@@ -64,8 +64,8 @@
     en: You add a worker with the `kubeadm join` command that was printed when the cluster was created last week. The machine can reach the API server, but the command waits and then fails. What is the most likely cause?
     zh: 你用上周创建集群时输出的 `kubeadm join` 命令添加工作节点。这台机器能访问 API 服务器，但命令等待一段时间后失败了。最可能的原因是什么？
   right:
-    en: The bootstrap token has expired
-    zh: 引导令牌已经过期
+    en: Its bootstrap token is too old
+    zh: 引导令牌超出了有效期
   wrong:
     - en: The cluster's CA certificate has expired
       zh: 集群的 CA 证书已经过期
@@ -84,8 +84,8 @@
     en: An application's Pods are running and ready in the namespace of its Service, but `kubectl describe service` lists no endpoints. What is the most likely cause?
     zh: 应用的 Pod 与其 Service 位于同一命名空间，都在运行且已就绪，但 `kubectl describe service` 没有列出任何端点。最可能的原因是什么？
   right:
-    en: The selector does not match the Pods' labels
-    zh: Service 的选择算符与这些 Pod 的标签不匹配
+    en: Its selector does not match their labels
+    zh: 选择算符和标签不匹配
   wrong:
     - en: The Service and the Deployment have different names
       zh: Service 与 Deployment 的名称不同
@@ -144,7 +144,7 @@
     en: You create the first Ingress in a new cluster. Its backend Service works, but the Ingress gets no address and nothing answers for its host. What is most likely missing?
     zh: 你在新集群中创建了第一个 Ingress。它的后端 Service 工作正常，但 Ingress 一直没有地址，访问其主机名也没有任何响应。最可能缺少什么？
   right:
-    en: A running controller that implements its IngressClass
+    en: A controller for its class
     zh: 实现其 IngressClass 且正在运行的控制器
   wrong:
     - en: A TLS Secret for its host name

@@ -5,7 +5,7 @@
     zh: 容器把文件写入一个 `emptyDir` 卷。这些文件何时会被删除？
   right:
     en: When the Pod is removed from its node
-    zh: Pod 从节点上被移除时
+    zh: Pod 离开所在节点时
   wrong:
     - en: Each time the container crashes and restarts
       zh: 每次容器崩溃并重启时
@@ -184,8 +184,8 @@
     en: A database's volume is almost full. Its storage supports resizing, and `allowVolumeExpansion` is `true`. How do you enlarge the volume?
     zh: 数据库的卷快满了。底层存储支持扩容，且 `allowVolumeExpansion` 为 `true`。应如何扩大这个卷？
   right:
-    en: Raise the requested storage in the claim
-    zh: 调大申领中请求的存储容量
+    en: Request more storage in its claim
+    zh: 修改申领，请求更多存储
   wrong:
     - en: Raise the capacity in the PersistentVolume
       zh: 调大 PersistentVolume 中的容量
@@ -204,8 +204,8 @@
     en: A cluster has one free PersistentVolume of 100Gi, and cannot create more. Two claims for 10Gi each are created, both with a matching class and access mode. What happens?
     zh: 集群中只有一个空闲的 100Gi PersistentVolume，且无法创建更多。现在创建了两个各请求 10Gi 的申领，存储类和访问模式都匹配。结果如何？
   right:
-    en: One gets the whole volume, and the other stays `Pending`
-    zh: 一个得到整个卷，另一个保持 `Pending`
+    en: One gets all 100Gi, while the other waits
+    zh: 一个独占 100Gi，另一个继续等待
   wrong:
     - en: Each gets 10Gi of the volume, and 80Gi stay available
       zh: 各得到卷中的 10Gi，剩余 80Gi 仍可用

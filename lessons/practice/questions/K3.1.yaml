@@ -5,7 +5,7 @@
     zh: 下列哪项改动会让 Deployment 替换正在运行的 Pod？
   right:
     en: Adding an environment variable to one of its containers
-    zh: 为它的某个容器添加环境变量
+    zh: 给容器添加环境变量
   wrong:
     - en: Raising its number of replicas from 3 to 5
       zh: 把它的副本数从 3 增加到 5

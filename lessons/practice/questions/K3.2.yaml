@@ -44,8 +44,8 @@
     en: What does the status `CrashLoopBackOff` tell you?
     zh: "`CrashLoopBackOff` 状态说明了什么？"
   right:
-    en: A container keeps exiting, and its next restart is being delayed
-    zh: 容器反复退出，下一次重启正在延迟等待
+    en: A container exits repeatedly, so the kubelet delays each restart
+    zh: 容器多次退出，kubelet 推迟了下次启动
   wrong:
     - en: A container has used up its retries, and stays stopped
       zh: 容器已达到重试上限，不会再启动
@@ -224,8 +224,8 @@
     en: A Deployment has five replicas. Users report errors, but `kubectl logs deployment/shop` shows none. Whose output does this command print?
     zh: 某个 Deployment 有五个副本。用户反馈有错误，但 `kubectl logs deployment/shop` 中看不到。这条命令显示的是谁的输出？
   right:
-    en: That of one of the five Pods
-    zh: 五个 Pod 中某一个的输出
+    en: That of a single replica
+    zh: 其中某一个副本的输出
   wrong:
     - en: That of all five Pods, merged by time
       zh: 全部五个 Pod 按时间合并的输出

@@ -105,7 +105,7 @@
     zh: 所有容器的日志在 Pod 和节点消失之后仍须可以检索，且不能修改应用的清单。通常采用什么方案？
   right:
     en: An agent on every node forwards them to a central store
-    zh: 由每个节点上的代理程序转发到集中存储
+    zh: 用各节点上的代理程序转发至统一的日志存储
   wrong:
     - en: The kubelet is told to keep more rotated files
       zh: 让 kubelet 保留更多轮转后的文件

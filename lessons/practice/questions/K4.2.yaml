@@ -4,7 +4,7 @@
     en: A library in a running application needs a security fix. Which action follows the principle of immutable infrastructure?
     zh: 运行中的应用所用的一个库需要安全修复。哪种做法符合不可变基础设施原则？
   right:
-    en: Build a new image, and replace the Pods
+    en: Build and roll out a new image
     zh: 构建新镜像，并替换 Pod
   wrong:
     - en: Update the package in each running container

@@ -79,8 +79,11 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await goOn();
   await part('.ask').waitFor();
   yield 'question';
-  // The second option is the right one.
-  await page.locator('.reader .option').nth(1).click();
+  for (const option of await page.locator('.reader .option').all()) {
+    await option.click();
+    await option.and(page.locator('[aria-pressed=true]')).waitFor();
+    if (await part('.option.right').isVisible()) break;
+  }
   await goOn();
   await part('.outcome').waitFor();
   await goOn();

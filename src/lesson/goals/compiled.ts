@@ -43,6 +43,7 @@ export interface CompiledPrediction {
   readonly id: string;
   readonly done: CompiledExpression;
   readonly afterMs: number;
+  readonly displayOrder: readonly string[];
   readonly options: readonly { readonly id: string; readonly expr: CompiledExpression }[];
 }
 
@@ -102,6 +103,7 @@ const compilePrediction = (scope: LessonScope, predict: Prediction): CompiledPre
   id: predict.id,
   done: scope.compile(predict.done),
   afterMs: predict.afterMs,
+  displayOrder: predict.displayOrder,
   options: Object.entries(predict.options).map(([id, expression]) => ({
     id,
     expr: scope.compile(expression),

@@ -268,7 +268,7 @@ describe('a step', () => {
     expect(progress.forbiddenCommandIn(line)).toBeUndefined();
   });
 
-  test.each<[Omit<Quiz, 'id'>, readonly (readonly string[])[], number]>([
+  test.each<[Omit<Quiz, 'id' | 'displayOrder'>, readonly (readonly string[])[], number]>([
     [{ type: 'single', options: ['a', 'b'], answer: ['b'] }, [['a'], ['x'], ['b']], 2],
     [{ type: 'multi', options: ['a', 'b', 'c'], answer: ['a', 'c'] }, [['a'], ['c', 'a']], 2],
     [
@@ -285,15 +285,15 @@ describe('a step', () => {
       2,
     ],
   ])('grades the quiz %j', (quiz, answers, tries) => {
-    const progress = watched.begin({ goals: [solved], quiz: { id: 'q', ...quiz } });
+    const displayOrder = quiz.type === 'match' ? ['a', 'b', 'y', 'x'] : quiz.options.toReversed();
+    const progress = watched.begin({ goals: [solved], quiz: { id: 'q', displayOrder, ...quiz } });
     const isRight = answers.map((answer) => {
       progress.move(watched.player.world.now, { do: 'quiz', quiz: 'q', answer });
       return progress.view.quiz?.isRight;
     });
     expect([isRight.filter(Boolean).length, isRight.at(-1)]).toEqual([1, true]);
     expect(progress.view.quiz?.tries).toBe(tries);
-    // The options are not shown in the correct order.
-    if (quiz.type === 'order') expect(progress.view.quiz?.options).toEqual(['b', 'a']);
+    if (quiz.type !== 'match') expect(progress.view.quiz?.options).toEqual(displayOrder);
     if (quiz.type === 'match') expect(progress.view.quiz?.partners).toEqual(['y', 'x']);
   });
 });

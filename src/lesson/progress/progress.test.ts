@@ -21,6 +21,7 @@ const lesson: Lesson = {
         done: 'web.metadata.labels["app"] == "adrift"',
         afterMs: 10_000,
         options: { three: 'size(pods) == 3', four: 'size(pods) == 4' },
+        displayOrder: ['three', 'four'],
       },
       goals: [
         { id: 'nobody-s', cel: 'size(web.metadata.ownerReferences) == 0' },

@@ -1,5 +1,4 @@
 /** Tracks the answers to a quiz, and grades them. */
-import { fnv1a } from '../../kernel/fnv.ts';
 import type { Quiz, QuizView } from '../lesson.ts';
 
 export class QuizProgress {
@@ -30,12 +29,12 @@ export class QuizProgress {
 
   get view(): QuizView {
     const { quiz, answer, tries } = this;
-    const { id, type, options, answer: right } = quiz;
+    const { id, type, options, displayOrder } = quiz;
     return {
       id,
       type,
-      options: type === 'order' ? shuffled(options) : options,
-      ...(type === 'match' ? { partners: shuffled([...new Set(right)]) } : {}),
+      options: displayOrder.slice(0, options.length),
+      ...(type === 'match' ? { partners: displayOrder.slice(options.length) } : {}),
       ...(answer === undefined ? {} : { answer, isRight: isRight(quiz, answer) }),
       tries,
     };
@@ -47,12 +46,3 @@ function isRight({ type, answer: right }: Quiz, answer: readonly string[]): bool
   const wanted = type === 'multi' ? right.toSorted() : right;
   return given.length === wanted.length && given.every((one, i) => one === wanted[i]);
 }
-
-/** Returns a stable order that differs from the given one, by the hash of each id. */
-function shuffled(ids: readonly string[]): readonly string[] {
-  const mixed = ids.toSorted((a, b) => hashOf(a) - hashOf(b) || (a < b ? -1 : 1));
-  const isSame = mixed.every((id, i) => id === ids[i]);
-  return isSame ? [...mixed.slice(1), ...mixed.slice(0, 1)] : mixed;
-}
-
-const hashOf = (id: string): number => fnv1a(id, id.length);

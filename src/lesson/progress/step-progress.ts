@@ -201,7 +201,7 @@ export class StepProgress {
     if (prediction === undefined) return undefined;
     return {
       id: prediction.id,
-      options: prediction.options.map(({ id }) => id),
+      options: prediction.displayOrder,
       isOpen,
       ...(answer === undefined ? {} : { answer }),
       ...(outcome === undefined ? {} : { outcome }),

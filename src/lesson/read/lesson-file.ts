@@ -63,6 +63,7 @@ export function readLessonFile(
   };
   const proofs = {
     waits: Object.fromEntries(steps.map(({ step, waitMs }) => [step.id, waitMs])),
+    outcomes: Object.fromEntries(steps.map(({ step, outcome }) => [step.id, outcome])),
     solutions:
       fields.solutions === undefined
         ? {}

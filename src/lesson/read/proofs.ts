@@ -22,6 +22,8 @@ export interface Reject {
 }
 
 export interface Proofs {
+  /** The option of each step's prediction that must come true, if the author named it. */
+  readonly outcomes?: Readonly<Record<string, string | undefined>>;
   /** The time limit of each step, in simulated ms. */
   readonly waits: Readonly<Record<string, number>>;
   /** Actions by solution and step. */

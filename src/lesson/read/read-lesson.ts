@@ -7,6 +7,7 @@ import { wordsFiles } from './languages.ts';
 import { type LessonFile, readLessonFile } from './lesson-file.ts';
 import { linkTerms } from './link-terms.ts';
 import { checkTextsComplete } from './check-texts.ts';
+import { orderOptions, orderTexts } from './option-order.ts';
 import { parOf } from './par.ts';
 import { type SourceLocation, type Problem, Problems } from './problems.ts';
 import { ReadCache } from './read-cache.ts';
@@ -84,8 +85,9 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   if (problems.found.length > 0 || en === undefined || zh === undefined) {
     return { problems: problems.found };
   }
-  const words = { en: en.words, zh: zh.words };
-  const value = { ...source, words, par: parOf(source.proofs), files: { en, zh } };
+  const lesson = orderOptions(source.lesson, en.words);
+  const words = { en: orderTexts(lesson, en.words), zh: orderTexts(lesson, zh.words) };
+  const value = { ...source, lesson, words, par: parOf(source.proofs), files: { en, zh } };
   return { value: { ...value, ...(onlyLanguage && { onlyLanguage }) }, problems: [] };
 }
 

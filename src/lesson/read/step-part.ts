@@ -4,7 +4,7 @@ import { earlierGoalKey, earlierGoalParts } from './earlier-goals.ts';
 import { readGoal } from './goal-part.ts';
 import { readPane } from './pane-part.ts';
 import type { SourceLocation } from './problems.ts';
-import { readQuiz } from './quiz-part.ts';
+import { readOrdered, readQuiz } from './quiz-part.ts';
 import { readCue, readDiagram, readScriptedFault } from './scene-parts.ts';
 import { readSetup } from './setup-part.ts';
 import type { ReadBeside } from './text.ts';
@@ -22,7 +22,7 @@ export function readStep(
   part: YamlPart,
   places: SourceLocations,
   readBeside: ReadBeside,
-): { step: Step; waitMs: number } {
+): { step: Step; waitMs: number; outcome: string | undefined } {
   const fields = part.fields(
     ['id'],
     [
@@ -51,7 +51,7 @@ export function readStep(
     claim(places, `${id}/${what}/${thing.id}`, each, what);
     return thing;
   };
-  const predict = fields.predict && readPrediction(fields.predict, id, places);
+  const { predict, outcome } = (fields.predict && readPrediction(fields.predict, id, places)) ?? {};
   const goalParts = fields.goals?.items() ?? [];
   const goals = goalParts.map((each) => read(each, 'goal', readGoal));
   const earlierGoals = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) =>
@@ -97,11 +97,20 @@ export function readStep(
   return {
     step: { ...step, ...(pane && { pane }) },
     waitMs: fields.wait?.duration() ?? defaultWaitMs,
+    outcome,
   };
 }
 
-function readPrediction(part: YamlPart, step: string, places: SourceLocations): Prediction {
-  const { id, done, after, options } = part.fields(['id', 'done', 'options'], ['after']);
+/** Parses a prediction. Its `answer` is returned apart, because only the checker may know it. */
+function readPrediction(
+  part: YamlPart,
+  step: string,
+  places: SourceLocations,
+): { predict: Prediction; outcome: string | undefined } {
+  const { id, done, after, options, answer, ordered } = part.fields(
+    ['id', 'done', 'options'],
+    ['after', 'answer', 'ordered'],
+  );
   places.set(`${step}/predict`, id.place);
   places.set(`${step}/done`, done.place);
   const given = options.entries().map(([option, expression]) => {
@@ -109,12 +118,16 @@ function readPrediction(part: YamlPart, step: string, places: SourceLocations): 
     return [option, expression.text()] as const;
   });
   if (given.length < 2) options.report('a prediction needs at least two options');
-  return {
+  const ids = given.map(([option]) => option);
+  const predict = {
     id: id.id(),
     done: done.text(),
     afterMs: after?.duration() ?? 0,
     options: Object.fromEntries(given),
+    displayOrder: ids,
+    ...readOrdered(ordered),
   };
+  return { predict, outcome: answer?.oneOf(ids) };
 }
 
 function readHint(part: YamlPart): Hint {

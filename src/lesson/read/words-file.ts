@@ -129,7 +129,10 @@ class WordsFileParser {
         this.claim(`${step}/${what}`, section);
         const choices = this.choices(step, what, section);
         if (what === 'quiz') words.quiz = choices;
-        else words.predict = { question: choices.question, options: choices.options };
+        else {
+          const { question, options, displayOrder } = choices;
+          words.predict = { question, options, displayOrder };
+        }
         return;
       }
       case 'question':
@@ -171,6 +174,7 @@ class WordsFileParser {
     return {
       question: this.sentence(question, place, name),
       options: Object.fromEntries(options.map(({ id, spans }) => [id, spans])),
+      displayOrder: options.map(({ id }) => id),
       feedback: Object.fromEntries(
         options.flatMap(({ id, feedback }) =>
           feedback === undefined ? [] : [[id, feedback.spans]],

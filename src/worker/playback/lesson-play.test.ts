@@ -30,6 +30,7 @@ const lesson: Lesson = {
         done: 'deploy["web"].spec.replicas != 2',
         afterMs: 5_000,
         options: { two: 'size(pods) == 2', three: 'size(pods) == 3' },
+        displayOrder: ['two', 'three'],
       },
       goals: [{ id: 'three', assert: { kind: 'Deployment', status: { readyReplicas: 3 } } }],
       hints: [],

@@ -48,7 +48,7 @@ export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Scree
     names: Object.fromEntries(Object.keys(lesson.names).map((name) => [name, NAME])),
     ...more,
   });
-  const options = Object.keys(step.predict?.options ?? {});
+  const options = step.predict?.displayOrder ?? [];
   const prediction = step.predict && { id: step.predict.id, options, isOpen: true };
   const [answer = '', outcome = ''] = longestFirst(options, text?.predict?.options);
   const guessed = prediction && { prediction: { ...prediction, answer } };

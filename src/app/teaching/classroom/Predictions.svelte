@@ -1,6 +1,7 @@
 <script lang="ts">
   /** How the class answered each prediction of one lesson. */
   import type { BoardState } from '../../../lib/classroom.ts';
+  import { shownOptions } from '../shown-options.ts';
   import { moduleOf, sentenceOf, stepWordsOf, titleOf } from './lesson-texts.svelte.ts';
   import { messages } from './messages.ts';
 
@@ -24,7 +25,7 @@
       const texts = stepWordsOf(lesson, step)?.predict;
       const counts = board.counts.filter(({ prediction }) => prediction === id);
       const all = texts
-        ? Object.entries(texts.options)
+        ? shownOptions(texts)
         : counts.map(({ option }) => [option, [option]] as const);
       const options = all.map(([option, spans]) => {
         const { chosen = 0, cameTrue = 0 } = counts.find((one) => one.option === option) ?? {};

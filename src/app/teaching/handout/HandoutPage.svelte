@@ -4,6 +4,7 @@
    */
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { shownOptions } from '../shown-options.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
   import HandoutText from './HandoutText.svelte';
   import { messages } from './messages.ts';
@@ -34,7 +35,7 @@
       return said === undefined ? [] : [{ id, said, done: played[index] }];
     }),
   );
-  const optionsOf = ({ predict }: StepWords) => Object.entries(predict?.options ?? {});
+  const optionsOf = ({ predict }: StepWords) => shownOptions(predict);
   const lineOf = (action: LearnerAction): string => {
     if ('command' in action) return action.command;
     if ('fault' in action) return messages.current.byHand(action.fault);
@@ -94,10 +95,10 @@
               {/each}
             </ul>
           {/if}
-          {#each Object.entries(said.questions ?? {}) as [key, { question, options }] (key)}
-            <p><b><HandoutText spans={question} names={done?.names ?? {}} /></b></p>
+          {#each Object.entries(said.questions ?? {}) as [key, asked] (key)}
+            <p><b><HandoutText spans={asked.question} names={done?.names ?? {}} /></b></p>
             <ul>
-              {#each Object.entries(options) as [option, spans], index (option)}
+              {#each shownOptions(asked) as [option, spans], index (option)}
                 <li>
                   <i></i>{LETTERS[index]}&ensp;<HandoutText {spans} names={done?.names ?? {}} />
                 </li>
@@ -130,11 +131,13 @@
                     names={done?.names ?? {}}
                   /></pre>{/if}
               {#if 'quiz' in action}
-                {@const options = said.questions?.[action.quiz]?.options ?? {}}
+                {@const asked = said.questions?.[action.quiz]}
                 {#each action.choice as option, number (number)}
                   <p>
-                    <b>{LETTERS[Object.keys(options).indexOf(option)]}</b>&ensp;<HandoutText
-                      spans={options[option] ?? []}
+                    <b>
+                      {LETTERS[shownOptions(asked).findIndex(([key]) => key === option)]}
+                    </b>&ensp;<HandoutText
+                      spans={asked?.options[option] ?? []}
                       names={done?.names ?? {}}
                     />
                   </p>

@@ -11,6 +11,7 @@
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import RichText from '../../learning/lesson/RichText.svelte';
   import { world } from '../../state/world.svelte.ts';
+  import { shownOptions } from '../shown-options.ts';
   import { messages } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
@@ -26,7 +27,7 @@
   const right = $derived(
     asked?.isRight ? asked.answer : prediction?.outcome && [prediction.outcome],
   );
-  const options = $derived(Object.entries(question?.options ?? {}));
+  const options = $derived(shownOptions(question));
 
   const LETTERS = 'ABCDEFGH';
 </script>

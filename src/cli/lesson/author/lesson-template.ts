@@ -21,6 +21,7 @@ steps:
       options:
         they-stay: 'size(pods) == 3 && start.pods.all(s, s.metadata.name in po)'
         all-new: 'start.pods.all(s, !(s.metadata.name in po))'
+      answer: they-stay
     # The state that the cluster must reach. It does not matter which commands the learner uses.
     goals:
       - id: three-ready

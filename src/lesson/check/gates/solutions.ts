@@ -164,7 +164,7 @@ function checkStepSolved(
 
 /** Checks that exactly one option of a prediction comes true, the same in every solution. */
 function checkPrediction(
-  { places }: LessonSource,
+  { places, proofs }: LessonSource,
   { id, predict }: Step,
   solution: string,
   results: StepResults,
@@ -196,7 +196,8 @@ function checkPrediction(
     );
     return false;
   }
-  const known = outcomes.get(id) ?? outcome;
+  const answer = proofs.outcomes?.[id];
+  const known = answer ?? outcomes.get(id) ?? outcome;
   outcomes.set(id, known);
   if (other !== undefined) {
     const both = `"${outcome}" and "${other}"`;
@@ -208,7 +209,7 @@ function checkPrediction(
       playthrough,
     );
   } else if (outcome !== known) {
-    const before = `"${known}" in the first solution`;
+    const before = answer ? `its answer is "${answer}"` : `"${known}" in the first solution`;
     findings.report(
       'G6',
       place,

@@ -1,6 +1,8 @@
 /** Checks that an exam is weighted as the real one is. Its tasks are checked on their own. */
 import type { Verdict } from '../../check/check.ts';
 import { Findings } from '../../check/findings.ts';
+import { checkGuessing } from '../../check/gates/guessing.ts';
+import { bankSets } from '../../check/guessing/question-sets.ts';
 import { exams } from '../../exams-data.ts';
 import type { ReadFile } from '../../read/index.ts';
 import type { Exam } from '../exam.ts';
@@ -34,7 +36,10 @@ function checkWeights(exam: Exam, findings: Findings): void {
 function checkBank(read: ReadFile, exam: Exam, findings: Findings): void {
   if (exam.questions.length < exam.questionCount)
     findings.add({ file: examFile(exam.id), line: 1 }, 'a domain has too few questions');
-  for (const { id, bullet, lessonId } of readQuestions(read, exam.exam, findings)) {
+  const bank = readQuestions(read, exam.exam, findings);
+  for (const { cause, ...place } of bankSets(bank).flatMap(checkGuessing))
+    findings.report('G6', place, cause);
+  for (const { id, bullet, lessonId } of bank) {
     if (read(`${lessonId}/lesson.yaml`) !== undefined) continue;
     const place = { file: questionsFile(bullet), line: 1 };
     findings.add(place, `${id}: "${lessonId}" is not the id of a lesson`);
