@@ -1,4 +1,6 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
+import type { RequestTarget } from '../trace/goal-request.ts';
+
 export type { LessonMove } from '../session/session-file.ts';
 export type * from './progress/lesson-view.ts';
 
@@ -173,6 +175,8 @@ export interface Condition {
   readonly eventually?: Expression;
   /** The success rate of requests since the step started. */
   readonly traffic?: Traffic;
+  /** A request that Kubarium sends gets this response. */
+  readonly request?: RequestTest;
   /** The commands used since the step started. */
   readonly history?: CommandRule;
   /** An answer that the learner types or clicks. */
@@ -181,7 +185,7 @@ export interface Condition {
 
 export interface Goal extends Condition {
   readonly id: string;
-  /** For `assert`, `error` and `traffic`: one of the world's clusters. Defaults to the first. */
+  /** For `assert`, `error`, `traffic` and `request`: one of the world's clusters. Defaults to the first. */
   readonly cluster?: string;
   /** For `always` and `never`: the condition must hold until this is true, which must happen. */
   readonly until?: Expression;
@@ -189,6 +193,14 @@ export interface Goal extends Condition {
   readonly holdForMs?: number;
   /** Goals that must have been met before this one is evaluated. */
   readonly needs?: readonly string[];
+}
+
+export interface RequestTest {
+  readonly target: RequestTarget;
+  /** With `none`, the connection must be refused or time out. */
+  readonly status: number | 'none';
+  /** A text that the response must contain. */
+  readonly body?: string;
 }
 
 export interface Traffic {

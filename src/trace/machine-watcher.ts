@@ -4,14 +4,19 @@
  * schedules no event and draws no random number, so a history is the same with and without it.
  */
 import type { Files, Machine, Process } from '../host/index.ts';
-import { type HttpResponse, isHttpRequest, isHttpResponse } from '../host/net/http.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  isHttpRequest,
+  isHttpResponse,
+} from '../host/net/http.ts';
 import type { Packet } from '../host/net/packet.ts';
 import { stackOf } from '../host/net/stack.ts';
 import type { TcpConnection } from '../host/net/tcp.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { standaloneContainersOf } from '../host/runtime/standalone.ts';
 import { fromTls } from '../k8s/client/tls-port.ts';
-import type { ClientMessage } from '../k8s/client/wire.ts';
+import type { ApiRequest, ClientMessage } from '../k8s/client/wire.ts';
 import type { TraceEntry, TraceSink } from '../kernel/index.ts';
 import { homeOf } from '../host/home.ts';
 import {
@@ -22,6 +27,7 @@ import {
   type WatchedRequest,
   type WatchRecord,
 } from './watch-records.ts';
+import { goalUserAgent } from './goal-request.ts';
 
 /** The API server, etcd and the kubelet: traffic to them is the cluster's own. */
 const clusterPorts: ReadonlySet<number> = new Set([6443, 2379, 2380, 10250]);
@@ -135,6 +141,8 @@ export class MachineWatcher {
     }
     if (packet.kind !== 'DATA' || packet.isBrief) return;
     if (direction === 'sent') {
+      if (messageIn(payload)?.headers?.['user-agent'] === goalUserAgent)
+        return this.report({ type: 'watched-goal-request', packet: id });
       const request = clusterPorts.has(dport) ? undefined : requestIn(payload, isBrowser);
       if (request !== undefined) this.report({ type: 'watched-request', packet: id, request });
       return;
@@ -164,12 +172,7 @@ export class MachineWatcher {
 
 /** Returns the HTTP or HTTPS request in a payload. Kubernetes' own clients send no Host header. */
 function requestIn(payload: unknown, isBrowser: boolean): WatchedRequest | undefined {
-  const message = payload as ClientMessage | undefined;
-  const request = isHttpRequest(payload)
-    ? payload
-    : message?.type === 'request'
-      ? message.request
-      : undefined;
+  const request = messageIn(payload);
   const host = request?.headers?.['host'];
   if (request === undefined || host === undefined) return undefined;
   return {
@@ -178,6 +181,12 @@ function requestIn(payload: unknown, isBrowser: boolean): WatchedRequest | undef
     path: request.path.replace(/\?.*/s, ''),
     isBrowser,
   };
+}
+
+function messageIn(payload: unknown): HttpRequest | ApiRequest | undefined {
+  if (isHttpRequest(payload)) return payload;
+  const message = payload as ClientMessage | undefined;
+  return message?.type === 'request' ? message.request : undefined;
 }
 
 const responseIn = (payload: unknown): HttpResponse | undefined =>

@@ -60,6 +60,8 @@ export type WatchRecord =
   | { readonly type: 'watched-ssh'; readonly args: readonly string[]; readonly code: number }
   /** Follows the hop with which this packet leaves its socket. */
   | { readonly type: 'watched-request'; readonly packet: number; readonly request: WatchedRequest }
+  /** Replaces that record if a proxy forwards the request of a `request` goal. */
+  | { readonly type: 'watched-goal-request'; readonly packet: number }
   /** A client has closed a connection that was never answered. No packet is sent for that. */
   | { readonly type: 'watched-abandoned'; readonly src: string; readonly dst: string }
   /** Precedes the hop with which this packet reaches its socket. */

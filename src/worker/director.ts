@@ -23,7 +23,7 @@ import { checkpointsFor } from './playback/replay-checkpoints.ts';
 import { replayTimeLimit } from './playback/replay-time-limit.ts';
 import { Replayer } from './playback/replayer.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
-import { enterFaults } from './playback/scripted-faults.ts';
+import { enterScriptedInputs } from './playback/scripted-inputs.ts';
 import { Seek } from './playback/seek.ts';
 import { frameMs, quietMs } from './playback/time-budgets.ts';
 import { seekSlices } from './playback/time-slices.ts';
@@ -395,7 +395,7 @@ export class SessionDirector implements Director {
 
   private afterFrame(engine: Engine): void {
     this.afterAdvance();
-    enterFaults(engine, this.timeline);
+    enterScriptedInputs(engine, this.timeline);
     const { stop } = this.player.breakpoints;
     if (!this.host.isParallel || stop?.stateHit === undefined) return;
     // The shards have run ahead, and their charts must show the time of the pause.

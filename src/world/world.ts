@@ -138,6 +138,7 @@ export class World {
       machines.find((machine) => machine.role === role)?.name ?? '';
     if (input.type === 'api')
       return [apiEndpointMachine(this.definition, input.cluster)?.name ?? ''];
+    if (input.type === 'goal-request' && input.route) return [input.route.machine];
     if (input.type === 'edited') return [input.machine];
     if (input.type === 'file' && input.machine !== undefined) return [input.machine];
     // `worker-1/1` is a terminal on that machine. All others are on the workstation.

@@ -21,6 +21,7 @@ export interface ExchangeOptions {
   readonly connectTimeoutMs?: number | undefined;
   /** The timeout for the whole exchange, including connecting. */
   readonly timeoutMs?: number | undefined;
+  readonly detail?: 'brief';
   readonly opened?: (local: Endpoint) => void;
 }
 
@@ -65,11 +66,16 @@ export function* exchange(
   const { site } = process;
   const startedAt = site.now;
   const inbox = new Inbox<ConnectionEvent>();
-  const connection = process.net.connect(process, remote, {
-    opened: () => inbox.push({ type: 'opened' }),
-    received: (message) => inbox.push({ type: 'received', payload: message }),
-    closed: (reason) => inbox.push({ type: 'closed', reason }),
-  });
+  const connection = process.net.connect(
+    process,
+    remote,
+    {
+      opened: () => inbox.push({ type: 'opened' }),
+      received: (message) => inbox.push({ type: 'received', payload: message }),
+      closed: (reason) => inbox.push({ type: 'closed', reason }),
+    },
+    { detail: options.detail ?? 'full' },
+  );
   let phase: 'connect' | 'answer' = 'connect';
   try {
     for (;;) {

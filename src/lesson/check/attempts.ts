@@ -36,11 +36,18 @@ export const formatAction = (action: PlacedAction): string => {
 const sameNames = (one: readonly string[], other: readonly string[]): boolean =>
   one.toSorted().join() === other.toSorted().join();
 
-export const matchesReject = (
-  { fails, hint }: Reject,
-  { isSolved, missed, advised }: StepSnapshot,
+/** Whether exactly these goals are missed. A goal whose request was not sent may be listed or not. */
+export const missesExactly = (
+  fails: readonly string[],
+  { missed, unsent }: StepSnapshot,
 ): boolean =>
-  !isSolved && sameNames(missed, fails) && (hint === undefined || advised.includes(hint));
+  sameNames(missed, [...new Set([...fails, ...unsent])]) &&
+  (unsent.length === 0 || missed.length > unsent.length);
+
+export const matchesReject = ({ fails, hint }: Reject, result: StepSnapshot): boolean =>
+  !result.isSolved &&
+  missesExactly(fails, result) &&
+  (hint === undefined || result.advised.includes(hint));
 
 /** Returns the actions of a lesson's first solution, which is used to reach later steps. */
 export const firstSolution = ({

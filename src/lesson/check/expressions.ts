@@ -85,6 +85,8 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
       if (unclear !== undefined) problems.add(place, unclear);
       const { from } = goal.traffic ?? {};
       if (from !== undefined && 'machine' in from) scope.checkMachine(place, from.machine);
+      const sender = goal.request?.target.from;
+      if (typeof sender === 'string') scope.checkMachine(place, sender);
       const part = goal.assert ?? goal.error;
       const problem = part && partProblem(part);
       if (problem !== undefined) problems.add(place, problem);

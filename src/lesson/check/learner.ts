@@ -339,13 +339,16 @@ export class Learner {
     }
   }
 
-  /** Advances the evaluator to the current time, and injects the faults that are due. */
+  /** Advances the evaluator to the current time, and enters the faults and requests that are due. */
   private catchUp(): void {
     this.evaluator.advanceTo(this.now);
     for (const { move, fault } of this.evaluator.faults) {
       this.move(move);
       this.player.fault(fault);
     }
+    const requests = this.evaluator.dueRequests(this.now);
+    for (const input of requests) this.player.plan({ at: this.now + 1, input });
+    if (requests.length > 0) this.player.advance(1);
   }
 }
 

@@ -7,6 +7,7 @@ import { diagramSubjects } from '../diagram-subjects.ts';
 import type { StepCost, Lesson, LessonMove, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
+import type { GoalRequestInput } from '../../trace/goal-request.ts';
 
 /** The state of the current step at one point in time. */
 export interface StepSnapshot {
@@ -14,6 +15,10 @@ export interface StepSnapshot {
   readonly isSolved: boolean;
   /** Goals of this step that are not met. */
   readonly missed: readonly string[];
+  /** The `request` goals among those whose request has not been sent. */
+  readonly unsent: readonly string[];
+  /** The request and the outcome of each other missed `request` goal. */
+  readonly responses: readonly string[];
   /** The automatic hints that have appeared in this step. */
   readonly advised: readonly string[];
   /** The cues triggered so far, as `STEP/cue/ID`. */
@@ -69,6 +74,10 @@ export class LessonEvaluator {
     return this.progress.faults;
   }
 
+  dueRequests(now: Ms): readonly GoalRequestInput[] {
+    return this.progress.dueRequests(now);
+  }
+
   /** Whether the current step is solved. */
   get isSolved(): boolean {
     const { step, steps } = this.view;
@@ -82,6 +91,10 @@ export class LessonEvaluator {
       at,
       isSolved: this.isSolved,
       missed: view.goals.filter(({ isMet }) => !isMet).map(({ id }) => id),
+      unsent: view.goals.filter(({ why }) => why?.is === 'unsent').map(({ id }) => id),
+      responses: view.goals.flatMap(({ why }) =>
+        why?.is === 'request' ? `${why.request}: ${why.actual}` : [],
+      ),
       advised: [...this.advised],
       cued: [...this.cued],
       drawn: [...this.drawn],

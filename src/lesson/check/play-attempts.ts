@@ -7,6 +7,7 @@ import { type WorldSnapshot, restoreSnapshot, takeSnapshot } from './snapshot.ts
 import { quietMs } from './settled.ts';
 import type { Recording } from './recording.ts';
 import { firstSolution, isFirstSolution, attemptKey, type Attempt } from './attempts.ts';
+import { requestRoundMs } from '../progress/step-requests.ts';
 
 /** The time for which a learner reads before acting. */
 export const readingMs = 5_000;
@@ -170,4 +171,4 @@ const minQuietMs = ({ goals, faults = [] }: Step): number =>
     quietMs,
     ...goals.map(({ holdForMs = 0 }) => holdForMs + deadlineMarginMs),
     ...faults.map(({ afterMs = 0 }) => afterMs + quietMs),
-  );
+  ) + (goals.some(({ request }) => request !== undefined) ? requestRoundMs : 0);

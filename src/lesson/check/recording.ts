@@ -9,6 +9,7 @@ import { ClusterState, type MachineState } from '../../trace/cluster-state.ts';
 import type { MachineFacts } from '../../trace/machine-facts.ts';
 import { beginMove } from '../results/editions.ts';
 import { type StepSnapshot, LessonEvaluator } from './lesson-evaluator.ts';
+import { showsPrompt } from '../progress/request-schedule.ts';
 
 export interface Recording {
   /** The state when the recording started. */
@@ -47,8 +48,10 @@ const ignoredTypes: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether an entry is recorded. Of a packet's hops, only the two sockets matter. */
-export const isForLessons = ({ record }: TraceEntry): boolean =>
-  !ignoredTypes.has(record.type) || (record.type === 'hop' && record['where'] === 'socket');
+export const isForLessons = (entry: TraceEntry): boolean =>
+  !ignoredTypes.has(entry.record.type) ||
+  showsPrompt(entry) ||
+  (entry.record.type === 'hop' && entry.record['where'] === 'socket');
 
 /** Returns an empty recording that starts from the current state. */
 export const startRecording = (state: ClusterState): Recording => ({

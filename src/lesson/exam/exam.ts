@@ -1,7 +1,7 @@
 /** Mock exams, their tasks and questions, and the drills of the daily review, as data. */
 import type { Bilingual, LessonModule, Solutions } from '../course.ts';
 import type { ExamName } from '../exams-data.ts';
-import type { Goal } from '../lesson.ts';
+import type { Goal, RequestTest } from '../lesson.ts';
 import type { Span } from '../words.ts';
 
 /** The id of a task's only step. */
@@ -78,7 +78,10 @@ export interface TaskGoal {
   readonly needs: readonly string[];
   /** The id of the lesson that teaches it. */
   readonly lessonId: string;
-  readonly test: { readonly state: Goal } | { readonly command: CommandTest };
+  readonly test:
+    | { readonly state: Goal }
+    | { readonly command: CommandTest }
+    | { readonly request: RequestTest };
 }
 
 /** A command that runs on the laptop after the hand-in. */

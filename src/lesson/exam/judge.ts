@@ -13,6 +13,7 @@ import { examine } from './finding/examine.ts';
 import type { Finding } from './finding/finding.ts';
 import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
+import { RequestJudge } from './request-judge.ts';
 
 /** A state counts once it has lasted this long, so a crashing Pod is not ready by chance. */
 const stableMs: Ms = 5_000;
@@ -54,6 +55,7 @@ export class TaskJudge {
   private readonly isLegacy: boolean;
   readonly cluster = new ClusterState();
   private readonly recovery = new RecoveryTracker(this.cluster);
+  private readonly requests = new RequestJudge(this.cluster);
   private readonly histories = new Map<string, GoalHistory>();
   private lastView: LessonView | undefined;
   private scope: LessonScope | undefined;
@@ -73,6 +75,7 @@ export class TaskJudge {
     this.cluster.apply(entry);
     this.recovery.handleEntry(entry);
     this.progress.handleEntry(entry);
+    this.requests.handleEntry(entry);
     this.observe(at);
     if (record['run'] !== this.running.run) return;
     if (record.type === 'output') this.running.output += String(record['text']);
@@ -105,7 +108,7 @@ export class TaskJudge {
   }
 
   private get hasCommands(): boolean {
-    return this.task.goals.some(({ test }) => 'command' in test);
+    return this.task.goals.some(({ test }) => 'command' in test || 'request' in test);
   }
 
   /**
@@ -159,7 +162,11 @@ export class TaskJudge {
     for (const [i, goal] of all.entries()) {
       const { id, test, needs, points } = goal;
       const own =
-        'command' in test ? this.scoreCommand(id, test.command, world, handedInAt) : states[i];
+        'request' in test
+          ? this.requests.score(id, test.request, world, handedInAt)
+          : 'command' in test
+            ? this.scoreCommand(id, test.command, world, handedInAt)
+            : states[i];
       const unmet = goals.find(
         (other) => needs.includes(other.id) && (!other.isMet || other.blockedBy !== undefined),
       );

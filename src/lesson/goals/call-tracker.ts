@@ -88,6 +88,8 @@ export class CallTracker {
       const open = this.pendingCallOf(watched.packet);
       if (open !== undefined) open.request = watched.request;
     }
+    if (watched?.type === 'watched-goal-request')
+      this.forget(this.callOf.get(watched.packet) ?? '');
     if (watched?.type === 'watched-abandoned') return this.abandon(`${watched.src} ${watched.dst}`);
     if (record.type === 'drop') return this.drop(record['id'] as number, String(record['reason']));
     if (record.type !== 'hop' || record['where'] !== 'socket') return false;
@@ -165,12 +167,16 @@ export class CallTracker {
     return true;
   }
 
+  private forget(key: string): void {
+    for (const packet of this.open.get(key)?.packets ?? []) this.callOf.delete(packet);
+    this.open.delete(key);
+  }
+
   private end(key: string, hasWorked: boolean, response?: WatchedResponse): boolean {
     const open = this.open.get(key);
     if (open === undefined) return false;
-    this.open.delete(key);
-    const { at: _, packets, ...call } = open;
-    for (const packet of packets) this.callOf.delete(packet);
+    this.forget(key);
+    const { at: _, packets: _packets, ...call } = open;
     this.ended.push({ ...call, hasWorked, response });
     return true;
   }

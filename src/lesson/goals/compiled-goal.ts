@@ -1,9 +1,9 @@
 /** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
 import { requiresVariables, variableKinds } from './container-variables.ts';
-import type { AnswerRule, Goal, PartialObject, Traffic } from '../lesson.ts';
 import { callKind, lineKind } from './pseudo-kinds.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
+import type { AnswerRule, Goal, PartialObject, RequestTest, Traffic } from '../lesson.ts';
 
 export interface CompiledGoal {
   readonly id: string;
@@ -21,6 +21,7 @@ export type GoalTest =
   | { readonly type: 'cel' | 'always' | 'never' | 'eventually'; readonly expr: CompiledExpression }
   | { readonly type: 'assert' | 'error'; readonly part: PartialObject }
   | { readonly type: 'traffic'; readonly traffic: Traffic }
+  | { readonly type: 'request'; readonly request: RequestTest }
   | { readonly type: 'history'; readonly rule: CompiledRule }
   | {
       readonly type: 'answer';
@@ -43,10 +44,11 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
 }
 
 function compileTest(scope: LessonScope, goal: Goal): GoalTest {
-  const { assert, error, traffic, history, answer } = goal;
+  const { assert, error, traffic, request, history, answer } = goal;
   if (assert !== undefined) return { type: 'assert', part: assert };
   if (error !== undefined) return { type: 'error', part: error };
   if (traffic !== undefined) return { type: 'traffic', traffic };
+  if (request !== undefined) return { type: 'request', request };
   if (history !== undefined) return { type: 'history', rule: compileRule(history) };
   if (answer !== undefined) {
     return { type: 'answer', asks: answer.type, expr: scope.compile(answer.cel) };
@@ -62,6 +64,7 @@ function kindsOf(test: GoalTest): Iterable<string> {
   if ('expr' in test) return test.expr.kinds;
   if ('part' in test)
     return [test.part.kind, ...(requiresVariables(test.part) ? variableKinds : [])];
+  if (test.type === 'request') return [];
   // The target's addresses decide which calls count.
   return test.type === 'traffic' ? [callKind, test.traffic.to.kind] : [lineKind];
 }

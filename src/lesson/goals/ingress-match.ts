@@ -1,5 +1,5 @@
 /** Finds the Ingress whose rule a request matched, from a cluster's state. */
-import type { Ingress, IngressClass, Pod } from '../../api/types.gen.ts';
+import type { Ingress, Pod } from '../../api/types.gen.ts';
 import { annotationsOf } from '../../addons/ingress-nginx/annotations.ts';
 import {
   type NginxLocation,
@@ -9,18 +9,16 @@ import {
   usesRegex,
 } from '../../addons/ingress-nginx/routes.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import type { ClusterState } from '../../trace/cluster-state.ts';
-
-/** The Ingresses and IngressClasses of a cluster. */
-type IngressSource = Pick<ClusterState, 'of' | 'find'>;
+import {
+  type IngressSource,
+  isIngressController,
+  isServedBy,
+} from '../../trace/ingress-controller.ts';
 
 interface HostAndPath {
   readonly host: string;
   readonly path: string;
 }
-
-export const isIngressController = ({ metadata }: Pod): boolean =>
-  metadata.labels?.['app.kubernetes.io/name'] === 'ingress-nginx';
 
 /** Returns undefined if the receiver is no ingress-nginx controller, or if no rule of its class matches. */
 export const matchIngress = (
@@ -70,23 +68,6 @@ export function findLocation(
   const matching = locations.filter((location) => matches(location, path, hasPatterns));
   const found = (hasPatterns ? undefined : matching.find(({ isExact }) => isExact)) ?? matching[0];
   return found?.serviceName ? found : undefined;
-}
-
-export function isServedBy(
-  controller: Pod,
-  { metadata, spec }: Ingress,
-  cluster: IngressSource,
-): boolean {
-  const args = controller.spec.containers.flatMap((container) => container.args ?? []);
-  const flag = (name: string): string | undefined =>
-    args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
-  const annotated = metadata.annotations?.['kubernetes.io/ingress.class'];
-  if (spec.ingressClassName === undefined)
-    return annotated === undefined
-      ? flag('watch-ingress-without-class') === 'true'
-      : annotated === (flag('ingress-class') ?? 'nginx');
-  const found = cluster.find<IngressClass>('IngressClass', spec.ingressClassName);
-  return found?.spec?.controller === (flag('controller-class') ?? 'k8s.io/ingress-nginx');
 }
 
 function matches({ path: rule, isExact }: NginxLocation, path: string, isRegExp: boolean): boolean {

@@ -12,9 +12,15 @@ import { noValue, formatValue } from '../goals/format-value.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { isAnswer, type Answer, answerValue } from '../goals/answer.ts';
 import { TrafficCount } from '../goals/traffic-count.ts';
+import { explainOutcome, targetIn } from '../goals/request-goal.ts';
+import type { RequestOutcome, RequestTarget } from '../../trace/goal-request.ts';
+
+const unsent: UnmetReason = { is: 'unsent', actual: noValue, want: noValue };
 
 export class GoalProgress {
   readonly goal: CompiledGoal;
+  /** Set for a `request` goal. */
+  readonly target: RequestTarget | undefined;
   private readonly context: GoalContext;
   /** The objects of the goal's cluster. */
   private readonly objectsOf: ObjectsOf;
@@ -30,6 +36,8 @@ export class GoalProgress {
   /** Whether `until` has become true, which ends an `always` or `never` goal. */
   private isOver = false;
   private answer: Answer | undefined;
+  /** Why a `request` goal is not met; undefined while it is. */
+  private requestMiss: UnmetReason | undefined = unsent;
 
   constructor(goal: CompiledGoal, context: GoalContext) {
     this.goal = goal;
@@ -38,6 +46,7 @@ export class GoalProgress {
     this.objectsOf = objectsIn(context.state.forCluster(cluster));
     if (goal.test.type === 'assert' && !context.isLegacy)
       this.meaningIn = context.state.forCluster(cluster);
+    if (goal.test.type === 'request') this.target = targetIn(goal.test.request, cluster);
     if (goal.test.type === 'traffic') this.count = new TrafficCount(goal.test.traffic, cluster);
   }
 
@@ -75,6 +84,14 @@ export class GoalProgress {
     this.evaluate(now);
   }
 
+  /** Sets the outcome of a `request` goal's request, or drops one that is out of date. */
+  setOutcome(now: Ms, outcome: RequestOutcome | undefined): void {
+    const { test } = this.goal;
+    if (test.type !== 'request') return;
+    this.requestMiss = outcome === undefined ? unsent : explainOutcome(test.request, outcome);
+    this.evaluate(now);
+  }
+
   get view(): GoalView {
     const { broken, dueAt, answer, isMet } = this;
     const { id, test } = this.goal;
@@ -106,6 +123,8 @@ export class GoalProgress {
         return this.answer !== undefined && this.isTrue(test.expr);
       case 'history':
         return explainCommandRule(test.rule, context) === undefined;
+      case 'request':
+        return this.requestMiss === undefined;
       case 'traffic':
         return (
           context.calls !== undefined && count?.evaluate(context.calls, this.objectsOf) === true
@@ -139,6 +158,8 @@ export class GoalProgress {
         const name = metadata?.name ?? noValue;
         return { is: 'present', kind, name, actual: name, want: noValue };
       }
+      case 'request':
+        return this.requestMiss ?? unsent;
       case 'traffic': {
         const { requests = 0, failed = 0, share = 0 } = count ?? {};
         const { is, than } = test.traffic.success;

@@ -1,5 +1,6 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
 import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
+import type { RequestProblem } from '../../trace/goal-request.ts';
 
 export interface LessonView {
   readonly id: string;
@@ -94,6 +95,10 @@ export type UnmetReason = { readonly actual: string; readonly want: string } & (
   | { readonly is: 'changed' }
   /** The number of finished requests, and how many of them failed. */
   | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
+  /** Kubarium's own request got another response, or none because of `problem`. */
+  | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
+  /** Kubarium's own request has no outcome yet. It waits for the other goals. */
+  | { readonly is: 'unsent' }
   /** A required command was not used, a forbidden one was, or there were too many. */
   | { readonly is: 'unused' | 'used' | 'too-many' }
   /** There is no answer yet, or the answer is wrong. */

@@ -28,6 +28,8 @@ import type { LookUp } from '../goals/scope.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from '../goals/used-commands.ts';
 import { Variables } from '../goals/variables.ts';
+import type { GoalRequestInput } from '../../trace/goal-request.ts';
+import { requestInput } from '../../trace/goal-route.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -96,6 +98,7 @@ export class Progress {
   /** Processes an entry that has already been applied to the cluster state. */
   handleEntry(entry: TraceEntry): void {
     const hasCalled = this.steps.at(-1)?.handleEntry(entry) === true;
+    if (this.steps.at(-1)?.followRequests(entry) === true) this.cachedView = undefined;
     if (this.compiled.kinds.has(historyKind)) this.addToHistory(entry);
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-ssh') {
@@ -220,6 +223,12 @@ export class Progress {
         move: { do: 'fault', step, fault: number },
         fault: withNames(fault, texts),
       }));
+  }
+
+  /** Returns the requests of `request` goals that are due. The caller enters all at the same time. */
+  dueRequests(now: Ms): readonly GoalRequestInput[] {
+    const targets = this.preparing ? [] : (this.steps.at(-1)?.dueTargets(now) ?? []);
+    return targets.map((target) => requestInput(target, this.cluster));
   }
 
   /** Returns the command in a line that the console must refuse now, if any. */

@@ -1,5 +1,5 @@
 /** Tracks which goals of a step are active, and when all are met at the same time. */
-import type { Ms } from '../../kernel/index.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { GoalProgress } from './goal-progress.ts';
@@ -7,9 +7,12 @@ import type { GoalView } from '../lesson.ts';
 import { noValue } from '../goals/format-value.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import type { Answer } from '../goals/answer.ts';
+import { StepRequests } from './step-requests.ts';
 
 export class StepGoals {
   solvedAt: Ms | undefined;
+  /** Set if the step has `request` goals. */
+  readonly requests: StepRequests | undefined;
   private readonly all: readonly GoalProgress[];
   /** The active goals. A goal becomes active once each goal that it needs has been met. */
   private readonly active = new Set<GoalProgress>();
@@ -17,11 +20,15 @@ export class StepGoals {
 
   constructor(goals: readonly CompiledGoal[], context: GoalContext) {
     this.all = goals.map((goal) => new GoalProgress(goal, context));
+    if (goals.some(({ test }) => test.type === 'request'))
+      this.requests = new StepRequests(this.all, this.active, context.state);
   }
 
   get views(): readonly GoalView[] {
     return this.all.map((progress) =>
-      this.active.has(progress) ? progress.view : this.waiting(progress.goal),
+      this.active.has(progress) || progress.target !== undefined
+        ? progress.view
+        : this.waiting(progress.goal),
     );
   }
 
@@ -58,6 +65,13 @@ export class StepGoals {
     return isChanged;
   }
 
+  /** Passes an entry to the `request` goals. Returns whether they may have changed. */
+  followRequests(entry: TraceEntry): boolean {
+    if (this.solvedAt !== undefined || this.requests?.handleEntry(entry) !== true) return false;
+    this.updateSolved(entry.at);
+    return true;
+  }
+
   submitAnswer(now: Ms, id: string, answer: Answer): void {
     if (this.solvedAt !== undefined) return;
     for (const progress of this.active)
@@ -83,6 +97,7 @@ export class StepGoals {
       }
       if (progress.isMet) this.wasMet.add(progress.goal.id);
     }
+    this.requests?.update(now);
     if (this.all.length > 0 && this.all.every(({ isMet }) => isMet)) this.solvedAt = now;
   }
 }

@@ -11,6 +11,7 @@ import type { GoalContext } from '../goals/goal-context.ts';
 import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
 import type { Answer } from '../goals/answer.ts';
+import type { RequestTarget } from '../../trace/goal-request.ts';
 
 /** A hint appears once its condition has lasted a while, and stays long enough to be read. */
 const hintDelayMs: Ms = 2_000;
@@ -119,6 +120,18 @@ export class StepProgress {
     this.scene.evaluate(now, kind);
     this.stepGoals.evaluate(now, kind);
     this.recordCost();
+  }
+
+  /** Passes an entry to the `request` goals. Returns whether the view may have changed. */
+  followRequests(entry: TraceEntry): boolean {
+    const isChanged = this.stepGoals.followRequests(entry);
+    this.recordCost();
+    return isChanged;
+  }
+
+  /** Returns the targets of the goals' requests that are due. */
+  dueTargets(now: Ms): readonly RequestTarget[] {
+    return this.stepGoals.requests?.dueTargets(now) ?? [];
   }
 
   /** Submits an answer to a goal. */

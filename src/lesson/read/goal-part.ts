@@ -9,6 +9,7 @@ import type {
   Traffic,
 } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { readRequest } from './request-part.ts';
 
 /** The parser for each condition. A goal has exactly one of them. */
 const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Condition[Key] } = {
@@ -19,6 +20,7 @@ const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Con
   never: (part) => part.text(),
   eventually: (part) => part.text(),
   traffic: readTraffic,
+  request: readRequest,
   history: readCommandRule,
   answer: readAnswerRule,
 };
@@ -36,7 +38,7 @@ const acceptsHoldFor: readonly (keyof Condition)[] = [
   'eventually',
 ];
 /** The conditions that accept `cluster`. */
-const acceptsCluster: readonly (keyof Condition)[] = ['assert', 'error', 'traffic'];
+const acceptsCluster: readonly (keyof Condition)[] = ['assert', 'error', 'traffic', 'request'];
 
 export function readGoal(part: YamlPart): Goal {
   const fields = part.fields(['id'], [...names, 'until', 'holdFor', 'needs', 'cluster']);

@@ -6,6 +6,7 @@ import { hasToken, typedWords } from './typed-words.ts';
 export const dependsOnHistory = ({ input }: TimedInput): boolean =>
   input.type === 'edited' ||
   input.type === 'api' ||
+  input.type === 'goal-request' ||
   (input.type === 'visit' && input.body !== undefined) ||
   hasToken(input) ||
   typedWords(input).length > 0;

@@ -8,6 +8,7 @@ import type { TraceEntry } from '../../kernel/index.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { PastedValues } from './pasted-values.ts';
 import type { ReplayEngine } from './replay-engine.ts';
+import { requestInput } from '../../trace/goal-route.ts';
 
 /** Matches a manifest line with a server-generated value, and captures the field. */
 const serverField = new RegExp(
@@ -33,6 +34,10 @@ export class InputAdapter {
 
   /** Returns the adapted input, or the same object if it needs no change. */
   adapt(input: Input): Input {
+    if (input.type === 'goal-request') {
+      const current = requestInput(input.target, this.engine.observer.cluster);
+      return JSON.stringify(current) === JSON.stringify(input) ? input : current;
+    }
     if (input.type === 'edited') return this.edited(input);
     return input.type === 'api' ? this.request(input) : this.pasted.adapt(input);
   }

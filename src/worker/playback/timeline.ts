@@ -243,8 +243,8 @@ export class Timeline {
   }
 
   /**
-   * Returns the index of the learner's last input up to `now`, or -1. A lesson's setup and its
-   * scripted faults are not the learner's inputs.
+   * Returns the index of the learner's last input up to `now`, or -1. A lesson's setup, its
+   * scripted faults and its goals' requests are not the learner's inputs.
    */
   private lastUndoableIndex(now: number): number {
     const { inputs } = this.current;
@@ -252,7 +252,10 @@ export class Timeline {
     const scripted = scriptedTimes(inputs);
     const done = inputs
       .slice(0, this.entryCountAt(now))
-      .findLastIndex((played) => !isMove(played) && !scripted.has(played.at));
+      .findLastIndex(
+        (played) =>
+          !isMove(played) && played.input.type !== 'goal-request' && !scripted.has(played.at),
+      );
     return done > begun ? done : -1;
   }
 

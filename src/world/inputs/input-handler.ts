@@ -19,6 +19,7 @@ import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import { writeHomeFiles } from './home-files.ts';
 import type { Fault, Input } from './input.ts';
+import { sendGoalRequest } from './send-goal-request.ts';
 
 /** The handler's receiver address on every site. The network card has the first. */
 export const inputAddress = 2;
@@ -83,6 +84,8 @@ export class InputHandler {
         return this.fault(input.fault);
       case 'visit':
         return browserOf(this.machine).visit(input);
+      case 'goal-request':
+        return sendGoalRequest(this.machine, input);
       case 'script':
         return this.scripts.start(input);
       case 'interrupt-script':

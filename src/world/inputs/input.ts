@@ -1,6 +1,7 @@
 /** The inputs of a world: everything that can be done to it from outside. */
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
+import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.ts';
 
 /** An external input to the world. A world, a seed and its inputs determine a history. */
 export type Input =
@@ -51,6 +52,7 @@ export type Input =
       readonly script: string;
       readonly stdin?: string;
     }
+  | GoalRequestInput
   /** Ctrl-C for a script. */
   | { readonly type: 'interrupt-script'; readonly run: number }
   /** A real client's message to the API server, through the bridge. */
@@ -105,6 +107,7 @@ const shapes: Readonly<Record<string, readonly string[]>> = {
 export const isInput = (value: unknown): value is Input => isObject(value) && hasShape(value);
 
 function hasShape(input: Record<string, unknown>): boolean {
+  if (input['type'] === 'goal-request') return isGoalRequest(input);
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;

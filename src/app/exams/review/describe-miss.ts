@@ -3,6 +3,7 @@ import type { Finding, GoalScore, Subject, TaskGoal } from '../../../worker/for-
 import type { Span, UnmetReason } from '../../../worker/protocol.ts';
 import type { GoalMessages } from './goal-messages.ts';
 import { exampleOf } from './pattern-example.ts';
+import { describeRequest } from '../../learning/lesson/describe-request.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
 export interface Text {
@@ -27,6 +28,15 @@ const MAX_COMMAND = 120;
 export function describeMiss({ test }: TaskGoal, score: GoalScore, words: GoalMessages): Miss {
   const { why, ran, finding } = score;
   if ('command' in test) return describeCommand(test.command, ran, words);
+  if (why?.is === 'request') {
+    const { actual, want } = describeRequest(why, words.requestOutcomes);
+    return {
+      checked: { spans: [{ code: why.request }] },
+      wanted: { spans: [want] },
+      found: { spans: [actual] },
+    };
+  }
+  if ('request' in test) return { found: sentence(words.notTrue) };
   switch (why?.is) {
     case undefined:
       return { found: sentence(words.unstable) };

@@ -17,7 +17,7 @@
 
   const metCount = $derived(lesson.goals.filter(({ isMet }) => isMet).length);
   const current = $derived(
-    lesson.goals.find(({ why }) => why && why.is !== 'waiting') ??
+    lesson.goals.find(({ why }) => why && why.is !== 'waiting' && why.is !== 'unsent') ??
       lesson.goals.find(({ isMet }) => !isMet),
   );
   const currentIndex = $derived(current ? lesson.goals.indexOf(current) : -1);
@@ -62,7 +62,8 @@
       <Goal
         {goal}
         {words}
-        isExplained={hasFailed(goal) || (goal === current && isAttempted)}
+        isExplained={hasFailed(goal) ||
+          (goal === current && (isAttempted || goal.why?.is === 'request'))}
         isHidden={isFolded && goal !== current && !hasFailed(goal)}
       />
     {/each}

@@ -1,6 +1,7 @@
 /** Explains why a goal is not met, with the author's sentence or a generic one. */
 import type { GoalView, UnmetReason, Span, StepWords } from '../../../worker/protocol.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
+import { describeRequest } from './describe-request.ts';
 
 /** Returns the explanation, or undefined if there is nothing helpful to say. */
 export function explainGoal(
@@ -10,7 +11,13 @@ export function explainGoal(
 ): readonly Span[] | undefined {
   // An unanswered goal shows its input instead, and a waiting one comes after another goal.
   if (why === undefined || why.is === 'unanswered' || why.is === 'waiting') return undefined;
+  if (why.is === 'unsent') return [words.whyUnsent];
   const own = fails[id];
+  if (why.is === 'request') {
+    const { actual, want } = describeRequest(why, words.requestOutcomes);
+    const advice = (own ?? []).map((span) => fillValues(span, { ...why, actual, want }));
+    return [words.whyRequest(why.request, actual, want), ' ', ...advice];
+  }
   if (own !== undefined) return own.map((span) => fillValues(span, why));
   const text = sentence(why, words, brokenAt !== undefined);
   return text === undefined ? undefined : [text];

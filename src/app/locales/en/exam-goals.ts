@@ -1,5 +1,6 @@
 /** The sentences about a task's goals. Text between backticks is shown as code. */
 import type { Relation } from '../../../worker/for-lessons.ts';
+import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
   met: 'Met',
@@ -26,6 +27,7 @@ export const messages = {
   file: (path: string) => `the file \`${path}\``,
   machine: (name: string) => `on \`${name}\``,
   count: 'how many',
+  requestOutcomes,
   notSet: 'not set',
   nothing: 'nothing',
   noFile: 'The file was missing or empty.',

@@ -1,5 +1,6 @@
 /** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
 import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
+import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
   lessons: 'Lessons',
@@ -81,6 +82,10 @@ export const messages = {
   whyBroken: (actual: string, want: string) => `It was ${actual}. Expected: ${want}.`,
   whyNoTraffic: 'No request has been sent yet.',
   whyTraffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
+  whyUnsent: 'Kubarium tests this with a request once the other goals are met.',
+  whyRequest: (request: string, actual: string, want: string) =>
+    `Request: ${request}. Result: ${actual}. Expected: ${want}.`,
+  requestOutcomes,
   whyUnused: (command: string) => `Not used yet: ${command}`,
   whyUsed: (command: string) => `Solve this without ${command}.`,
   whyTooMany: (count: string, most: string) => `You used ${count} commands. The limit is ${most}.`,

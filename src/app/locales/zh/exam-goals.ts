@@ -1,4 +1,5 @@
 import type { messages as english } from '../en/exam-goals.ts';
+import { requestOutcomes } from './request-goal.ts';
 
 export const messages: typeof english = {
   met: '已达成',
@@ -23,6 +24,7 @@ export const messages: typeof english = {
   file: (path) => `文件 \`${path}\``,
   machine: (name) => `位于 \`${name}\``,
   count: '数量',
+  requestOutcomes,
   notSet: '未设置',
   nothing: '无',
   noFile: '文件不存在，或者内容为空。',

@@ -1,6 +1,7 @@
 /** The Chinese text of the lesson panel. */
 import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
 import type { LessonMessages } from '../en/lesson.ts';
+import { requestOutcomes } from './request-goal.ts';
 
 export const messages: LessonMessages = {
   lessons: '课程目录',
@@ -75,6 +76,9 @@ export const messages: LessonMessages = {
   whyBroken: (actual, want) => `当时：${actual}；期望：${want}。`,
   whyNoTraffic: '还没有发出任何请求。',
   whyTraffic: (requests, failed) => `${requests} 个请求中有 ${failed} 个失败。`,
+  whyUnsent: '其他目标达成后，Kubarium 会发送请求来检验这一项。',
+  whyRequest: (request, actual, want) => `请求：${request}。结果：${actual}。预期：${want}。`,
+  requestOutcomes,
   whyUnused: (command) => `还没用过：${command}`,
   whyUsed: (command) => `这一步不能使用 ${command}。`,
   whyTooMany: (count, most) => `你用了 ${count} 条命令，最多只能用 ${most} 条。`,

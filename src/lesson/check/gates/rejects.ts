@@ -5,8 +5,8 @@ import type { LessonSource, SourceLocation, Reject } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { PlayResults } from '../play-all.ts';
-import { matchesReject, attemptKey, type Attempt } from '../attempts.ts';
-import { lastOutput } from './solutions.ts';
+import { matchesReject, missesExactly, attemptKey, type Attempt } from '../attempts.ts';
+import { describeMissed, lastOutput } from './solutions.ts';
 
 const noClicks: readonly Click[] = [];
 
@@ -67,9 +67,9 @@ export function checkRejects(
       findings.report('G5', place, `reject "${name}" solves step "${step}"`, undefined, own);
       continue;
     }
-    const { missed, advised } = result;
-    if (missed.toSorted().join() !== fails.toSorted().join()) {
-      const cause = `reject "${name}" fails ${missed.join(', ')}, not ${fails.join(', ')}`;
+    const { advised } = result;
+    if (!missesExactly(fails, result)) {
+      const cause = `reject "${name}" fails ${describeMissed(result)}, not ${fails.join(', ')}`;
       findings.report('G5', place, `${cause}${lastOutput(result)}`, undefined, own);
     }
     if (hint !== undefined && !advised.includes(hint)) {

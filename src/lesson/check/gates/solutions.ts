@@ -75,6 +75,11 @@ function comparePar(
   }
 }
 
+/** Lists the missed goals, with the outcomes of their requests. */
+export const describeMissed = ({ missed, unsent, responses }: StepResult): string =>
+  missed.map((id) => (unsent.includes(id) ? `${id} (not sent yet)` : id)).join(', ') +
+  responses.map((response) => ` [${response}]`).join('');
+
 function checkStepSolved(
   { proofs, places }: LessonSource,
   { id, hints }: Step,
@@ -138,7 +143,7 @@ function checkStepSolved(
     return false;
   }
   if (!acted.isSolved) {
-    const cause = `solution "${solution}" does not solve "${id}": not met: ${acted.missed.join(', ')}`;
+    const cause = `solution "${solution}" does not solve "${id}": not met: ${describeMissed(acted)}`;
     findings.report(
       'G3',
       actions[0]?.place ?? own,

@@ -3,6 +3,7 @@ import { readGoal } from '../../read/goal-part.ts';
 import type { SourceLocation } from '../../read/problems.ts';
 import type { YamlPart } from '../../read/yaml-part.ts';
 import type { CommandTest, TaskGoal } from '../exam.ts';
+import { readRequest } from '../../read/request-part.ts';
 
 const stateKeys = ['assert', 'error', 'cel', 'always', 'never'] as const;
 
@@ -26,7 +27,7 @@ export function readTaskGoals(parts: readonly YamlPart[], lessonId: string): Par
 function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: string): ParsedGoal {
   const fields = part.fields(
     ['id', 'points', 'en', 'zh'],
-    [...stateKeys, 'run', 'prints', 'fails', 'needs', 'lesson'],
+    [...stateKeys, 'request', 'run', 'prints', 'fails', 'needs', 'lesson'],
   );
   const id = fields.id.id();
   if (earlier.includes(id)) part.report(`duplicate goal "${id}"`);
@@ -34,13 +35,17 @@ function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: stri
   for (const need of needs) {
     if (!earlier.includes(need)) part.report(`"${need}" is not a goal above this one`);
   }
-  const given = [...stateKeys, 'run' as const].filter((key) => fields[key] !== undefined);
-  if (given.length !== 1) part.report(`goal "${id}" needs one of ${stateKeys.join(', ')}, run`);
+  const given = [...stateKeys, 'request' as const, 'run' as const].filter(
+    (key) => fields[key] !== undefined,
+  );
+  if (given.length !== 1)
+    part.report(`goal "${id}" needs one of ${stateKeys.join(', ')}, request, run`);
   const [key = 'cel'] = given;
   const { run, prints, fails, en, zh } = fields;
   if (run === undefined) (prints ?? fails)?.report('prints and fails can only be used with run');
-  const test =
-    run === undefined
+  const test = fields.request
+    ? { request: readRequest(fields.request) }
+    : run === undefined
       ? { state: readGoal(part.withData({ id, [key]: fields[key]?.data() ?? 'false' })) }
       : { command: readCommandTest(run, prints, fails) };
   const points = fields.points.count();

@@ -4,11 +4,8 @@ import type { Ingress, Pod, Service } from '../../../api/types.gen.ts';
 import { isDnsAnswer } from '../../../host/net/dns.ts';
 import { isHttpRequest, isHttpResponse, reasons } from '../../../host/net/http.ts';
 import { fromTls, fromTlsRequest } from '../../../k8s/client/tls-port.ts';
-import {
-  isIngressController,
-  isServedBy,
-  matchLocation,
-} from '../../../lesson/goals/ingress-match.ts';
+import { isIngressController, isServedBy } from '../../../trace/ingress-controller.ts';
+import { matchLocation } from '../../../lesson/goals/ingress-match.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type {
   DnsLookup,

@@ -1,0 +1,70 @@
+/**
+ * Sends the request of a `request` goal from a machine, or from the network of one of its Pods. Like
+ * a probe, it needs no program in the image, and its hops are not traced.
+ */
+import type { Machine, Process } from '../../host/index.ts';
+import { exchange } from '../../host/net/exchange.ts';
+import { resolve } from '../../host/net/resolver.ts';
+import { runtimeOf } from '../../host/runtime/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import {
+  isPlainResponseToTls,
+  requestTo,
+  responseOf,
+} from '../../shell/commands/net/http-messages.ts';
+import { parseUrl } from '../../shell/commands/net/url.ts';
+import {
+  type GoalRequestInput,
+  type GoalRequestRecord,
+  goalUserAgent,
+  type RequestOutcome,
+  type RequestRoute,
+  requestTimeoutMs,
+} from '../../trace/goal-request.ts';
+
+const maxBodyLength = 8_192;
+
+export function sendGoalRequest(machine: Machine, input: GoalRequestInput): void {
+  const { site } = machine;
+  const { route } = input;
+  const record: GoalRequestRecord = { type: 'goal-request', input, sentAt: site.now };
+  const finish = (outcome: RequestOutcome): void => site.trace({ ...record, outcome });
+  site.trace({ ...record });
+  if (route === undefined) return;
+  const sender = route.pod === undefined ? machine : processInPod(machine, route.pod);
+  if (!machine.isOn || sender === undefined) return finish({ problem: 'no-sender' });
+  const main = function* (process: Process): Coroutine<number> {
+    finish(yield* fetchRoute(process, route));
+    return 0;
+  };
+  const { net, files } = sender;
+  machine.spawn({ program: { name: goalUserAgent, main }, args: [goalUserAgent], net, files });
+}
+
+/** Returns a running process of a Pod, which has its network and its /etc/resolv.conf. */
+const processInPod = (machine: Machine, uid: string): Process | undefined =>
+  [...(runtimeOf(machine)?.containers.values() ?? [])].find(
+    ({ sandbox, process }) => sandbox.config.uid === uid && process?.isRunning === true,
+  )?.process;
+
+function* fetchRoute(process: Process, { url, host }: RequestRoute): Coroutine<RequestOutcome> {
+  const deadline = process.site.now + requestTimeoutMs;
+  const address = parseUrl(url);
+  const ip = address && (yield* resolve(process, address.host, deadline));
+  if (address === undefined || ip === undefined) return { problem: 'unresolved' };
+  const headers = { host: host ?? address.authority, 'user-agent': goalUserAgent, accept: '*/*' };
+  const request = requestTo(address, { method: 'GET', headers });
+  const result = yield* exchange(process, { ip, port: address.port }, request, {
+    note: `GET ${address.path}`,
+    timeoutMs: deadline - process.site.now,
+    detail: 'brief',
+  });
+  if (result.type === 'failure') {
+    if (result.phase === 'answer') return { problem: 'not-http' };
+    return { problem: result.reason === 'refused' ? 'refused' : 'timeout' };
+  }
+  const response = responseOf(result.payload);
+  if (response === undefined || isPlainResponseToTls(address, result.payload))
+    return { problem: 'not-http' };
+  return { status: response.status, body: response.body.slice(0, maxBodyLength) };
+}
