@@ -6,7 +6,7 @@ import { lessons } from './build/lessons.ts';
 /** The files of `npm run test:full`. They play whole clusters for long, or need a build. */
 const slowFiles = [
   'tests/{built,client-node,narration,node,parity,sessions,workers,world}/**/*.test.ts',
-  'tests/lessons/{lessons,gates,check,author,observe,syllabus,exam-check,exam-results}.test.ts',
+  'tests/lessons/{lessons,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
   'tests/lessons/{habits,exam-back-offs}.test.ts',
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration}.test.ts',
 ];

@@ -31,7 +31,7 @@ const all = [yamlFile, indexModule];
 const isLesson = (id: string): boolean => all.some((file) => file.test(id));
 /** Returns whether a module lists exams or drills with a glob, and so changes when one is added. */
 const isList = (id: string): boolean =>
-  /\/(practice\/(library|drill-files)|daily\/drills)\.ts$/.test(id);
+  /\/(practice\/(library|drill-files|task-files)|daily\/drills)\.ts$/.test(id);
 
 /** A lesson as it was read, with the files that it needs. */
 interface ReadLesson {

@@ -7,7 +7,10 @@ export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
 export { actionText, byCourseOrder } from '../lesson/course.ts';
-export { isCopy, type TypedLines } from '../lesson/results/copied-sessions.ts';
+export { compareResult } from '../lesson/results/compare-result.ts';
+export { type MarkComparison, marksDiffer, needsAttention } from '../lesson/results/comparison.ts';
+export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';
+export { CopyGroups } from '../lesson/results/copied-sessions.ts';
 export { editionOf, stepsOfEdition } from '../lesson/results/editions.ts';
 export {
   type DrillEntry,
@@ -26,8 +29,15 @@ export {
   taskStep,
 } from '../lesson/exam/exam.ts';
 export type { ExamFile } from '../lesson/exam/exam-file.ts';
-export { type ExamMark, examMarkOf, unjudgedTasks } from '../lesson/exam/exam-mark.ts';
+export {
+  type ExamMark,
+  examMarkOf,
+  releaseOfScore,
+  unjudgedTasks,
+  withTotal,
+} from '../lesson/exam/exam-mark.ts';
 export type { Finding, Relation, Subject } from '../lesson/exam/finding/finding.ts';
+export { isPaper, type Paper, paperOf, rulesOf, type StoredPaper } from '../lesson/exam/paper.ts';
 export type { SourceFiles } from '../lesson/exam/read/read-exam.ts';
 export {
   domainOf,
@@ -44,6 +54,7 @@ export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyCommand } from '../lesson/goals/read-only-commands.ts';
 export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
+  copyNote,
   domainsOf,
   marksCsv,
   maxReplaySeconds,

@@ -41,7 +41,12 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
     'd.json': JSON.stringify({ ...saved, lesson: { id: 'scale-web', moves: [] } }),
   });
   const rows = page.locator('.marks tbody tr');
-  await expect(rows).toHaveText([/小明.*1 of 4/s, /0 of 4.*Claims/s, /damaged/, /Add its pack/]);
+  await expect(rows).toHaveText([
+    /小明.*1 of 4/s,
+    /0 of 4.*Stored mark: 2/s,
+    /damaged/,
+    /Add its pack/,
+  ]);
   await drop(page, { 'pack.json': readFileSync('tests/fixtures/pack-version-1.json', 'utf8') });
   await expect(rows.last()).toContainText(/增加一个副本\s*0 of 1/);
   expect(await downloadBy(page, 'Download CSV')).toContain(
@@ -63,5 +68,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   await page.getByRole('button', { name: 'Back to the table' }).click();
   await expect(rows).toHaveCount(4);
   expect(await stored()).toEqual(before);
+  await drop(page, { 'e.json': text });
+  await expect(rows.filter({ hasText: 'same history: a.json, e.json' })).toHaveCount(2);
   expect(errors).toEqual([]);
 });

@@ -8,6 +8,7 @@ import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { Candidate } from '../../src/lesson/exam/check/candidate.ts';
 import { readExam, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
 import { notStarted } from '../../src/lesson/exam/score.ts';
+import { currentRelease } from '../../src/lib/release.ts';
 import { judgeSession } from '../../src/worker/sessions/judge-session.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 
@@ -139,28 +140,46 @@ describe('lesson results', () => {
     });
     expect(code).toBe(0);
     expect(rows[1]).toMatch(
-      /^Ada +small +3 of 6 .* 50%, passed; practice mode, 6 min, seed 7; Workloads and scheduling 3\/6$/m,
+      /^Ada +small +3 of 6 .* 50%, passed; practice mode, 6 min, seed 7; Workloads and scheduling 3\/6; These/m,
     );
-    expect(rows[3]).toContain('same history as ada.json');
+    const copies = 'These files have the same history: ada.json, copy.json.';
+    for (const row of [rows[1], rows[3]]) expect(row).toContain(copies);
     expect(rows[4]).toMatch(/45 of 60 .* 75%, passed/);
     expect(csv[0]).toContain(
       '"File","Note","Points","Max points","Passed","Practice mode","Seed","Minutes used","CKA: Workloads and scheduling (of 6)","KCNA: ',
     );
     expect(csv[1]).toBe(
-      '"Ada","small",,,50,"no",,,,"2026-03-01 09:30","ada.json",,3,6,"yes","yes",7,6,3,,,,',
+      `"Ada","small",,,50,"no",,,,"2026-03-01 09:30","ada.json","${copies}",3,6,"yes","yes",7,6,3,,,,,3,"\t0.1.0",,"\t${currentRelease}"`,
     );
-    expect(csv[2]).toMatch(/^"Bo","your-first-pod",1,4,25,"no",.*",{11}$/);
+    expect(csv[2]).toMatch(/^"Bo","your-first-pod",1,4,25,"no",.*",{12}1,"\t0.1.0",,/);
   });
 
   it('exposes points that the replay does not earn', async () => {
     const scores = { one: { points: 3 }, two: { points: 3 } };
-    const forged = handedIn({ sessions: { one: solved, two: solved }, scores });
+    const forged = handedIn({
+      sessions: { one: solved, two: solved },
+      scores,
+      release: currentRelease,
+    });
     const { code, errors, csv } = await results({ 'ada.json': forged }, { isVerified: true });
     expect(code).toBe(1);
     expect(errors[0]).toBe(
-      'ada.json claims points that it does not earn: two (3 points instead of 0)',
+      `ada.json: Stored mark: 6. Replayed mark: 3. Points for two: 3 stored, 0 now. The file is from this release (${currentRelease}), so the file or the exam was changed.`,
     );
-    expect(csv[1]).toMatch(/^"Ada","small",,,50,"yes",.*"wrongly claims two .*",3,6,/);
+    expect(csv[1]).toMatch(/^"Ada","small",,,50,"yes",.*"Stored mark: 6. .*",3,6,/);
+  });
+
+  it('names the goals and both releases if a replay gives more points', async () => {
+    const goals = [
+      { id: 'map', points: 2, isMet: true },
+      { id: 'mode', points: 0, isMet: false },
+    ];
+    const file = handedIn({ scores: { one: { points: 2, goals } } });
+    const { code, rows } = await results({ 'ada.json': file }, { isVerified: true });
+    expect(rows[1]).toContain(
+      `Stored mark: 2. Replayed mark: 3. Points for one (goals: mode): 2 stored, 3 now. The file is from release 0.1.0, and this is ${currentRelease}.`,
+    );
+    expect(code).toBe(0);
   });
 
   it('still gives a stored file of version 1 its points', async () => {
@@ -174,6 +193,19 @@ describe('lesson results', () => {
     [{ version: 2 }, 'has an unsupported version: expected version 1, found 2'],
     [{ exam: '../exams/small' }, 'is damaged: "exam" must be the id of an exam'],
     [{ exam: 'cks-9' }, 'unknown exam "cks-9"'],
+    [{ release: '\u001b' }, '"release" must be'],
+    [
+      {
+        paper: {
+          minutes: 1,
+          pass: 1,
+          questions: [],
+          tasks: [{ id: '../x', edition: 1, points: 3 }],
+        },
+      },
+      '"paper" must have',
+    ],
+    [{ total: 6 }, '"total" must have'],
     [{ seed: 1e12 }, '"seed" must be a whole number'],
     [{ at: 'yesterday' }, '"at" must be a date and time'],
     [{ sessions: [] }, 'must be maps by id'],

@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
-import { isCopy, typedLinesOf } from '../../src/lesson/results/copied-sessions.ts';
+import { CopyGroups, isCopy, typedLinesOf } from '../../src/lesson/results/copied-sessions.ts';
 import { markOf } from '../../src/lesson/results/marks.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { currentRelease } from '../../src/lib/release.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
 import { worldByName } from '../../src/world/index.ts';
 
@@ -55,22 +56,86 @@ async function results(paths, options = {}) {
 
 it('lists what the files of a pattern claim, and finds a copy', async () => {
   const first = save('class-a.json', handedIn);
-  save('class-b.JSON', handedIn);
+  const second = save('class-b.JSON', handedIn);
   const { code, printed } = await results([join(folder, 'class-*.json')]);
   expect(code).toBe(0);
   expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +2 of 4 +2026-03-01 09:30 /m);
-  expect(printed).toContain(`same history as ${first}`);
+  for (const row of printed.split('\n').slice(1, 3))
+    expect(row).toContain(`same history: ${first}, ${second}.`);
 });
 
 it('reports steps that a replay does not solve, and goes on after a bad file', async () => {
   const files = [save('century.json', { ...handedIn, until: 3.15e12 }), save('ada.json', handedIn)];
   const { code, printed, errors } = await results(files, { isVerified: true });
   expect(code).toBe(1);
-  expect(errors).toEqual([
+  expect(errors.map((text) => text.replace(/ Judged by.*/, ''))).toEqual([
     `${files[0]} is too large: the limit is 10 years of simulated time`,
-    `${files[1]} claims steps that its replay does not solve: kill-the-program`,
+    `${files[1]}: Stored mark: 2. Replayed mark: 1. The replay does not solve kill-the-program. The file is from release 0.1.0, and this is ${currentRelease}. The file has no record with which to compare the history.`,
   ]);
   expect(printed).toContain(' 1 of 4 ');
+});
+
+const begin = (ms, step, edition?) => ({ at: openAt + ms, move: { do: 'begin', step, edition } });
+const withMoves = (...moves) => ({ lesson: { ...exported.lesson, moves } });
+it.each([
+  [
+    'a higher replay',
+    {},
+    { reached: [] },
+    0,
+    /mark: 0. Replayed mark: 1. .* also solves ask-for-one/,
+  ],
+  ['a changed file', {}, { release: currentRelease }, 1, /the file or the lesson was changed/],
+  [
+    'another history',
+    { record: { mark: { at: exported.until, hash: '0'.repeat(16) }, book: {}, failed: [] } },
+    {},
+    1,
+    /release 0.1.0.* differs from the recorded/,
+  ],
+  [
+    'unmet goals',
+    { inputs: [], ...withMoves(begin(1_000, 'ask-for-one'), begin(5_000, 'kill-the-program')) },
+    {},
+    1,
+    /not solve ask-for-one \(goals: \w/,
+  ],
+  [
+    'a later edition',
+    withMoves(begin(1_000, 'ask-for-one', 99)),
+    { release: '9.0.0' },
+    1,
+    /lacks the edition of the goals of ask-for-one.* 9.0.0/,
+  ],
+  [
+    'an edited edition',
+    {},
+    { reached: ['ask-for-one'], goalEditions: { 'ask-for-one': 2 } },
+    1,
+    /two different editions/,
+  ],
+])('explains %s', async (_, session, claim, exitCode, note) => {
+  const file = save('differs.json', { ...exported, ...session, result: { ...result, ...claim } });
+  const { code, printed } = await results([file], { isVerified: true });
+  expect(printed).toMatch(note);
+  expect(code).toBe(exitCode);
+});
+
+it('notes the steps that were judged by earlier goals', () => {
+  const lesson = { steps: ['a', 'b', 'c'].map((id) => ({ id, goals: [], earlierGoals: [[]] })) };
+  const session = { ...handedIn, ...withMoves(begin(1, 'a'), begin(2, 'b', 2)) };
+  expect(markOf(session, lesson).comparison.earlierGoals).toEqual(['a']);
+});
+
+it('joins the groups of copies that a later file connects', () => {
+  const groups = new CopyGroups();
+  for (const file of ['a', 'b', 'c', 'ab'])
+    groups.add(file, 'lesson', new Map(file.split('').map((line) => [line, [1]])));
+  expect(['a', 'b', 'c'].map((file) => groups.groupOf(file).join())).toEqual([
+    'a,b,ab',
+    'a,b,ab',
+    'c',
+  ]);
 });
 
 it('writes CSV, with partial credit for an exported session', async () => {
@@ -84,7 +149,7 @@ it('writes CSV, with partial credit for an exported session', async () => {
   const { printed, errors } = await results(files, { csv });
   const rows = readFileSync(csv, 'utf8').split('\r\n');
   expect(rows[1]).toMatch(/^,"your-first-pod",1,6,17,"yes",0,0,,,/);
-  expect(rows[2]).toMatch(/^"'=1\+1","\S+",2,,,"no",.*"unknown lesson"$/);
+  expect(rows[2]).toMatch(/^"'=1\+1","\S+",2,,,"no",.*"unknown lesson",2,"\t0.1.0",,"[^"]+"$/);
   expect(rows[3]).toContain('unknown world');
   expect(printed).toContain(' 2 of ? ');
   expect(printed + errors.join('')).not.toContain('\u001b');

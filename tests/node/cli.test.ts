@@ -354,3 +354,12 @@ describe.skipIf(isWindows)('serve and exec', { timeout: 180_000 }, () => {
     expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ world: 'rig' });
   });
 });
+
+test.each(['--version', '-v', 'version'])(
+  '%s prints the release that the help names',
+  async (word) => {
+    const { stdout } = await kubarium([word]);
+    expect(stdout).toMatch(/^kubarium \d+\.\d+\.\d+(\+[\da-f]{7})?\n$/);
+    expect((await kubarium(['--help'])).stdout).toContain(stdout.slice('kubarium '.length, -1));
+  },
+);

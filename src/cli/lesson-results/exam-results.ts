@@ -2,8 +2,9 @@
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import type { Exam } from '../../lesson/exam/exam.ts';
 import { parseExamFile } from '../../lesson/exam/read-exam-file.ts';
-import { readExam } from '../../lesson/exam/read/read-exam.ts';
+import { examFile, readExam } from '../../lesson/exam/read/read-exam.ts';
 import type { TaskScore } from '../../lesson/exam/score.ts';
+import { formatProblem } from '../../lesson/read/problems.ts';
 import { oneLine } from '../../lesson/results/result-row.ts';
 import { describeSessionProblem } from '../../session/session-file.ts';
 import { judgeSession } from '../../worker/sessions/judge-session.ts';
@@ -20,13 +21,22 @@ export function examFileIn(file: string, text: string): ExamFile | undefined {
   return found;
 }
 
-/** Returns the exam of a file, with its seed, from the first folder that has it. */
-export function examOf(file: string, { exam, seed }: ExamFile, folders: readonly string[]): Exam {
-  for (const folder of folders) {
-    const { value } = readExam(readerOf(folder), exam, seed);
+/** Returns the exam of a file, with its seed and paper, from the first folder that has it. */
+export function examOf(
+  file: string,
+  { exam, seed, paper }: ExamFile,
+  folders: readonly string[],
+): Exam {
+  let reason: string | undefined;
+  for (const read of folders.map((folder) => readerOf(folder))) {
+    const {
+      value,
+      problems: [first],
+    } = readExam(read, exam, seed, { paper });
     if (value !== undefined) return value;
+    if (first && read(examFile(exam))) reason ??= formatProblem(first);
   }
-  throw new UsageError(`${file}: unknown exam "${exam}"`);
+  throw new UsageError(`${file}: ${reason ?? `unknown exam "${exam}"`}`);
 }
 
 /** Replays each task that was opened. Throws at the first that fails or exceeds the time limit. */

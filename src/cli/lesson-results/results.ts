@@ -1,6 +1,8 @@
 /** `kubarium lesson results`: lists each learner's solved steps or exam points, from the files they handed in. */
 import { writeFile } from 'node:fs/promises';
-import { isCopy, type TypedLines, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
+import type { LessonReplay } from '../../lesson/results/compare-result.ts';
+import { needsAttention } from '../../lesson/results/comparison.ts';
+import { CopyGroups, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import { examMarkOf, typedLinesOfExam, unjudgedTasks } from '../../lesson/exam/exam-mark.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
@@ -8,14 +10,14 @@ import { markOf } from '../../lesson/results/marks.ts';
 import { readLesson } from '../../lesson/read/index.ts';
 import { resultOf } from '../../lesson/results/result.ts';
 import {
-  describeWrongClaims,
+  comparisonNote,
   marksCsv,
   oneLine,
   type ResultRow,
   sanitize,
   withProblem,
 } from '../../lesson/results/result-row.ts';
-import { verifySolvedSteps } from '../../worker/sessions/verify-result.ts';
+import { replayResult } from '../../worker/sessions/verify-result.ts';
 import { UsageError } from '../command.ts';
 import { descriptions } from '../descriptions.ts';
 import { describeSystemError, readText } from '../files.ts';
@@ -36,8 +38,8 @@ export interface ResultsOptions {
 }
 
 /**
- * Prints one row per file, as soon as it is verified. Returns 1 if a file cannot be marked or claims
- * steps or points that it did not earn.
+ * Prints one row per file, as soon as it is verified. Returns 1 if a file cannot be marked or has
+ * steps or points that this release does not confirm.
  */
 export async function printResults(
   paths: readonly string[],
@@ -56,7 +58,8 @@ export async function printResults(
   const rows: ResultRow[] = [];
   for (const claim of claims) {
     const needsReplay = claim.problem === undefined && (isVerified || marker.lacksClaim(claim));
-    const row = needsReplay ? await marker.verify(claim) : claim;
+    const marked = needsReplay ? await marker.verify(claim) : claim;
+    const row = { ...marked, copies: marker.copies.groupOf(claim.file) };
     rows.push(row);
     print(tableCells(row));
   }
@@ -67,13 +70,12 @@ export async function printResults(
   return problems.length === 0 ? 0 : 1;
 }
 
-function problemsOf({ file, problem, mark, exam }: ResultRow): string[] {
-  if (problem !== undefined) return [problem];
-  if (exam?.unproven.length)
-    return [`${oneLine(file)} claims points that it does not earn: ${describeWrongClaims(exam)}`];
-  if (!mark?.unproven.length) return [];
-  const steps = mark.unproven.join(', ');
-  return [`${oneLine(file)} claims steps that its replay does not solve: ${steps}`];
+function problemsOf(row: ResultRow): string[] {
+  if (row.problem !== undefined) return [row.problem];
+  const comparison = (row.mark ?? row.exam)?.comparison;
+  return comparison && needsAttention(comparison)
+    ? [`${oneLine(row.file)}: ${comparisonNote(row)}`]
+    : [];
 }
 
 async function writeCsv(file: string, text: string): Promise<void> {
@@ -88,11 +90,11 @@ async function writeCsv(file: string, text: string): Promise<void> {
 
 /** Marks the files of one class. Whatever goes wrong with a file only affects its own row. */
 class Marker {
+  readonly copies = new CopyGroups<string>();
   private readonly folders: readonly string[];
   private readonly hasTimeLimit: boolean;
   private readonly fromPack: (id: string) => Lesson | undefined;
   private readonly lessons = new Map<string, Lesson | undefined>();
-  private readonly seen: { file: string; lesson: string; lines: TypedLines }[] = [];
   /** The exam files that were saved before all their tasks were judged. */
   private readonly unjudged = new Set<string>();
 
@@ -112,9 +114,9 @@ class Marker {
       const lesson = session.lesson?.id;
       if (lesson === undefined) throw new UsageError(`${file} is a session without a lesson`);
       const { name, at } = resultOf(session) ?? {};
-      const copyOf = this.findOriginal(file, lesson, typedLinesOf(session));
+      this.copies.add(file, lesson, typedLinesOf(session));
       const mark = markOf(session, this.lessonOf(lesson));
-      return { file, name, lesson, at, mark, copyOf };
+      return { file, name, lesson, at, mark };
     } catch (problem) {
       return withError({ file }, problem);
     }
@@ -139,9 +141,9 @@ class Marker {
       }
       const session = await readSessionFile(file);
       announceLongReplay(oneLine(file), session);
-      const replay = (): readonly string[] => verifySolvedSteps(session, lesson, descriptions);
-      const solved = this.hasTimeLimit ? withinTimeLimit(file, replay) : replay();
-      return { ...claim, mark: markOf(session, lesson, solved), isVerified: true };
+      const replay = (): LessonReplay => replayResult(session, lesson, descriptions);
+      const replayed = this.hasTimeLimit ? withinTimeLimit(file, replay) : replay();
+      return { ...claim, mark: markOf(session, lesson, replayed), isVerified: true };
     } catch (problem) {
       return withError(claim, problem);
     }
@@ -149,8 +151,8 @@ class Marker {
 
   private readExam(file: string, handedIn: ExamFile): ResultRow {
     const { name, exam: lesson, at } = handedIn;
-    const copyOf = this.findOriginal(file, lesson, typedLinesOfExam(handedIn));
-    const row = { file, name, lesson, at, copyOf };
+    this.copies.add(file, lesson, typedLinesOfExam(handedIn));
+    const row = { file, name, lesson, at };
     try {
       const exam = examOf(file, handedIn, this.folders);
       if (unjudgedTasks(handedIn, exam).length > 0) this.unjudged.add(file);
@@ -172,13 +174,6 @@ class Marker {
       exam: examMarkOf(handedIn, exam, scores),
       isVerified: exam.tasks.length > 0,
     };
-  }
-
-  /** Records a file's lines, and returns an earlier file with the same history. */
-  private findOriginal(file: string, lesson: string, lines: TypedLines): string | undefined {
-    const original = this.seen.find((one) => one.lesson === lesson && isCopy(one.lines, lines));
-    this.seen.push({ file, lesson, lines });
-    return original?.file;
   }
 
   private lessonOf(id: string): Lesson | undefined {

@@ -14,7 +14,13 @@ export const tableHeader = ['NAME', 'LESSON', 'REACHED', 'WHEN (UTC)', 'FILE', '
 
 export function tableCells(row: ResultRow): string[] {
   const { mark, exam } = row;
-  const notes = [exam && describeExam(exam), notesOf(row)].filter((note) => note).join('; ');
+  const notes = [
+    row.problem !== undefined && 'not marked',
+    exam && describeExam(exam),
+    notesOf(row),
+  ]
+    .filter((note) => note)
+    .join('; ');
   return [
     sanitize(row.name ?? '') || '-',
     sanitize(row.lesson ?? '-'),
@@ -25,7 +31,7 @@ export function tableCells(row: ResultRow): string[] {
         : '-',
     minuteOf(row) || '-',
     oneLine(row.file),
-    row.problem === undefined ? notes : 'not marked',
+    notes,
   ];
 }
 

@@ -1,10 +1,16 @@
 /** An exam that has been handed in. Its scores are only a claim, which a replay verifies. */
 import type { SessionFile } from '../../session/session-file.ts';
-import type { TaskScore } from './score.ts';
+import type { Paper } from './paper.ts';
+import type { Points, TaskScore } from './score.ts';
 
 export interface ExamFile {
   readonly format: 'kubarium-exam';
   readonly version: 1;
+  /** The release in which it was handed in. Release 0.1.0 stored no `release`, `paper` or `total`. */
+  readonly release?: string;
+  readonly paper?: Paper;
+  /** The mark that was given. Absent until every task has been judged. */
+  readonly total?: Points;
   readonly exam: string;
   readonly seed: number;
   /** The name that the learner entered; may be empty. */
@@ -21,4 +27,8 @@ export interface ExamFile {
   readonly answers: Readonly<Record<string, number>>;
   /** The score of each task that has been judged. */
   readonly scores: Readonly<Record<string, TaskScore>>;
+  /** Only in the browser's database: whether the scores came from a file, and so are only a claim. */
+  readonly isImported?: true;
+  /** Only in the browser's database: later replays of tasks that already had a score. */
+  readonly replays?: Readonly<Record<string, TaskScore>>;
 }

@@ -1,40 +1,87 @@
 /** A learner's mark for an exam, computed from the file that they handed in. */
+import { firstRelease } from '../../lib/release.ts';
+import { compareEditions, type MarkComparison } from '../results/comparison.ts';
 import { type TypedLines, typedLinesOf } from '../results/copied-sessions.ts';
 import type { ExamName } from '../exams-data.ts';
 import type { ExamFile } from './exam-file.ts';
 import type { Exam, Task } from './exam.ts';
-import { type ExamScore, scoreExam, type TaskScore } from './score.ts';
+import { begunEdition } from './paper.ts';
+import { type ExamScore, notStarted, scoreExam, type TaskScore } from './score.ts';
 
 export interface ExamMark extends ExamScore, Pick<ExamFile, 'isPractice' | 'seed' | 'seconds'> {
   readonly certification: ExamName;
-  /** The tasks for which the file claims more points than their replay earns. */
-  readonly unproven: readonly WrongClaim[];
+  readonly comparison: MarkComparison;
 }
 
-export interface WrongClaim {
-  readonly task: string;
-  readonly claimed: number;
-  readonly earned: number;
-}
+type Scores = ExamFile['scores'];
 
-/** @param verified the scores of the replays, by task. Without them, the file's own claims count. */
-export function examMarkOf(
-  file: ExamFile,
-  exam: Exam,
-  verified?: Readonly<Record<string, TaskScore>>,
-): ExamMark {
+/** @param replays the scores of the replays, by task. Without them, the file's own claims count. */
+export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMark {
   const { isPractice, seed, seconds } = file;
-  const tasks = exam.tasks.map(({ id, points }) => {
-    const claimed = file.scores[id]?.points ?? 0;
-    const earned = verified ? (verified[id]?.points ?? 0) : Math.min(claimed, points);
-    return { task: id, claimed, earned };
+  const scores = replays ?? cappedClaims(file, exam);
+  const score = scoreExam(exam, scores, file.answers);
+  const unjudged = unjudgedTasks(file, exam);
+  const differences = exam.tasks.flatMap((task) => {
+    const { id } = task;
+    const [stored = notStarted, counted = notStarted] = [file.scores[id], scores[id]];
+    if (stored.points === counted.points || unjudged.includes(task)) return [];
+    return {
+      id,
+      stored: stored.points,
+      counted: counted.points,
+      goals: differingGoals(stored, counted),
+    };
   });
-  const scores = tasks.map(({ task, earned }) => [task, { points: earned, goals: [] }] as const);
-  return {
-    ...scoreExam(exam, Object.fromEntries(scores), file.answers),
-    ...{ certification: exam.exam, isPractice, seed, seconds },
-    unproven: tasks.filter(({ claimed, earned }) => claimed > earned),
+  const histories = differences.flatMap(({ id }) => replays?.[id]?.isHistorySame ?? []);
+  const hasMark = unjudged.length === 0 || differences.length > 0;
+  const comparison: MarkComparison = {
+    ...compareEditions(
+      exam.tasks.map(({ id, edition }) => ({
+        id,
+        begun: begunEdition(file.sessions[id]),
+        named: file.paper?.tasks.find((task) => task.id === id)?.edition,
+        newest: edition,
+      })),
+    ),
+    release: releaseOfScore(file, differences[0]?.id),
+    stored:
+      file.total?.points ??
+      (hasMark ? scoreExam(exam, file.scores, file.answers).points : undefined),
+    counted: score.points,
+    isReplayed: replays !== undefined && exam.tasks.length > 0,
+    differences,
+    isHistorySame: histories.length === 0 ? undefined : !histories.includes(false),
+    paperVerdict: exam.paperVerdict,
   };
+  return { ...score, certification: exam.exam, isPractice, seed, seconds, comparison };
+}
+
+const cappedClaims = ({ scores }: ExamFile, { tasks }: Exam): Scores =>
+  Object.fromEntries(
+    tasks.map(({ id, points }) => [
+      id,
+      { points: Math.min(scores[id]?.points ?? 0, points), goals: [] },
+    ]),
+  );
+
+const differingGoals = (stored: TaskScore, counted: TaskScore): string[] =>
+  counted.goals
+    .filter(({ id, points, isMet }) =>
+      stored.goals.some(
+        (goal) => goal.id === id && (goal.points !== points || goal.isMet !== isMet),
+      ),
+    )
+    .map(({ id }) => id);
+
+/** Returns the release that gave a task its stored score, or else that of the file. */
+export const releaseOfScore = ({ scores, release }: ExamFile, task = ''): string =>
+  scores[task]?.release ?? release ?? firstRelease;
+
+/** Adds the total to a file once all its tasks have been judged. A stored total stays. */
+export function withTotal(file: ExamFile, exam: Exam): ExamFile {
+  if (file.total !== undefined || unjudgedTasks(file, exam).length > 0) return file;
+  const { points, maxPoints } = scoreExam(exam, file.scores, file.answers);
+  return { ...file, total: { points, maxPoints } };
 }
 
 /** Returns the tasks that were opened, but have no score yet. */

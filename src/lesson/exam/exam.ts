@@ -21,7 +21,17 @@ export interface ExamEntry {
   readonly taskIds: readonly string[];
   /** How many questions are drawn from the bank; 0 if it has tasks. */
   readonly questionCount: number;
+  /** Its rules in release 0.1.0, whose attempts and results do not store them. */
+  readonly firstRules?: ExamRules;
 }
+
+export type ExamRules = Pick<ExamEntry, 'minutes' | 'pass' | 'questionCount'>;
+
+/**
+ * Whether a stored paper is one that the exam draws for its seed. An `unconfirmed` one may come from
+ * a release that this one has no record of. A `rejected` one has been replaced by today's.
+ */
+export type PaperVerdict = 'confirmed' | 'unconfirmed' | 'rejected';
 
 export interface DrillEntry {
   readonly id: string;
@@ -36,6 +46,7 @@ export interface Exam extends ExamEntry {
   readonly seed: number;
   readonly tasks: readonly Task[];
   readonly questions: readonly Question[];
+  readonly paperVerdict: PaperVerdict;
 }
 
 /** A task with the names and numbers of one seed. */
@@ -102,6 +113,8 @@ export interface Question {
   readonly explanation: Bilingual<readonly Span[]>;
   /** The official page that confirms the answer. */
   readonly link: string;
+  /** Whether it is only kept for stored attempts, and no longer drawn. */
+  readonly isRetired: boolean;
 }
 
 export const rightOption = 0;

@@ -1,12 +1,12 @@
 /** Validates the file of a handed-in exam, which may come from anyone. */
 import { parseLenientJson } from '../../api/lenient-json.ts';
 import { isObject } from '../../lib/json.ts';
+import { isReleaseName } from '../../lib/release.ts';
 import { readSession, type SessionFile, type SessionProblem } from '../../session/session-file.ts';
 import type { ExamFile } from './exam-file.ts';
-import type { TaskScore } from './score.ts';
+import { isPaper, maxItems } from './paper.ts';
+import type { GoalScore, Points, TaskScore } from './score.ts';
 
-/** Far more tasks or questions than any exam has. */
-const maxEntries = 500;
 const maxNameLength = 200;
 /** A seed has at most nine digits, as in a task's lesson id. */
 const maxSeed = 999_999_999;
@@ -18,9 +18,9 @@ export function parseExamFile(text: string): ExamFile | SessionProblem | undefin
   return isObject(value) && value['format'] === 'kubarium-exam' ? readExamFile(value) : undefined;
 }
 
-/** Returns only the known fields. Of a claimed score, it keeps only the points. */
+/** Returns only the known fields. */
 function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem {
-  const { version, exam, seed, name, at, isPractice, seconds } = value;
+  const { version, exam, seed, name, at, isPractice, seconds, release, paper, total } = value;
   if (version !== 1 && version !== '1') {
     const found = typeof version === 'object' ? 'no number' : `${version as number}`.slice(0, 20);
     return { error: 'other-version', detail: `expected version 1, found ${found}` };
@@ -34,6 +34,12 @@ function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem
     return damaged('"at" must be a date and time');
   if (typeof isPractice !== 'boolean') return damaged('"isPractice" must be true or false');
   if (!isCount(seconds)) return damaged('"seconds" must be a number');
+  if (release !== undefined && !isReleaseName(release))
+    return damaged('"release" must be the name of a release');
+  if (paper !== undefined && !isPaper(paper))
+    return damaged('"paper" must have the minutes, the pass mark, the questions and the tasks');
+  if (total !== undefined && !isPoints(total))
+    return damaged('"total" must have "points" and "maxPoints"');
   const [sessions, answers, scores] = ['sessions', 'answers', 'scores'].map((key) =>
     entriesOf(value[key]),
   );
@@ -48,18 +54,43 @@ function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem
   if (!answers.every(([, option]) => isCount(option))) return damaged('an answer is not a number');
   const claims: [string, TaskScore][] = [];
   for (const [task, score] of scores) {
-    const points = isObject(score) ? score['points'] : undefined;
-    if (!isCount(points)) return damaged(`task ${task}: its points are not a number`);
-    claims.push([task, { points, goals: [] }]);
+    const claim = readClaim(score);
+    if (claim === undefined) return damaged(`task ${task}: its points are not a number`);
+    claims.push([task, claim]);
   }
   return {
     ...{ format: 'kubarium-exam', version: 1, exam, seed, at, isPractice, seconds },
+    ...(release !== undefined && { release }),
+    ...(paper && { paper }),
+    ...(total && { total }),
     name: name.slice(0, maxNameLength),
     sessions: Object.fromEntries(read),
     answers: Object.fromEntries(answers as [string, number][]),
     scores: Object.fromEntries(claims),
   };
 }
+
+/** Returns the points of a task and of its goals, without the reasons for a missed goal. */
+function readClaim(score: unknown): TaskScore | undefined {
+  if (!isObject(score)) return undefined;
+  const { points, goals, edition, release } = score;
+  if (!isCount(points)) return undefined;
+  return {
+    points,
+    goals: Array.isArray(goals) ? goals.slice(0, maxItems).flatMap(readGoalClaim) : [],
+    ...(isCount(edition) && { edition }),
+    ...(isReleaseName(release) && { release }),
+  };
+}
+
+function readGoalClaim(goal: unknown): GoalScore[] {
+  if (!isObject(goal)) return [];
+  const { id, points, isMet } = goal;
+  return typeof id === 'string' && isCount(points) ? [{ id, points, isMet: isMet === true }] : [];
+}
+
+const isPoints = (value: unknown): value is Points =>
+  isObject(value) && isCount(value['points']) && isCount(value['maxPoints']);
 
 const damaged = (detail: string): SessionProblem => ({ error: 'damaged', detail });
 
@@ -70,5 +101,5 @@ function entriesOf(value: unknown): [string, unknown][] | undefined {
   if (!isObject(value)) return undefined;
   const entries = Object.entries(value);
   const areIds = entries.every(([id]) => /^[\w.-]{1,100}$/.test(id));
-  return areIds && entries.length <= maxEntries ? entries : undefined;
+  return areIds && entries.length <= maxItems ? entries : undefined;
 }

@@ -34,6 +34,10 @@ export interface TaskScore {
   readonly goals: readonly GoalScore[];
   /** The edition of those goals. Defaults to 1. */
   readonly edition?: number;
+  /** The release that gave the score. Defaults to that of the exam's file. */
+  readonly release?: string;
+  /** Whether the replay reached the session's recorded hash. Absent if it has none. */
+  readonly isHistorySame?: boolean;
 }
 
 export const notStarted: TaskScore = { points: 0, goals: [] };

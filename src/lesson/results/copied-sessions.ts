@@ -33,5 +33,24 @@ export function isCopy(one: TypedLines, other: TypedLines): boolean {
   return count > 0 && matches.length >= 0.75 * count;
 }
 
+/** Groups the files that have the same history. A history does not show which is the original. */
+export class CopyGroups<File> {
+  private readonly seen: { file: File; lesson: string; lines: TypedLines }[] = [];
+  private readonly groups = new Map<File, readonly File[]>();
+
+  add(file: File, lesson: string, lines: TypedLines): void {
+    const matches = this.seen.filter((one) => one.lesson === lesson && isCopy(one.lines, lines));
+    this.seen.push({ file, lesson, lines });
+    const joined = new Set(matches.map((one) => this.groupOf(one.file)));
+    const group = [...[...joined].flat(), file];
+    for (const member of group) this.groups.set(member, group);
+  }
+
+  /** Returns a file and all its copies, in the same order for each of them. */
+  groupOf(file: File): readonly File[] {
+    return this.groups.get(file) ?? [file];
+  }
+}
+
 const countOf = (lines: TypedLines): number =>
   [...lines.values()].reduce((sum, times) => sum + times.length, 0);

@@ -1,5 +1,7 @@
 /** A learner's mark for a lesson, computed from the file that they handed in. */
 import type { SessionFile } from '../../session/session-file.ts';
+import { compareResult, type LessonReplay } from './compare-result.ts';
+import type { MarkComparison } from './comparison.ts';
 import { editionOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
@@ -12,8 +14,7 @@ export interface Mark {
   readonly steps: number | undefined;
   /** The steps that are not solved. */
   readonly missing: readonly string[];
-  /** The steps that the file claims, but that its replay does not solve. */
-  readonly unproven: readonly string[];
+  readonly comparison: MarkComparison;
   /** Set if the lesson has more steps now than in the edition that was taken. */
   readonly earlierEdition: number | undefined;
   /** The number of quiz questions that were answered, and how many first answers were right. */
@@ -22,15 +23,14 @@ export interface Mark {
   readonly guesses: ReadonlyMap<string, string>;
 }
 
-/** @param verified the steps that a replay solves. Without it, the file's own claim counts. */
+/** Without a replay, the file's own claim counts. */
 export function markOf(
   session: SessionFile,
   lesson: Lesson | undefined,
-  verified?: readonly string[],
+  replay?: LessonReplay,
 ): Mark {
   const result = resultOf(session);
-  const claimed = [...new Set(result?.reached)];
-  const reached = verified ?? claimed;
+  const reached = replay?.solved ?? [...new Set(result?.reached)];
   const newest = lesson && editionOf(lesson);
   const edition = result?.edition ?? newest ?? 1;
   const steps = lesson && stepsOfEdition(lesson, edition);
@@ -38,9 +38,7 @@ export function markOf(
     solved: (steps ?? reached).filter((step) => reached.includes(step)).length,
     steps: steps?.length,
     missing: steps?.filter((step) => !reached.includes(step)) ?? [],
-    unproven: claimed.filter(
-      (step) => !reached.includes(step) && lesson?.steps.some(({ id }) => id === step),
-    ),
+    comparison: compareResult(session, lesson, replay),
     earlierEdition: edition < (newest ?? 0) ? edition : undefined,
     questions: lesson && gradeFirstAnswers(session, lesson),
     guesses: firstGuesses(session),

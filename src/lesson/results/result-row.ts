@@ -1,7 +1,9 @@
 /** One handed-in file, as a row of the marks table and of its CSV file, in the terminal and on the page. */
 import { type CsvCell, formatCsv } from '../../lib/csv.ts';
+import { currentRelease } from '../../lib/release.ts';
 import type { ExamMark } from '../exam/exam-mark.ts';
 import { exams } from '../exams-data.ts';
+import { englishMarkNotes, markNotes, type MarkNoteWords, shortList } from './mark-notes.ts';
 import type { Mark } from './marks.ts';
 
 /** The real seconds that the replay of one session may take. An ordinary one takes a few. */
@@ -19,8 +21,8 @@ export interface ResultRow {
   /** Set instead of `mark` for an exam. */
   readonly exam?: ExamMark | undefined;
   readonly isVerified?: boolean;
-  /** An earlier file with the same history. */
-  readonly copyOf?: string | undefined;
+  /** All files with this history, including this one. */
+  readonly copies?: readonly string[];
   /** The reason why the file cannot be marked. */
   readonly problem?: string | undefined;
 }
@@ -39,16 +41,21 @@ export const withProblem = (row: ResultRow, message: string): ResultRow => ({
   problem: oneLine(message).slice(0, 500),
 });
 
-/** If there are exams among the rows, their columns follow those of lessons. */
+/** If there are exams among the rows, their columns follow those of lessons. Releases come last. */
 export function marksCsv(rows: readonly ResultRow[]): string {
   const marks = rows.flatMap(({ exam }) => exam ?? []);
-  if (marks.length === 0) return formatCsv([csvHeader, ...rows.map(csvCells)]);
+  const hasExams = marks.length > 0;
   const domains = [...new Set(marks.flatMap((mark) => [...domainColumns(mark).keys()]))];
   return formatCsv([
-    [...csvHeader, ...examHeader, ...domains],
+    [...csvHeader, ...(hasExams ? examHeader : []), ...domains, ...releaseHeader],
     ...rows.map((row) => {
       const points = row.exam && domainColumns(row.exam);
-      return [...csvCells(row), ...examCells(row), ...domains.map((name) => points?.get(name))];
+      return [
+        ...csvCells(row),
+        ...(hasExams ? examCells(row) : []),
+        ...domains.map((name) => points?.get(name)),
+        ...releaseCells(row),
+      ];
     }),
   ]);
 }
@@ -67,6 +74,15 @@ const examCells = ({ exam }: ResultRow): CsvCell[] =>
         ...[exam.points, exam.maxPoints, yesOrNo(exam.isPassed), yesOrNo(exam.isPractice)],
         ...[exam.seed, minutesUsed(exam)],
       ];
+
+const releaseHeader = ['Stored mark', 'Stored by release', 'Replayed mark', 'Marked by release'];
+
+function releaseCells({ mark, exam }: ResultRow): CsvCell[] {
+  const comparison = (mark ?? exam)?.comparison;
+  if (comparison === undefined) return releaseHeader.map(() => undefined);
+  const { stored, release, counted, isReplayed } = comparison;
+  return [stored, release, isReplayed ? counted : undefined, currentRelease];
+}
 
 const yesOrNo = (isTrue: boolean): string => (isTrue ? 'yes' : 'no');
 
@@ -107,30 +123,35 @@ function csvCells(row: ResultRow): CsvCell[] {
     guesses.map(([id, option]) => sanitize(`${id}: ${option}`)).join(', '),
     minuteOf(row),
     oneLine(row.file),
-    row.problem ?? notesOf(row),
+    [row.problem, notesOf(row)].filter((note) => note).join('; '),
   ];
 }
 
 export const minuteOf = ({ at = '' }: ResultRow): string =>
   sanitize(at).slice(0, 16).replace('T', ' ');
 
-/** Returns a text such as `drain-a-node (6 points instead of 2)`. */
-export const describeWrongClaims = ({ unproven }: ExamMark): string =>
-  unproven
-    .map(({ task, claimed, earned }) => `${task} (${claimed} points instead of ${earned})`)
-    .join(', ');
+/** Returns the note that every file of a group of copies gets. */
+export const copyNote = (
+  { copies = [] }: ResultRow,
+  words: MarkNoteWords = englishMarkNotes,
+): string | undefined =>
+  copies.length > 1 ? words.copies(shortList(copies.map(oneLine))) : undefined;
 
-export function notesOf({ mark, exam, copyOf }: ResultRow): string {
-  if (mark === undefined && exam === undefined) return '';
-  const { earlierEdition, missing = [], unproven = [] } = mark ?? {};
+/** Returns the English sentences that compare a row's stored mark with this release's. */
+export function comparisonNote({ mark, exam }: ResultRow): string {
+  const comparison = (mark ?? exam)?.comparison;
+  return (comparison ? markNotes(comparison) : []).map(({ text }) => text).join(' ');
+}
+
+export function notesOf(row: ResultRow): string {
+  const { mark } = row;
+  const { earlierEdition, missing = [] } = mark ?? {};
   return [
     mark && mark.steps === undefined && 'unknown lesson',
     earlierEdition && `edition ${earlierEdition} of the lesson; steps were added later`,
     missing.length > 0 && `missing ${missing.join(', ')}`,
-    unproven.length > 0 && `wrongly claims ${unproven.join(', ')}`,
-    exam?.unproven.length && `wrongly claims ${describeWrongClaims(exam)}`,
-    copyOf && `same history as ${oneLine(copyOf)}`,
+    `${comparisonNote(row)} ${copyNote(row) ?? ''}`.trim(),
   ]
-    .filter((note) => typeof note === 'string')
+    .filter((note) => note)
     .join('; ');
 }

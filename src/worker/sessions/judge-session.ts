@@ -22,7 +22,11 @@ export function judgeSession(
   if (!isOfTask || begin === undefined || moves.some(({ move }) => move.do === 'show'))
     return notStarted;
   const { at: begunAt, edition } = begin;
-  const { engine, session: played } = migrateSession(session, (history) => {
+  const {
+    engine,
+    session: played,
+    isHistorySame,
+  } = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
     let hasBegun = false;
     const opened = new HeadlessEngine({
@@ -42,6 +46,7 @@ export function judgeSession(
     points,
     goals: goals.map((goal) => withLine(goal, played)),
     ...(edition && { edition }),
+    ...(isHistorySame !== undefined && { isHistorySame }),
   };
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../../session/session-file.ts';
 import { worldByName } from '../../world/index.ts';
 import { judgeSession } from './judge-session.ts';
-import { verifySolvedSteps } from './verify-result.ts';
+import { replayResult } from './verify-result.ts';
 
 export interface HandedInFile {
   /** The id of the lesson, or with `isExam` that of the exam. */
@@ -64,8 +64,7 @@ export function createMarker(descriptions: () => Descriptions): Marker {
     verify(bytes, lesson) {
       const session = sessionIn(bytes);
       if (isSessionProblem(session)) throw new Error(session.detail);
-      const solved = verifySolvedSteps(session, lesson, descriptions);
-      return markOf(session, lesson, solved);
+      return markOf(session, lesson, replayResult(session, lesson, descriptions));
     },
     solvedSteps(stored, lesson) {
       const session = readSession(stored);

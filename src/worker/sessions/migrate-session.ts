@@ -34,6 +34,8 @@ export interface MigratedSession<Engine> {
   readonly session: SessionFile;
   /** An engine of that session, as far as the migration had to play it. */
   readonly engine: Engine;
+  /** Whether the replay reached the recorded hash. Absent if the session has none. */
+  readonly isHistorySame?: boolean;
 }
 
 /**
@@ -48,7 +50,11 @@ export function migrateSession<Engine extends SynchronousEngine>(
   if (!needsMigration(session)) return { session, engine: driver.open(undefined) };
   const { record } = session;
   const replayed = finish(replayHistory(driver, endOfHistory(session.inputs, record), record));
-  return { session: withHistory(session, replayed), engine: replayed.engine };
+  return {
+    session: withHistory(session, replayed),
+    engine: replayed.engine,
+    ...(record && { isHistorySame: replayed.isUnchanged }),
+  };
 }
 
 /** Migrates a session as the page does: it also restores missing objects, and lists the differences. */

@@ -1,26 +1,61 @@
-/** Verifies a result by replaying its session against the current version of the lesson. */
+/** Verifies a result by replaying its session. */
 import type { Descriptions } from '../../api/open-api.ts';
+import { timeResolution } from '../../kernel/index.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { solvedStepsOf } from '../../lesson/results/result.ts';
+import type { LessonReplay } from '../../lesson/results/compare-result.ts';
+import { resultOf, solvedStepsOf } from '../../lesson/results/result.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { migrateSession } from './migrate-session.ts';
 
-/** Returns the ids of the solved steps; none if the session is from another world. */
-export function verifySolvedSteps(
+/** Replays a session. It solves no step if it is from another world. */
+export function replayResult(
   session: SessionFile,
   lesson: Lesson,
   descriptions: () => Descriptions,
-): readonly string[] {
+): LessonReplay {
   const isOfLesson = session.world === lesson.world.name && session.seed === lesson.world.seed;
-  if (worldByName(session.world) === undefined || !isOfLesson) return [];
-  const { engine } = migrateSession(
-    session,
-    (history) => new InlineEngine({ ...history, descriptions, lesson }),
-  );
+  const definition = worldByName(session.world);
+  if (definition === undefined || !isOfLesson) return { solved: [] };
+  const {
+    engine,
+    session: played,
+    isHistorySame,
+  } = migrateSession(session, (history) => new InlineEngine({ ...history, descriptions, lesson }));
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
-  return engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
+  const solved = engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
+  const lost = new Set(resultOf(session)?.reached.filter((step) => !solved.includes(step)));
+  const unmetGoals = new Map<string, string[]>();
+  // An engine only shows the goals of its current step, so a second one stops at each lost step's end.
+  const begins = (session.lesson?.moves ?? []).flatMap(({ at, move }) =>
+    move.do === 'begin' ? { at, step: move.step } : [],
+  );
+  const { seed, epoch, book } = played;
+  const inputs = mergeEntries(played.inputs, played.lesson?.moves);
+  let second: InlineEngine | undefined;
+  for (const [i, { step }] of begins.entries()) {
+    if (!lost.has(step)) continue;
+    const next = begins[i + 1];
+    if (next !== undefined) {
+      second ??= new InlineEngine({ definition, seed, epoch, book, inputs, descriptions, lesson });
+      second.advance(Math.max(second.now, next.at - timeResolution), unlimited);
+    }
+    const view = (next === undefined ? engine : second)?.lesson?.view;
+    if (view?.step === step)
+      unmetGoals.set(
+        step,
+        view.goals.flatMap(({ id, isMet }) => (isMet ? [] : id)),
+      );
+  }
+  return { solved, unmetGoals, isHistorySame };
 }
+
+/** Returns the ids of the steps that a session's replay solves. */
+export const verifySolvedSteps = (
+  session: SessionFile,
+  lesson: Lesson,
+  descriptions: () => Descriptions,
+): readonly string[] => replayResult(session, lesson, descriptions).solved;

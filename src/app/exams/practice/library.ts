@@ -3,8 +3,10 @@ import {
   drillSet,
   type Exam,
   type ExamEntry,
+  paperOf,
   parseTaskName,
   type SourceFiles,
+  type StoredPaper,
   type Task,
   type TaskName,
 } from '../../../worker/for-lessons.ts';
@@ -25,19 +27,45 @@ export const examEntries: readonly ExamEntry[] = Object.values(entries);
 
 const opened = new Map<string, Promise<Exam>>();
 
-/** Rejects if there is no such exam, or if it cannot be downloaded. */
-export function loadExam(id: string, seed: number): Promise<Exam> {
-  const key = `${id} ${seed}`;
-  const exam = opened.get(key) ?? parseExam(id, seed);
+const keyOfExam = (id: string, seed: number, stored?: StoredPaper): string =>
+  JSON.stringify([id, seed, stored && [stored.paper, stored.isRunning]]);
+
+/**
+ * Loads the exam of a new attempt, or with `stored` the exam as that attempt had it. Rejects if there
+ * is no such exam, or if it cannot be downloaded.
+ */
+export function loadExam(id: string, seed: number, stored?: StoredPaper): Promise<Exam> {
+  const key = keyOfExam(id, seed, stored);
+  const exam = opened.get(key) ?? parseExam(id, seed, stored);
   opened.set(key, exam);
   exam.catch(() => opened.delete(key));
   return exam;
 }
 
-async function parseExam(id: string, seed: number): Promise<Exam> {
-  const files = await sources[`../../../../lessons/practice/exams/${id}.yaml`]?.();
-  if (files === undefined) throw new Error(`there is no exam "${id}"`);
-  return await runTask('openExam', [files, id, seed], PARSE_LIMIT_MS);
+/** The exam tasks that have been loaded, by their lesson id. */
+const examTasks = new Map<string, Task>();
+
+async function parseExam(id: string, seed: number, stored?: StoredPaper): Promise<Exam> {
+  // An attempt that has just started has the paper that its start page loaded.
+  const current = stored && (await opened.get(keyOfExam(id, seed)));
+  if (current && JSON.stringify(paperOf(current)) === JSON.stringify(stored?.paper)) return current;
+  const [own, tasks] = await Promise.all([
+    sources[`../../../../lessons/practice/exams/${id}.yaml`]?.(),
+    taskFilesOf(id),
+  ]);
+  if (own === undefined) throw new Error(`there is no exam "${id}"`);
+  // The worker does not need a result's sessions.
+  const asked = stored && { paper: stored.paper, isRunning: stored.isRunning === true };
+  const exam = await runTask('openExam', [{ ...own, ...tasks }, id, seed, asked], PARSE_LIMIT_MS);
+  for (const task of exam.tasks) examTasks.set(task.module.lesson.id, task);
+  return exam;
+}
+
+/** Returns the files of the drills, or of the tasks that an exam may have. */
+async function taskFilesOf(set: string): Promise<SourceFiles> {
+  if (set === drillSet) return (await import('./drill-files.ts')).drillFiles;
+  const hasTasks = examEntries.some(({ id, taskIds }) => id === set && taskIds.length > 0);
+  return hasTasks ? (await import('./task-files.ts')).taskFiles : {};
 }
 
 const drills = new Map<string, Task>();
@@ -58,22 +86,22 @@ export async function loadDrills(names: readonly TaskName[]): Promise<readonly T
 export async function hasTask(lessonId: string): Promise<boolean> {
   const name = parseTaskName(lessonId);
   if (name === undefined) return false;
-  const files =
-    name.set === drillSet
-      ? (await import('./drill-files.ts')).drillFiles
-      : await sources[`../../../../lessons/practice/exams/${name.set}.yaml`]?.();
-  return Object.keys(files ?? {}).some((path) => path.endsWith(`s/${name.id}.yaml`));
+  const files = await taskFilesOf(name.set);
+  return Object.keys(files).some((path) => path.endsWith(`s/${name.id}.yaml`));
 }
 
 /** Loads the task that runs as the lesson with this id. Rejects if there is none. */
 export async function loadTask(lessonId: string): Promise<Task> {
   const name = parseTaskName(lessonId);
-  const tasks =
-    name &&
-    (name.set === drillSet
-      ? await loadDrills([name])
-      : (await loadExam(name.set, name.seed)).tasks);
-  const task = tasks?.find(({ id }) => id === name?.id);
-  if (task === undefined) throw new Error(`there is no task "${lessonId}"`);
-  return task;
+  if (name === undefined) throw new Error(`there is no task "${lessonId}"`);
+  if (name.set === drillSet) return (await loadDrills([name]))[0] as Task;
+  if (!examTasks.has(lessonId)) {
+    const [task] = await runTask(
+      'openTasks',
+      [await taskFilesOf(name.set), [name]],
+      PARSE_LIMIT_MS,
+    );
+    examTasks.set(lessonId, task as Task);
+  }
+  return examTasks.get(lessonId) as Task;
 }

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** The review of a handed-in exam: its score, and each task or question. */
   import { onMount, untrack } from 'svelte';
-  import { type ExamFile, minutesUsed, sanitize } from '../../../worker/for-lessons.ts';
+  import { firstRelease } from '../../../lib/release.ts';
+  import { type ExamFile, minutesUsed, rulesOf, sanitize } from '../../../worker/for-lessons.ts';
   import { examEntries } from '../practice/library.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { reviewMessages } from './messages.ts';
@@ -24,9 +25,10 @@
   const facts = $derived([
     sanitize(file.name),
     new Date(file.at).toLocaleString(i18n.tag, { dateStyle: 'medium', timeStyle: 'short' }),
-    entry && words.timeUsed(minutesUsed(file), entry.minutes),
+    entry && words.timeUsed(minutesUsed(file), rulesOf(file, entry).minutes),
     file.isPractice && words.practiceMode,
     words.seed(file.seed),
+    `${i18n.current.appName} ${file.release ?? firstRelease}`,
   ]);
 
   onMount(() => main.focus({ preventScroll: true }));

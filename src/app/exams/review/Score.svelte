@@ -3,6 +3,7 @@
   import { domainsOf, type Exam } from '../../../worker/for-lessons.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { isReview } from '../../state/page-mode.ts';
+  import MarkNotes from '../../teaching/marks/MarkNotes.svelte';
   import { download } from '../../ui/download.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { fileNameOf, textOf } from './exam-result.ts';
@@ -12,7 +13,7 @@
   let { review, exam }: { review: Review; exam: Exam } = $props();
 
   const words = $derived(reviewMessages.current);
-  const { file, score, pending, unjudged } = $derived(review);
+  const { file, score, pending, unjudged, comparison } = $derived(review);
   const started = $derived(exam.tasks.filter(({ id }) => file.sessions[id]).length);
   const isJudging = $derived(pending.length > 0);
   const domains = $derived(domainsOf({ certification: exam.exam, domains: score?.domains ?? [] }));
@@ -53,6 +54,7 @@
       <p class="warning" role="alert">{words.notJudged(unjudged.length)}</p>
       <button class="action" onclick={() => void review.start()}>{words.retry}</button>
     {/if}
+    {#if comparison}<MarkNotes {comparison} />{/if}
     {#if review.isUnsaved && !isReview()}<p class="warning" role="alert">{words.unsaved}</p>{/if}
     {#if !isReview()}
       <div class="tools screen-only">

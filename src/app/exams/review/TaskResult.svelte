@@ -30,7 +30,7 @@
   const texts = $derived(task.module.words[i18n.lessonLanguage]);
   const step = $derived(texts.steps[taskStep]);
   const isStarted = $derived(review.file.sessions[task.id] !== undefined);
-  const score = $derived(isStarted ? review.file.scores[task.id] : notStarted);
+  const score = $derived(isStarted ? review.scores[task.id] : notStarted);
   const failure = $derived(review.failures[task.id]);
   const isBlocked = $derived(visit.opening !== undefined);
 

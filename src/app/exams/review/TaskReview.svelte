@@ -5,6 +5,7 @@
     type Exam,
     type ExamFile,
     parseTaskName,
+    type Task,
     type TaskName,
     type TaskScore,
     taskStep,
@@ -19,11 +20,12 @@
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../practice/judge.ts';
-  import { loadExam } from '../practice/library.ts';
+  import { loadExam, loadTask } from '../practice/library.ts';
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { shownScores } from '../sitting/result-summary.ts';
   import GoalList from './GoalList.svelte';
   import LessonLink from './LessonLink.svelte';
   import { reviewMessages } from './messages.ts';
@@ -35,20 +37,27 @@
 
   const name = $derived(parseTaskName(id) as TaskName);
   let exam = $state.raw<Exam | undefined>();
-  // The task is open, so its exam has been loaded.
-  $effect(() => void loadExam(name.set, name.seed).then((loaded) => (exam = loaded)));
+  let task = $state.raw<Task | undefined>();
+  // The task is open, so it has been loaded.
+  $effect(() => void loadTask(id).then((loaded) => (task = loaded)));
   /** Undefined if the task is practised without an attempt at its exam. */
   let result = $state.raw<ExamFile | undefined>();
-  $effect(() => void visit.findResult(name).then((found) => (result = found)));
+  $effect(() => void findExam(name));
+
+  async function findExam(asked: TaskName): Promise<void> {
+    result = await visit.findResult(asked);
+    exam = await loadExam(asked.set, asked.seed, result).catch(() => undefined);
+  }
 
   const words = $derived(reviewMessages.current);
-  const task = $derived(exam?.tasks.find((each) => each.id === name.id));
+  const index = $derived(exam?.tasks.findIndex((each) => each.id === name.id) ?? -1);
   const texts = $derived(task?.module.words[i18n.lessonLanguage]);
   const step = $derived(texts?.steps[taskStep]);
   const hasBegun = $derived(world.lesson?.id === id && world.lesson.step !== undefined);
   const isReady = $derived(hasBegun && !world.isOpening && !world.playback.isSeeking);
   const isShown = $derived(world.lesson?.isShown === true);
-  const score = $derived(visit.fileOf(name)?.scores[name.id]);
+  const file = $derived(visit.fileOf(name));
+  const score = $derived(file && shownScores(file)[name.id]);
   const missed = $derived(score?.goals.find((goal) => goal.id === visit.goal));
 
   let checked = $state.raw<{ score: TaskScore; at: number } | { failure: string } | undefined>();
@@ -116,7 +125,7 @@
   <h2>{texts?.title ?? '…'}</h2>
   <PanelPlace
     back={result ? words.review : words.exam}
-    position={exam && task && words.taskOf(exam.tasks.indexOf(task) + 1, exam.tasks.length)}
+    position={exam && index >= 0 ? words.taskOf(index + 1, exam.tasks.length) : undefined}
     onback={() => visit.leave(name, result)}
   />
 </header>

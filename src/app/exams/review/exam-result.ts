@@ -16,8 +16,12 @@ export const fileNameOf = ({ exam, name, at }: ExamFile): string =>
   `${[exam, ...fileNameParts(name), at.slice(0, 10)].join('-')}.json`;
 
 /** The format comes first, where the marks page looks for it. */
-export const textOf = ({ format, ...rest }: ExamFile): string =>
-  JSON.stringify({ format, ...rest });
+export const textOf = ({
+  format,
+  isImported: _isImported,
+  replays: _replays,
+  ...rest
+}: ExamFile): string => JSON.stringify({ format, ...rest });
 
 export function announceResult(file: ExamFile, score: ExamScore): void {
   const { exam, seed, at, isPractice, seconds } = file;

@@ -27,7 +27,7 @@ export async function openExamText(text: string): Promise<boolean> {
   else if (isEmbedded() && !isReview()) world.notify(words.notInFrame, 'bad');
   else {
     // Its scores are only a claim, so the review judges it again.
-    if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, scores: {} });
+    if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, isImported: true });
     location.hash = addressOfResult(file);
   }
   return true;

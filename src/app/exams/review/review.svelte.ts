@@ -1,14 +1,24 @@
-/** Judges the tasks of a handed-in exam, and stores each score as soon as it is known. */
+/**
+ * Judges the tasks of a handed-in exam, and stores each score as soon as it is known. A score from a
+ * file or from another release is kept, and compared with a new replay.
+ */
+import { currentRelease } from '../../../lib/release.ts';
 import {
   type Exam,
   type ExamFile,
   type ExamScore,
+  examMarkOf,
+  type MarkComparison,
+  releaseOfScore,
   scoreExam,
   type Task,
+  type TaskScore,
   unjudgedTasks,
+  withTotal,
 } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
+import { shownScores } from '../sitting/result-summary.ts';
 import { judgeTask } from '../practice/judge.ts';
 import { loadExam } from '../practice/library.ts';
 import { announceResult } from './exam-result.ts';
@@ -26,14 +36,29 @@ export class Review {
   failures = $state.raw<Readonly<Record<string, string>>>({});
   /** The ids of the tasks that are being replayed. */
   running = $state.raw<readonly string[]>([]);
+  #isAnnounced = false;
 
   constructor(file: ExamFile) {
     this.file = $state.raw(file);
   }
 
+  get scores(): ExamFile['scores'] {
+    return shownScores(this.file);
+  }
+
+  /** Undefined until every task has a score. */
+  get comparison(): MarkComparison | undefined {
+    const { file, exam } = this;
+    if (exam === undefined || this.unjudged.length > 0) return undefined;
+    const replays = Object.entries(file.replays ?? {}).filter(
+      ([, { release }]) => release === currentRelease,
+    );
+    return examMarkOf(file, exam, { ...this.scores, ...Object.fromEntries(replays) }).comparison;
+  }
+
   /** The tasks without a score, including those that failed. */
   get unjudged(): readonly Task[] {
-    return this.exam ? unjudgedTasks(this.file, this.exam) : [];
+    return this.exam ? unjudgedTasks({ ...this.file, scores: this.scores }, this.exam) : [];
   }
 
   /** The tasks that are being judged, or wait for it. */
@@ -43,23 +68,29 @@ export class Review {
 
   /** The score so far. A task without a score counts as 0. */
   get score(): ExamScore | undefined {
-    return this.exam && scoreExam(this.exam, this.file.scores, this.file.answers);
+    return this.exam && scoreExam(this.exam, this.scores, this.file.answers);
   }
 
   /** Loads the exam, and judges what has no score, also what failed before. */
   async start(): Promise<void> {
     this.hasLoadFailed = false;
     this.failures = {};
-    this.exam ??= await loadExam(this.file.exam, this.file.seed).catch(() => undefined);
+    this.#isAnnounced = false;
+    this.exam ??= await loadExam(this.file.exam, this.file.seed, this.file).catch(() => undefined);
     this.hasLoadFailed = this.exam === undefined;
     this.#continue();
   }
 
   #continue(): void {
-    const waiting = this.pending.filter(({ id }) => !this.running.includes(id));
+    const outdated = this.exam?.tasks.filter(({ id }) => isOutdated(this.file, id)) ?? [];
+    const waiting = [...new Set([...this.pending, ...outdated])].filter(
+      ({ id }) => !this.running.includes(id) && this.failures[id] === undefined,
+    );
     for (const task of waiting.slice(0, MAX_WORKERS - this.running.length)) void this.#judge(task);
     const { score } = this;
-    if (score && this.pending.length === 0) announceResult(this.file, score);
+    if (score === undefined || this.pending.length > 0 || this.#isAnnounced) return;
+    this.#isAnnounced = true;
+    announceResult(this.file, score);
   }
 
   async #judge(task: Task): Promise<void> {
@@ -67,9 +98,18 @@ export class Review {
     this.running = [...this.running, id];
     try {
       const score = await judgeTask(task, this.file.sessions[id] as SessionFile);
-      this.file = { ...this.file, scores: { ...this.file.scores, [id]: score } };
-      // The learner may have deleted the result meanwhile.
-      if (await getResult(keyOfResult(this.file))) this.isUnsaved = !(await saveResult(this.file));
+      // Meanwhile another tab may have stored scores, or the learner may have deleted the result.
+      const stored = await getResult(keyOfResult(this.file));
+      const merged = {
+        ...stored,
+        ...this.file,
+        scores: { ...this.file.scores, ...stored?.scores },
+      };
+      this.file = withTotal(
+        withScore(merged, id, { ...score, release: currentRelease }),
+        this.exam as Exam,
+      );
+      if (stored) this.isUnsaved = !(await saveResult(this.file));
     } catch (problem) {
       const reason = problem instanceof Error ? problem.message : String(problem);
       this.failures = { ...this.failures, [id]: reason.slice(0, 200) };
@@ -77,6 +117,18 @@ export class Review {
     this.running = this.running.filter((other) => other !== id);
     this.#continue();
   }
+}
+
+/** Whether a task was last replayed by another release. */
+const isOutdated = (file: ExamFile, task: string): boolean =>
+  file.sessions[task] !== undefined &&
+  (file.replays?.[task]?.release ?? releaseOfScore(file, task)) !== currentRelease;
+
+/** Adds a replay's score to a file. It never replaces the task's first score. */
+function withScore(file: ExamFile, task: string, score: TaskScore): ExamFile {
+  const scores = { [task]: score, ...file.scores };
+  if (scores[task] === score && !file.isImported) return { ...file, scores };
+  return { ...file, scores, replays: { ...file.replays, [task]: score } };
 }
 
 /** A review goes on judging while the learner looks at something else. */

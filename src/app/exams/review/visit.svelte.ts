@@ -4,6 +4,7 @@
  */
 import { type ExamFile, lessonIdOfTask, type TaskName } from '../../../worker/for-lessons.ts';
 import { addressOfResult, listResults } from '../sitting/attempts.ts';
+import { shownScores } from '../sitting/result-summary.ts';
 import { closeCatalogue, inTurn } from '../../learning/lesson/route.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -26,7 +27,7 @@ class Visit {
     const id = lessonIdOfTask({ set: file.exam, id: task, seed: file.seed });
     const goal = typeof purpose === 'object' ? purpose.goal : undefined;
     const handedIn = purpose === 'anew' ? undefined : file.sessions[task];
-    const moment = file.scores[task]?.goals.find((each) => each.id === goal)?.moment;
+    const moment = shownScores(file)[task]?.goals.find((each) => each.id === goal)?.moment;
     // A session with `at` opens paused at that time.
     const session = handedIn && { ...handedIn, at: moment?.at ?? handedIn.until };
     const { hash } = location;

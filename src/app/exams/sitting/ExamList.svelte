@@ -1,7 +1,12 @@
 <script lang="ts">
   /** The page `#exams`: all mock exams, with the learner's best score. */
   import { onMount } from 'svelte';
-  import { type ExamEntry, type ExamFile, kubernetesVersion } from '../../../worker/for-lessons.ts';
+  import {
+    type ExamEntry,
+    type ExamFile,
+    kubernetesVersion,
+    rulesOf,
+  } from '../../../worker/for-lessons.ts';
   import { messages as catalogueMessages } from '../../learning/catalogue/messages.ts';
   import { examEntries } from '../practice/library.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -28,7 +33,7 @@
   function statusOf(entry: ExamEntry): string | undefined {
     const attempt = readAttempt(entry.id);
     if (attempt !== undefined) {
-      const left = msLeft(currentClock(attempt), entry.minutes);
+      const left = msLeft(currentClock(attempt), rulesOf(attempt, entry).minutes);
       return left > 0 ? words.running(formatClock(left)) : words.timeIsUp;
     }
     const percents = results.flatMap((file) =>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The attempts of an exam that were handed in, each with a link to its review. */
-  import type { ExamEntry } from '../../../worker/for-lessons.ts';
+  import { type ExamEntry, rulesOf } from '../../../worker/for-lessons.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { addressOfResult, keyOfResult, listResults } from './attempts.ts';
@@ -30,7 +30,8 @@
             <td><a href={addressOfResult(file)}>{i18n.current.date(Date.parse(file.at))}</a></td>
             <td>
               {#if percent === undefined}{words.notJudged}
-              {:else}<b>{percent}%</b> {percent >= entry.pass ? words.passed : words.failed}{/if}
+              {:else}<b>{percent}%</b>
+                {percent >= rulesOf(file, entry).pass ? words.passed : words.failed}{/if}
             </td>
             <td>{formatClock(file.seconds * 1000)}</td>
             <td>{file.isPractice ? words.practiceMode : words.examMode}</td>

@@ -16,8 +16,9 @@
 
   async function open(exam: string): Promise<Sitting | undefined> {
     const isKnown = examEntries.some((each) => each.id === exam) && !isGuest();
-    const seed = isKnown ? readAttempt(exam)?.seed : undefined;
-    const loaded = seed === undefined ? undefined : await loadExam(exam, seed);
+    const stored = isKnown ? readAttempt(exam) : undefined;
+    const loaded =
+      stored && (await loadExam(exam, stored.seed, { paper: stored.paper, isRunning: true }));
     if (examInAddress() !== exam && location.hash !== '#attempt') return undefined;
     const attempt = readAttempt(exam);
     if (loaded === undefined || attempt?.seed !== loaded.seed) {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** An exam's start page: its rules, its mode, earlier attempts, and its tasks for practice. */
   import { onMount } from 'svelte';
-  import { type ExamEntry, kubernetesVersion } from '../../../worker/for-lessons.ts';
+  import { type ExamEntry, kubernetesVersion, rulesOf } from '../../../worker/for-lessons.ts';
   import { loadExam } from '../practice/library.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -51,9 +51,9 @@
     if (loading === 'busy') return;
     loading = 'busy';
     try {
-      await loadExam(entry.id, seed);
+      const exam = await loadExam(entry.id, seed);
       if (!main?.isConnected) return;
-      startAttempt(entry.id, seed, isPractice);
+      startAttempt(exam, isPractice);
       location.hash = addressOfAttempt(entry.id);
     } catch {
       loading = 'failed';
@@ -96,7 +96,7 @@
 
     <div class="start">
       {#if attempt}
-        {@const left = msLeft(currentClock(attempt), entry.minutes)}
+        {@const left = msLeft(currentClock(attempt), rulesOf(attempt, entry).minutes)}
         <p class="number">
           <b>{left > 0 ? words.running(formatClock(left)) : words.timeIsUp}</b>
           <small>{attempt.isPractice ? words.practiceModeAbout : words.examModeAbout}</small>

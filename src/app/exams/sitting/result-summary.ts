@@ -1,15 +1,31 @@
 /** The score of a stored result, for lists. It needs neither the exam's tasks nor its questions. */
-import { type ExamEntry, type ExamFile, rightOption } from '../../../worker/for-lessons.ts';
+import {
+  type ExamEntry,
+  type ExamFile,
+  rightOption,
+  rulesOf,
+} from '../../../worker/for-lessons.ts';
 
-/** Returns undefined until every task has been judged. An exam's tasks have 100 points. */
-export function percentOf(
-  { sessions, scores, answers }: Pick<ExamFile, 'sessions' | 'scores' | 'answers'>,
-  { questionCount }: Pick<ExamEntry, 'questionCount'>,
-): number | undefined {
+/** Returns the scores that the page shows. Those in an imported file count only after a replay. */
+export const shownScores = ({ isImported, scores, replays = {} }: ExamFile): ExamFile['scores'] =>
+  isImported ? replays : scores;
+
+/** Returns undefined until every task has been judged. */
+export function percentOf(file: ExamFile, entry: ExamEntry): number | undefined {
+  const { sessions, answers, paper } = file;
+  const { questionCount } = rulesOf(file, entry);
   if (questionCount > 0) {
-    const right = Object.values(answers).filter((option) => option === rightOption);
+    const right = (paper?.questions ?? Object.keys(answers)).filter(
+      (id) => answers[id] === rightOption,
+    );
     return Math.floor((100 * right.length) / questionCount);
   }
+  const scores = shownScores(file);
   if (Object.keys(sessions).some((task) => scores[task] === undefined)) return undefined;
-  return Object.values(scores).reduce((sum, { points }) => sum + points, 0);
+  // The exams of release 0.1.0, which stored no paper, had 100 points.
+  const maxPoints = sumOf(paper?.tasks ?? []) || 100;
+  return Math.floor((100 * sumOf(Object.values(scores))) / maxPoints);
 }
+
+const sumOf = (items: readonly { readonly points: number }[]): number =>
+  items.reduce((sum, { points }) => sum + points, 0);

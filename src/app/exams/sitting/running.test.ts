@@ -26,6 +26,9 @@ const six = { points: 6, goals: [] };
 test.each([
   [{ answers: { a: 0, b: 2, c: 0 } }, 3, 66],
   [{}, 0, 0],
+  [{ answers: { a: 0, c: 0 }, paper: { questions: ['a', 'b'] } }, 60, 50],
+  [{ sessions: { a: {} }, scores: { a: six }, isImported: true }, 0, undefined],
+  [{ sessions: { a: {} }, scores: { a: six }, replays: { a: { points: 1 } } }, 0, 6],
   [{ sessions: { a: {}, b: {} }, scores: { a: six } }, 0, undefined],
   [{ sessions: { a: {}, b: {} }, scores: { a: six, b: six } }, 0, 12],
 ])('the result %j with %i questions is listed with %s percent', (given, questionCount, percent) => {

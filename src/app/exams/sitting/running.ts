@@ -3,7 +3,15 @@
  * closing page can still write to. The sessions of its tasks are in the database.
  */
 import { isObject } from '../../../lib/json.ts';
-import type { ExamEntry, ExamFile } from '../../../worker/for-lessons.ts';
+import { currentRelease } from '../../../lib/release.ts';
+import {
+  type Exam,
+  type ExamFile,
+  isPaper,
+  type Paper,
+  paperOf,
+  withTotal,
+} from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { storageKey } from '../../state/page-mode.ts';
 import { saveResult } from './attempts.ts';
@@ -14,6 +22,8 @@ export interface Attempt {
   readonly version: 1;
   readonly exam: string;
   readonly seed: number;
+  /** Release 0.1.0 stored none. */
+  readonly paper?: Paper;
   readonly isPractice: boolean;
   /** Real ms since 1970. It tells this attempt from others with the same seed. */
   readonly startedAt: number;
@@ -44,10 +54,13 @@ export const addressOfAttempt = (exam: string): string => `#attempt=${exam}`;
 /** Returns undefined for a damaged attempt, and for one of a later release. */
 export function parseAttempt(value: unknown): Attempt | undefined {
   if (!isObject(value) || value['version'] !== 1 || !isObject(value['clock'])) return undefined;
-  const { seed, startedAt, current, clock, flagged, opened, answers } = value;
+  const { seed, startedAt, current, clock, flagged, opened, answers, paper } = value;
   const numbers = [seed, startedAt, current, clock['usedMs'], clock['seenAt']];
   const isValid =
-    numbers.every(Number.isFinite) && [flagged, opened].every(Array.isArray) && isObject(answers);
+    numbers.every(Number.isFinite) &&
+    [flagged, opened].every(Array.isArray) &&
+    isObject(answers) &&
+    (paper === undefined || isPaper(paper));
   return isValid ? (value as unknown as Attempt) : undefined;
 }
 
@@ -72,11 +85,13 @@ export function writeAttempt(attempt: Attempt): boolean {
 }
 
 /** Starts an attempt, unless another tab has just started one. */
-export function startAttempt(exam: string, seed: number, isPractice: boolean): void {
+export function startAttempt(drawn: Exam, isPractice: boolean): void {
+  const { id: exam, seed } = drawn;
   if (readAttempt(exam) !== undefined) return;
   const startedAt = Date.now();
   writeAttempt({
     ...{ version: 1, exam, seed, isPractice, startedAt },
+    paper: paperOf(drawn),
     clock: { usedMs: 0, seenAt: startedAt, isPaused: false },
     ...{ current: 0, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
   });
@@ -115,18 +130,22 @@ export async function discardAttempt(attempt: Attempt): Promise<void> {
  */
 export async function handIn(
   attempt: Attempt,
-  { minutes }: ExamEntry,
+  drawn: Exam,
   name: string,
 ): Promise<{ file: ExamFile; isStored: boolean }> {
   const { exam, seed, isPractice, clock, opened, answers } = attempt;
   const found = await sessions.read(prefixOf(attempt));
   if (sessions.hasReadFailed && opened.some((task) => !found.has(task)))
     throw new Error('the sessions cannot be read');
-  const file: ExamFile = {
+  const byTask = Object.fromEntries(found);
+  const handedIn: ExamFile = {
     ...{ format: 'kubarium-exam', version: 1, exam, seed, name, isPractice },
-    ...endOf(clock, minutes),
-    ...{ sessions: Object.fromEntries(found), answers, scores: {} },
+    ...endOf(clock, drawn.minutes),
+    release: currentRelease,
+    paper: paperOf(drawn, byTask),
+    ...{ sessions: byTask, answers, scores: {} },
   };
+  const file = withTotal(handedIn, drawn);
   const isStored = await saveResult(file);
   if (isStored) await discardAttempt(attempt);
   return { file, isStored };

@@ -1,7 +1,20 @@
 /** Certificates: what counts is what the replay of a result file reaches, not what the file claims. */
 import { mount, unmount } from 'svelte';
-import { editionOf, solvedStepsOf, resultOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
-import type { SessionFile } from '../../../worker/protocol.ts';
+import {
+  compareResult,
+  editionOf,
+  type MarkComparison,
+  markNotes,
+  marksDiffer,
+  maxReplaySeconds,
+  needsAttention,
+  solvedStepsOf,
+  resultOf,
+  stepsOfEdition,
+} from '../../../worker/for-lessons.ts';
+import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
+import { runTask } from '../../state/run-task.ts';
+import { noteMessages } from '../../teaching/marks/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
@@ -40,17 +53,38 @@ export async function verifyCertificate(session: SessionFile): Promise<void> {
     return world.notify(messages.current.certificateEmpty, 'bad');
   }
   const name = result.name.slice(0, 80);
-  const counts = [name || messages.current.somebody, reached.length, steps.length] as const;
-  if (!result.reached.every((step) => replayed.includes(step))) {
-    return world.notify(messages.current.certificateFalse(...counts), 'bad');
+  const comparison = await compareWithReplay(session, module.lesson, replayed);
+  if (world.lessonId !== view.id) return;
+  const counts = [name || messages.current.somebody, comparison.counted, steps.length] as const;
+  const notes = markNotes(comparison, noteMessages.current)
+    .map(({ text }) => `\n${text}`)
+    .join('');
+  if (needsAttention(comparison)) {
+    return world.notify(messages.current.certificateFalse(...counts) + notes, 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
   const run = (): void =>
     void showCertificate({ module, steps, reached, date: new Date(result.at), name });
   world.notify(
     messages.current.certificateTrue(...counts) +
-      (gained > 0 ? messages.current.certificateOlder(gained) : ''),
+      (gained > 0 ? messages.current.certificateOlder(gained) : '') +
+      notes,
     'good',
     reached.length > 0 ? { text: messages.current.viewCertificate, run } : undefined,
   );
+}
+
+/** Compares a result with the open session. If they differ, a worker's replay finds the reasons. */
+async function compareWithReplay(
+  session: SessionFile,
+  taken: Lesson,
+  solved: readonly string[],
+): Promise<MarkComparison> {
+  const shown = compareResult(session, taken, { solved });
+  if (!marksDiffer(shown)) return shown;
+  const bytes = new TextEncoder().encode(JSON.stringify(session));
+  const mark = await runTask('verify', [bytes, taken], maxReplaySeconds * 1000).catch(
+    () => undefined,
+  );
+  return mark?.comparison ?? shown;
 }

@@ -182,7 +182,7 @@ export const messages = {
   certificateOlder: (gained: number) =>
     ` The lesson has gained ${gained === 1 ? 'a step' : `${gained} steps`} since then.`,
   certificateFalse: (name: string, some: number, all: number) =>
-    `Not verified: the certificate of ${name} claims more than its replay solves, which is ${some} of ${all} steps.`,
+    `Not verified: the certificate of ${name} differs from its replay, which solves ${some} of ${all} steps.`,
   certificateEmpty: 'This certificate contains no solved steps.',
   // Free play: what to try next
   tryCurrent: (cluster: string) =>

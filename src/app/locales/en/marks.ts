@@ -27,15 +27,11 @@ export const messages = {
   replaying: 'Replaying…',
   notMarked: 'Not marked',
   missing: (steps: string) => `Not solved: ${steps}`,
-  unproven: (steps: string) => `Claims steps that its replay does not solve: ${steps}`,
-  copyOf: (file: string) => `Same history as ${file}`,
   earlierEdition: (edition: number) => `Edition ${edition} of the lesson; steps were added later`,
   unknownLesson: 'This page does not have the lesson. Add its pack to mark this file.',
   unknownExam: 'This page does not have the exam. The file may be from a newer release.',
   passed: 'Passed',
   notPassed: 'Not passed',
-  wrongPoints: (task: string, claimed: number, earned: number) =>
-    `Claims ${claimed} points for ${task}, but its replay earns ${earned}`,
   attempt: (isPractice: boolean, minutes: number, seed: number) =>
     `${isPractice ? 'Practice mode · ' : ''}${minutes} min · Seed ${seed}`,
   noLesson: 'This session is not from a lesson.',

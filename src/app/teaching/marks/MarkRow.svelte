@@ -1,6 +1,7 @@
 <script lang="ts">
   /** One file in the marks table. On a narrow screen it is a card. */
   import {
+    copyNote,
     domainsOf,
     minutesUsed,
     minuteOf,
@@ -9,13 +10,17 @@
   } from '../../../worker/for-lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
+  import MarkNotes from './MarkNotes.svelte';
   import { markMessages } from './messages.ts';
+  import { noteMessages } from './note-messages.ts';
 
   let { entry, onopen }: { entry: MarkEntry; onopen: () => void } = $props();
 
   const words = $derived(markMessages.current);
   const { row, module } = $derived(entry);
-  const { mark, exam, copyOf } = $derived(row);
+  const { mark, exam } = $derived(row);
+  const comparison = $derived((mark ?? exam)?.comparison);
+  const copies = $derived(copyNote(row, noteMessages.current));
   const title = $derived(
     module?.words[i18n.lessonLanguage].title ?? entry.exam?.title[i18n.lessonLanguage],
   );
@@ -55,13 +60,8 @@
   <td class="labelled" data-label={words.handedIn}>{minuteOf(row)}</td>
   <td class="notes">
     {#if entry.explain}<p class="warning">{entry.explain()}</p>{/if}
-    {#if mark?.unproven.length}<p class="warning">
-        {words.unproven(mark.unproven.join(', '))}
-      </p>{/if}
-    {#each exam?.unproven ?? [] as { task, claimed, earned } (task)}
-      <p class="warning">{words.wrongPoints(task, claimed, earned)}</p>
-    {/each}
-    {#if copyOf}<p class="warning">{words.copyOf(oneLine(copyOf))}</p>{/if}
+    {#if comparison}<MarkNotes {comparison} />{/if}
+    {#if copies}<p class="warning">{copies}</p>{/if}
     {#if mark?.missing.length}<p>{words.missing(mark.missing.join(', '))}</p>{/if}
     {#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
     {#if exam}

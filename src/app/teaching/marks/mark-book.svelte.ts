@@ -1,14 +1,13 @@
 /** The marks of the files that a teacher has added. They are kept until the page is closed. */
 import {
+  CopyGroups,
   type ExamEntry,
   examMarkOf,
-  isCopy,
   maxReplaySeconds,
   oneLine,
   type ResultRow,
   sanitize,
   type TaskScore,
-  type TypedLines,
   withProblem,
 } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
@@ -32,7 +31,6 @@ export class MarkEntry {
   exam = $state.raw<ExamEntry | undefined>();
   /** Returns the row's problem in the page's language. The row itself has it in English, for the CSV file. */
   explain = $state.raw<(() => string) | undefined>();
-  lines: TypedLines | undefined;
 
   constructor(source: ClassFile) {
     this.source = source;
@@ -52,6 +50,7 @@ const maxWorkers = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
 class MarkBook {
   entries = $state.raw<readonly MarkEntry[]>([]);
   readonly #busy = new Set<MarkerWorker>();
+  #copies = new CopyGroups<MarkEntry>();
   #isReading = false;
 
   /** Adds the packs to the catalogue, and starts to mark the other files. */
@@ -66,6 +65,7 @@ class MarkBook {
 
   clear(): void {
     this.entries = [];
+    this.#copies = new CopyGroups();
     for (const worker of this.#busy) worker.stop();
   }
 
@@ -134,11 +134,12 @@ class MarkBook {
       const message = `${file} is a session without a lesson`;
       return entry.fail(message, () => markMessages.current.noLesson);
     }
-    const original = this.entries
-      .slice(0, this.entries.indexOf(entry))
-      .find((one) => one.row.lesson === lesson && one.lines && isCopy(one.lines, lines));
-    entry.lines = lines;
-    entry.row = { file, name, lesson, at, copyOf: original?.row.file };
+    entry.row = { file, name, lesson, at };
+    this.#copies.add(entry, lesson, lines);
+    // A pack replaces the entries of its lessons.
+    const group = this.#copies.groupOf(entry).filter((one) => this.entries.includes(one));
+    const copies = group.map(({ row }) => row.file);
+    for (const one of group) one.row = { ...one.row, copies };
     if (found.isExam) entry.exam = examEntries.find(({ id }) => id === lesson);
     else entry.module = await fetchLesson(lesson);
     entry.state = 'read';
@@ -166,7 +167,7 @@ async function verifyExam(entry: MarkEntry, worker: MarkerWorker): Promise<void>
   const bytes = await bytesIn(entry);
   const file = await worker.call(async (marker) => await marker.readExam(bytes));
   if (file === undefined || 'error' in file) throw new Error('the file has changed');
-  const exam = await loadExam(file.exam, file.seed);
+  const exam = await loadExam(file.exam, file.seed, file);
   const scores: Record<string, TaskScore> = {};
   for (const task of exam.tasks) {
     const session = file.sessions[task.id];

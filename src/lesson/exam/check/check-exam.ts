@@ -1,4 +1,4 @@
-/** Checks that an exam is weighted as the real one is. Its tasks are checked on their own. */
+/** Checks that an exam is weighted as the real one is, and still has what it released. */
 import type { Verdict } from '../../check/check.ts';
 import { Findings } from '../../check/findings.ts';
 import { checkGuessing } from '../../check/gates/guessing.ts';
@@ -7,7 +7,8 @@ import { exams } from '../../exams-data.ts';
 import type { ReadFile } from '../../read/index.ts';
 import type { Exam } from '../exam.ts';
 import { questionsFile, readQuestions } from '../read/questions.ts';
-import { examFile, readExam } from '../read/read-exam.ts';
+import { examFile, readExam, readExamSource, valueOf } from '../read/read-exam.ts';
+import { readTask } from '../read/read-task.ts';
 import { domainOf, scoreExam } from '../score.ts';
 
 export function checkExam(read: ReadFile, id: string): Verdict {
@@ -16,6 +17,7 @@ export function checkExam(read: ReadFile, id: string): Verdict {
   const findings = new Findings();
   if (exam.questionCount > 0) checkBank(read, exam, findings);
   else checkWeights(exam, findings);
+  checkReleased(read, id, findings);
   return { problems: findings.all, solutions: 0, rejects: 0 };
 }
 
@@ -43,5 +45,22 @@ function checkBank(read: ReadFile, exam: Exam, findings: Findings): void {
     if (read(`${lessonId}/lesson.yaml`) !== undefined) continue;
     const place = { file: questionsFile(bullet), line: 1 };
     findings.add(place, `${id}: "${lessonId}" is not the id of a lesson`);
+  }
+}
+
+/** Stored results need every question and task that a release has had. */
+function checkReleased(read: ReadFile, exam: string, findings: Findings): void {
+  const place = { file: examFile(exam), line: 1 };
+  const { released, bank } = valueOf(readExamSource(read, exam, 1));
+  for (const id of new Set(released.flatMap(({ pools }) => pools.flatMap(({ ids }) => ids)))) {
+    if (!bank.some((question) => question.id === id))
+      findings.add(
+        place,
+        `the released question "${id}" is missing: keep it, with "retired: true"`,
+      );
+  }
+  for (const { id, points } of released.flatMap(({ tasks }) => tasks)) {
+    if (readTask(read, { set: exam, id, seed: 1 }).value?.task.points !== points)
+      findings.add(place, `the released task "${id}" must keep its file and its ${points} points`);
   }
 }

@@ -1,4 +1,4 @@
-/** Reads an exam's bank of questions, and draws from it by the weights of the domains. */
+/** Reads an exam's bank of questions. */
 import type { Bilingual } from '../../course.ts';
 import { type ExamName, exams } from '../../exams-data.ts';
 import { readParagraph } from '../../read/blocks.ts';
@@ -7,7 +7,6 @@ import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
 import type { Span } from '../../words.ts';
 import type { Question } from '../exam.ts';
-import { domainOf } from '../score.ts';
 import { shuffle } from '../shuffle.ts';
 
 export const questionsFile = (bullet: string): string => `practice/questions/${bullet}.yaml`;
@@ -29,7 +28,10 @@ export function readQuestions(read: ReadFile, exam: ExamName, problems: Problems
 }
 
 function readQuestion(part: YamlPart, bullet: string, problems: Problems): Question {
-  const fields = part.fields(['id', 'lesson', 'text', 'right', 'wrong', 'explanation', 'link']);
+  const fields = part.fields(
+    ['id', 'lesson', 'text', 'right', 'wrong', 'explanation', 'link'],
+    ['retired'],
+  );
   const spans = (each: YamlPart): Span[] =>
     readParagraph([{ text: each.text(), place: each.place }], problems);
   const both = (each: YamlPart): Bilingual<readonly Span[]> => {
@@ -42,32 +44,14 @@ function readQuestion(part: YamlPart, bullet: string, problems: Problems): Quest
   if (!link.startsWith('https://')) fields.link.report('a link must start with https://');
   return {
     ...{ id: fields.id.id(), bullet, lessonId: fields.lesson.id(), link },
+    isRetired: fields.retired?.oneOf(['true', 'false']) === 'true',
     text: both(fields.text),
     options: [fields.right, ...wrong].map((each, id) => ({ id, text: both(each) })),
     explanation: both(fields.explanation),
   };
 }
 
-/** Draws questions in proportion to the domains' weights, and shuffles them and their options. */
-export function drawQuestions(
-  bank: readonly Question[],
-  exam: ExamName,
-  count: number,
-  seed: number,
-): Question[] {
-  // Rounding the running total keeps the sum exact.
-  let weights = 0;
-  const drawn = exams[exam].flatMap((domain) => {
-    const before = Math.round((count * weights) / 100);
-    weights += domain.weight;
-    const own = bank.filter(({ bullet }) => domainOf(exam, bullet) === domain);
-    return shuffle(own, seed, ({ id }) => id).slice(
-      0,
-      Math.round((count * weights) / 100) - before,
-    );
-  });
-  return shuffle(drawn, seed, ({ id }) => `order/${id}`).map((question) => ({
-    ...question,
-    options: shuffle(question.options, seed, ({ id }) => `${id}/${question.id}`),
-  }));
-}
+export const withShuffledOptions = (question: Question, seed: number): Question => ({
+  ...question,
+  options: shuffle(question.options, seed, ({ id }) => `${id}/${question.id}`),
+});

@@ -1,17 +1,28 @@
 /** Reads an exam from `practice/exams/ID.yaml`, with its tasks or questions. */
 import { textOf } from '../../../kernel/bytes.ts';
+import { firstRelease } from '../../../lib/release.ts';
 import { type ExamName, exams } from '../../exams-data.ts';
 import { formatProblem, Problems } from '../../read/problems.ts';
 import type { ParseResult } from '../../read/read-lesson.ts';
 import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile } from '../../read/yaml-part.ts';
-import type { Exam, ExamEntry } from '../exam.ts';
-import { drawQuestions, readQuestions } from './questions.ts';
+import {
+  type Blueprint,
+  drawQuestions,
+  type ExamHistory,
+  poolsOf,
+  questionCountOf,
+  verifyPaper,
+} from '../blueprint.ts';
+import type { Exam, ExamEntry, PaperVerdict, Task } from '../exam.ts';
+import type { StoredPaper } from '../paper.ts';
+import { readQuestions, withShuffledOptions } from './questions.ts';
 import { readTask } from './read-task.ts';
+import { readReleased, releasedFile } from './released.ts';
 
 export const examFile = (id: string): string => `practice/exams/${id}.yaml`;
 
-/** Reads only the exam's own file. */
+/** Reads an exam without its tasks and questions. */
 export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry> {
   const problems = new Problems();
   const text = openText(read, examFile(id), problems);
@@ -22,6 +33,7 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
   if ((fields.tasks === undefined) === (fields.questions === undefined))
     whole.report('an exam needs one of tasks, questions');
   const { en, zh } = fields.title.fields(['en', 'zh']);
+  const first = readReleased(read, id, problems).find(({ release }) => release === firstRelease);
   const value: ExamEntry = {
     id,
     exam: fields.exam.oneOf(Object.keys(exams) as ExamName[]),
@@ -30,32 +42,111 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
     pass: fields.pass.count(),
     taskIds: fields.tasks?.items().map((each) => each.id()) ?? [],
     questionCount: fields.questions?.count() ?? 0,
+    ...(first && {
+      firstRules: {
+        minutes: first.minutes,
+        pass: first.pass,
+        questionCount: questionCountOf(first.pools),
+      },
+    }),
   };
   return problems.found.length > 0 ? { problems: problems.found } : { value, problems: [] };
 }
 
-export function readExam(read: ReadFile, id: string, seed: number): ParseResult<Exam> {
+/** An exam's blueprints, and today's tasks with the names and numbers of a seed. */
+interface ExamSource extends ExamHistory {
+  readonly seed: number;
+  readonly tasks: readonly Task[];
+}
+
+export function readExamSource(read: ReadFile, id: string, seed: number): ParseResult<ExamSource> {
   const { value: entry, problems: own } = readExamEntry(read, id);
   if (entry === undefined) return { problems: own };
   const problems = new Problems();
-  const { exam, taskIds, questionCount } = entry;
+  const { exam, taskIds, questionCount, minutes, pass } = entry;
+  const released = readReleased(read, id, problems);
   const bank = questionCount > 0 ? readQuestions(read, exam, problems) : [];
   const results = taskIds.map((task) => readTask(read, { set: id, id: task, seed }));
   const all = [...problems.found, ...results.flatMap((result) => result.problems)];
   if (all.length > 0) return { problems: all };
   const tasks = results.flatMap(({ value }) => value?.task ?? []);
-  const questions = drawQuestions(bank, exam, questionCount, seed);
-  return { value: { ...entry, seed, tasks, questions }, problems: [] };
+  const pools = poolsOf(
+    entry,
+    bank.filter(({ isRetired }) => !isRetired),
+  );
+  const current = { minutes, pass, tasks, pools };
+  return { value: { entry, seed, tasks, bank, current, released }, problems: [] };
+}
+
+/** Reads the exam of a new attempt, or with `stored` the exam as an earlier attempt had it. */
+export function readExam(
+  read: ReadFile,
+  id: string,
+  seed: number,
+  stored?: StoredPaper,
+): ParseResult<Exam> {
+  const { value: source, problems } = readExamSource(read, id, seed);
+  if (source === undefined) return { problems };
+  const draw = (blueprint: Blueprint, verdict: PaperVerdict): ParseResult<Exam> =>
+    assemble(
+      read,
+      source,
+      { ...blueprint, questions: drawQuestions(blueprint.pools, seed) },
+      verdict,
+    );
+  if (stored?.paper === undefined) {
+    const first = stored && source.released.find(({ release }) => release === firstRelease);
+    return draw(first ?? source.current, 'confirmed');
+  }
+  const verdict = verifyPaper(stored.paper, seed, source);
+  if (verdict !== 'rejected' || stored.isRunning) {
+    const exam = assemble(
+      read,
+      source,
+      stored.paper,
+      verdict === 'confirmed' ? verdict : 'unconfirmed',
+    );
+    if (exam.value !== undefined) return exam;
+  }
+  return draw(source.current, 'rejected');
+}
+
+/** Looks up the tasks and questions of a paper. Each must still exist, with the same points. */
+function assemble(
+  read: ReadFile,
+  { entry, seed, bank, tasks: current }: ExamSource,
+  paper: Omit<Blueprint, 'pools'> & { readonly questions: readonly string[] },
+  paperVerdict: PaperVerdict,
+): ParseResult<Exam> {
+  const problems = new Problems();
+  const missing = (what: string): never[] => {
+    problems.add({ file: releasedFile(entry.id), line: 1 }, `stored results need ${what}`);
+    return [];
+  };
+  const tasks = paper.tasks.flatMap(({ id, points }) => {
+    const task =
+      current.find((each) => each.id === id) ??
+      readTask(read, { set: entry.id, id, seed }).value?.task;
+    return task?.points === points ? [task] : missing(`the task "${id}" with ${points} points`);
+  });
+  const questions = paper.questions.flatMap((id) => {
+    const question = bank.find((each) => each.id === id);
+    return question ? [withShuffledOptions(question, seed)] : missing(`the question "${id}"`);
+  });
+  if (problems.found.length > 0) return { problems: problems.found };
+  const { minutes, pass } = paper;
+  return { value: { ...entry, minutes, pass, seed, tasks, questions, paperVerdict }, problems: [] };
 }
 
 /** The texts of the files that an exam is read from, by path. The page reads it from these. */
 export type SourceFiles = Readonly<Record<string, string>>;
 
+/** Returns an exam's files, without the tasks, which all exams share. */
 export function examSources(read: ReadFile, id: string): ParseResult<SourceFiles> {
   const files: Record<string, string> = {};
   const collect: ReadFile = (path) => {
     const bytes = read(path);
-    if (bytes !== undefined) files[path] = textOf(bytes);
+    if (bytes !== undefined && !path.startsWith('practice/tasks/')) files[path] = textOf(bytes);
     return bytes;
   };
   const { value, problems } = readExam(collect, id, 1);

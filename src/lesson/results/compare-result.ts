@@ -1,0 +1,59 @@
+/** Compares the steps that a lesson's result lists with those that its replay solves. */
+import type { SessionFile } from '../../session/session-file.ts';
+import type { Lesson } from '../lesson.ts';
+import { compareEditions, type MarkComparison } from './comparison.ts';
+import { editionOf, goalEditionsOf, newestGoalEdition } from './editions.ts';
+import { resultOf } from './result.ts';
+
+export interface LessonReplay {
+  readonly solved: readonly string[];
+  /** The ids of the unmet goals of the steps that only the result calls solved, by step. */
+  readonly unmetGoals?: ReadonlyMap<string, readonly string[]>;
+  /** Whether the replay reached the recorded hash. Undefined if the session has none. */
+  readonly isHistorySame?: boolean | undefined;
+}
+
+export function compareResult(
+  session: SessionFile,
+  lesson: Lesson | undefined,
+  replay?: LessonReplay,
+): MarkComparison {
+  const result = resultOf(session);
+  const steps = lesson?.steps ?? [];
+  const edition = result?.edition ?? Infinity;
+  const stepOf = (id: string) => steps.find((step) => step.id === id);
+  // Steps that were added after the result's edition count for neither mark.
+  const counts = (id: string): boolean =>
+    /^[\w-]{1,100}$/.test(id) && (stepOf(id)?.edition ?? 1) <= edition;
+  const stored = new Set(result?.reached.filter(counts));
+  const counted = new Set(
+    replay?.solved.filter(counts) ?? [...stored].filter((id) => !lesson || stepOf(id)),
+  );
+  const differing = [...stored, ...counted].filter((id) => stored.has(id) !== counted.has(id));
+  const begun = goalEditionsOf(session);
+  const editions = compareEditions(
+    steps.map((step) => ({
+      id: step.id,
+      begun: begun[step.id],
+      named: result?.goalEditions?.[step.id],
+      newest: newestGoalEdition(step),
+    })),
+  );
+  const laterSteps =
+    lesson && edition > editionOf(lesson) ? [...stored].filter((id) => !stepOf(id)) : [];
+  return {
+    ...editions,
+    unknownGoals: [...editions.unknownGoals, ...laterSteps],
+    release: result?.release,
+    stored: result && stored.size,
+    counted: counted.size,
+    isReplayed: replay !== undefined,
+    isHistorySame: replay?.isHistorySame,
+    differences: (result && replay ? differing : []).map((id) => ({
+      id,
+      stored: Number(stored.has(id)),
+      counted: Number(counted.has(id)),
+      goals: replay?.unmetGoals?.get(id) ?? [],
+    })),
+  };
+}
