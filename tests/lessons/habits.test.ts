@@ -63,7 +63,7 @@ it("finds the goal of a lesson's last task that counts all Pods", slow, () => {
   const source = readLesson((path) => read(path.replace('new/', '')), 'new').value;
   const last = lastTaskOf(source);
   const step = { ...last, goals: [...last.goals, { id: 'all', cel: 'size(pods) == 3' }] };
-  const lesson = { ...source.lesson, steps: source.lesson.steps.with(-1, step) };
+  const lesson = { ...source.lesson, steps: [...source.lesson.steps.slice(0, -1), step] };
   const missed = (habit) => missedWithHabits({ ...source, lesson }, step, [habit], noCache);
   expect(missed('leftovers')).toMatchObject([{ id: 'all' }]);
   expect(missed('slowly')).toEqual([]);

@@ -22,7 +22,7 @@ export const pauseBefore = (index: number): Ms =>
 export interface MissedGoal {
   readonly id: string;
   readonly place: SourceLocation;
-  /** What was found instead; appended to the finding. */
+  /** The reason, which is appended to the finding. */
   readonly detail: string;
 }
 
