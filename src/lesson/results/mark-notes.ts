@@ -15,7 +15,7 @@ export const englishMarkNotes = {
     `Points for ${task}: ${stored} stored, ${counted} now.`,
   otherRelease: (stored: string, current: string): string =>
     `The file is from release ${stored}, and this is ${current}.`,
-  sameHistory: 'The cluster behaves as recorded, so only the marking differs.',
+  sameHistory: 'The replayed history of the cluster matches the recorded one.',
   otherHistory: 'The replayed history of the cluster differs from the recorded one.',
   noHistory: 'The file has no record with which to compare the history.',
   changedLesson: (release: string): string =>

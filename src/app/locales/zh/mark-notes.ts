@@ -8,7 +8,7 @@ export const messages: typeof english = {
   gainedSteps: (steps) => `重放时还完成了 ${steps}。`,
   taskPoints: (task, stored, counted) => `${task}：保存的是 ${stored} 分，现在是 ${counted} 分。`,
   otherRelease: (stored, current) => `文件来自 ${stored} 版本，当前版本是 ${current}。`,
-  sameHistory: '集群的运行过程与记录一致，只有评分不同。',
+  sameHistory: '重放时集群的运行过程与记录一致。',
   otherHistory: '重放时集群的运行过程与记录不同。',
   noHistory: '文件里没有可用来核对运行过程的记录。',
   changedLesson: (release) => `文件来自当前版本（${release}），因此文件或课程被修改过。`,

@@ -78,7 +78,9 @@ async function kindOf(file: File): Promise<ClassFile['kind']> {
   if (/"format"\s*:\s*"kubarium-lessons"/.test(text)) return 'pack';
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) return 'exam';
   if (!/"format"\s*:\s*"kubarium-session"/.test(text)) return 'other';
-  return /"result"\s*:\s*\{\s*"(name|at|reached|edition)"/.test(text) ? 'result' : 'session';
+  return /"result"\s*:\s*\{\s*"(name|at|reached|edition|release|goalEditions)"/.test(text)
+    ? 'result'
+    : 'session';
 }
 
 /** A file that cannot be read counts as an empty one, so that it gets a row. */
