@@ -109,4 +109,5 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
     steps: 5,
   });
   expect(await page.evaluate(() => String(getSelection()))).toBe(await path.innerText());
+  await expect(path).toHaveAttribute('tabindex', '0');
 });

@@ -6,6 +6,14 @@
 
   let { spans, oncopy }: { spans: readonly Span[]; oncopy?: (text: string) => void } = $props();
 
+  /** Makes a name unfocusable while the mouse is down. Chromium starts no selection in it otherwise. */
+  function allowSelecting(name: HTMLElement): void {
+    name.removeAttribute('tabindex');
+    for (const type of ['mouseup', 'dragend']) {
+      addEventListener(type, () => (name.tabIndex = 0), { once: true, capture: true });
+    }
+  }
+
   /** Copies a name, unless the click ends a drag that selected some of it. */
   function copyOnClick(name: HTMLElement, text: string): void {
     const selection = getSelection();
@@ -32,6 +40,7 @@
       role="button"
       tabindex="0"
       title={messages.current.copy}
+      onmousedown={({ currentTarget }) => allowSelecting(currentTarget)}
       onclick={({ currentTarget }) => copyOnClick(currentTarget, text)}
       onkeydown={(event) => copyOnKey(event, text)}
     >
