@@ -8,6 +8,7 @@ import { missingFileNotice } from './ui/notice.ts';
 import { isAudience, isBoard, isClassroom, isEmbedded, isHandout } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
+import { watchProblems } from './storage/problems.ts';
 import { world } from './state/world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));
@@ -44,7 +45,11 @@ function openPack(): void {
 openPack();
 addEventListener('hashchange', () => location.hash && openPack());
 
-void world.worked.then(async () => (await import('./storage/upkeep.ts')).startUpkeep());
+const loadUpkeep = () => import('./storage/upkeep.ts');
+void world.worked.then(loadUpkeep).then(({ startUpkeep }) => startUpkeep());
+watchProblems(
+  (problem) => void world.opened.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),
+);
 
 // An embedded page installs no service worker: its visitors did not ask to cache the app.
 const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;

@@ -8,9 +8,10 @@ import { world } from '../state/world.svelte.ts';
 /** The size limit. A session file is a few kilobytes; manifests can be larger. */
 export const FILE_MAX = 32 * 1024 * 1024;
 
-/** Opens a session file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
+/** Opens a session file, a progress file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
 export async function readSessions(files: readonly File[]): Promise<void> {
   const [file] = files;
+  if (file && files.length === 1 && (await importIfProgress(file))) return;
   const { markFiles } = await import('../teaching/marks/mark-files.ts');
   if (file === undefined || (await markFiles(files, files.length > 1))) return;
   const text = await readFileText(file);
@@ -32,6 +33,7 @@ export async function isOneTextFile(
  * its name, and any other text goes to the editor.
  */
 export async function readDroppedFile(file: File, edit: (text: string) => void): Promise<void> {
+  if (await importIfProgress(file)) return;
   const text = await readFileText(file);
   if (text === undefined) return;
   const isSession = /^\s*(```\w*\s*)?\{[^]*"format"\s*:\s*"kubarium-/.test(text);
@@ -39,6 +41,15 @@ export async function readDroppedFile(file: File, edit: (text: string) => void):
   const isOtherJson = /\.json$/i.test(file.name) && !/"apiVersion"\s*:/.test(text);
   if (isSession || isOtherJson) await openSessionText(text, file.name);
   else edit(cleanPastedText(text));
+}
+
+/** Imports a progress file. Returns false for any other file. */
+async function importIfProgress(file: File): Promise<boolean> {
+  // Without its zero bytes, UTF-16 reads as ASCII.
+  const start = (await file.slice(0, 2048).text()).replaceAll('\0', '');
+  if (!/"format"\s*:\s*"kubarium-progress"/.test(start)) return false;
+  await (await import('../storage/progress-file.ts')).importProgressFile(file);
+  return true;
 }
 
 /** Whether a file starts with control characters that no text has, not even in UTF-16. */
@@ -80,8 +91,8 @@ async function openSession(session: SessionFile): Promise<void> {
 /**
  * Returns a file's text in any Unicode encoding. On failure, shows a notice and returns undefined.
  */
-export async function readFileText(file: File): Promise<string | undefined> {
-  if (file.size > FILE_MAX) {
+export async function readFileText(file: File, maxBytes = FILE_MAX): Promise<string | undefined> {
+  if (file.size > maxBytes) {
     world.notify(
       i18n.current.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`),
       'bad',

@@ -4,6 +4,7 @@
  */
 import type { Breakpoint, CountedSession, Pace, UpdateMessage } from '../../worker/protocol.ts';
 import { storageKey } from '../state/page-mode.ts';
+import { parseJson } from '../storage/stored-value.ts';
 import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
 import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
 import { loadSessions, saveSession, solvedCount } from './store.ts';
@@ -117,7 +118,8 @@ export class SessionKeeper {
     // A lesson that was merely opened must not hide the work of another tab.
     const changedAt = stored !== undefined || hasWork(session) ? savedAt : 0;
     // While the past is shown, fewer steps are solved than the session has.
-    const { reached, edition } = isChanged || !stored?.reached ? counted : stored;
+    const keepsCount = !isChanged && stored?.reached && session.until >= stored.session.until;
+    const { reached, edition } = keepsCount ? stored : counted;
     const next = {
       session,
       reached,
@@ -200,23 +202,15 @@ function withSavedPosition(slot: SessionSlot): ResumedSession {
   const session = slot.stored?.session;
   if (!session) return { slot, session };
   for (const storage of ['session', 'local'] as const) {
-    const left = parsed<StoredPosition>(read(storage, MOMENT_KEY));
+    const left = parseJson(read(storage, MOMENT_KEY)) as StoredPosition | undefined;
     if (left?.tab !== tab || left.pace === undefined || left.until < session.until) continue;
     const { now, until, isPaused } = left;
     const at = now < until || isPaused ? now : undefined;
-    const picture = parsed<StoredSnapshot>(read(storage, PICTURE_KEY));
+    const picture = parseJson(read(storage, PICTURE_KEY)) as StoredSnapshot | undefined;
     const isOfThen = picture?.tab === tab && picture.now === now && picture.program === program;
     return { slot, session: { ...session, until, at }, left, ...(isOfThen ? { picture } : {}) };
   }
   return { slot, session };
-}
-
-function parsed<T>(text: string | undefined): T | undefined {
-  try {
-    return text === undefined ? undefined : (JSON.parse(text) as T);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Even reading these globals can throw. */

@@ -2,6 +2,7 @@
 import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
 import { storageKey } from '../state/page-mode.ts';
 import { Database, readEntries, type WritableStore } from '../storage/database.ts';
+import { reportRecovery } from '../storage/problems.ts';
 import { bestKeyFor, isBestKey, newKeyLike } from './session-keys.ts';
 import { continues, isSameWork } from './work.ts';
 
@@ -101,6 +102,7 @@ export async function saveSession(write: SessionWrite): Promise<string> {
       return compareAndSet(store, write);
     });
     for (const each of waiting.keys()) unstored.delete(each);
+    if (waiting.size > 0) reportRecovery();
     return key;
   } catch {
     return write.isChanged || unstored.has(write.key) ? keepInMemory(write) : write.key;

@@ -31,7 +31,7 @@ import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { opening } from './opening.ts';
-import { isGuest, isReview } from './page-mode.ts';
+import { isClassroom, isEmbedded, isGuest, isReview } from './page-mode.ts';
 
 const DEFAULT_WORLD = 'three-nodes';
 
@@ -58,8 +58,9 @@ export class Sessions {
   isNew = $state(true);
   /** The session's lesson. Undefined in free play. */
   lessonId = $state<string | undefined>();
-  /** Whether the lesson's session came from someone's link or file. Its steps earn nothing. */
-  isForeign = $state(false);
+  /** Whether the open slot is foreign, and whether the one before it was. */
+  #isForeign = $state(false);
+  #wasForeign = $state(false);
   /** The stored sessions other than the open one. */
   earlier = $state.raw<readonly EarlierSession[]>([]);
   #markOpened: () => void = () => undefined;
@@ -73,6 +74,11 @@ export class Sessions {
 
   constructor(host: SessionHost) {
     this.#host = host;
+  }
+
+  /** Whether the shown session of a lesson came from someone's link or file. Its steps earn nothing. */
+  get isForeign(): boolean {
+    return this.#isForeign || (this.#wasForeign && this.isOpening);
   }
 
   /** Returns false if some session is only in memory. */
@@ -198,7 +204,7 @@ export class Sessions {
 
   /** Shows the saved snapshot and playback state until the replay catches up. */
   #showSnapshot({ slot, session, left, picture }: ResumedSession): void {
-    this.isForeign = isForeignKey(slot.key);
+    this.#isForeign = isForeignKey(slot.key);
     this.lessonId = lessonOf(session);
     if (picture !== undefined) this.#host.showPicture(picture);
     if (left !== undefined) this.#host.restorePlayback(left);
@@ -219,13 +225,14 @@ export class Sessions {
 
   #use(slot: SessionSlot | undefined): void {
     this.keeper.use(slot);
-    this.isForeign = isForeignKey(slot?.key ?? '');
+    this.#isForeign = isForeignKey(slot?.key ?? '');
   }
 
   /** Opens a session, and saves it to `slot` from now on. After a refusal, the previous one stays. */
   async #open(opening: OpenRequest, slot = newSlot()): Promise<SessionProblem | undefined> {
     const { lessonId } = this;
     const previous = this.keeper.slot;
+    this.#wasForeign = this.isForeign;
     this.#use(slot);
     this.isOpening = true;
     this.isNew = opening.session === undefined;
@@ -251,9 +258,14 @@ export class Sessions {
     return this.#replace(() => this.#import(session));
   }
 
+  /** Whether the learner may claim the open session. A class or a host page would record its mark at once. */
+  get canAdopt(): boolean {
+    return this.isForeign && !isClassroom() && !isEmbedded();
+  }
+
   /** Makes the open foreign session the learner's own. Their earlier session stays stored. */
   async adopt(): Promise<void> {
-    if (!this.isForeign) return;
+    if (!this.canAdopt) return;
     this.#use(newSlot(`${LESSON_KEY_PREFIX}${this.lessonId}`));
     await this.saveNow();
   }

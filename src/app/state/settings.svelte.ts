@@ -3,6 +3,8 @@ import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
 import type { Shares } from '../workspace/layout/pane-sizes.ts';
 import { migrateStorage } from '../session/storage-format.ts';
+import { isObject } from '../../lib/json.ts';
+import { changedFields, StoredValue } from '../storage/stored-value.ts';
 import { setLanguage } from '../locales/i18n.svelte.ts';
 import { isLanguage, type Language, nextLanguage, preferredLanguage } from '../../lib/languages.ts';
 
@@ -24,9 +26,18 @@ interface Settings {
   hasLookedAround: boolean;
 }
 
-const KEY = 'kubarium.settings';
 /** Earlier releases stored the console's height as `dockShare`, also when it was this default. */
 const OLD_DOCK_SHARE = 0.28;
+
+/** The settings belong to the device, so all its learners share them. */
+const stored = new StoredValue<Partial<Settings> & { readonly dockShare?: number }>({
+  key: () => 'kubarium.settings',
+  empty: {},
+  parse: (json) => (isObject(json) ? json : undefined),
+});
+
+/** Whether the user chooses the settings. In other modes they are neither saved nor followed. */
+const areOwn = (): boolean => !isAudience() && !isEmbedded() && !isHandout();
 
 function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
@@ -47,20 +58,14 @@ function initial(): Settings {
 function read(): Partial<Settings> {
   try {
     migrateStorage(localStorage);
-    const {
-      language,
-      dockShare = OLD_DOCK_SHARE,
-      ...others
-    } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Settings> & {
-      readonly dockShare?: number;
-    };
+    const { language, dockShare = OLD_DOCK_SHARE, ...others } = stored.read();
     others.paneShares ??= dockShare === OLD_DOCK_SHARE ? {} : { console: dockShare };
     // A frame has another size, and could never save a change.
     if (isEmbedded()) Object.assign(others, { paneShares: {}, maximisedPane: undefined });
     // Another release may have stored a language that this one lacks.
     return { ...others, ...(isLanguage(language) && { language }) };
   } catch {
-    // Without storage, or with a corrupt value, use the defaults.
+    // Without storage, use the defaults.
     return {};
   }
 }
@@ -77,6 +82,36 @@ function settingsInAddress(asked: URLSearchParams): Partial<Settings> {
 
 export const settings = $state<Settings>(initial());
 
+/** The settings as this tab last saved them, and as it last saw them in the store. */
+let saved: Partial<Settings> = stored.read();
+let seen = saved;
+
+/** Returns the valid settings that do not depend on a window's size. */
+export function preferencesIn(from: Partial<Settings>): Partial<Settings> {
+  const { theme, language, hasSingleKeys, isMotionReduced } = from;
+  return {
+    ...((theme === 'abyss' || theme === 'chart') && { theme }),
+    ...(isLanguage(language) && { language }),
+    ...(typeof hasSingleKeys === 'boolean' && { hasSingleKeys }),
+    ...(typeof isMotionReduced === 'boolean' && { isMotionReduced }),
+  };
+}
+
+/** Takes the preferences of another tab or of a file, except those that the address sets. Returns them. */
+export function adoptPreferences(from: Partial<Settings>): Partial<Settings> {
+  const adopted = areOwn() ? preferencesIn(from) : {};
+  for (const name of Object.keys(settingsInAddress(new URLSearchParams(location.search))))
+    delete adopted[name as keyof Settings];
+  Object.assign(settings, adopted);
+  return adopted;
+}
+
+stored.watch(() => {
+  const changed = changedFields(seen, stored.read());
+  seen = stored.read();
+  saved = { ...saved, ...adoptPreferences(changed) };
+});
+
 export function switchLanguage(): void {
   settings.language = nextLanguage(settings.language);
 }
@@ -88,11 +123,9 @@ export function applySettings(): void {
   void setLanguage(settings.language);
   const paper = getComputedStyle(root).getPropertyValue('--backdrop').trim();
   document.querySelector('meta[name=theme-color]')?.setAttribute('content', paper);
-  // In these modes the settings were not chosen by the user, so they are not saved.
-  if (isAudience() || isEmbedded() || isHandout()) return;
-  try {
-    localStorage.setItem(KEY, JSON.stringify($state.snapshot(settings)));
-  } catch {
-    // A failure to save settings is not worth a notice.
-  }
+  if (!areOwn()) return;
+  const snapshot = $state.snapshot(settings);
+  const changed = changedFields(saved, snapshot);
+  saved = snapshot;
+  if (Object.keys(changed).length > 0) stored.update((all) => ({ ...all, ...changed }));
 }

@@ -20,6 +20,12 @@ export function reportWriteError(error: unknown): void {
   else reportProblem(name === 'VersionError' ? 'newer' : 'blocked');
 }
 
+/** Notes that saving works again, so that the next failure is reported. */
+export function reportRecovery(): void {
+  storageProblems.delete('full');
+  storageProblems.delete('blocked');
+}
+
 /** Calls `report` with the problems so far, and with each later one. */
 export function watchProblems(report: (problem: StorageProblem) => void): void {
   listener = report;

@@ -1,15 +1,24 @@
-/** Looks after the stores once the learner has work to lose. Before that, nothing covers the page. */
-import { i18n } from '../locales/i18n.svelte.ts';
+/** Tidies the stores, asks the browser to keep them, and shows their problems. */
 import { pruneSessions } from '../session/prune.ts';
 import { isEmbedded } from '../state/page-mode.ts';
 import { world } from '../state/world.svelte.ts';
-import { watchProblems } from './problems.ts';
+import { storageMessages } from './messages.ts';
+import type { StorageProblem } from './problems.ts';
 
 const PRUNE_AFTER_MS = 20_000;
 
 export function startUpkeep(): void {
   setTimeout(() => void pruneSessions().catch(() => undefined), PRUNE_AFTER_MS);
+  // StorageWarning.svelte shows a refusal.
   void navigator.storage?.persist?.().catch(() => undefined);
-  if (!isEmbedded())
-    watchProblems(() => world.notify(i18n.current.saveFailed, 'bad', world.exportAction));
+}
+
+export async function showProblem(problem: StorageProblem): Promise<void> {
+  // Many browsers block storage in every frame, where the host page records the progress.
+  if (problem === 'blocked' && isEmbedded()) return;
+  // A first visit has nothing to lose yet.
+  if (problem === 'blocked') await world.worked;
+  const { problems, exportProgress: text } = storageMessages.current;
+  const run = (): void => void import('./progress-file.ts').then((file) => file.exportProgress());
+  world.notify(problems[problem], 'bad', { text, run });
 }

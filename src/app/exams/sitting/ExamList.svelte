@@ -11,7 +11,7 @@
   import { examEntries } from '../practice/library.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { listResults } from './attempts.ts';
+  import { listResults, watchResults } from './attempts.ts';
   import { msLeft } from './clock.ts';
   import Facts from './Facts.svelte';
   import { messages } from './messages.ts';
@@ -27,7 +27,9 @@
 
   onMount(() => {
     main.focus({ preventScroll: true });
-    void listResults().then((found) => (results = found));
+    const load = (): void => void listResults().then((found) => (results = found));
+    load();
+    return watchResults(load);
   });
 
   function statusOf(entry: ExamEntry): string | undefined {

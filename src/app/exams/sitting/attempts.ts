@@ -2,7 +2,7 @@
 import type { ExamFile } from '../../../worker/for-lessons.ts';
 import { Table } from './database.ts';
 
-const results = new Table<'results', ExamFile>('results');
+const results = new Table<ExamFile>('results');
 
 export const keyOfResult = ({ exam, seed, at }: ExamFile): string =>
   `${exam}.${seed}.${Date.parse(at)}`;
@@ -12,8 +12,8 @@ export const addressOfResult = (file: ExamFile): string =>
   `#exam=${file.exam}&result=${keyOfResult(file)}`;
 
 /** Returns the results of one exam or of all, newest first. */
-export async function listResults(exam?: string): Promise<ExamFile[]> {
-  const found = await results.read(exam === undefined ? '' : `${exam}.`);
+export async function listResults(exam?: string, onError?: () => void): Promise<ExamFile[]> {
+  const found = await results.read(exam === undefined ? '' : `${exam}.`, onError);
   return [...found.values()].toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at));
 }
 
@@ -25,4 +25,11 @@ export const getResult = async (key: string): Promise<ExamFile | undefined> =>
  * be stored. `file` must be plain data, not a `$state` proxy.
  */
 export const saveResult = (file: ExamFile): Promise<boolean> =>
-  results.write(keyOfResult(file), file);
+  results.update(keyOfResult(file), (stored = file) => {
+    // Two tabs may hand in or judge the same attempt. Neither removes a session or a first score.
+    if (Object.keys(stored.sessions).some((task) => !file.sessions[task])) return stored;
+    return { ...stored, ...file, scores: { ...file.scores, ...stored.scores } };
+  });
+
+/** Calls `listener` after any tab has stored a result. Returns a function that stops this. */
+export const watchResults = (listener: () => void): (() => void) => results.watch(listener);

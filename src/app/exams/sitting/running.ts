@@ -14,6 +14,7 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { storageKey } from '../../state/page-mode.ts';
+import { StoredValue } from '../../storage/stored-value.ts';
 import { saveResult } from './attempts.ts';
 import { advanceClock, endOf, type ExamClock } from './clock.ts';
 import { Table } from './database.ts';
@@ -42,11 +43,9 @@ export interface Attempt {
   readonly isOpen: boolean;
 }
 
-const sessions = new Table<'sessions', SessionFile>('sessions');
-/** The attempts that could not be stored, by exam. */
-const unstored = new Map<string, Attempt>();
+const sessions = new Table<SessionFile>('sessions');
+const attempts = new Map<string, StoredValue<Attempt | undefined>>();
 
-const keyOf = (exam: string): string => storageKey(`kubarium.exam.${exam}`);
 const prefixOf = ({ exam, startedAt }: Attempt): string => `${exam}.${startedAt}/`;
 
 export const addressOfAttempt = (exam: string): string => `#attempt=${exam}`;
@@ -64,37 +63,34 @@ export function parseAttempt(value: unknown): Attempt | undefined {
   return isValid ? (value as unknown as Attempt) : undefined;
 }
 
-export function readAttempt(exam: string): Attempt | undefined {
-  try {
-    return unstored.get(exam) ?? parseAttempt(JSON.parse(localStorage.getItem(keyOf(exam)) ?? ''));
-  } catch {
-    return undefined;
-  }
+function storedAttempt(exam: string): StoredValue<Attempt | undefined> {
+  const key = (): string => storageKey(`kubarium.exam.${exam}`);
+  const stored =
+    attempts.get(exam) ??
+    new StoredValue<Attempt | undefined>({ key, empty: undefined, parse: parseAttempt });
+  attempts.set(exam, stored);
+  return stored;
 }
 
-/** Returns false if the attempt could not be stored. It then lasts as long as the page. */
-export function writeAttempt(attempt: Attempt): boolean {
-  try {
-    localStorage.setItem(keyOf(attempt.exam), JSON.stringify(attempt));
-    unstored.delete(attempt.exam);
-    return true;
-  } catch {
-    unstored.set(attempt.exam, attempt);
-    return false;
-  }
-}
+export const readAttempt = (exam: string): Attempt | undefined => storedAttempt(exam).read();
+
+/** Changes an exam's stored attempt. Returns false if the change lasts only as long as the page. */
+export const updateAttempt = (
+  exam: string,
+  change: (stored: Attempt | undefined) => Attempt | undefined,
+): boolean => storedAttempt(exam).update(change);
 
 /** Starts an attempt, unless another tab has just started one. */
 export function startAttempt(drawn: Exam, isPractice: boolean): void {
   const { id: exam, seed } = drawn;
-  if (readAttempt(exam) !== undefined) return;
   const startedAt = Date.now();
-  writeAttempt({
+  const attempt: Attempt = {
     ...{ version: 1, exam, seed, isPractice, startedAt },
     paper: paperOf(drawn),
     clock: { usedMs: 0, seenAt: startedAt, isPaused: false },
     ...{ current: 0, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
-  });
+  };
+  updateAttempt(exam, (running) => running ?? attempt);
 }
 
 /** Returns an attempt's clock as it is now. */
@@ -106,21 +102,22 @@ export const loadTaskSession = async (
   task: string,
 ): Promise<SessionFile | undefined> => (await sessions.read(prefixOf(attempt) + task)).get('');
 
+/** Returns an attempt's sessions by task. Calls `onError` if the database cannot be read. */
+export const loadTaskSessions = (
+  attempt: Attempt,
+  onError?: () => void,
+): Promise<Map<string, SessionFile>> => sessions.read(prefixOf(attempt), onError);
+
 export const saveTaskSession = (
   attempt: Attempt,
   task: string,
   session: SessionFile,
-): Promise<boolean> => sessions.write(prefixOf(attempt) + task, session);
+): Promise<boolean> => sessions.update(prefixOf(attempt) + task, () => session);
 
 export async function discardAttempt(attempt: Attempt): Promise<void> {
-  if (readAttempt(attempt.exam)?.startedAt === attempt.startedAt) {
-    unstored.delete(attempt.exam);
-    try {
-      localStorage.removeItem(keyOf(attempt.exam));
-    } catch {
-      // Without storage there is nothing to remove.
-    }
-  }
+  updateAttempt(attempt.exam, (stored) =>
+    stored?.startedAt === attempt.startedAt ? undefined : stored,
+  );
   await sessions.deleteAll(prefixOf(attempt));
 }
 
@@ -134,8 +131,9 @@ export async function handIn(
   name: string,
 ): Promise<{ file: ExamFile; isStored: boolean }> {
   const { exam, seed, isPractice, clock, opened, answers } = attempt;
-  const found = await sessions.read(prefixOf(attempt));
-  if (sessions.hasReadFailed && opened.some((task) => !found.has(task)))
+  let hasReadFailed = false;
+  const found = await loadTaskSessions(attempt, () => (hasReadFailed = true));
+  if (hasReadFailed && opened.some((task) => !found.has(task)))
     throw new Error('the sessions cannot be read');
   const byTask = Object.fromEntries(found);
   const handedIn: ExamFile = {

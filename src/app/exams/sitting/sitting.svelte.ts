@@ -8,7 +8,7 @@ import { world } from '../../state/world.svelte.ts';
 import { addressOfResult } from './attempts.ts';
 import { msLeft } from './clock.ts';
 import { messages } from './messages.ts';
-import { type Attempt, currentClock, handIn, readAttempt, writeAttempt } from './running.ts';
+import { type Attempt, currentClock, handIn, readAttempt, updateAttempt } from './running.ts';
 
 /** Another tab has the exam open if it has read the clock within this many ms. */
 const ALIVE_MS = 5_000;
@@ -55,7 +55,9 @@ export class Sitting {
   takeOver(): void {
     const stored = this.#read();
     if (stored === undefined) return;
-    writeAttempt({ ...stored, owner: this.#owner });
+    updateAttempt(this.exam.id, (found) =>
+      found?.startedAt === stored.startedAt ? { ...found, owner: this.#owner } : found,
+    );
     this.#readAt = performance.now();
     this.phase = 'working';
     this.update();
@@ -74,13 +76,19 @@ export class Sitting {
       this.attempt = { ...stored, clock: currentClock(stored) };
       return false;
     }
+    // A takeover that raced with the other tab's write takes effect a moment later.
+    this.phase = 'working';
     const readAt = performance.now();
     const clock = currentClock(stored, readAt - this.#readAt);
     this.#readAt = readAt;
     const timed = { ...stored, clock, isOpen: this.#isOpen };
     const hasTime = msLeft(clock, this.exam.minutes) > 0;
     this.attempt = hasTime ? { ...timed, ...change?.(timed) } : timed;
-    if (!writeAttempt(this.attempt)) this.reportUnstored();
+    const { attempt } = this;
+    const isStored = updateAttempt(this.exam.id, (found) =>
+      found?.owner === this.#owner ? attempt : found,
+    );
+    if (!isStored) this.reportUnstored();
     if (!hasTime) void this.finish(progress.name);
     return hasTime;
   }

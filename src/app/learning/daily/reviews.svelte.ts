@@ -1,64 +1,58 @@
 /** The state of the daily review, stored in this browser. */
+import { isObject } from '../../../lib/json.ts';
+import { StoredValue } from '../../storage/stored-value.ts';
 import { storageKey } from '../../state/page-mode.ts';
-import { type Cards, mergeCards, parseCards } from './cards.ts';
+import { type Cards, mergeCards } from './cards.ts';
 import { localDay } from './days.ts';
 import {
-  formatReviews,
+  reviewsToJson,
   noReviews,
   parseReviews,
   type Reviews,
   type Round,
 } from './stored-reviews.ts';
 
-const KEY = 'kubarium.reviews';
-
-function read(): Reviews {
-  try {
-    return parseReviews(JSON.parse(localStorage.getItem(storageKey(KEY)) ?? '{}'));
-  } catch {
-    return noReviews;
-  }
-}
-
-let current = $state.raw(read());
-let isUnsaved = $state(false);
-
-// A tab may stay open for days. It must not overwrite what other tabs have stored since.
-addEventListener('storage', ({ key }) => {
-  if (key?.startsWith(KEY)) current = read();
+const stored = new StoredValue<Reviews>({
+  key: () => storageKey('kubarium.reviews'),
+  empty: noReviews,
+  parse: (json) =>
+    isObject(json) && isObject(json['cards'] ?? {}) ? parseReviews(json) : undefined,
+  toJson: reviewsToJson,
 });
+
+/** Adds cards, and a round if there is none. */
+function merge(added: Reviews): void {
+  stored.update(({ cards, round }) => ({
+    cards: mergeCards(cards, added.cards, localDay()),
+    round: round ?? added.round,
+  }));
+}
 
 export const reviews = {
   get cards(): Cards {
-    return current.cards;
+    return stored.current.cards;
   },
   get round(): Round | undefined {
-    return current.round;
+    return stored.current.round;
   },
   /** Whether the browser refused to store the last change, which then lasts as long as the page. */
   get isUnsaved(): boolean {
-    return isUnsaved;
+    return stored.isUnsaved;
   },
 
-  update(change: Partial<Reviews>): void {
-    current = { ...current, ...change };
-    try {
-      localStorage.setItem(storageKey(KEY), formatReviews(current));
-      isUnsaved = false;
-    } catch {
-      isUnsaved = true;
-    }
+  update(change: (reviews: Reviews) => Partial<Reviews>): void {
+    stored.update((before) => ({ ...before, ...change(before) }));
   },
 
-  /** Merges the cards of a progress file. */
-  import(cards: unknown): void {
-    reviews.update({ cards: mergeCards(current.cards, parseCards(cards), localDay()) });
+  /** Merges the cards and the round of a progress file. */
+  import(cards: unknown, round: unknown): void {
+    merge(parseReviews({ cards, round }));
   },
 
   /** Clears the schedule. Returns a function that restores it. */
   reset(): () => void {
-    const before = current;
-    reviews.update(noReviews);
-    return () => reviews.update(before);
+    const before = stored.read();
+    stored.update(() => noReviews);
+    return () => merge(before);
   },
 };

@@ -23,7 +23,7 @@ export function startRound(drills: readonly DrillEntry[]): void {
     ...{ id, seed: 1 + Math.floor(Math.random() * MAX_SEED) },
     ...{ hasMissed: false, outcome: undefined },
   }));
-  reviews.update({ round: { day: localDay(), attempts } });
+  reviews.update(() => ({ round: { day: localDay(), attempts } }));
   void removeStoredDrills().catch(() => undefined);
   openNext();
 }
@@ -44,11 +44,14 @@ export function openNext(): void {
 
 /** Stores an attempt of the round, and rates its drill if it has ended. */
 export function saveAttempt(attempt: Attempt): void {
-  const { round, cards } = reviews;
-  if (round === undefined) return;
-  const { id, outcome } = attempt;
-  reviews.update({
-    round: { ...round, attempts: round.attempts.map((each) => (each.id === id ? attempt : each)) },
-    ...(outcome && { cards: new Map(cards).set(id, rate(cards.get(id), outcome, localDay())) }),
+  const { id, seed, outcome } = attempt;
+  reviews.update(({ round, cards }) => {
+    // Another tab may have ended this attempt, or started a new round.
+    const open = round?.attempts.find((each) => each.id === id && each.seed === seed);
+    if (round === undefined || open === undefined || open.outcome !== undefined) return {};
+    return {
+      round: { ...round, attempts: round.attempts.map((each) => (each === open ? attempt : each)) },
+      ...(outcome && { cards: new Map(cards).set(id, rate(cards.get(id), outcome, localDay())) }),
+    };
   });
 }

@@ -6,7 +6,7 @@ import { type Card, type Cards, mergeCards, type Outcome, parseCards } from './c
 import { addDays, localDay } from './days.ts';
 import { minutesOf, planDay, planExtra, planNext, type Schedule } from './plan.ts';
 import { rate } from './rating.ts';
-import { formatReviews, parseReviews } from './stored-reviews.ts';
+import { reviewsToJson, parseReviews } from './stored-reviews.ts';
 
 const today = '2027-03-28';
 
@@ -154,6 +154,6 @@ describe('stored cards', () => {
     const stored: unknown = JSON.parse(
       readFileSync('src/app/learning/daily/reviews-v1.json', 'utf8'),
     );
-    expect(JSON.parse(formatReviews(parseReviews(stored)))).toEqual(stored);
+    expect(JSON.parse(JSON.stringify(reviewsToJson(parseReviews(stored))))).toEqual(stored);
   });
 });

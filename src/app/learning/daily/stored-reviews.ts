@@ -17,8 +17,11 @@ export interface Reviews {
 
 export const noReviews: Reviews = { cards: new Map(), round: undefined };
 
-export const formatReviews = ({ cards, round }: Reviews): string =>
-  JSON.stringify({ version: 1, cards: Object.fromEntries(cards), round });
+export const reviewsToJson = ({ cards, round }: Reviews): object => ({
+  version: 1,
+  cards: Object.fromEntries(cards),
+  round,
+});
 
 export const parseReviews = (value: unknown): Reviews =>
   isObject(value)

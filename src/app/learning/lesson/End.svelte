@@ -3,6 +3,8 @@
   import type { Action } from '../../state/actions.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import StorageWarning from '../../storage/StorageWarning.svelte';
   import Blocks from './Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
@@ -34,9 +36,12 @@
       <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
     <div class="ways">
-      <button class="button" onclick={showOwnCertificate}>
-        {messages.current.viewCertificate}
-      </button>
+      {#if !world.sessions.isForeign}<button
+          class="button"
+          onclick={() => void showOwnCertificate()}
+        >
+          {messages.current.viewCertificate}
+        </button>{/if}
       <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>
     </div>
   </div>
@@ -53,6 +58,7 @@
     <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
     <button class="button" onclick={() => void restartLesson()}>{messages.current.anew}</button>
   </div>
+  {#if !isEmbedded()}<StorageWarning hasButton />{/if}
 </ScrollingText>
 <div class="foot">
   {#if next}

@@ -13,13 +13,14 @@
   import End from './End.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import HandInButton from '../progress/HandInButton.svelte';
-  import { isEmbedded, isReview } from '../../state/page-mode.ts';
+  import { isEmbedded, isGuest, isReview } from '../../state/page-mode.ts';
   import { lesson } from './lesson.svelte.ts';
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
   import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Demonstration from './Demonstration.svelte';
+  import SessionBanner from '../progress/SessionBanner.svelte';
   import Step from './Step.svelte';
   import StepProgress from './StepProgress.svelte';
   import { messages } from './messages.ts';
@@ -98,6 +99,7 @@
     {#if isLoaded && !lesson.isSandbox && !isReview()}<HandInButton />{/if}
   </div>
 </header>
+{#if !isGuest() && !isReview()}<SessionBanner {id} />{/if}
 
 <div class="layers">
   {#if lesson.rereadIndex !== undefined}<EarlierStep index={lesson.rereadIndex} {onact} />{/if}

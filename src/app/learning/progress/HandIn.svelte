@@ -1,12 +1,14 @@
 <script lang="ts">
-  /** Asks for the learner's name, and saves the result file of the steps that are solved so far. */
+  /** Asks for the learner's name, and saves the result file of their best session so far. */
   import { onMount } from 'svelte';
-  import { solvedStepsOf } from '../../../worker/for-lessons.ts';
+  import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { storageMessages } from '../../storage/messages.ts';
+  import { type BestResult, bestResultOf } from './best-results.ts';
   import { progress } from './progress.svelte.ts';
   import { downloadResult } from './result-file.ts';
 
@@ -15,8 +17,19 @@
   let dialog: HTMLDialogElement;
   let field: HTMLInputElement;
   let savedAs = $state<string | undefined>();
-  const solved = $derived(world.lesson === undefined ? 0 : solvedStepsOf(world.lesson).length);
-  const canSave = $derived(progress.name.trim() !== '' && !world.playback.isSeeking);
+  let best = $state.raw<BestResult | undefined>();
+  const { isForeign } = world.sessions;
+  const solvedHere = $derived(
+    world.lesson === undefined || isForeign ? 0 : solvedStepsOf(world.lesson).length,
+  );
+  const better = $derived(best && best.reached.length > solvedHere ? best : undefined);
+  const solved = $derived(better?.reached.length ?? solvedHere);
+  const steps = $derived(
+    better && lesson.module ? stepsOfEdition(lesson.module.lesson, better.edition) : lesson.steps,
+  );
+  const canSave = $derived(
+    progress.name.trim() !== '' && !world.playback.isSeeking && (!isForeign || solved > 0),
+  );
 
   async function save(): Promise<void> {
     if (canSave) savedAs = await downloadResult(progress.name);
@@ -25,6 +38,7 @@
   onMount(() => {
     // The file has the whole history, so the count must be that of its end.
     if (lesson.isInPast) world.seek(world.playback.until);
+    void bestResultOf(world.lessonId ?? '').then((found) => (best = found));
     dialog.showModal();
     field.focus();
   });
@@ -38,7 +52,10 @@
       <Icon name="close" />
     </button>
   </header>
-  <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, lesson.steps.length)}</b></p>
+  <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, steps.length)}</b></p>
+  {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
+      {storageMessages.current.handsInBest}
+    </p>{/if}
   <label for="hand-in-name">{messages.current.yourName}</label>
   <div class="row">
     <input

@@ -17,6 +17,7 @@ import { runTask } from '../../state/run-task.ts';
 import { noteMessages } from '../../teaching/marks/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
+import { workToHandIn } from './result-file.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { waitUntil } from '../lesson/perform.ts';
@@ -31,11 +32,11 @@ async function showCertificate(certificate: Certificate): Promise<void> {
   });
 }
 
-export function showOwnCertificate(): void {
+export async function showOwnCertificate(): Promise<void> {
   const { module } = lesson;
-  const reached = world.lesson === undefined ? [] : solvedStepsOf(world.lesson);
+  const { reached = [], edition } = (await workToHandIn()) ?? {};
   if (module === undefined || reached.length === 0) return;
-  const steps = stepsOfEdition(module.lesson, editionOf(module.lesson));
+  const steps = stepsOfEdition(module.lesson, edition ?? editionOf(module.lesson));
   void showCertificate({ module, steps, reached, date: new Date() });
 }
 

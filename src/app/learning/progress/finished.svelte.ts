@@ -1,35 +1,21 @@
 /** The ids of finished lessons, stored in this browser. */
 import { storageKey } from '../../state/page-mode.ts';
+import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 
-const KEY = 'kubarium.finished';
+const stored = new StoredValue<readonly string[]>({
+  key: () => storageKey('kubarium.finished'),
+  empty: [],
+  parse: parseStrings,
+});
 
-function read(): readonly string[] {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(storageKey(KEY)) ?? '[]');
-    return Array.isArray(kept) ? kept.filter((each) => typeof each === 'string') : [];
-  } catch {
-    return [];
-  }
-}
+export const isFinished = (id: string): boolean => stored.current.includes(id);
 
-const all = $state<{ ids: readonly string[] }>({ ids: read() });
-
-function write(ids: readonly string[]): void {
-  all.ids = ids;
-  try {
-    localStorage.setItem(storageKey(KEY), JSON.stringify(ids));
-  } catch {
-    // Without storage, they are remembered only while the page is open.
-  }
-}
-
-export const isFinished = (id: string): boolean => all.ids.includes(id);
-
-export const finishedIds = (): readonly string[] => all.ids;
+export const finishedIds = (): readonly string[] => stored.current;
 
 export function markFinished(id: string): void {
-  if (!isFinished(id)) write([...all.ids, id]);
+  stored.update((ids) => (ids.includes(id) ? ids : [...ids, id]));
 }
 
-export const forgetFinished = (ids: readonly string[]): void =>
-  write(all.ids.filter((id) => !ids.includes(id)));
+export function forgetFinished(forgotten: readonly string[]): void {
+  stored.update((ids) => ids.filter((id) => !forgotten.includes(id)));
+}

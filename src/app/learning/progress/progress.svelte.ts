@@ -5,12 +5,11 @@
 import { isObject } from '../../../lib/json.ts';
 import type { Card } from '../daily/cards.ts';
 import { reviews } from '../daily/reviews.svelte.ts';
+import type { Round } from '../daily/stored-reviews.ts';
 import { storageKey } from '../../state/page-mode.ts';
+import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
 
-const KEY = 'kubarium.progress';
-/** The `format` field of a progress file. */
-const FORMAT = 'kubarium-progress';
 const NAME_MAX = 80;
 
 export interface ReachedSteps {
@@ -23,126 +22,97 @@ export interface StoredProgress {
   readonly steps: ReachedSteps;
 }
 
-interface ProgressFile extends StoredProgress {
-  readonly format: typeof FORMAT;
-  readonly version: 1;
+/** The progress file's fields for lessons and the daily review. */
+interface ExportedProgress extends StoredProgress {
   readonly finished: readonly string[];
   /** The schedule of the daily review, by drill. Files of earlier releases have none. */
   readonly drills: Readonly<Record<string, Card>>;
+  readonly round: Round | undefined;
 }
 
 const noProgress: StoredProgress = { name: '', steps: {} };
 
-// `read` runs while this module loads, so these two must come before it.
+const stored = new StoredValue<StoredProgress>({
+  key: () => storageKey('kubarium.progress'),
+  empty: noProgress,
+  parse: parseProgress,
+});
 
-const textsIn = (value: unknown): readonly string[] =>
-  Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
+const stepsIn = (steps: ReachedSteps, lesson: string): readonly string[] =>
+  (Object.hasOwn(steps, lesson) && steps[lesson]) || [];
 
-function read(): StoredProgress {
-  try {
-    return parseProgress(JSON.parse(localStorage.getItem(storageKey(KEY)) ?? '{}'));
-  } catch {
-    return noProgress;
-  }
+function addSteps(added: ReachedSteps): void {
+  stored.update(({ name, steps }) => {
+    const merged = Object.entries(added).map(
+      ([lesson, ids]) => [lesson, [...new Set([...stepsIn(steps, lesson), ...ids])]] as const,
+    );
+    return { name, steps: { ...steps, ...Object.fromEntries(merged) } };
+  });
 }
 
-const all = $state<{ kept: StoredProgress }>({ kept: read() });
-
-function write(kept: StoredProgress): void {
-  all.kept = kept;
-  try {
-    localStorage.setItem(storageKey(KEY), JSON.stringify(kept));
-  } catch {
-    // Without storage, progress is remembered only while the page is open.
-  }
+/** Clears some lessons. Returns a function that restores them, and keeps what was solved since. */
+function clearLessons(isCleared: (lesson: string) => boolean): () => void {
+  const select = (steps: ReachedSteps, wanted: boolean): ReachedSteps =>
+    Object.fromEntries(Object.entries(steps).filter(([lesson]) => isCleared(lesson) === wanted));
+  const cleared = select(stored.read().steps, true);
+  const finished = finishedIds().filter(isCleared);
+  stored.update(({ name, steps }) => ({ name, steps: select(steps, false) }));
+  forgetFinished(finished);
+  return () => {
+    addSteps(cleared);
+    finished.forEach(markFinished);
+  };
 }
 
 export const progress = {
   get name(): string {
-    return all.kept.name;
+    return stored.current.name;
   },
   set name(name: string) {
-    write({ ...all.kept, name: name.slice(0, NAME_MAX) });
+    stored.update(({ steps }) => ({ name: name.slice(0, NAME_MAX), steps }));
   },
 
-  stepsOf: (lesson: string): readonly string[] => all.kept.steps[lesson] ?? [],
+  stepsOf: (lesson: string): readonly string[] => stepsIn(stored.current.steps, lesson),
 
   markSolved(lesson: string, step: string): void {
-    const { steps } = all.kept;
-    const known = steps[lesson] ?? [];
-    if (known.includes(step)) return;
-    write({ ...all.kept, steps: { ...steps, [lesson]: [...known, step] } });
+    if (!stepsIn(stored.read().steps, lesson).includes(step)) addSteps({ [lesson]: [step] });
   },
 
-  /** Returns the progress as a file, for another browser. */
-  export(): string {
-    const { name, steps } = all.kept;
-    const file: ProgressFile = {
-      ...{ format: FORMAT, version: 1, name, steps },
-      finished: finishedIds(),
-      drills: Object.fromEntries(reviews.cards),
-    };
-    return JSON.stringify(file, undefined, 2);
-  },
+  export: (): ExportedProgress => ({
+    ...stored.read(),
+    finished: finishedIds(),
+    drills: Object.fromEntries(reviews.cards),
+    round: reviews.round,
+  }),
 
-  /**
-   * Merges a file into the progress; nothing is lost. Returns false if it is not a progress file.
-   */
-  import(file: unknown): boolean {
-    if (
-      !isObject(file) ||
-      file['format'] !== FORMAT ||
-      ![1, '1'].includes(file['version'] as number)
-    ) {
-      return false;
-    }
-    const { name, steps } = parseProgress(file);
-    const merged = { ...all.kept.steps };
-    for (const [lesson, ids] of Object.entries(steps)) {
-      merged[lesson] = [...new Set([...(merged[lesson] ?? []), ...ids])];
-    }
-    write({ name: all.kept.name || name, steps: merged });
-    textsIn(file['finished']).forEach(markFinished);
-    reviews.import(file['drills']);
-    return true;
+  /** Merges the fields of a progress file; nothing is lost. */
+  import(file: Record<string, unknown>): void {
+    const { name, steps } = parseProgress(file) ?? noProgress;
+    addSteps(steps);
+    progress.name ||= name;
+    parseStrings(file['finished'])?.forEach(markFinished);
+    reviews.import(file['drills'], file['round']);
   },
 
   /** Clears all progress. Returns a function that restores it. */
   reset(): () => void {
-    const { kept } = all;
-    const finished = finishedIds();
-    write({ ...noProgress, name: kept.name });
-    forgetFinished(finished);
-    const restoreReviews = reviews.reset();
-    return () => {
-      restoreReviews();
-      write(kept);
-      finished.forEach(markFinished);
-    };
+    const restores = [clearLessons(() => true), reviews.reset()];
+    return () => restores.forEach((restore) => restore());
   },
 
   /** Clears one lesson's progress. Returns a function that restores it. */
-  resetLesson(lesson: string): () => void {
-    const { kept } = all;
-    const wasFinished = finishedIds().includes(lesson);
-    const { [lesson]: _, ...steps } = kept.steps;
-    write({ ...kept, steps });
-    forgetFinished([lesson]);
-    return () => {
-      write(kept);
-      if (wasFinished) markFinished(lesson);
-    };
-  },
+  resetLesson: (lesson: string): (() => void) => clearLessons((each) => each === lesson),
 };
 
-/** Reads the known fields of a stored value, and ignores the rest. */
-function parseProgress(value: unknown): StoredProgress {
-  if (!isObject(value)) return noProgress;
-  const { name, steps } = value;
+/** Reads the known fields of a stored value. Returns undefined if it is damaged. */
+function parseProgress(value: unknown): StoredProgress | undefined {
+  if (!isObject(value)) return undefined;
+  const { name, steps = {} } = value;
+  if (!isObject(steps)) return undefined;
   return {
     name: typeof name === 'string' ? name.slice(0, NAME_MAX) : '',
-    steps: isObject(steps)
-      ? Object.fromEntries(Object.entries(steps).map(([id, ids]) => [id, textsIn(ids)]))
-      : {},
+    steps: Object.fromEntries(
+      Object.entries(steps).map(([id, ids]) => [id, parseStrings(ids) ?? []]),
+    ),
   };
 }

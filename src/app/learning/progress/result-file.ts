@@ -1,9 +1,11 @@
 /** The result file that a learner hands in, at any step. Anyone can replay it to verify it. */
 import { resultVersions, solvedStepsOf } from '../../../worker/for-lessons.ts';
-import type { ResultFile } from '../../../worker/protocol.ts';
+import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
+import { solvedCount } from '../../session/store.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { bestResultOf } from './best-results.ts';
 
 export interface SavedResult {
   readonly lesson: string;
@@ -16,20 +18,39 @@ export const resultListeners = new Set<(result: SavedResult) => void>();
 
 /** Returns the name of the downloaded file. */
 export async function downloadResult(name: string): Promise<string | undefined> {
-  const result = await createResult(name);
+  const result = await createResult(name, await workToHandIn());
   if (result === undefined) return undefined;
   download(result.fileName, result.text);
   for (const listener of resultListeners) listener(result);
   return result.fileName;
 }
 
-/** Returns undefined if no lesson is open. */
-export async function createResult(name: string): Promise<SavedResult | undefined> {
-  const session = await world.director?.export();
-  const { lesson } = world;
-  const module = lesson && (await fetchLesson(lesson.id));
-  if (session === undefined || lesson === undefined || module === undefined) return undefined;
-  const reached = solvedStepsOf(lesson);
+/** Returns the open session with its solved steps. */
+export async function openWork(): Promise<CountedSession | undefined> {
+  const counted = await world.director?.exportCounted();
+  // During a seek, the last view has them.
+  return (
+    counted &&
+    world.lesson && { ...counted, reached: counted.reached ?? solvedStepsOf(world.lesson) }
+  );
+}
+
+/** Returns the learner's own session of the open lesson with the most solved steps, if possible the open one. */
+export async function workToHandIn(): Promise<CountedSession | undefined> {
+  const best = await bestResultOf(world.lessonId ?? '');
+  const open = world.sessions.isForeign ? undefined : await openWork();
+  return solvedCount(best) > solvedCount(open) ? best : open;
+}
+
+/** Returns undefined if there is no work of a lesson. */
+export async function createResult(
+  name: string,
+  work: CountedSession | undefined,
+): Promise<SavedResult | undefined> {
+  const module = work?.session.lesson && (await fetchLesson(work.session.lesson.id));
+  if (work === undefined || module === undefined) return undefined;
+  const { session, reached = [], edition } = work;
+  const { lesson } = module;
   // Other branches are private, so they are left out.
   const { branches: _branches, at: _at, record, ...history } = session;
   const { end: _end, ...kept } = record ?? {};
@@ -40,7 +61,8 @@ export async function createResult(name: string): Promise<SavedResult | undefine
       name: name.trim(),
       at: new Date().toISOString(),
       reached,
-      ...resultVersions(session, module.lesson),
+      ...resultVersions(session, lesson),
+      ...(edition !== undefined && { edition }),
     },
   } satisfies ResultFile;
   const fileName = `${[lesson.id, ...fileNameParts(name)].join('-')}.json`;

@@ -102,13 +102,9 @@ export const messages = {
   // Progress
   progress: 'Your progress',
   progressAbout:
-    'This browser stores your progress. To move it to another browser, export it here and import it there.',
-  exportProgress: 'Export progress',
-  importProgress: 'Import progress…',
-  imported: 'The progress in the file was added to yours.',
-  notProgress: 'This is not a progress file. Choose one that was made with “Export progress”.',
+    'This browser stores your progress, sessions and exams. Export them as one file, to keep a copy or to import it in another browser.',
   resetAbout:
-    'A reset deletes the progress and the clusters of lessons. It does not change your own cluster.',
+    'A reset deletes the progress and the clusters of lessons; resetting all also deletes your best results. Your own cluster and your exams stay.',
   resetLesson: 'Reset the open lesson',
   resetAll: 'Reset all progress',
   // The cheat sheet

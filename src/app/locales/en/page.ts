@@ -60,6 +60,7 @@ export const messages = {
   addFiles: 'Add files or a zip…',
   addFolder: 'Add a folder…',
   downloadHome: 'Download the home folder',
+  storedWork: 'Stored work…',
   earlierSessions: 'Earlier sessions',
   date: (ms: number) =>
     new Date(ms).toLocaleString('en', {
@@ -255,8 +256,6 @@ export const messages = {
   saveBugReport: 'Save a bug report',
   fileMissing: 'Part of the page could not be loaded. Check your network connection.',
   reload: 'Reload the page',
-  saveFailed:
-    'This browser does not allow the page to save. Export the session to a file to keep it.',
   tooLarge: (detail: string) => `That is too large: ${detail}`,
   tooManyYears: (most: string) =>
     `This session is too long. The limit is ${most} years of simulated time.`,

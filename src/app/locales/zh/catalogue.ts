@@ -83,12 +83,10 @@ export const messages: typeof english = {
   ownCluster: '你自己的集群',
   ownClusterAbout: '课程不会改动它，它保持你离开时的状态。',
   progress: '学习进度',
-  progressAbout: '进度保存在当前浏览器中。要换浏览器，请先在这里导出，再到那边导入。',
-  exportProgress: '导出进度',
-  importProgress: '导入进度……',
-  imported: '文件中的进度已与现有进度合并。',
-  notProgress: '这不是进度文件。请选择通过“导出进度”生成的文件。',
-  resetAbout: '重置会删除课程的进度和集群，不影响你自己的集群。',
+  progressAbout:
+    '进度、会话和考试都保存在当前浏览器中。可以把它们导出为一个文件，用作备份，或导入另一个浏览器。',
+  resetAbout:
+    '重置会删除课程的进度和集群，重置全部进度还会删除最好成绩。你自己的集群和考试记录不受影响。',
   resetLesson: '重置当前课程',
   resetAll: '重置全部进度',
   sheetIntro: (number, all) =>

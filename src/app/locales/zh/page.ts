@@ -84,6 +84,7 @@ export const messages: PageMessages = {
   addFiles: '添加文件或 zip……',
   addFolder: '添加文件夹……',
   downloadHome: '下载主目录',
+  storedWork: '已保存的内容……',
   earlierSessions: '以前的会话',
   date: (ms) =>
     new Date(ms).toLocaleString('zh-CN', {
@@ -262,7 +263,6 @@ export const messages: PageMessages = {
   saveBugReport: '保存错误报告',
   fileMissing: '页面有一部分加载失败，请检查网络连接。',
   reload: '重新加载页面',
-  saveFailed: '这个浏览器不允许页面保存数据。要保留会话，请导出为文件。',
   tooLarge: (detail) => `太大了：${detail}`,
   tooManyYears: (most) => `这个会话太长了。模拟时间最多 ${most} 年。`,
   tooManyInputs: (most) => `这个会话太大了。最多 ${most} 次输入。`,

@@ -19,6 +19,7 @@
 
   onMount(() => dialog.showModal());
   $effect(() => draft.save());
+  $effect(() => draft.follow());
 </script>
 
 <dialog class="assignment" bind:this={dialog} aria-labelledby="assignment-title" {onclose}>

@@ -4,26 +4,12 @@ import type { SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
-import type { LessonLanguage } from '../../../lib/languages.ts';
+import { changedFields } from '../../storage/stored-value.ts';
+import { type DraftFields, storedDraft } from './stored-draft.ts';
 
-interface Saved {
-  language: LessonLanguage;
-  title: string;
-  task: string;
-  hints: string[];
-  /** The teacher's changes to goals, by the proposed English sentence. */
-  sentences: Record<string, string>;
-  ticks: Record<string, boolean>;
-  /** The first action of the solution, by `keyOf`. */
-  first?: string;
-  /** The lesson that the teacher last tried, and the fragment of the session that it is from. */
-  tried?: { id: string; from: string };
-}
-
-const storageKey = 'kubarium-assignment';
 const timeoutMs = 180_000;
 
-function readSaved(): Saved {
+function readSaved(): DraftFields {
   const empty = {
     language: i18n.lessonLanguage,
     title: '',
@@ -32,11 +18,7 @@ function readSaved(): Saved {
     sentences: {},
     ticks: {},
   };
-  try {
-    return { ...empty, ...(JSON.parse(localStorage.getItem(storageKey) ?? '{}') as object) };
-  } catch {
-    return empty;
-  }
+  return { ...empty, ...storedDraft.read() };
 }
 
 const keyOf = ({ at, label }: RecordedAction): string => `${at} ${label.slice(0, 80)}`;
@@ -56,6 +38,8 @@ export class AssignmentDraft {
   #session: SessionFile | undefined;
   #checked = $state.raw<{ readonly content: string; readonly verdict: Verdict } | undefined>();
   #isProposing = false;
+  /** The fields as this tab last read or stored them. */
+  #synced = readSaved();
 
   readonly goals = $derived(
     (this.proposed ?? []).map(({ goal, sentence, isOptional }) => ({
@@ -87,13 +71,22 @@ export class AssignmentDraft {
     return isBlank(title) ? 'noTitle' : isBlank(task) ? 'noTask' : undefined;
   }
 
+  /** Stores the fields that were changed here. */
   save(): void {
-    const text = JSON.stringify(this.saved);
-    try {
-      localStorage.setItem(storageKey, text);
-    } catch {
-      // Without storage, the draft lasts until the dialog closes.
-    }
+    const snapshot = $state.snapshot(this.saved);
+    const changed = changedFields(this.#synced, snapshot);
+    this.#synced = snapshot;
+    if (Object.keys(changed).length > 0)
+      storedDraft.update((all) => ({ ...snapshot, ...all, ...changed }));
+  }
+
+  /** Shows the changes of other tabs. Returns a function that stops this. */
+  follow(): () => void {
+    return storedDraft.watch(() => {
+      const found = readSaved();
+      Object.assign(this.saved, changedFields(this.#synced, found));
+      this.#synced = found;
+    });
   }
 
   async load(): Promise<void> {

@@ -14,6 +14,8 @@
   import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
   import {
     createResult,
+    openWork,
+    workToHandIn,
     resultListeners,
     type SavedResult,
   } from '../../learning/progress/result-file.ts';
@@ -31,7 +33,12 @@
     if (parent !== window) parent.postMessage({ kubarium: what, ...more }, hostOrigin);
   }
 
-  const progress = $derived(progressOf(world.lessonId === undefined ? undefined : world.lesson));
+  const progress = $derived.by(() => {
+    const shown = progressOf(world.lessonId === undefined ? undefined : world.lesson);
+    return world.sessions.isForeign
+      ? { ...shown, solved: [], goals: [], isFinished: false }
+      : shown;
+  });
   const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);
   let wasFinished = false;
@@ -95,8 +102,14 @@
         post('state', JSON.parse(progressJson) as object);
         return undefined;
       case 'result': {
-        const result = await createResult(asked.name);
-        if (result === undefined) return 'no lesson is open';
+        const result = await createResult(
+          asked.name,
+          await (world.sessions.isForeign ? workToHandIn() : openWork()),
+        );
+        if (result === undefined)
+          return world.sessions.isForeign
+            ? 'the open session is not the learner’s own'
+            : 'no lesson is open';
         postResult(result);
       }
     }

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { sanitize } from '../../../worker/for-lessons.ts';
   import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
   import { isGuest, isServed } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -37,7 +38,9 @@
     if (text === undefined) return;
     const { name: file } = entry.source.file;
     if (entry.exam === undefined) closeCatalogue();
+    const { slot } = world.sessions.keeper;
     await openSessionText(text, file);
+    if (world.sessions.keeper.slot !== slot) await world.sessions.adopt();
   }
 
   onMount(() => dialog.showModal());

@@ -75,6 +75,8 @@ async function kindOf(file: File): Promise<ClassFile['kind']> {
   const parts = [file.slice(0, sampleBytes), file.slice(-sampleBytes)];
   // Without its zero bytes, UTF-16 reads as ASCII.
   const text = (await new Blob(parts).text().catch(() => '')).replaceAll('\0', '');
+  // A progress file contains sessions and exams.
+  if (/"format"\s*:\s*"kubarium-progress"/.test(text)) return 'other';
   if (/"format"\s*:\s*"kubarium-lessons"/.test(text)) return 'pack';
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) return 'exam';
   if (!/"format"\s*:\s*"kubarium-session"/.test(text)) return 'other';

@@ -3,7 +3,7 @@ import type { PackContents, PackedLesson } from '../../../worker/for-lessons.ts'
 import { runTask } from '../../state/run-task.ts';
 import { packMessages } from './messages.ts';
 import { downloadPublished, packInAddress } from './published.ts';
-import { deletePack, loadPacks, savePack } from './store.ts';
+import { deletePack, loadPacks, savePack, watchPacks } from './store.ts';
 
 export interface OpenPack {
   readonly key: string;
@@ -25,8 +25,11 @@ const idOf = ({ entry }: PackedLesson): string => entry.id;
 class PackLibrary {
   /** Oldest first. If several packs have a lesson, the newest one's counts. */
   packs = $state.raw<readonly OpenPack[]>([]);
-  /** The reasons why published packs could not be opened. */
+  /** The reasons why stored or published packs could not be opened. */
   problems = $state.raw<readonly string[]>([]);
+  /** The texts of the packs that this tab has seen in the store, by key. */
+  readonly #stored = new Map<string, string>();
+  #following = Promise.resolve();
   #loaded: Promise<void> | undefined;
 
   /** Reads the stored and the published packs, once for each visit. */
@@ -50,6 +53,33 @@ class PackLibrary {
     return await this.#open(text, true);
   }
 
+  /** Stores a pack from a progress file, unless a newer version is stored. Returns false if that fails. */
+  async restore(text: string, savedAt: number): Promise<boolean> {
+    await this.load();
+    const contents = await parsePack(text);
+    if ('problem' in contents) return false;
+    const key = contents.lessons.map(idOf).join(',');
+    const isStored = await savePack({ key, savedAt: Math.min(savedAt, Date.now()), text });
+    await this.#follow();
+    return isStored;
+  }
+
+  /** Opens the packs that were added to the store, and closes those that were removed. */
+  #follow(): Promise<void> {
+    return (this.#following = this.#following.then(async () => {
+      const removed = new Set(this.#stored.keys());
+      const stored = await loadPacks(() => removed.clear());
+      for (const { key, text } of stored) {
+        removed.delete(key);
+        if (this.#stored.get(key) === text) continue;
+        this.#stored.set(key, text);
+        await this.#open(text, false);
+      }
+      for (const key of removed) this.#stored.delete(key);
+      this.packs = this.packs.filter(({ key }) => !removed.has(key));
+    }));
+  }
+
   async remove(key: string): Promise<void> {
     this.packs = this.packs.filter((pack) => pack.key !== key);
     await deletePack(key);
@@ -57,9 +87,11 @@ class PackLibrary {
 
   async #load(): Promise<void> {
     const [stored, published] = await Promise.all([loadPacks(), downloadPublished()]);
-    for (const { text } of stored) {
-      if (!published.some((one) => 'text' in one && one.text === text))
-        await this.#open(text, false);
+    for (const { key, text } of stored) {
+      this.#stored.set(key, text);
+      if (published.some((one) => 'text' in one && one.text === text)) continue;
+      const opened = await this.#open(text, false);
+      if ('problem' in opened) this.#addProblem(key, opened.problem);
     }
     for (const download of published) {
       const { file } = download;
@@ -67,14 +99,14 @@ class PackLibrary {
       // Offline, the stored copy is used.
       const isHarmless =
         'isOffline' in opened && (this.packs.length > 0 || file !== packInAddress());
-      if ('problem' in opened && !isHarmless) {
-        const problem = packMessages.current.unreadable(
-          file.slice(0, 80),
-          opened.problem.slice(0, 300),
-        );
-        this.problems = [...this.problems, problem];
-      }
+      if ('problem' in opened && !isHarmless) this.#addProblem(file, opened.problem);
     }
+    watchPacks(() => void this.#follow());
+  }
+
+  #addProblem(name: string, problem: string): void {
+    const text = packMessages.current.unreadable(name.slice(0, 80), problem.slice(0, 300));
+    this.problems = [...this.problems, text];
   }
 
   async #open(text: string, isNew: boolean, file?: string): Promise<PackContents<PackedLesson>> {
@@ -88,8 +120,7 @@ class PackLibrary {
     );
     this.packs = [...this.packs.filter((pack) => !replaced.includes(pack)), { key, lessons, file }];
     if (!isNew) return contents;
-    await savePack({ key, savedAt: Date.now(), text });
-    for (const pack of replaced) if (pack.key !== key) await deletePack(pack.key);
+    if (await savePack({ key, savedAt: Date.now(), text })) this.#stored.set(key, text);
     return contents;
   }
 }

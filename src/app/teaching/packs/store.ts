@@ -1,5 +1,5 @@
-/** Keeps lesson packs in the browser, in a database of their own. Without storage, it keeps nothing. */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+/** Keeps lesson packs in a database of their own. They are not a learner's work, so all profiles share them. */
+import { Database } from '../../storage/database.ts';
 
 export interface StoredPack {
   /** The ids of its lessons, joined by commas. A new version of a pack replaces the old one. */
@@ -9,34 +9,38 @@ export interface StoredPack {
   readonly text: string;
 }
 
-interface PackSchema extends DBSchema {
-  packs: { key: string; value: StoredPack };
+const database = new Database({
+  name: () => 'kubarium-packs',
+  stores: { packs: { keyPath: 'key' } },
+  // A busy computer can take many seconds.
+  timeoutMs: 30_000,
+});
+
+/** Returns the stored packs, oldest first. Calls `onError`, and returns none, if they cannot be read. */
+export async function loadPacks(onError?: () => void): Promise<StoredPack[]> {
+  const packs = await database.read<StoredPack>('packs').catch(() => onError?.());
+  return [...(packs?.values() ?? [])].toSorted((a, b) => a.savedAt - b.savedAt);
 }
 
-/** Some browsers never respond, as in private windows. A busy computer can take many seconds. */
-const timeoutMs = 30_000;
-
-async function inStore<Result>(
-  run: (db: IDBPDatabase<PackSchema>) => Promise<Result>,
-): Promise<Result | undefined> {
-  const work = async (): Promise<Result> => {
-    const db = await openDB<PackSchema>('kubarium-packs', 1, {
-      upgrade: (created) => void created.createObjectStore('packs', { keyPath: 'key' }),
-    });
-    return await run(db).finally(() => db.close());
-  };
-  const late = new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), timeoutMs));
-  return await Promise.race([work().catch(() => undefined), late]);
+/** Stores a pack, and deletes the older ones whose lessons it has all. Returns false if that fails. */
+export function savePack(pack: StoredPack): Promise<boolean> {
+  const covers = (a: StoredPack, b: StoredPack): boolean =>
+    b.key.split(',').every((id) => a.key.split(',').includes(id));
+  const saved = database.change('packs', async (store) => {
+    const all = (await store.getAll()) as StoredPack[];
+    if (all.some((other) => other.savedAt > pack.savedAt && covers(other, pack))) return;
+    for (const other of all) {
+      if (other.savedAt <= pack.savedAt && covers(pack, other)) await store.delete(other.key);
+    }
+    await store.put(pack);
+  });
+  return saved.then(
+    () => true,
+    () => false,
+  );
 }
 
-/** Returns the stored packs, oldest first. */
-export async function loadPacks(): Promise<StoredPack[]> {
-  const packs = (await inStore((db) => db.getAll('packs'))) ?? [];
-  return packs.toSorted((a, b) => a.savedAt - b.savedAt);
-}
+export const deletePack = (key: string): Promise<void> =>
+  database.change('packs', (store) => store.delete(key)).catch(() => undefined);
 
-export const savePack = (pack: StoredPack): Promise<unknown> =>
-  inStore((db) => db.put('packs', pack));
-
-export const deletePack = (key: string): Promise<unknown> =>
-  inStore((db) => db.delete('packs', key));
+export const watchPacks = (listener: () => void): (() => void) => database.watch('packs', listener);

@@ -1,11 +1,10 @@
 /** The console's state: the line, history, completion and pasting. Both console views share it. */
-import { storageKey } from '../../state/page-mode.ts';
+import { appendToHistory, storedHistory } from './stored-history.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 
-const HISTORY_KEY = 'kubarium.history';
 /** A larger paste is offered to the editor instead. */
 export const PASTE_MAX = 64 * 1024;
 const TYPING_MS = 420;
@@ -33,17 +32,8 @@ interface ClickedCommand extends RunOptions {
   readonly resolve: (output: string | undefined) => void;
 }
 
-function readHistory(): string[] {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(storageKey(HISTORY_KEY)) ?? '[]');
-    return Array.isArray(kept) ? kept.filter((each) => typeof each === 'string') : [];
-  } catch {
-    return [];
-  }
-}
-
 class Console {
-  readonly editor = new LineEditor(readHistory());
+  readonly editor = new LineEditor(storedHistory.read());
   /** A paste too large for a line: offered to the editor instead. */
   refusedPaste = $state<string | undefined>();
   view: ConsoleView | undefined;
@@ -68,6 +58,13 @@ class Console {
   #prompts: number | undefined;
 
   constructor() {
+    // The commands of other tabs go first, so that Up still recalls this tab's last one.
+    storedHistory.watch(() => {
+      const { history, line } = this.editor;
+      const others = storedHistory.read().filter((each) => !history.includes(each));
+      if (others.length > 0 && line.text === '' && !world.onExamInput)
+        this.editor.history = [...others, ...history];
+    });
     world.stall.onRestart = () => (this.sent = []);
     world.onTerminal(({ text, prompts }, isWhole) => {
       const hasPrompted = prompts !== this.#prompts && world.isAtPrompt;
@@ -151,7 +148,8 @@ class Console {
     // A shell at its prompt echoes pasted lines one by one, as it reaches them.
     this.sent = [...this.sent, ...(world.isAtPrompt ? lines.slice(0, 1) : lines)];
     this.view?.redraw();
-    this.#saveHistory();
+    // An exam's task has a history of its own, which is part of its session.
+    if (!world.onExamInput) lines.forEach(appendToHistory);
     void this.#enter(lines.join('\n'));
   }
 
@@ -166,19 +164,6 @@ class Console {
     this.sent = [];
     this.view?.redraw();
     world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
-  }
-
-  #saveHistory(): void {
-    // An exam's task has a history of its own, which is part of its session.
-    if (world.onExamInput) return;
-    try {
-      localStorage.setItem(
-        storageKey(HISTORY_KEY),
-        JSON.stringify(this.editor.history.slice(-200)),
-      );
-    } catch {
-      // Without storage, the history lasts only as long as the page.
-    }
   }
 
   async complete(): Promise<void> {

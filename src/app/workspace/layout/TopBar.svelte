@@ -31,6 +31,8 @@
 
   const MAX_EARLIER_SESSIONS = 6;
 
+  let isStoredWorkOpen = $state(false);
+
   /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
   function choose(
     options: { accept?: string; multiple?: true; webkitdirectory?: true },
@@ -104,6 +106,9 @@
           {i18n.current.exportFile}
         </button>
         <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
+        <button class="item" onclick={() => (isStoredWorkOpen = true)}>
+          {i18n.current.storedWork}
+        </button>
         <button
           class="item"
           onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
@@ -175,6 +180,11 @@
     </button>
   </div>
 </header>
+{#if isStoredWorkOpen}
+  {#await import('../../storage/StoredWork.svelte') then { default: StoredWork }}
+    <StoredWork onclose={() => (isStoredWorkOpen = false)} />
+  {/await}
+{/if}
 
 <style>
   /* The tabs start where the panes below them do. */

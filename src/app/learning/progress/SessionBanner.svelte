@@ -1,0 +1,89 @@
+<script lang="ts">
+  /** Says that the open session is not the learner's own, or not their best, and leads to that one. */
+  import { stepsOfEdition } from '../../../worker/for-lessons.ts';
+  import { continues } from '../../session/work.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { storageMessages } from '../../storage/messages.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { type BestResult, bestResultOf, watchBestResults } from './best-results.ts';
+
+  let { id }: { id: string } = $props();
+
+  /** The best result, unless the open session leads to it. */
+  let best = $state.raw<BestResult | undefined>();
+  let isConfirming = $state(false);
+  const words = $derived(storageMessages.current);
+  const solvedCount = $derived(
+    lesson.steps.filter(({ solvedAt }) => solvedAt !== undefined).length,
+  );
+
+  $effect(() => {
+    const lessonId = id;
+    best = undefined;
+    isConfirming = false;
+    if (!world.isOpen || world.isOpening) return undefined;
+    let isCurrent = true;
+    const load = async (): Promise<void> => {
+      const found = await bestResultOf(lessonId);
+      const open = found && (await world.director?.export(true));
+      if (isCurrent) best = found && open && !continues(open, found.session) ? found : undefined;
+    };
+    // A save counts the open session's steps, which spares an earlier release's session a second replay.
+    void world.sessions.saveNow().then(load);
+    const stop = watchBestResults(() => void load());
+    return () => {
+      isCurrent = false;
+      stop();
+    };
+  });
+
+  function open(result?: BestResult): void {
+    lesson.reset();
+    void world.openLesson(id, false, result?.session);
+  }
+</script>
+
+{#if world.sessions.isForeign}
+  <div class="session-banner" role="status">
+    <span>{isConfirming ? words.confirmMine : words.foreign}</span>
+    {#if isConfirming}
+      <button class="button strong" onclick={() => void world.sessions.adopt()}>
+        {words.adopt}
+      </button>
+    {:else}<button class="button strong" onclick={() => open()}>{words.backToOwn}</button>{/if}
+    {#if world.sessions.canAdopt}
+      <button class="button" onclick={() => (isConfirming = !isConfirming)}>
+        {isConfirming ? words.cancel : words.isMine}
+      </button>
+    {/if}
+  </div>
+{:else if best && lesson.module && best.reached.length > solvedCount}
+  <div class="session-banner best" role="status">
+    <span>
+      {words.best(best.reached.length, stepsOfEdition(lesson.module.lesson, best.edition).length)}
+    </span>
+    <button class="button" onclick={() => open(best)}>{words.openBest}</button>
+  </div>
+{/if}
+
+<style>
+  .session-banner {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+    margin: 6px var(--inset) 2px;
+    padding: 7px 10px 8px 13px;
+    border: 1px dashed var(--rim);
+    border-radius: 10px;
+    font-size: 13px;
+  }
+  .best {
+    flex-wrap: nowrap;
+    padding: 0 2px 0 13px;
+  }
+  span {
+    flex: 1 1 auto;
+  }
+</style>

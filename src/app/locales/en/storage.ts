@@ -1,0 +1,61 @@
+/** The texts about the browser's storage, the progress file, and whose session is open. */
+
+export const messages = {
+  problems: {
+    full: 'This browser’s storage is full, so new work is not saved. Export your progress to keep it. Then free disk space, or delete sessions under Session → Stored work.',
+    blocked:
+      'This browser does not allow the page to save. Export your progress before you close the page.',
+    damaged:
+      'Some stored data was damaged and could not be read. A copy of it is kept, and is included when you export your progress.',
+    newer:
+      'A newer version of Kubarium has stored data here, so this page cannot save all your work. Export your progress, and then reload the page.',
+  },
+  notPersistent:
+    'This browser may delete your work when disk space is low or a private window closes. Safari also deletes it after 7 days without a visit. Export your progress to keep a copy.',
+  exportProgress: 'Export progress',
+  importProgress: 'Import progress…',
+  exportIncomplete:
+    'The browser’s storage could not be read, so the file may lack work from earlier visits.',
+  imported: 'The progress in the file was added to yours.',
+  importedPartly: (parts: readonly string[]) =>
+    `The progress in the file was added to yours, except some of its ${parts.join(', ')}. They are damaged, cannot be stored here, or would replace your unfinished work. Keep the file.`,
+  parts: {
+    sessions: 'sessions',
+    drafts: 'editor drafts',
+    exams: 'exam results',
+    runningExams: 'running exams',
+    packs: 'lesson packs',
+    assignment: 'assignment draft',
+    history: 'command history',
+    settings: 'settings',
+  },
+  notProgress: 'This is not a progress file. Choose one that was made with “Export progress”.',
+  damagedFile: (line: number, column: number) =>
+    `This progress file is damaged at line ${line}, column ${column}. Nothing was imported.`,
+  newerFile:
+    'This progress file is from a newer version of Kubarium. Reload the page, and try again.',
+  // The list of stored sessions
+  title: 'Stored work',
+  about:
+    'This browser keeps these sessions. One file exports them with your progress, exams and lesson packs.',
+  none: 'No session is stored yet.',
+  ownCluster: 'Your own cluster',
+  bestResult: 'Best result',
+  fromLink: 'From a link or file',
+  solved: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'} solved`,
+  isOpen: 'Open now',
+  open: 'Open',
+  delete: 'Delete',
+  // The lesson panel
+  foreign: 'This session is from a link or file. Its steps do not count as your work.',
+  backToOwn: 'Go to my own session',
+  isMine: 'It is mine…',
+  confirmMine:
+    'Did you do this work yourself, for example in another browser? A teacher can see when two learners hand in the same session.',
+  adopt: 'Yes, continue as my own',
+  cancel: 'Cancel',
+  best: (solved: number, steps: number) => `Your best result: ${solved} of ${steps}`,
+  openBest: 'Open it',
+  handsInBest: 'This is your best result. The open session has fewer solved steps.',
+  handsInOwn: 'The open session is from a link or file, so only your own work is handed in.',
+};

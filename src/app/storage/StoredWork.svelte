@@ -1,0 +1,180 @@
+<script lang="ts">
+  /** Lists the stored sessions, to open or delete them, and offers the progress file. */
+  import { onMount } from 'svelte';
+  import { entries } from 'virtual:lessons/list';
+  import { i18n } from '../locales/i18n.svelte.ts';
+  import { lessonOf } from '../session/check.ts';
+  import { isBestKey, isForeignKey } from '../session/session-keys.ts';
+  import {
+    addSessions,
+    database,
+    loadSessions,
+    removeSessions,
+    solvedCount,
+    type StoredSession,
+    type StoredSessions,
+  } from '../session/store.ts';
+  import { continues, hasWork, lastCommand } from '../session/work.ts';
+  import { world } from '../state/world.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { storageMessages } from './messages.ts';
+  import ProgressButtons from './ProgressButtons.svelte';
+  import StorageWarning from './StorageWarning.svelte';
+
+  let { onclose }: { onclose: () => void } = $props();
+
+  let dialog: HTMLDialogElement;
+  let sessions = $state.raw<StoredSessions | undefined>();
+  /** The sessions that were deleted here. They keep their rows, with an Undo button. */
+  let deleted = $state.raw<StoredSessions>(new Map());
+  const words = $derived(storageMessages.current);
+  const rows = $derived(
+    [...new Map([...deleted, ...(sessions ?? [])])]
+      .filter(([key, stored]) =>
+        isBestKey(key) ? !isPartOfAnother(stored) : hasWork(stored.session),
+      )
+      .toSorted(([keyA, a], [keyB, b]) => b.workedAt - a.workedAt || (keyA < keyB ? -1 : 1)),
+  );
+
+  const isPartOfAnother = (best: StoredSession): boolean =>
+    [...(sessions ?? [])].some(
+      ([key, { session }]) =>
+        !isBestKey(key) &&
+        lessonOf(session) === lessonOf(best.session) &&
+        continues(session, best.session),
+    );
+
+  function titleOf({ session }: StoredSession): string {
+    const id = lessonOf(session);
+    if (id === undefined) return words.ownCluster;
+    return entries.find((entry) => entry.id === id)?.title[i18n.lessonLanguage] ?? id;
+  }
+
+  function factsOf(key: string, stored: StoredSession): string {
+    const facts = [
+      isBestKey(key) && words.bestResult,
+      isForeignKey(key) && words.fromLink,
+      solvedCount(stored) > 0 && words.solved(solvedCount(stored)),
+      stored.workedAt > 0 && i18n.current.date(stored.workedAt),
+    ];
+    return facts.filter(Boolean).join(' · ');
+  }
+
+  function open(key: string, { session }: StoredSession): void {
+    dialog.close();
+    if (isBestKey(key)) void world.openLesson(lessonOf(session) ?? '', false, session);
+    else void world.sessions.openStored(key);
+  }
+
+  /** Deletes a session, or restores it. A failure gets a notice, which the dialog would cover. */
+  function toggle(key: string, stored: StoredSession): void {
+    deleted = new Map(deleted).set(key, stored);
+    const changed = sessions?.has(key)
+      ? removeSessions((each) => each === key)
+      : addSessions(new Map([[key, stored]]));
+    changed.catch(() => dialog.close());
+  }
+
+  onMount(() => {
+    const load = (): void => void loadSessions().then((found) => (sessions = found));
+    dialog.showModal();
+    load();
+    return database.watch('sessions', load);
+  });
+</script>
+
+<dialog aria-labelledby="stored-work-title" bind:this={dialog} {onclose}>
+  <header>
+    <h2 id="stored-work-title">{words.title}</h2>
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
+  </header>
+  <p>{words.about}</p>
+  <div class="file"><ProgressButtons look="button strong" onimport={() => dialog.close()} /></div>
+  <StorageWarning />
+  <ul>
+    {#each rows as [key, stored] (key)}
+      {@const isStored = sessions?.has(key)}
+      <li>
+        <div class:deleted={!isStored}>
+          <b>{titleOf(stored)}</b>
+          <small>{factsOf(key, stored)}</small>
+          <code>{lastCommand(stored.session)?.slice(0, 200)}</code>
+        </div>
+        {#if key === world.sessions.keeper.slot?.key}<small>{words.isOpen}</small>
+        {:else}
+          <button class="button" disabled={!isStored} onclick={() => open(key, stored)}>
+            {words.open}
+          </button>
+          {#if !isBestKey(key)}
+            <button class="button" onclick={() => toggle(key, stored)}>
+              {isStored ? words.delete : i18n.current.undo}
+            </button>
+          {/if}
+        {/if}
+      </li>
+    {:else}
+      {#if sessions}<li>{words.none}</li>{/if}
+    {/each}
+  </ul>
+</dialog>
+
+<style>
+  dialog {
+    width: min(620px, calc(100vw - 16px));
+    max-width: none;
+    padding: 14px 20px;
+    border: 1px solid var(--hairline);
+    border-radius: 16px;
+    background: var(--raised);
+    color: var(--ink);
+    box-shadow: 0 24px 80px var(--shade);
+    font-size: 14px;
+  }
+  dialog::backdrop {
+    background: #04101599;
+  }
+  header,
+  li,
+  .file {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  h2 {
+    flex: 1;
+    margin: 0;
+    font-size: 18px;
+  }
+  p {
+    margin: 10px 0;
+  }
+  ul {
+    margin: 14px 0 0;
+    padding: 0;
+  }
+  li {
+    padding: 8px 0;
+    border-top: 1px solid var(--hairline);
+  }
+  li div {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  small,
+  code {
+    color: var(--quiet);
+    font-size: 13px;
+  }
+  code {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .deleted {
+    text-decoration: line-through;
+  }
+</style>

@@ -1,0 +1,75 @@
+/** Exports and imports the progress file, which has everything that the browser stores for a learner. */
+import { isObject } from '../../lib/json.ts';
+import { parseLenientJson } from '../../worker/saved.ts';
+import { progress } from '../learning/progress/progress.svelte.ts';
+import { readFileText } from '../session/files.ts';
+import { slotOfLesson } from '../session/session-slots.ts';
+import { hasWork } from '../session/work.ts';
+import { isGuest } from '../state/page-mode.ts';
+import { world } from '../state/world.svelte.ts';
+import { download } from '../ui/download.ts';
+import { storageMessages } from './messages.ts';
+import { damagedValues, type PartName, parts } from './progress-parts.ts';
+
+const FORMAT = 'kubarium-progress';
+/** About the longest text that a browser can hold. */
+const MAX_BYTES = 500 * 2 ** 20;
+
+const partNames = Object.keys(parts) as PartName[];
+
+export async function exportProgress(): Promise<void> {
+  if (world.isOpen && !world.stall.isStalled) await world.sessions.saveNow();
+  const onError = (): void => world.notify(storageMessages.current.exportIncomplete, 'bad');
+  const fields = partNames.map(async (name) => [name, await parts[name].export(onError)] as const);
+  const file = {
+    ...{ format: FORMAT, version: 1, ...progress.export() },
+    ...Object.fromEntries(await Promise.all(fields)),
+    damaged: damagedValues(),
+  };
+  download('kubarium-progress.json', JSON.stringify(file));
+}
+
+export async function importProgressFile(file: File): Promise<void> {
+  const text = await readFileText(file, MAX_BYTES);
+  if (text !== undefined) await importProgress(text);
+}
+
+/** Merges a progress file into the stores, and names what was left out. Files of earlier releases have no parts. */
+async function importProgress(text: string): Promise<void> {
+  const file = parseProgressFile(text);
+  if (typeof file === 'string') return world.notify(file, 'bad');
+  progress.import(file);
+  const incomplete: PartName[] = [];
+  for (const name of partNames.filter((each) => file[each] !== undefined)) {
+    if (!(await parts[name].import(file[name]).catch(() => false))) incomplete.push(name);
+  }
+  if (file['sessions'] !== undefined && !isGuest()) await showImportedWork();
+  const words = storageMessages.current;
+  if (incomplete.length === 0) world.notify(words.imported, 'good');
+  else world.notify(words.importedPartly(incomplete.map((name) => words.parts[name])), 'bad');
+}
+
+/** Returns the file's fields, or the message that refuses it. */
+function parseProgressFile(text: string): Record<string, unknown> | string {
+  const words = storageMessages.current;
+  const found = parseLenientJson(text);
+  if (!('value' in found))
+    return text.includes(FORMAT) ? words.damagedFile(found.line, found.column) : words.notProgress;
+  const { value } = found;
+  if (!isObject(value) || value['format'] !== FORMAT) return words.notProgress;
+  if (value['version'] === 1 || value['version'] === '1') return value;
+  return typeof value['version'] === 'number' ? words.newerFile : words.notProgress;
+}
+
+/** Replaces an untouched session, as in a new browser, by the imported one. */
+async function showImportedWork(): Promise<void> {
+  await world.opened;
+  const { lessonId, sessions } = world;
+  const open = await world.director?.export(true);
+  if (open === undefined || hasWork(open) || world.onExamInput) return;
+  const key =
+    lessonId === undefined
+      ? (await sessions.keeper.earlier())[0]?.tab
+      : (await slotOfLesson(lessonId)).key;
+  if (key !== undefined && key !== sessions.keeper.slot?.key) await sessions.openStored(key);
+}
