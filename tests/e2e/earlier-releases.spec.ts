@@ -128,6 +128,43 @@ test.describe('stored by 63f09cf5', () => {
     await expectProgress(page);
   });
 
+  test('one file moves everything to another browser, where a restart keeps the result', async ({ page, browser }) => {
+    const exportFrom = async (from: Page) => {
+      const download = from.waitForEvent('download');
+      await from.getByRole('button', { name: 'Export progress' }).click();
+      return JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+    };
+    await restoreStorage(page, JSON.parse(read('63f09cf5/formats/browser-stores.json')));
+    await page.goto('./#exam=kcna&seed=99');
+    await page.getByRole('button', { name: 'Start the exam' }).click();
+    await expect(page.getByRole('timer')).toBeVisible();
+    await page.getByRole('radio').first().check();
+    await page.goto('./#lessons');
+    const file = await exportFrom(page);
+    const { exams, packs, runningExams, history } = file;
+    expect([exams.length, packs.length > 0, runningExams.length]).toEqual([2, true, 1]);
+    await page.close();
+
+    const other = await browser.newPage();
+    const errors = collectErrors(other);
+    await other.goto('./#lessons');
+    await holdClock(other);
+    const importFile = (json: object) =>
+      other.getByLabel('Import progress').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(json)) });
+    await importFile(file);
+    await expect(other.locator('.notice')).toContainText('was added to yours.');
+    await importFile({ ...file, exams: [{ ...exams[0], scores: 1 }] });
+    await expect(other.locator('.notice')).toContainText('except some of its exam results.');
+    const again = await exportFrom(other);
+    expect(again).toMatchObject({ exams, packs, runningExams, history });
+    expect(Object.keys(again.sessions).toSorted()).toEqual(Object.keys(file.sessions).toSorted());
+
+    await catalogueEntry(other, 'finished', 'helm').getByRole('button', { name: 'Start again' }).click();
+    await expect(other.locator('.session-banner')).toContainText('Your best result: 5 of 5');
+    expect(errors).toEqual([]);
+    await other.close();
+  });
+
   test('browser storage restores settings, lessons, a pack, exams and progress', async ({
     page,
   }) => {

@@ -1,4 +1,5 @@
 /** Saving sessions in the browser, and what happens when storage fails. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import {
@@ -70,8 +71,8 @@ test('the page opens even if IndexedDB never responds', async ({ page }) => {
   await expect.poll(() => consoleText(page)).toMatch(/\nstill here\s/);
   await expect(page.locator('.notice')).toContainText('does not allow the page to save');
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export to a file' }).click();
-  expect((await download).suggestedFilename()).toBe('kubarium-session.json');
+  await page.getByRole('button', { name: 'Export progress' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('"text":"echo still here"');
 });
 
 test('the session is restored even if IndexedDB responds slowly', async ({ page }) => {
