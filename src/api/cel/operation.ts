@@ -1,5 +1,6 @@
 /** An expression split at its top-level operator, used to explain why it is false. */
-import { type ASTNode, serialize } from '@marcbachmann/cel-js';
+import type { ASTNode } from '@marcbachmann/cel-js';
+import { serialize } from './serialize.ts';
 
 export interface CelOperation {
   /** `&&`, `==`, `in` and so on. `!_`, `all` and `exists` have one operand. */

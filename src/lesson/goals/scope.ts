@@ -1,5 +1,5 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
-import { serialize } from '@marcbachmann/cel-js';
+import { serialize } from '../../api/cel/serialize.ts';
 import { CelScope } from '../../api/cel/index.ts';
 import { addLessonFunctions, callsIn, type FunctionCall } from './functions/index.ts';
 import type { FunctionContext } from './functions/lesson-function.ts';

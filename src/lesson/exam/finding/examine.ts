@@ -2,7 +2,8 @@
  * Finds the fact that makes an expression false. Inside `exists` it follows the item that meets most
  * of the condition, and inside `all` the first that fails it.
  */
-import { type ASTNode, parse, serialize } from '@marcbachmann/cel-js';
+import { type ASTNode, parse } from '@marcbachmann/cel-js';
+import { serialize } from '../../../api/cel/serialize.ts';
 import { explainCall, findFunction } from '../../goals/functions/index.ts';
 import type { Finding, Relation, Subject } from './finding.ts';
 import {

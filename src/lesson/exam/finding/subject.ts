@@ -1,5 +1,6 @@
 /** Tells from the form of an expression which object, file or field it reads. */
-import { type ASTNode, serialize } from '@marcbachmann/cel-js';
+import type { ASTNode } from '@marcbachmann/cel-js';
+import { serialize } from '../../../api/cel/serialize.ts';
 import { isComparison } from '../../goals/functions/access/index.ts';
 import { kindOfVariable } from '../../goals/resources.ts';
 import type { Subject } from './finding.ts';
