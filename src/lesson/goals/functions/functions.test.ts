@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { encodeCertificate } from '../../../lib/x509/certificate.ts';
+import { derivePublicKey, encodePrivateKey } from '../../../lib/x509/keys.ts';
 import { readYaml } from '../../../lib/yaml/index.ts';
 import { ClusterState } from '../../../trace/cluster-state.ts';
 import { FieldChecker } from '../../check/fields.ts';
@@ -205,6 +207,17 @@ test.each([
 ])('the checker knows the fields of %s', (value) => {
   const expression = `${value}.typo == 1`;
   expect(new FieldChecker({ names: {} }, [expression]).problemOf(expression)).toContain('"typo"');
+});
+
+test("isKeyPair accepts only the certificate's own key", () => {
+  const certificate = encodeCertificate({
+    commonName: 'jane',
+    organizations: [],
+    key: derivePublicKey('own'),
+  });
+  const keys = [encodePrivateKey('own'), encodePrivateKey('other'), ''];
+  const expression = `${JSON.stringify(keys)}.map(k, isKeyPair(${JSON.stringify(certificate)}, k))`;
+  expect(begin().evaluate(expression)).toEqual([true, false, false]);
 });
 
 test("a lesson's name may be that of a function", () => {

@@ -5,6 +5,7 @@ import { shortenImages } from '../image-names.ts';
 import { cleanPath, normalizeCron } from '../meaning.ts';
 import type { LessonFunction } from './lesson-function.ts';
 import type { Json } from '../../../lib/json.ts';
+import { keyPairProblem } from '../../../lib/x509/keys.ts';
 import { readYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { splitDocuments } from '../../../programs/kubectl/manifest/documents.ts';
 
@@ -53,6 +54,11 @@ export const textFunctions: readonly LessonFunction[] = [
     signatures: ['(string): list<dyn>'],
     call: (_, text: string) =>
       yamlDocuments(text).map((document) => toCel(undefined, shortenImages(document))),
+  },
+  {
+    name: 'isKeyPair',
+    signatures: ['(string, string): bool'],
+    call: (_, certificate: string, key: string) => keyPairProblem(certificate, key) === undefined,
   },
   {
     name: 'toBase64',
