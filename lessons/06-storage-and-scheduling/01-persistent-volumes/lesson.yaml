@@ -98,19 +98,28 @@ steps:
     open: shop.yaml
     goals:
       - id: volume-exists
-        cel: 'pv["shop-disk"].spec.capacity["storage"] == "2Gi" && pv["shop-disk"].spec.storageClassName == "manual" && "ReadWriteOnce" in pv["shop-disk"].spec.accessModes && pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.values == ["worker-2"]))'
+        cel: >-
+          quantity(pv["shop-disk"].spec.capacity["storage"]).compareTo(quantity("2Gi")) == 0
+          && pv["shop-disk"].spec.storageClassName == "manual" && pv["shop-disk"].spec.accessModes == ["ReadWriteOnce"]
+          && (cleanPath(pv["shop-disk"].spec.local.path) == "/srv/shop" || cleanPath(pv["shop-disk"].spec.hostPath.path) == "/srv/shop")
+          && nodes.filter(n, pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, selects(t, n)
+          && t.matchFields.all(f, (n.metadata.name in f.values) == (f.operator == "In")))).map(n, n.metadata.name) == ["worker-2"]
       - id: shop-is-bound
         cel: 'pvc["shop"].status.phase == "Bound" && pvc["shop"].spec.volumeName == "shop-disk"'
       - id: page-is-mounted
-        cel: 'containers.exists(c, c.labels["app"] == "shop" && c.files["/usr/share/nginx/html/index.html"].contains("shop") && po[c.pod].spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "shop"))'
+        cel: >-
+          isReady(deploy["shop"]) && runningContainersOf(deploy["shop"]).exists(c, "/usr/share/nginx/html/index.html" in c.files
+          && mountAt(deploy["shop"], "/usr/share/nginx/html", c.name).sources == ["PersistentVolumeClaim/shop"])
+      - id: page-is-served
+        request: {to: deploy/shop, port: 80, body: Welcome to the shop}
     hints:
       - {id: three-objects}
       - {id: mount-in-two-places}
       - {id: start-again}
       - id: claim-does-not-match
-        when: 'pvc["shop"].status.phase == "Pending" && "shop-disk" in pv && (persistentvolumeclaims.exists(c, !has(c.spec.storageClassName)) || pvc["shop"].spec.storageClassName != pv["shop-disk"].spec.storageClassName || pvc["shop"].spec.accessModes.exists(m, !(m in pv["shop-disk"].spec.accessModes)))'
+        when: 'pvc["shop"].status.phase == "Pending" && "shop-disk" in pv && (persistentvolumeclaims.exists(c, c.metadata.name == "shop" && !has(c.spec.storageClassName)) || pvc["shop"].spec.storageClassName != pv["shop-disk"].spec.storageClassName || pvc["shop"].spec.accessModes.exists(m, !(m in pv["shop-disk"].spec.accessModes)))'
       - id: wrong-node
-        when: 'pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, "worker-1" in e.values))'
+        when: 'pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.operator == "In" && "worker-1" in e.values))'
       - {id: volume-released, when: 'pv["shop-disk"].status.phase == "Released"'}
     wait: 30s
 solutions:

@@ -95,7 +95,9 @@ steps:
       - id: only-default
         cel: 'storageclasses.filter(c, c.metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class" && c.metadata.annotations[k] == "true")).map(c, c.metadata.name) == ["keep"]'
       - id: db-is-safe
-        cel: 'deploy["db"].status.readyReplicas == 1 && pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Retain"'
+        cel: >-
+          isReady(deploy["db"]) && mountAt(deploy["db"], "/data").sources == ["PersistentVolumeClaim/db"]
+          && pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Retain"
     hints:
       - {id: copy-the-class}
       - {id: replace-the-class}

@@ -81,15 +81,20 @@ steps:
     open: redis.yaml
     goals:
       - id: stateful-set-runs
-        cel: 'sts["redis"].spec.replicas == 2 && sts["redis"].status.readyReplicas == 2 && !("redis" in deploy)'
+        cel: >-
+          isReady(sts["redis"], 2) && !("redis" in deploy) && podSpecOf(sts["redis"]).containers.exists(c, c.image.matches("(^|/)redis(:|$)")
+          && (c.command + c.args == [] || (c.command + c.args).exists(a, a.matches("redis-server|^--|[.]conf$"))))
       - id: own-storage
         cel: >-
-          ["redis-0", "redis-1"].all(n, pvc["data-" + n].status.phase == "Bound" && pvc["data-" + n].spec.resources.requests["storage"] == "1Gi"
-          && po[n].spec.containers[0].volumeMounts.exists(m, m.name == "data" && m.mountPath in ["/data", "/data/"]))
+          ["redis-0", "redis-1"].all(n, pvc["data-" + n].status.phase == "Bound" && pvc["data-" + n].spec.storageClassName == "local-path"
+          && quantity(pvc["data-" + n].spec.resources.requests["storage"]).compareTo(quantity("1Gi")) == 0
+          && po[n].spec.containers.exists(c, c.image.matches("(^|/)redis(:|$)")
+          && mountAt(po[n], "/data", c.name).sources == ["PersistentVolumeClaim/data-" + n] && !mountAt(po[n], "/data", c.name).readOnly))
       - id: own-names
         cel: >-
           svc["store"].spec.clusterIP == "None" && endpointslices.exists(s, s.metadata.labels["kubernetes.io/service-name"] == "store"
-          && ["redis-0", "redis-1"].all(n, s.endpoints.exists(e, e.hostname == n)))
+          && ["redis-0", "redis-1"].all(n, s.endpoints.exists(e, e.hostname == n))
+          && (size(svc["store"].spec.ports) == 0 || s.ports.exists(p, p.port == 6379 && p.protocol == "TCP")))
     hints:
       - {id: four-changes}
       - {id: fields-are-fixed}

@@ -101,10 +101,12 @@ steps:
       - id: requests-are-enough
         cel: 'reports.spec.template.spec.containers.exists(c, !quantity("cpu" in c.resources.requests ? c.resources.requests["cpu"] : c.resources.limits["cpu"]).isLessThan(quantity("100m")) && !quantity("memory" in c.resources.requests ? c.resources.requests["memory"] : c.resources.limits["memory"]).isLessThan(quantity("200Mi")))'
       - id: all-keep-running
-        cel: 'reports.status.readyReplicas == 3 && reports.status.updatedReplicas == 3'
+        cel: >-
+          isReady(reports, 3) && podSpecOf(reports).containers.exists(c, c.image.matches("^polinux/stress(:|$)")
+          && commandOf(reports, c.name) == ["stress", "--vm", "1", "--vm-bytes", "190M", "--vm-hang", "0"])
         holdFor: 5s
       - id: quota-unchanged
-        cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard == {"requests.cpu": "600m", "requests.memory": "768Mi", "limits.memory": "768Mi"})'
+        cel: 'changes(start.allResourcequotas.byName("finance", "finance")) == []'
     hints:
       - {id: read-the-quota}
       - {id: where-resources-go}
@@ -114,7 +116,7 @@ steps:
         when: 'reports.status.conditions.exists(c, c.message.contains("exceeded quota")) && reports.spec.template.spec.containers.exists(c, quantity(c.resources.limits["memory"]).isGreaterThan(quantity("256Mi")) || quantity(c.resources.requests["cpu"]).isGreaterThan(quantity("200m")))'
       - {id: quota-removed, when: 'allResourcequotas.all(q, q.metadata.namespace != "finance")'}
       - id: out-of-memory
-        when: 'allPods.exists(p, p.metadata.namespace == "finance" && p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))'
+        when: 'podsOf(reports).exists(p, p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))'
     wait: 20s
 solutions:
   as-written:

@@ -117,20 +117,23 @@ steps:
     open: payments.yaml
     goals:
       - id: node-is-reserved
-        cel: 'no["worker-1"].metadata.labels["team"] == "payments" && no["worker-1"].spec.taints.exists(t, t.key == "team" && t.value == "payments" && t.effect == "NoSchedule")'
+        cel: >-
+          nodes.filter(n, selects({"team": "payments"}, n)).map(n, n.metadata.name) == ["worker-1"]
+          && no["worker-1"].spec.taints.exists(t, t.key == "team" && t.value == "payments" && t.effect == "NoSchedule")
       - id: only-that-node
         cel: >-
-          pods.exists(p, p.metadata.labels["app"] == "payments" && (p.spec.nodeSelector["team"] == "payments"
-          || p.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.key == "team" && e.operator == "In" && "payments" in e.values))))
+          podSpecOf(deploy["payments"]).nodeSelector["team"] == "payments"
+          || podSpecOf(deploy["payments"]).affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms
+          .all(t, t.matchExpressions.exists(e, e.key == "team" && e.operator == "In" && e.values == ["payments"]))
       - id: payments-run
         cel: >-
-          deploy["payments"].status.readyReplicas == 2 && pods.all(p, p.metadata.labels["app"] != "payments"
-          || p.spec.nodeName == "worker-1" && p.spec.priorityClassName == "high" && p.spec.tolerations.exists(t, t.key in ["team", ""] && t.effect in ["NoSchedule", ""] && (t.operator == "Exists" || t.value == "payments")))
+          isReady(deploy["payments"], 2) && podsOf(deploy["payments"]).all(p, p.spec.nodeName == "worker-1"
+          && p.spec.priorityClassName == "high" && tolerates(p, "team=payments:NoSchedule"))
     hints:
       - {id: node-commands}
       - {id: three-fields}
       - id: no-toleration
-        when: 'deploy["payments"].spec.template.spec.tolerations.all(t, t.operator != "Exists" && t.value != "payments")'
+        when: '!tolerates(deploy["payments"], "team=payments:NoSchedule")'
       - id: only-tolerates
         when: 'deployments.exists(d, d.metadata.name == "payments" && size(d.spec.template.spec.tolerations) > 0 && size(d.spec.template.spec.nodeSelector) == 0 && !has(d.spec.template.spec.affinity))'
     wait: 20s

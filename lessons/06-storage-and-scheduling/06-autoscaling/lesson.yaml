@@ -98,16 +98,21 @@ steps:
     open: shop.yaml
     goals:
       - id: autoscaler-is-right
-        cel: 'hpa["shop"].spec.scaleTargetRef.name == "shop" && hpa["shop"].spec.minReplicas == 2 && hpa["shop"].spec.maxReplicas == 6 && hpa["shop"].spec.metrics.exists(m, m.resource.name == "cpu" && m.resource.target.averageUtilization == 70) && hpa["shop"].spec.behavior.scaleDown.stabilizationWindowSeconds == 120'
+        cel: 'hpa["shop"].spec.scaleTargetRef.name == "shop" && hpa["shop"].spec.minReplicas == 2 && hpa["shop"].spec.maxReplicas == 6 && size(hpa["shop"].spec.metrics) == 1 && hpa["shop"].spec.metrics.exists(m, m.resource.name == "cpu" && m.resource.target.averageUtilization == 70) && hpa["shop"].spec.behavior.scaleDown.stabilizationWindowSeconds == 120'
       - id: it-can-measure
-        cel: 'deploy["shop"].spec.template.spec.containers[0].resources.requests["cpu"] == "100m" && hpa["shop"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")'
+        cel: >-
+          isReady(deploy["shop"]) && podsOf(deploy["shop"]).all(p, quantity(containerOf(p).resources.requests["cpu"]).compareTo(quantity("100m")) == 0)
+          && hpa["shop"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")
       - id: no-fixed-replicas
-        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && !has(d.spec.replicas))'
+        cel: >-
+          fromYaml(files["shop.yaml"]).filter(d, d.kind == "Deployment" && d.metadata.name == "shop").map(d, has(d.spec.replicas)) == [false]
+          && !deploy["shop"].metadata.annotations.exists(k, k.endsWith("/last-applied-configuration")
+          && fromYaml(deploy["shop"].metadata.annotations[k]).exists(d, has(d.spec.replicas)))
     hints:
       - {id: copy-the-autoscaler}
       - {id: change-the-deployment}
       - id: no-request
-        when: '"shop" in hpa && !("cpu" in deploy["shop"].spec.template.spec.containers[0].resources.requests)'
+        when: '"shop" in hpa && podSpecOf(deploy["shop"]).containers.exists(c, !("cpu" in c.resources.requests || "cpu" in c.resources.limits))'
       - id: wrong-target
         when: 'hpa["shop"].spec.scaleTargetRef.name != "shop"'
     wait: 65s

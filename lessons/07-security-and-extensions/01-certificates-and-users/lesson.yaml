@@ -81,15 +81,20 @@ steps:
       - {id: for-one-week, cel: 'csr["omar"].spec.expirationSeconds == 604800 && csr["omar"].status.certificate != ""'}
       - id: omar-context
         cel: >-
-          csr["omar"].status.certificate != ""
-          && fromBase64(csr["omar"].status.certificate) == ("client-certificate" in omarUser ? (omarUser["client-certificate"].endsWith("omar.crt") ? files["omar.crt"] : "") : fromBase64(omarUser["client-certificate-data"]))
-          && ("client-key" in omarUser ? omarUser["client-key"].endsWith("omar.key") : fromBase64(omarUser["client-key-data"]) == files["omar.key"])
+          isKeyPair(files["omar.crt"], files["omar.key"]) && lines(files["omar.crt"]) == lines(fromBase64(csr["omar"].status.certificate))
+          && ("client-certificate" in omarUser ? cleanPath(omarUser["client-certificate"]).matches("^(/home/[^/]+|[.][.])/omar[.]crt$")
+          : lines(fromBase64(omarUser["client-certificate-data"])) == lines(files["omar.crt"]))
+          && ("client-key" in omarUser ? cleanPath(omarUser["client-key"]).matches("^(/home/[^/]+|[.][.])/omar[.]key$")
+          : isKeyPair(files["omar.crt"], fromBase64(omarUser["client-key-data"])))
+          && !("jane.key" in files && isKeyPair(files["omar.crt"], files["jane.key"]))
     hints:
       - {id: the-five-parts}
       - {id: the-commands}
       - {id: wrong-subject, when: 'omarRequest != "" && !(omarRequest.contains("\nCN=omar\n") && omarRequest.contains("\nO=support\n"))'}
       - {id: wrong-lifetime, when: 'csr["omar"].spec.expirationSeconds != 604800'}
       - {id: still-named-jane, when: 'janeRequest.contains("\nCN=omar\n") && !("omar" in csr)'}
+      - id: other-key
+        when: 'files["omar.crt"].contains("END CERTIFICATE") && !isKeyPair(files["omar.crt"], files["omar.key"])'
     wait: 5s
 solutions:
   as-written:
@@ -164,6 +169,16 @@ rejects:
         - 'sed "s|REQUEST|$(base64 -w0 omar.csr)|" csr.yaml | kubectl apply -f -'
       fails: [omar-requested, for-one-week, omar-context]
       hint: still-named-jane
+  other-key:
+    your-turn:
+      run:
+        - 'openssl genrsa -out omar.key 2048 && openssl req -new -key jane.key -out omar.csr -subj /CN=omar/O=support'
+        - 'sed "s/jane/omar/; s/86400/604800/; s|REQUEST|$(base64 -w0 omar.csr)|" csr.yaml | kubectl apply -f - && kubectl certificate approve omar'
+        - {wait: 1s}
+        - 'kubectl get csr omar -o jsonpath="{.status.certificate}" | base64 -d > omar.crt'
+        - 'kubectl config set-credentials omar --client-key=omar.key --client-certificate=omar.crt && kubectl config set-context omar --cluster=kubernetes --user=omar'
+      fails: [omar-context]
+      hint: other-key
 waive:
   G4 read-your-certificate/drop: The command only shows where the answer comes from.
   G4 read-your-certificate/drop-2: The command only shows where the answer comes from.

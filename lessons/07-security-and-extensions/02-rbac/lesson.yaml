@@ -11,6 +11,8 @@ world: {name: three-nodes, seed: 1}
 setup:
   run: ['kubectl create secret generic db --from-literal=password=blue-whale-42']
   until: 'size(secrets) == 1'
+names:
+  monitor: 'allDeployments.byName("shop", "monitor")'
 steps:
   - id: grant-access
     diagram: {show: api-request}
@@ -78,12 +80,13 @@ steps:
       - {id: reads-logs, cel: '["pods", "pods/log"].all(r, can("system:serviceaccount:shop:monitor", "get", r, "shop"))'}
       - id: least-privilege
         cel: >-
-          !can("system:serviceaccount:shop:monitor", "list", "deployments", "default")
-          && !can("system:serviceaccount:shop:monitor", "get", "pods", "default")
-          && ["secrets", "configmaps", "services"].all(r, ["get", "list"].all(v, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
-          && ["create", "update", "patch", "delete"].all(v, ["pods", "deployments"].all(r, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
+          extraPermissions("system:serviceaccount:shop:monitor", ["get,list,watch deployments,deployments/status,deployments/scale,pods,pods/status,pods/log in shop"]) == []
+          && gainedPermissionsExcept(["system:serviceaccount:shop:monitor"]) == []
       - id: monitor-runs
-        cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "monitor" && p.spec.serviceAccountName == "monitor" && p.status.phase == "Running")'
+        cel: >-
+          isReady(monitor) && allServiceaccounts.byName("shop", "monitor") != null && podsOf(monitor).all(p, p.spec.serviceAccountName == "monitor"
+          && p.spec.containers.exists(c, c.image.startsWith("alpine/kubectl:") && commandOf(p, c.name).exists(a, a.contains("kubectl"))
+          && mountAt(p, "/var/run/secrets/kubernetes.io/serviceaccount/token", c.name).name != ""))
     hints:
       - {id: three-objects}
       - {id: generate-them}
@@ -93,7 +96,10 @@ steps:
         when: >-
           ["monitor", "system:serviceaccount:default:monitor"].exists(u, can(u, "list", "deployments", "shop"))
           && !can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")
-      - {id: too-much, when: 'can("system:serviceaccount:shop:monitor", "get", "configmaps", "shop")'}
+      - id: too-much
+        when: >-
+          can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")
+          && extraPermissions("system:serviceaccount:shop:monitor", ["get,list,watch deployments,deployments/status,deployments/scale,pods,pods/status,pods/log in shop"]) != []
     wait: 15s
 solutions:
   with-manifests:
@@ -157,12 +163,19 @@ rejects:
   wrong-subject:
     your-turn:
       run: ['kubectl -n shop create rolebinding monitor --clusterrole=view --serviceaccount=default:monitor']
-      fails: [lists-deployments, reads-logs, monitor-runs]
+      fails: [lists-deployments, reads-logs, least-privilege, monitor-runs]
       hint: wrong-subject
   bound-to-view:
     your-turn:
       run: ['kubectl -n shop create rolebinding monitor --clusterrole=view --serviceaccount=shop:monitor']
       fails: [least-privilege, monitor-runs]
+      hint: too-much
+  reads-other-kinds:
+    your-turn:
+      run:
+        - {write: mine.yaml, from: solutions/monitor.yaml}
+        - 'sed "s/deployments]/deployments, statefulsets]/; s/log]/log, events]/" mine.yaml | kubectl apply -f -'
+      fails: [least-privilege]
       hint: too-much
 waive:
   G4 grant-access/drop-3: The command only shows where the answer comes from.

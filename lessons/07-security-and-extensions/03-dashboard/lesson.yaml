@@ -68,10 +68,9 @@ steps:
       - {id: may-scale, cel: 'can("system:serviceaccount:shop:support", "list", "deployments", "shop") && ["get", "update"].all(v, can("system:serviceaccount:shop:support", v, "deployments/scale:cart", "shop"))'}
       - id: nothing-more
         cel: >-
-          ["create", "update", "patch", "delete"].all(v, ["pods", "deployments:cart"].all(r, !can("system:serviceaccount:shop:support", v, r, "shop")))
-          && ["get", "list"].all(v, !can("system:serviceaccount:shop:support", v, "secrets", "shop"))
-          && !can("system:serviceaccount:shop:support", "list", "deployments", "default")
-          && !can("system:serviceaccount:shop:support", "update", "deployments/scale", "default")
+          extraPermissions("system:serviceaccount:shop:support", ["get,list,watch * in shop", "* deployments/scale in shop"]) == []
+          && forbiddenPermissions("system:serviceaccount:shop:support", ["get,list,watch secrets", "get pods/exec,pods/attach"]) == []
+          && gainedPermissionsExcept(["system:serviceaccount:shop:support"]) == []
       - id: scaled-by-support
         cel: >-
           allDeployments.exists(d, d.metadata.namespace == "shop" && d.metadata.name == "cart" && d.spec.replicas == 3)

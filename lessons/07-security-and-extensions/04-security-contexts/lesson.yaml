@@ -70,16 +70,21 @@ steps:
     open: web.yaml
     goals:
       - id: web-runs
-        cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.27") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
+        cel: 'isReady(web) && podSpecOf(web).containers.exists(c, c.image == "nginxinc/nginx-unprivileged:1.27")'
         holdFor: 3s
-      - {id: web-read-only, cel: 'web.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem'}
+      - id: web-read-only
+        cel: 'podSpecOf(web).containers.all(c, securityContextOf(web, c.name).readOnlyRootFilesystem)'
       - {id: still-restricted, always: 'enforced'}
+      - id: site-answers
+        request: {to: deploy/web, namespace: shop, port: 8080}
     hints:
       - {id: read-the-warning}
       - {id: the-fields}
-      - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.27" && allPods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}
-      - {id: cannot-write, when: 'size(web.spec.template.spec.volumes) == 0 && allPods.exists(p, p.metadata.namespace == "shop" && p.status.containerStatuses.exists(c, c.restartCount > 0))'}
+      - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.27" && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}
+      - {id: cannot-write, when: 'size(web.spec.template.spec.volumes) == 0 && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0))'}
       - {id: label-removed, when: '!("pod-security.kubernetes.io/enforce" in ns["shop"].metadata.labels) || ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] != "restricted"'}
+      - id: command-replaced
+        when: 'podSpecOf(web).containers.all(c, size(c.command) > 0 && !commandOf(web, c.name).exists(a, a.contains("nginx")))'
     wait: 20s
 solutions:
   in-the-container:
@@ -121,3 +126,10 @@ rejects:
       run: ['kubectl label namespace shop pod-security.kubernetes.io/enforce-']
       fails: [web-runs, web-read-only, still-restricted]
       hint: label-removed
+  only-sleeps:
+    your-turn:
+      run:
+        - {write: mine.yaml, from: solutions/web.yaml}
+        - 'sed "s/volumeMounts:/command: [sleep, infinity]/; /name: tmp/d; /volumes:/d" mine.yaml | kubectl apply -f -'
+      fails: [site-answers]
+      hint: command-replaced

@@ -72,16 +72,27 @@ steps:
     diagram: *requests
     goals:
       - id: dana-may-create
-        cel: 'can("dana", "create", "pods", "finance") && !can("dana", "create", "pods", "default") && !can("dana", "get", "secrets", "finance")'
+        cel: >-
+          allRolebindings.exists(b, b.metadata.namespace == "finance" && b.roleRef.kind == "Role" && b.roleRef.name == "developer"
+          && b.subjects.exists(s, s.kind == "User" && s.name == "dana"))
+          && missingPermissions("dana", ["get,list,create,patch,delete pods in finance"]) == []
+          && extraPermissions("dana", ["get,list,create,patch,delete pods in finance"]) == []
       - id: report-runs
-        cel: 'report.status.phase == "Running" && report.spec.containers[0].resources.requests["memory"] == "128Mi"'
+        cel: >-
+          isReady(report) && containerOf(report).image == "nginx:1.27"
+          && quantity(containerOf(report).resources.requests["memory"]).compareTo(quantity("128Mi")) == 0
+          && writes.exists(w, w.user == "dana" && w.verb == "create" && w.kind == "Pod" && w.namespace == "finance" && w.name == "report")
       - id: quota-unchanged
-        cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'
+        cel: 'changes(start.allResourcequotas.byName("finance", "memory")) == []'
     hints:
       - {id: one-at-a-time}
       - {id: three-stages}
-      - {id: too-much-access, when: 'can("dana", "create", "pods", "default") || can("dana", "get", "secrets", "finance")'}
-      - {id: quota-changed, when: '!allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'}
+      - id: too-much-access
+        when: 'extraPermissions("dana", ["get,list,create,patch,delete pods in finance"]) != []'
+      - id: quota-changed
+        when: 'changes(start.allResourcequotas.byName("finance", "memory")) != []'
+      - id: sent-as-admin
+        when: 'report != null && !writes.exists(w, w.user == "dana" && w.verb == "create" && w.name == "report")'
     wait: 20s
 solutions:
   as-dana:
@@ -104,8 +115,9 @@ solutions:
     read-a-refusal: *third
     fix-an-invalid-pod: *fourth
     your-turn:
-      - "sed -i 's/Web/report/; s/128Gi/128Mi/' report.yaml; kubectl apply -f report.yaml"
+      - "sed -i 's/Web/report/; s/128Gi/128Mi/' report.yaml"
       - 'kubectl create rolebinding developers -n finance --role=developer --user=dana'
+      - 'kubectl apply -f report.yaml --as=dana'
 rejects:
   client-only:
     try-without-storing:
@@ -127,3 +139,10 @@ rejects:
       run: ['kubectl delete quota memory -n finance']
       fails: [dana-may-create, report-runs, quota-unchanged]
       hint: quota-changed
+  sent-as-admin:
+    your-turn:
+      run:
+        - 'kubectl create rolebinding dana -n finance --role=developer --user=dana'
+        - 'sed "s/Web/web/; s/128Gi/128Mi/" report.yaml | kubectl create -f -'
+      fails: [report-runs]
+      hint: sent-as-admin
