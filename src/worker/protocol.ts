@@ -229,4 +229,6 @@ export interface CountedSession {
   readonly reached?: readonly string[] | undefined;
   /** The lesson's edition. */
   readonly edition?: number | undefined;
+  /** The release that counted the steps. The page sets it when it stores them. */
+  readonly release?: string | undefined;
 }

@@ -2,6 +2,7 @@
  * Stores this tab's session, so that a reload finds it. A new tab continues the newest session. If
  * two tabs change one session, the lock decides which keeps the key; without locks, the first write.
  */
+import { currentRelease } from '../../lib/release.ts';
 import type { Breakpoint, CountedSession, Pace, UpdateMessage } from '../../worker/protocol.ts';
 import { storageKey } from '../state/page-mode.ts';
 import { parseJson } from '../storage/stored-value.ts';
@@ -124,6 +125,7 @@ export class SessionKeeper {
       session,
       reached,
       edition,
+      release: keepsCount ? stored.release : currentRelease,
       savedAt,
       workedAt: isSame ? stored.workedAt : changedAt,
     };

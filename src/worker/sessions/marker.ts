@@ -21,7 +21,7 @@ import {
 } from '../../session/session-file.ts';
 import { worldByName } from '../../world/index.ts';
 import { judgeSession } from './judge-session.ts';
-import { replayResult } from './verify-result.ts';
+import { replayResult, verifySolvedSteps } from './verify-result.ts';
 
 export interface HandedInFile {
   /** The id of the lesson, or with `isExam` that of the exam. */

@@ -1,4 +1,5 @@
 /** Each lesson's best result: the learner's own session that solved the most steps. */
+import { currentRelease } from '../../../lib/release.ts';
 import { editionOf } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
@@ -22,6 +23,8 @@ export interface BestResult {
   readonly reached: readonly string[];
   /** The lesson's edition when they were solved. */
   readonly edition: number;
+  /** The release that counted them. */
+  readonly release?: string | undefined;
   /** When its work last changed, in real ms since 1970. */
   readonly savedAt: number;
 }
@@ -52,10 +55,10 @@ async function findResults(load: () => Promise<[string, StoredSession][]>): Prom
     await replay;
   }
   return (uncounted.length > 0 ? await load() : found).flatMap(([key, stored]) => {
-    const { session, reached, edition = 1, workedAt: savedAt } = stored;
+    const { session, reached, edition = 1, release, workedAt: savedAt } = stored;
     const lesson = lessonOfKey(key);
     const isResult = lesson && reached && isBestKey(key) && !isRefusal(checkSession(session));
-    return isResult ? [{ lesson, session, reached, edition, savedAt }] : [];
+    return isResult ? [{ lesson, session, reached, edition, release, savedAt }] : [];
   });
 }
 
@@ -63,5 +66,5 @@ async function countSteps(key: string, stored: StoredSession): Promise<void> {
   const { lesson } = (await fetchLesson(lessonOfKey(key) ?? '')) ?? {};
   if (lesson === undefined) return;
   const reached = await runTask('solvedSteps', [stored.session, lesson], REPLAY_TIMEOUT_MS);
-  await saveCount(key, { ...stored, reached, edition: editionOf(lesson) });
+  await saveCount(key, { ...stored, reached, edition: editionOf(lesson), release: currentRelease });
 }

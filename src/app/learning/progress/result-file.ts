@@ -49,7 +49,7 @@ export async function createResult(
 ): Promise<SavedResult | undefined> {
   const module = work?.session.lesson && (await fetchLesson(work.session.lesson.id));
   if (work === undefined || module === undefined) return undefined;
-  const { session, reached = [], edition } = work;
+  const { session, reached = [], edition, release } = work;
   const { lesson } = module;
   // Other branches are private, so they are left out.
   const { branches: _branches, at: _at, record, ...history } = session;
@@ -63,6 +63,7 @@ export async function createResult(
       reached,
       ...resultVersions(session, lesson),
       ...(edition !== undefined && { edition }),
+      ...(release !== undefined && { release }),
     },
   } satisfies ResultFile;
   const fileName = `${[lesson.id, ...fileNameParts(name)].join('-')}.json`;
