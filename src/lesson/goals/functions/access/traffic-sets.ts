@@ -154,7 +154,7 @@ export class TrafficComparison {
     const selector = requirementsOf(allowance.peer.podSelector);
     const examples = loosestMatches(
       selector,
-      this.listed.flatMap(({ pods }) => pods?.labels ?? []),
+      this.listed.flatMap(({ pods }) => (pods ? [pods.labels] : [])),
     );
     const open = this.widestPortsOf(allowance);
     return this.namespacesOf(allowance.peer).flatMap((namespace) =>
