@@ -79,7 +79,7 @@
     {:else if lesson.words && lesson.module}
       <HandoutPage
         lesson={lesson.words}
-        ids={lesson.module.lesson.steps.map((step) => step.id)}
+        lessonSteps={lesson.module.lesson.steps}
         played={handoutPlayer.steps}
         isDemo={lesson.module.lesson.kind === 'demo'}
         isSandbox={lesson.isSandbox}

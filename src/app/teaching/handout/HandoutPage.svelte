@@ -2,7 +2,13 @@
   /**
    * The handout's content: tasks and questions, then the solution and the final cluster on a new page.
    */
-  import type { Block, LearnerAction, LessonWords, StepWords } from '../../../worker/protocol.ts';
+  import type {
+    Block,
+    LearnerAction,
+    Lesson,
+    LessonWords,
+    StepWords,
+  } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { shownOptions } from '../shown-options.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
@@ -11,7 +17,7 @@
 
   let {
     lesson,
-    ids,
+    lessonSteps,
     played,
     picture,
     isDemo,
@@ -19,7 +25,7 @@
     hasSolution,
   }: {
     lesson: LessonWords;
-    ids: readonly string[];
+    lessonSteps: Lesson['steps'];
     played: readonly PlayedStep[];
     /** The final cluster view as SVG. Empty while the lesson is being played. */
     picture: string;
@@ -30,9 +36,9 @@
 
   const LETTERS = 'ABCDEFGH';
   const steps = $derived(
-    ids.flatMap((id, index) => {
+    lessonSteps.flatMap(({ id, goals }, index) => {
       const said = lesson.steps[id];
-      return said === undefined ? [] : [{ id, said, done: played[index] }];
+      return said === undefined ? [] : [{ id, goals, said, done: played[index] }];
     }),
   );
   const optionsOf = ({ predict }: StepWords) => shownOptions(predict);
@@ -82,7 +88,7 @@
     </header>
     <p class="about">{lesson.about}</p>
     <ol class="steps">
-      {#each steps as { id, said, done } (id)}
+      {#each steps as { id, goals, said, done } (id)}
         <li>
           {@render blocks(said.task, done?.names ?? {})}
           {#if said.predict}
@@ -107,7 +113,8 @@
           {/each}
           {#if !isDemo}
             <ul class="goals">
-              {#each Object.entries(said.goals) as [goal, spans] (goal)}
+              {#each goals as goal (goal.id)}
+                {@const spans = said.goals[goal.id] ?? []}
                 <li><i></i><HandoutText {spans} names={done?.names ?? {}} /></li>
               {/each}
             </ul>
