@@ -38,12 +38,12 @@ text:
 goals:
   - id: dockerfile
     points: 2
-    cel: >-
-      machines["control-plane"].files["/opt/src/__app__/Dockerfile"].matches("OUTPUT_FORMAT[= ]+.?__format__") &&
-      machines["control-plane"].files["/opt/src/__app__/Dockerfile"].matches("(?im)^ *USER ") &&
-      machines["control-plane"].files["/opt/src/__app__/Dockerfile"].contains("__uid__")
-    en: The Dockerfile sets `OUTPUT_FORMAT` to `__format__`, and the user to `__uid__`
-    zh: Dockerfile 把 `OUTPUT_FORMAT` 设为 `__format__`，把用户设为 `__uid__`
+    run: |
+      ssh control-plane podman build -q -t kubarium-check -f /opt/src/__app__/Dockerfile /opt/src/__app__ >/dev/null &&
+      ssh control-plane 'podman run --rm --entrypoint sh kubarium-check -c "printenv OUTPUT_FORMAT; id -u"'
+    prints: (^|\n)__format__\s+__uid__$
+    en: The Dockerfile builds an image with `OUTPUT_FORMAT` set to `__format__`, and the user `__uid__`
+    zh: 用该 Dockerfile 构建的镜像中，`OUTPUT_FORMAT` 为 `__format__`，用户为 `__uid__`
   - id: image
     points: 3
     run: ssh control-plane podman run --rm --pull=never registry.example.com/tools/__app__:__tag__
@@ -53,7 +53,7 @@ goals:
   - id: archive
     points: 2
     run: ssh control-plane 'podman load -q -i /opt/answers/__app__.tar && podman run --rm --pull=never registry.example.com/tools/__app__:__tag__'
-    prints: 'registry.example.com/tools/__app__:__tag__[\s\S]*Writing __format__ as user __uid__$'
+    prints: '[\s,]registry\.example\.com/tools/__app__:__tag__[\s,][\s\S]*Writing __format__ as user __uid__$'
     en: '`/opt/answers/__app__.tar` contains that image, with its name'
     zh: '`/opt/answers/__app__.tar` 包含该镜像及其名称'
 explanation:
@@ -70,7 +70,7 @@ solutions:
     - podman run --rm registry.example.com/tools/__app__:__tag__
     - podman save -o /opt/answers/__app__.tar registry.example.com/tools/__app__:__tag__
   tag-later:
-    - printf 'ENV OUTPUT_FORMAT="__format__"\nUSER __uid__:__uid__\n' >> /opt/src/__app__/Dockerfile
+    - printf 'ARG FORMAT=__format__\nENV OUTPUT_FORMAT="$FORMAT"\nUSER __uid__:__uid__\n' >> /opt/src/__app__/Dockerfile
     - podman build -t draft /opt/src/__app__
     - podman tag draft registry.example.com/tools/__app__:__tag__
     - podman save --format oci-archive registry.example.com/tools/__app__:__tag__ > /opt/answers/__app__.tar

@@ -39,13 +39,19 @@ text:
     - 两个 Deployment 合计必须有 __split.total__ 个就绪的 Pod。
     - 该 Service 必须把约 __split.percent__% 的连接发往金丝雀版本，其余发往 `__app__-stable`。
 goals:
+  - id: canary-answers
+    points: 0
+    request: { to: deploy/__app__-canary, namespace: __ns__, port: 80 }
+    en: The canary answers on port `80`
+    zh: 金丝雀版本的 `80` 端口有响应
   - id: canary
     points: 2
+    needs: [canary-answers]
     assert:
       kind: Deployment
       metadata: { name: __app__-canary, namespace: __ns__ }
       spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
-      status: { replicas: __split.canary__, readyReplicas: __split.canary__ }
+      status: { replicas: __split.canary__, updatedReplicas: __split.canary__, readyReplicas: __split.canary__ }
     en: '`__app__-canary` runs `nginx:1.28` in __split.canary__ of the __split.total__ Pods'
     zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.28` 的就绪 Pod'
   - id: stable
@@ -54,18 +60,26 @@ goals:
       kind: Deployment
       metadata: { name: __app__-stable, namespace: __ns__ }
       spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
-      status: { replicas: __split.stable__, readyReplicas: __split.stable__ }
+      status: { replicas: __split.stable__, updatedReplicas: __split.stable__, readyReplicas: __split.stable__ }
     en: '`__app__-stable` runs `nginx:1.27` in __split.stable__ of the __split.total__ Pods'
     zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.27` 的就绪 Pod'
+  - id: service-answers
+    points: 0
+    request: { to: svc/__app__, namespace: __ns__, port: 80, from: machine/control-plane }
+    en: The Service still answers on port `80`
+    zh: Service 的 `80` 端口仍有响应
   - id: share
     points: 3
+    needs: [service-answers]
     cel: >-
-      size(allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && s.ports[0].port == 80)[0]
-      .endpoints.filter(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-canary-"))) == __split.canary__ &&
-      size(allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && s.ports[0].port == 80)[0]
-      .endpoints.filter(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-stable-"))) == __split.stable__
-    en: Of the Service's endpoints, the canary has __split.canary__ and the stable version has __split.stable__
-    zh: Service 的端点中，金丝雀版本有 __split.canary__ 个，稳定版本有 __split.stable__ 个
+      isReady(allDeployments.byName("__ns__", "__app__-canary"), __split.canary__) &&
+      isReady(allDeployments.byName("__ns__", "__app__-stable"), __split.stable__) &&
+      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name in ["__app__-canary", "__app__-stable"]).all(d,
+      selects(allServices.byName("__ns__", "__app__").spec.selector, d.spec.template) &&
+      allServices.byName("__ns__", "__app__").spec.ports.exists(p, portOf(d, p.targetPort) == 80)) &&
+      size(podsSelectedBy(allServices.byName("__ns__", "__app__"))) == __split.total__
+    en: The Service selects both Pod templates. Of its endpoints, the canary has __split.canary__, the stable version has __split.stable__, and there are no others
+    zh: Service 与两个 Pod 模板都匹配；它的端点中，金丝雀版本有 __split.canary__ 个，稳定版本有 __split.stable__ 个，没有其他端点
 explanation:
   en: |
     A Service spreads connections evenly over its ready Pods, so the replica counts set the share: __split.canary__ of __split.total__ is __split.percent__%. This Service also selects `track=stable`, which excludes a canary with another `track`. Remove that key from its selector, and give the canary's Pods the label `app=__app__`. Check the endpoints before you move on. See [Canary deployments](https://kubernetes.io/docs/concepts/workloads/management/#canary-deployments).
@@ -112,6 +126,10 @@ wrong:
       - k -n __ns__ get deployment __app__-stable -o yaml | sed 's/stable/canary/; s/1\.27/1.28/' | k create -f -
       - k -n __ns__ scale deployment __app__-canary --replicas=__split.canary__
       - k -n __ns__ set selector service __app__ app=__app__
+  selects-nothing:
+    points: 0
+    run:
+      - k -n __ns__ set selector service __app__ track=canary
 undo:
   - k -n __ns__ delete deployment __app__-canary
   - k -n __ns__ scale deployment __app__-stable --replicas=__split.total__

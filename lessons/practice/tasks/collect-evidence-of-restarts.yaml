@@ -34,13 +34,13 @@ text:
 
     - Write the Pod's namespace and name, as `NAMESPACE/NAME`, to `/opt/answers/pod.txt`.
     - Save the complete log of one failed run of that container, and of no other container, to `/opt/answers/container.log`.
-    - Save the events of that Pod, and of no other object, to `/opt/answers/events.txt`. Include their messages.
+    - Save all events of that Pod, and of no other object, to `/opt/answers/events.txt`. Include their messages.
   zh: |
     集群中有一个 Pod 的某个容器在不断重启。开发人员需要相关信息，你不必修复它。
 
     - 按 `NAMESPACE/NAME` 的格式，把该 Pod 的命名空间和名称写入 `/opt/answers/pod.txt`。
     - 把该容器某一次失败运行的完整日志保存到 `/opt/answers/container.log`，不要包含其他容器的日志。
-    - 把该 Pod 的事件及其消息保存到 `/opt/answers/events.txt`，不要包含其他对象的事件。
+    - 把该 Pod 的全部事件及其消息保存到 `/opt/answers/events.txt`，不要包含其他对象的事件。
 goals:
   - id: pod
     points: 1
@@ -50,18 +50,20 @@ goals:
   - id: log
     points: 2
     cel: >-
-      machines["control-plane"].files["/opt/answers/container.log"].contains("FATAL E__code__") &&
-      machines["control-plane"].files["/opt/answers/container.log"].contains("Loading the licence") &&
-      !machines["control-plane"].files["/opt/answers/container.log"].contains("Proxy started")
-    en: '`container.log` has both lines of the container `worker`, and nothing from `proxy`'
-    zh: '`container.log` 中有容器 `worker` 的两行日志，没有 `proxy` 的日志'
+      machines["control-plane"].files["/opt/answers/container.log"].findAll("Proxy started|Loading the licence|FATAL E[0-9]+: the licence has expired") ==
+      ["Loading the licence", "FATAL E__code__: the licence has expired"]
+    en: '`container.log` has both lines of one run of the container `worker`, and nothing from `proxy`'
+    zh: '`container.log` 中有容器 `worker` 某一次运行的两行日志，没有 `proxy` 的日志'
   - id: events
     points: 2
     cel: >-
       machines["control-plane"].files["/opt/answers/events.txt"].matches("Back-off\\s+restarting\\s+failed\\s+container\\s+worker") &&
+      machines["control-plane"].files["/opt/answers/events.txt"].matches("already\\s+present") &&
+      machines["control-plane"].files["/opt/answers/events.txt"].matches("Created\\s+container|Container\\s+created") &&
+      machines["control-plane"].files["/opt/answers/events.txt"].findAll("assigned\\s+\\S+").all(m, m.endsWith("__ns.failing__/__app__")) &&
       !machines["control-plane"].files["/opt/answers/events.txt"].matches("mailer|migration|1.36-rc|__ns.second__/")
-    en: '`events.txt` has the events of that Pod, including `Back-off restarting failed container`, and no others'
-    zh: '`events.txt` 中只有该 Pod 的事件，其中包括 `Back-off restarting failed container`'
+    en: '`events.txt` has the normal events and the warnings of that Pod, including `Back-off restarting failed container`, and no others'
+    zh: '`events.txt` 中只有该 Pod 的普通事件和警告事件，其中包括 `Back-off restarting failed container`'
 explanation:
   en: |
     `kubectl get pods -A` shows three Pods with problems, but only one has restarts: another has failed once, and the third has never started. `kubectl logs` shows the first container unless you choose one with `-c`. `kubectl events --for` selects the events of one object, as does `kubectl get events --field-selector involvedObject.name=NAME`. Read each file after you write it. See [Debug Running Pods](https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/).

@@ -50,30 +50,30 @@ goals:
   - id: variable
     points: 2
     needs: [rolled-out]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec:
-        template:
-          spec:
-            containers:
-              - env: [{ name: SHOP_MODE, valueFrom: { configMapKeyRef: { name: __app__-config, key: mode } } }]
-    en: '`SHOP_MODE` is read from the key `mode` of `__app__-config`'
-    zh: '`SHOP_MODE` 取自 `__app__-config` 的键 `mode`'
+    cel: >-
+      envSourcesOf(allDeployments.byName("__ns__", "__app__"))["SHOP_MODE"] == "ConfigMap/__app__-config/mode" &&
+      runningContainersOf(allDeployments.byName("__ns__", "__app__")).all(c, c.env["SHOP_MODE"] == envOf(allDeployments.byName("__ns__", "__app__"))["SHOP_MODE"])
+    en: '`SHOP_MODE` is read from the key `mode` of `__app__-config`, and the running containers have its current value'
+    zh: '`SHOP_MODE` 取自 `__app__-config` 的键 `mode`，且运行中的容器得到的是它当前的值'
   - id: volume
     points: 0
-    cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.volumes.exists(v,
-      has(v.configMap) ? v.configMap.name == "__app__-config" : v.projected.sources.exists(s, s.configMap.name == "__app__-config"))
-    en: The Pod template has a volume from `__app__-config`
-    zh: Pod 模板中有来自 `__app__-config` 的卷
+    cel: '"ConfigMap/__app__-config" in mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html/banner.html").sources'
+    en: '`/usr/share/nginx/html/banner.html` is mounted from `__app__-config`'
+    zh: '`/usr/share/nginx/html/banner.html` 挂载自 `__app__-config`'
+  - id: serves
+    points: 0
+    request: { to: deploy/__app__, namespace: __ns__, port: 80, path: /banner.html }
+    en: The web server serves `/banner.html`
+    zh: Web 服务器能提供 `/banner.html`
   - id: file
     points: 2
-    needs: [rolled-out, volume]
-    run: kubectl -n __ns__ exec deploy/__app__ -- sh -c 'cd /usr/share/nginx/html; cat banner.html; ls'
-    prints: 'Free delivery this week[\s\S]*index\.html'
-    en: '`/usr/share/nginx/html` has the new `banner.html`, and still has `index.html`'
-    zh: '`/usr/share/nginx/html` 中有新的 `banner.html`，`index.html` 也仍然存在'
+    needs: [rolled-out, volume, serves]
+    cel: >-
+      runningContainersOf(allDeployments.byName("__ns__", "__app__")).all(c,
+      c.files["/usr/share/nginx/html/banner.html"].trim() == "<p>Free delivery this week</p>" &&
+      c.files["/usr/share/nginx/html/index.html"].contains("Welcome to nginx") && "/usr/share/nginx/html/50x.html" in c.files)
+    en: In each Pod, `/usr/share/nginx/html` has the new `banner.html`, and still has the image's files
+    zh: 每个 Pod 的 `/usr/share/nginx/html` 中都有新的 `banner.html`，镜像原有的文件也仍然存在
 explanation:
   en: |
     `--from-file=KEY=PATH` stores a file under a key of your choice; without `KEY=`, the key is the file's name. A variable whose name differs from the key needs `configMapKeyRef`. A volume that is mounted on a directory hides everything that the image has there, so mount the single file with `subPath`. Such a file is not updated when the ConfigMap changes. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).
@@ -83,7 +83,7 @@ solutions:
   patch:
     - k -n __ns__ get deployment __app__ -o wide
     - k -n __ns__ create configmap __app__-config --from-literal=mode=__mode__ --from-file=banner.html=/opt/content/banner-new.html
-    - |
+    - &patch |
       cat > patch.yaml <<EOF
       spec:
         template:
@@ -141,5 +141,13 @@ wrong:
     run:
       - k -n __ns__ create configmap __app__-config --from-literal=mode=__mode__ --from-file=/opt/content/banner-new.html
       - k -n __ns__ set env deployment __app__ SHOP_MODE=__mode__
+  corrected-after-the-rollout:
+    points: 3
+    run:
+      - k -n __ns__ create configmap __app__-config --from-literal=mode=__mode__s --from-file=banner.html=/opt/content/banner-new.html
+      - *patch
+      - k -n __ns__ patch deployment __app__ --patch-file patch.yaml
+      - k -n __ns__ rollout status deployment __app__
+      - k -n __ns__ patch configmap __app__-config -p '{"data":{"mode":"__mode__"}}'
 undo:
   - k -n __ns__ delete deployment/__app__ configmap/__app__-config

@@ -42,13 +42,13 @@ wait: 20s
 title: { en: Connect a new application, zh: 接入新的应用 }
 text:
   en: |
-    The new Deployment `__app__` in the namespace `__ns__` is cut off from the other Pods there. Do not create, change or delete any NetworkPolicy, and do not change the other Pods.
+    The new Deployment `__app__` in the namespace `__ns__` is cut off from the other Pods there. Do not create, change or delete any NetworkPolicy, and do not change the other Pods or their Services.
 
     - The Pod `frontend` must reach the Service `__app__` on port 80.
     - The Pods of `__app__` must reach the Service `database` on port 80, but not the Service `vault`.
     - This must remain true when the Deployment's Pods are replaced.
   zh: |
-    命名空间 `__ns__` 中新部署的 Deployment `__app__` 与其他 Pod 无法互通。不要创建、修改或删除任何 NetworkPolicy，也不要修改其他 Pod。
+    命名空间 `__ns__` 中新部署的 Deployment `__app__` 与其他 Pod 无法互通。不要创建、修改或删除任何 NetworkPolicy，也不要修改其他 Pod 及其 Service。
 
     - Pod `frontend` 必须能访问 Service `__app__` 的 80 端口。
     - `__app__` 的 Pod 必须能访问 Service `database` 的 80 端口，但不能访问 Service `vault`。
@@ -57,19 +57,18 @@ goals:
   - id: others-unchanged
     points: 0
     cel: >-
-      size(allNetworkpolicies) == 4 &&
-      start.allNetworkpolicies.all(p, allNetworkpolicies.exists(n, n.metadata.name == p.metadata.name && n.spec == p.spec)) &&
-      start.allPods.filter(p, p.metadata.name in ["frontend", "database", "vault"]).all(p,
-      allPods.exists(n, n.metadata.name == p.metadata.name && n.metadata.labels == p.metadata.labels))
-    en: The NetworkPolicies and the labels of the other Pods are unchanged
-    zh: NetworkPolicy 和其他 Pod 的标签没有改变
+      changesIn("__ns__", ["Namespace/__ns__", "Deployment/__app__", "Service/__app__", "Pod/__app__-*"]) == [] &&
+      size(allNetworkpolicies) == 4 && changes(start.allDaemonsets) == []
+    en: The NetworkPolicies, the network plugins, and the other Pods and their Services are unchanged
+    zh: NetworkPolicy、网络插件、其他 Pod 及其 Service 都没有改变
   - id: in-the-template
     points: 0
     cel: >-
-      allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-")).all(p, ["tier", "data-access", "zone"].all(key,
-      !(key in p.metadata.labels) || p.metadata.labels[key] == allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.metadata.labels[key]))
-    en: The labels of the Deployment's Pods come from its Pod template
-    zh: Deployment 的 Pod 的标签来自它的 Pod 模板
+      isReady(allDeployments.byName("__ns__", "__app__")) &&
+      podsOf(allDeployments.byName("__ns__", "__app__")).all(p, !p.spec.hostNetwork && ["tier", "data-access", "zone"].all(key,
+      !(key in p.metadata.labels) || p.metadata.labels[key] == allDeployments.byName("__ns__", "__app__").spec.template.metadata.labels[key]))
+    en: The Deployment is rolled out on the Pod network, and the labels of its Pods come from its Pod template
+    zh: Deployment 已在 Pod 网络中完成上线，其 Pod 的标签来自 Pod 模板
   - id: incoming
     points: 3
     needs: [others-unchanged, in-the-template]
@@ -79,15 +78,13 @@ goals:
     zh: '`frontend` 能访问 `__app__`'
   - id: not-the-vault
     points: 0
-    run: kubectl -n __ns__ exec deployment/__app__ -- wget -T 2 -qO /dev/null vault
-    prints: timed out
+    request: { to: svc/vault, from: deploy/__app__, namespace: __ns__, status: none }
     en: '`__app__` cannot reach `vault`'
     zh: '`__app__` 无法访问 `vault`'
   - id: outgoing
     points: 4
     needs: [others-unchanged, in-the-template, not-the-vault]
-    run: kubectl -n __ns__ exec deployment/__app__ -- wget -T 2 -qO- database
-    prints: Welcome to nginx
+    request: { to: svc/database, from: deploy/__app__, namespace: __ns__, body: Welcome to nginx }
     en: '`__app__` reaches `database`'
     zh: '`__app__` 能访问 `database`'
 explanation:

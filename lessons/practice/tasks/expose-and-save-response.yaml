@@ -43,13 +43,13 @@ text:
     The Deployment `__app__` in the namespace `__ns__` has no Service.
 
     - Create a Service `__app__-public` of the type `NodePort`, with only the port `__port__` and the node port `__nodePort__`.
-    - It must forward to the application's web port, not to its metrics.
+    - It must forward to the application's web port, not to its metrics, in all of the Deployment's present and future Pods.
     - Request `/` through the Service, and save the response body to `/opt/answers/response.txt`.
   zh: |
     命名空间 `__ns__` 中的 Deployment `__app__` 还没有 Service。
 
     - 创建 `NodePort` 类型的 Service `__app__-public`，它只有一个端口 `__port__`，节点端口为 `__nodePort__`。
-    - 它必须转发到应用的 Web 端口，而不是指标端口。
+    - 它必须转发到该 Deployment 所有 Pod（包括以后创建的）的 Web 端口，而不是指标端口。
     - 通过该 Service 请求 `/`，把响应体保存到 `/opt/answers/response.txt`。
 goals:
   - id: one-port
@@ -66,17 +66,25 @@ goals:
       spec: { type: NodePort, ports: [{ port: __port__, nodePort: __nodePort__ }] }
     en: It has the type `NodePort`, the port `__port__` and the node port `__nodePort__`
     zh: 它的类型为 `NodePort`，端口为 `__port__`，节点端口为 `__nodePort__`
+  - id: selector
+    points: 0
+    cel: selects(allServices.byName("__ns__", "__app__-public").spec.selector, allDeployments.byName("__ns__", "__app__").spec.template)
+    en: Its selector matches the Deployment's Pod template
+    zh: 它的选择算符与 Deployment 的 Pod 模板匹配
   - id: forwards
     points: 2
+    needs: [selector]
     run: ssh control-plane curl -sS -m 3 $(kubectl -n __ns__ get service __app__-public -o jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}')
     prints: __app__ is served by
     en: The Service forwards to the Pods' port `web`, which is `__target__`
     zh: Service 转发到 Pod 的 `web` 端口，即 `__target__`
   - id: response
     points: 2
-    cel: machines["control-plane"].files["/opt/answers/response.txt"].contains("__app__ is served by __app__-")
-    en: '`/opt/answers/response.txt` contains the response, `__app__ is served by` and the name of a Pod'
-    zh: '`/opt/answers/response.txt` 中是响应内容：`__app__ is served by` 加上某个 Pod 的名称'
+    cel: >-
+      machines["control-plane"].files["/opt/answers/response.txt"].matches("__app__ is served by __app__-[a-z0-9]+-[a-z0-9]{5}") &&
+      !machines["control-plane"].files["/opt/answers/response.txt"].contains("HTTP/1")
+    en: '`/opt/answers/response.txt` has the body, `__app__ is served by` and the name of a Pod, without the headers'
+    zh: '`/opt/answers/response.txt` 中是响应体（`__app__ is served by` 加上某个 Pod 的名称），不含响应头'
 explanation:
   en: |
     `port` is the Service's own port, `targetPort` is the Pod's, and `nodePort` is opened on every node. `kubectl expose` copies the Deployment's selector, but has no flag for the node port, so set that afterwards. `kubectl create service nodeport` has the flag, but selects `app=__app__-public`, which no Pod has. A node cannot resolve a Service's name: use the node port or the ClusterIP, or send the request from a Pod. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport).

@@ -41,9 +41,8 @@ goals:
   - id: identity
     points: 1
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).map(p, p.containers.map(c, [
-      has(c.securityContext.runAsUser) ? c.securityContext.runAsUser : p.securityContext.runAsUser,
-      has(c.securityContext.runAsGroup) ? c.securityContext.runAsGroup : p.securityContext.runAsGroup]))[0][0] == [__uid__, __gid__]
+      securityContextOf(allDeployments.byName("__ns__", "__app__")).runAsUser == __uid__ &&
+      securityContextOf(allDeployments.byName("__ns__", "__app__")).runAsGroup == __gid__
     en: The container runs with the user ID `__uid__` and the group ID `__gid__`
     zh: 容器以用户 ID `__uid__` 和组 ID `__gid__` 运行
   - id: capabilities
@@ -58,10 +57,10 @@ goals:
   - id: same-command
     points: 0
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command ==
-      start.allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command
-    en: The container's command is unchanged
-    zh: 容器的命令没有改变
+      commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__")) &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).image == "busybox:1.36"
+    en: The container's command and image are unchanged
+    zh: 容器的命令和镜像没有改变
   - id: read-only
     points: 2
     needs: [same-command]

@@ -33,13 +33,13 @@ text:
     The Pod template of the Deployment `__app__` in the namespace `__ns__` contains a database password in plain text.
 
     - Store that password under the key `password` in a new Secret `__app__-db`.
-    - Every environment variable that holds the password must keep its name, and read its value from that key.
+    - Every environment variable that holds the password must keep its name, and read its value from that key. Keep the other variables.
     - The Deployment's one replica must be up to date and ready afterwards.
   zh: |
     命名空间 `__ns__` 中，Deployment `__app__` 的 Pod 模板里有明文的数据库密码。
 
     - 新建 Secret `__app__-db`，把该密码存放在键 `password` 下。
-    - 所有保存该密码的环境变量都必须保留原名，并改为从这个键读取值。
+    - 所有保存该密码的环境变量都必须保留原名，并改为从这个键读取值。其他变量保持不变。
     - 完成后，Deployment 的唯一副本必须已更新并就绪。
 goals:
   - id: secret
@@ -59,29 +59,23 @@ goals:
   - id: application
     points: 2
     needs: [rolled-out]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec:
-        template:
-          spec:
-            containers:
-              - env: [{ name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: __app__-db, key: password } } }]
-    en: The container `api` reads `DB_PASSWORD` from the key `password` of `__app__-db`
-    zh: 容器 `api` 从 `__app__-db` 的键 `password` 读取 `DB_PASSWORD`
+    cel: >-
+      envSourcesOf(allDeployments.byName("__ns__", "__app__"))["DB_PASSWORD"] == "Secret/__app__-db/password" &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).env.all(e, e.value != "__password__") &&
+      runningContainersOf(allDeployments.byName("__ns__", "__app__")).all(c,
+      c.env["DB_PASSWORD"] == envOf(allDeployments.byName("__ns__", "__app__"))["DB_PASSWORD"] &&
+      c.env["DB_HOST"] == "db.example.com" && c.env["DB_USER"] == "__app__")
+    en: The container `api` runs with `DB_PASSWORD` from the key `password` of `__app__-db`, keeps its other variables, and has no password in plain text
+    zh: 容器 `api` 运行时的 `DB_PASSWORD` 取自 `__app__-db` 的键 `password`，其他变量不变，且没有明文密码
   - id: init-container
     points: 1
     needs: [rolled-out]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec:
-        template:
-          spec:
-            initContainers:
-              - env: [{ name: PGPASSWORD, valueFrom: { secretKeyRef: { name: __app__-db, key: password } } }]
-    en: The init container `migrate` reads `PGPASSWORD` from the same key
-    zh: Init 容器 `migrate` 从同一个键读取 `PGPASSWORD`
+    cel: >-
+      envSourcesOf(allDeployments.byName("__ns__", "__app__"), "migrate")["PGPASSWORD"] == "Secret/__app__-db/password" &&
+      containerOf(allDeployments.byName("__ns__", "__app__"), "migrate").env.all(e, e.value != "__password__") &&
+      envOf(allDeployments.byName("__ns__", "__app__"), "migrate")["PGUSER"] == "__app__"
+    en: The init container `migrate` reads `PGPASSWORD` from the same key, keeps `PGUSER`, and has no password in plain text
+    zh: Init 容器 `migrate` 从同一个键读取 `PGPASSWORD`，`PGUSER` 不变，且没有明文密码
 explanation:
   en: |
     The password is in two places: the container and the init container. It contains `$`, so the shell changes it unless you use single quotes. `kubectl create secret generic` does the base64 encoding; by hand, use `echo -n`, or a newline becomes part of the password. A variable cannot have both `value` and `valueFrom`, so remove `value`. See [Distribute Credentials Securely Using Secrets](https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/).

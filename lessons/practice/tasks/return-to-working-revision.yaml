@@ -34,13 +34,13 @@ text:
     The rollout of the Deployment `__app__` in the namespace `__ns__` does not finish.
 
     - Find the most recent revision that worked. Write only its number, as it is before you change anything, to `/opt/answers/revision.txt`.
-    - Roll back to that revision. All 3 replicas must be up to date and ready.
+    - Roll back to that revision, without deleting the Deployment. All 3 replicas must be up to date and ready.
     - Set its rolling update to allow __surge__ extra Pods and no unavailable ones. Use absolute numbers, not percentages.
   zh: |
     命名空间 `__ns__` 中，Deployment `__app__` 的上线一直无法完成。
 
     - 找出最近一个能正常工作的修订版本，把它在你做任何修改之前的编号写入 `/opt/answers/revision.txt`，只写数字。
-    - 回滚到该修订版本。3 个副本都必须已更新并就绪。
+    - 回滚到该修订版本，不要删除 Deployment。3 个副本都必须已更新并就绪。
     - 设置滚动更新：允许多出 __surge__ 个 Pod，不允许有不可用的 Pod。请使用绝对数值，不要使用百分比。
 goals:
   - id: number
@@ -48,8 +48,17 @@ goals:
     cel: machines["control-plane"].files["/opt/answers/revision.txt"].trim() == "__revision.good__"
     en: '`/opt/answers/revision.txt` contains `__revision.good__`'
     zh: '`/opt/answers/revision.txt` 的内容是 `__revision.good__`'
+  - id: same-deployment
+    points: 0
+    cel: >-
+      allDeployments.byName("__ns__", "__app__").metadata.uid == start.allDeployments.byName("__ns__", "__app__").metadata.uid &&
+      changes(start.allDeployments.byName("__ns__", "__app__"), ["**.containers[nginx].image", "**.env[QUEUE]", "**.metadata",
+      "spec.strategy", "spec.replicas", "spec.paused", "spec.minReadySeconds", "spec.progressDeadlineSeconds", "spec.revisionHistoryLimit"]) == []
+    en: The Deployment was not deleted, and its Pods have no setting that revision __revision.good__ lacks
+    zh: Deployment 未被删除，其 Pod 也没有修订版本 __revision.good__ 之外的设置
   - id: rolled-back
     points: 3
+    needs: [same-deployment]
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }

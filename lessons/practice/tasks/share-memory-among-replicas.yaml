@@ -36,13 +36,13 @@ wait: 40s
 title: { en: Run all replicas within a quota, zh: 在配额内运行所有副本 }
 text:
   en: |
-    The Deployment `__app__` in the namespace `__ns__` runs only one of its __size.replicas__ replicas. Do not change the namespace's ResourceQuota or its other workload.
+    The Deployment `__app__` in the namespace `__ns__` runs only one of its __size.replicas__ replicas. Do not change the namespace's ResourceQuota or its other workload at any time.
 
     - Set the container's memory request to the largest value with which __size.replicas__ replicas fit into the quota.
     - Set its memory limit to twice that request.
     - All __size.replicas__ replicas must be up to date and ready. A short outage is acceptable.
   zh: |
-    命名空间 `__ns__` 中的 Deployment `__app__` 应有 __size.replicas__ 个副本，但只运行了一个。不要修改该命名空间的 ResourceQuota 和其他工作负载。
+    命名空间 `__ns__` 中的 Deployment `__app__` 应有 __size.replicas__ 个副本，但只运行了一个。任何时候都不要修改该命名空间的 ResourceQuota 和其他工作负载。
 
     - 把容器的内存请求设为配额能容纳 __size.replicas__ 个副本的最大值。
     - 把内存限制设为该请求的两倍。
@@ -50,13 +50,9 @@ text:
 goals:
   - id: others-unchanged
     points: 0
-    cel: >-
-      allResourcequotas.map(q, q.spec) == start.allResourcequotas.map(q, q.spec) &&
-      allDeployments.filter(d, d.metadata.name == "cache").map(d, [d.spec.replicas, d.status.readyReplicas]) == [[1, 1]] &&
-      allDeployments.filter(d, d.metadata.name == "cache")[0].spec.template.spec.containers[0].resources ==
-      start.allDeployments.filter(d, d.metadata.name == "cache")[0].spec.template.spec.containers[0].resources
-    en: The ResourceQuota and the Deployment `cache` are unchanged
-    zh: ResourceQuota 和 Deployment `cache` 没有改变
+    always: changes(start.allResourcequotas) == [] && changes(start.allDeployments.byName("__ns__", "cache")) == []
+    en: The ResourceQuota and the Deployment `cache` were never changed
+    zh: ResourceQuota 和 Deployment `cache` 始终没有改变
   - id: request
     points: 2
     needs: [others-unchanged]
@@ -76,12 +72,12 @@ goals:
   - id: all-ready
     points: 2
     needs: [others-unchanged]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      status: { replicas: __size.replicas__, updatedReplicas: __size.replicas__, readyReplicas: __size.replicas__ }
-    en: All __size.replicas__ replicas are up to date and ready
-    zh: __size.replicas__ 个副本都已更新并就绪
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__"), __size.replicas__) &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).image == "nginx:1.27" &&
+      allDeployments.byName("__ns__", "cache").status.readyReplicas >= 1
+    en: All __size.replicas__ replicas are up to date and ready with their image, and `cache` still runs
+    zh: __size.replicas__ 个副本都已更新并就绪，镜像不变，`cache` 也仍在运行
 explanation:
   en: |
     The quota allows requests of `1Gi`, which is `1024Mi`, and `cache` uses `__size.other__` of it. That leaves `__size.request__` for each of __size.replicas__ replicas. A rolling update then gets stuck: the old Pod still counts against the quota, and is removed only after enough new Pods are ready. Scale to 0 and back, or use the strategy `Recreate`. The quota's refusals are in the events of the ReplicaSet. See [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/).

@@ -49,26 +49,31 @@ goals:
   - id: volume
     points: 2
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).exists(p,
-      p.volumes.exists(v, has(v.emptyDir) &&
-      p.containers.exists(c, c.name != "log-stream" && c.volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^/var/log(/app)?/?$"))) &&
-      (p.initContainers + p.containers).exists(c, c.name == "log-stream" && c.volumeMounts.exists(m, m.name == v.name))))
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/var/log/app", "app").sources == ["emptyDir"] &&
+      containerOf(allDeployments.byName("__ns__", "__app__"), "log-stream").volumeMounts.exists(m,
+      m.name == mountAt(allDeployments.byName("__ns__", "__app__"), "/var/log/app", "app").name)
     en: Both containers mount the same `emptyDir` volume, which holds the application's `/var/log/app`
     zh: 两个容器挂载同一个 `emptyDir` 卷，应用的 `/var/log/app` 位于该卷中
   - id: same-command
     points: 0
-    cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers.exists(c,
-      c.command == start.allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command)
-    en: The application's command is unchanged
-    zh: 应用的命令没有改变
+    cel: commandOf(allDeployments.byName("__ns__", "__app__"), "app") == commandOf(start.allDeployments.byName("__ns__", "__app__"))
+    en: The command of the container `app` is unchanged
+    zh: 容器 `app` 的命令没有改变
+  - id: rolled-out
+    points: 0
+    cel: isReady(allDeployments.byName("__ns__", "__app__"))
+    en: The Deployment is up to date and ready
+    zh: Deployment 已更新并就绪
   - id: streams
     points: 2
-    needs: [volume, same-command]
-    run: kubectl -n __ns__ logs deployment/__app__ -c log-stream --since=8s --tail=2
-    prints: parcel scanned
-    en: The log of `log-stream` shows the file's latest lines
-    zh: '`log-stream` 的日志中有该文件最新的内容'
+    needs: [volume, same-command, rolled-out]
+    run: |
+      kubectl -n __ns__ exec deployment/__app__ -c app -- sh -c 'for n in 1 2; do echo kubarium-check-$n; done >> /var/log/app/__file__.log'
+      sleep 21
+      kubectl -n __ns__ logs deployment/__app__ -c log-stream | grep -o 'kubarium-check-.'
+    prints: ^kubarium-check-1\s+kubarium-check-2$
+    en: Each new line of the file appears once in the log of `log-stream`
+    zh: 该文件新增的每一行都在 `log-stream` 的日志中出现一次
 explanation:
   en: |
     A sidecar container is an init container with `restartPolicy: Always`. It starts before the other containers, keeps running, and stops after them; a second entry under `containers` has no such order. Containers do not share files, so both must mount the same `emptyDir` volume. The file does not exist yet when the sidecar starts, so use `tail -F`, which waits for it. See [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/).

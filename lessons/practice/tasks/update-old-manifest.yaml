@@ -75,12 +75,14 @@ text:
 goals:
   - id: cronjob
     points: 1
-    assert:
-      kind: CronJob
-      metadata: { name: __app__-cleanup, namespace: __ns__ }
-      spec: { schedule: 0 4 * * 0 }
-    en: The CronJob `__app__-cleanup` exists, with its schedule
-    zh: CronJob `__app__-cleanup` 存在，时间表不变
+    cel: >-
+      cron(allCronjobs.byName("__ns__", "__app__-cleanup").spec.schedule) == cron("0 4 * * 0") &&
+      allCronjobs.byName("__ns__", "__app__-cleanup").spec.suspend == false &&
+      podSpecOf(allCronjobs.byName("__ns__", "__app__-cleanup")).restartPolicy == "OnFailure" &&
+      containerOf(allCronjobs.byName("__ns__", "__app__-cleanup")).image == "busybox:1.36" &&
+      commandOf(allCronjobs.byName("__ns__", "__app__-cleanup")) == ["echo", "done"]
+    en: The CronJob `__app__-cleanup` exists, with its schedule, restart policy, image and command
+    zh: CronJob `__app__-cleanup` 存在，时间表、重启策略、镜像和命令都不变
   - id: budget
     points: 1
     assert:
@@ -103,10 +105,12 @@ goals:
     zh: HorizontalPodAutoscaler 以 __cpu__% 的 CPU 利用率为目标，在 1 到 __max__ 个副本之间扩缩 `apps/v1` 的 Deployment
   - id: file
     points: 1
-    run: ssh control-plane 'grep -E "^[^#]*beta" /opt/manifests/__app__.yaml || kubectl apply --dry-run=server -o name -f /opt/manifests/__app__.yaml | sort'
-    prints: 'cronjob\.batch/__app__-cleanup\s+horizontalpodautoscaler\.autoscaling/__app__\s+poddisruptionbudget\.policy/__app__'
-    en: The file mentions no removed version, and the cluster accepts its three objects
-    zh: 文件中没有已移除的版本，集群能接受其中的三个对象
+    run: |
+      ssh control-plane 'cd /opt/manifests && ! grep -E "^[^#]*beta" __app__.yaml && grep -E "^[^#]*Utilization.*__cpu__" __app__.yaml &&
+      kubectl -n __ns__ diff -f __app__.yaml && kubectl -n __ns__ apply --dry-run=server -o name -f __app__.yaml | sort'
+    prints: cronjob\.batch/__app__-cleanup\s+horizontalpodautoscaler\.autoscaling/__app__\s+poddisruptionbudget\.policy/__app__$
+    en: The file mentions no removed version, keeps the CPU target, and matches the three objects in the cluster
+    zh: 文件中没有已移除的版本，保留了 CPU 目标值，并且与集群中的三个对象一致
 explanation:
   en: |
     `kubectl api-resources` shows the current version of each kind. The CronJob and the PodDisruptionBudget need only a new `apiVersion`. In `autoscaling/v2`, `targetAverageUtilization` has become `target`, with a `type` and an `averageUtilization`. The autoscaler's `scaleTargetRef` also names a removed version, which the API server accepts without a warning. See the [Deprecated API Migration Guide](https://kubernetes.io/docs/reference/using-api/deprecation-guide/).
@@ -124,6 +128,10 @@ solutions:
     - cd /opt/manifests && head -28 __app__.yaml | sed s/beta1// > new.yaml
     - k -n __ns__ autoscale deployment __app__ --min=1 --max=__max__ --cpu-percent=__cpu__ --dry-run=client -o yaml >> new.yaml
     - mv new.yaml __app__.yaml && k -n __ns__ create -f __app__.yaml
+  autoscaling-v1:
+    - cd /opt/manifests && sed -i 's|extensions/v1beta1|apps/v1|; s|v.beta1|v1|; /metrics:/,$d' __app__.yaml
+    - 'echo ''  targetCPUUtilizationPercentage: __cpu__'' >> __app__.yaml'
+    - k create -f __app__.yaml
 wrong:
   only-the-versions:
     points: 2

@@ -31,10 +31,9 @@ goals:
   - id: schedule
     points: 2
     cel: >-
-      allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.schedule.matches(
-      "(?i)^ *__minute__ +0?__hour__ +[*?] +[*] +(1-5|mon-fri|1,2,3,4,5|mon,tue,wed,thu,fri) *$") &&
-      allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.concurrencyPolicy == "Forbid" &&
-      allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.suspend == false
+      cron(allCronjobs.byName("__ns__", "__app__").spec.schedule) == cron("__minute__ __hour__ * * 1-5") &&
+      allCronjobs.byName("__ns__", "__app__").spec.concurrencyPolicy == "Forbid" &&
+      allCronjobs.byName("__ns__", "__app__").spec.suspend == false
     en: The CronJob runs on the schedule `__minute__ __hour__ * * 1-5`, with the `concurrencyPolicy` `Forbid`
     zh: CronJob 按 `__minute__ __hour__ * * 1-5` 运行，`concurrencyPolicy` 为 `Forbid`
   - id: history
@@ -56,12 +55,19 @@ goals:
   - id: output
     points: 0
     run: kubectl -n __ns__ logs job/__app__-test
-    prints: report sent
+    prints: ^report sent$
     en: The Job `__app__-test` printed `report sent`
     zh: Job `__app__-test` 输出了 `report sent`
+  - id: template
+    points: 0
+    cel: >-
+      containerOf(allCronjobs.byName("__ns__", "__app__")).image == "busybox:1.36" &&
+      commandOf(allCronjobs.byName("__ns__", "__app__")).join(" ").matches("echo\\W+report\\W+sent\\W*$")
+    en: The CronJob runs `echo report sent` in `busybox:1.36`
+    zh: CronJob 在 `busybox:1.36` 中运行 `echo report sent`
   - id: job
     points: 2
-    needs: [output]
+    needs: [output, template]
     assert:
       kind: Job
       metadata: { name: __app__-test, namespace: __ns__, ownerReferences: [{ kind: CronJob, name: __app__ }] }
