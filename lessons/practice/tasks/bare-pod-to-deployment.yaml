@@ -54,11 +54,10 @@ goals:
   - id: mounted
     points: 0
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).exists(s,
-      s.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "__app__-data" &&
-      s.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ["/data", "/data/"])))
-    en: The Deployment mounts the claim at `/data`
-    zh: Deployment 把该申领挂载在 `/data`
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/data").sources == ["PersistentVolumeClaim/__app__-data"] &&
+      !mountAt(allDeployments.byName("__ns__", "__app__"), "/data").readOnly
+    en: The Deployment mounts the claim at `/data`, and can write to it
+    zh: Deployment 把该申领以可写方式挂载在 `/data`
   - id: deployment
     points: 2
     needs: [mounted]
@@ -68,26 +67,33 @@ goals:
       spec:
         strategy: { type: Recreate }
         template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: DATA_DIR, value: /data }] }] } }
-      status: { replicas: 1, readyReplicas: 1 }
+      status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
     en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.27` and the variable `DATA_DIR`
     zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.27`，并有环境变量 `DATA_DIR`
   - id: data
     points: 2
     needs: [mounted]
     cel: >-
-      containers.filter(c, c.namespace == "__ns__" && c.pod.startsWith("__app__-"))[0].files["/data/pages.txt"].trim() == "entry __entry__"
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/data/pages.txt").sources == ["PersistentVolumeClaim/__app__-data"] &&
+      runningContainersOf(allDeployments.byName("__ns__", "__app__")).exists(c, c.files["/data/pages.txt"].trim() == "entry __entry__")
     en: The new Pod has `/data/pages.txt` with its old content
     zh: 新 Pod 中有 `/data/pages.txt`，内容与原来相同
+  - id: answers
+    points: 0
+    request: { to: svc/__app__, namespace: __ns__, port: 80 }
+    en: The Service answers on port `80`
+    zh: Service 的 `80` 端口有响应
   - id: replaced
     points: 2
+    needs: [answers]
     lesson: nobody-lives-here
     cel: >-
-      size(allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name == "__app__")) == 0 &&
-      allServices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "__app__")[0].spec.selector == {"app": "__app__", "tier": "content"} &&
-      allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__")[0]
-      .endpoints.map(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-")) == [true]
-    en: The old Pod is gone, and the Service's unchanged selector matches the new Pod
-    zh: 旧 Pod 已删除，Service 的选择算符未变，并且选中了新 Pod
+      allPods.byName("__ns__", "__app__") == null &&
+      allServices.byName("__ns__", "__app__").spec.selector == {"app": "__app__", "tier": "content"} &&
+      selects(allServices.byName("__ns__", "__app__").spec.selector, allDeployments.byName("__ns__", "__app__").spec.template) &&
+      size(podsSelectedBy(allServices.byName("__ns__", "__app__"))) == 1
+    en: The old Pod is gone, and the Service's unchanged selector matches the Deployment's Pod template and only the new Pod
+    zh: 旧 Pod 已删除；Service 的选择算符未变，与 Deployment 的 Pod 模板匹配，且只选中新 Pod
 explanation:
   en: |
     An `emptyDir` volume is deleted with its Pod, so copy the file out first, with `kubectl cp` or `kubectl exec`. The StorageClass is not the default, so the claim must name it; the claim stays `Pending` until a Pod uses it. The Pod template needs both labels of the Service's selector, and `kubectl create deployment` sets only `app`. `Recreate` stops the old Pod before an update starts the new one, so that they do not write to the volume at once. See [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/).

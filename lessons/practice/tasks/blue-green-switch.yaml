@@ -36,14 +36,14 @@ wait: 30s
 title: { en: Make a blue-green release, zh: 进行蓝绿发布 }
 text:
   en: |
-    In the namespace `__ns__`, the Service `__app__` sends its traffic to the Deployment `__app__-blue`.
+    In the namespace `__ns__`, the Service `__app__` sends its traffic to the Deployment `__app__-blue`. Do not change or delete other applications.
 
     - Create a Deployment `__app__-green` with the same number of replicas, ports and probe, but with the image `nginx:1.28` and the Pod label `slot=green`.
     - Switch the Service so that it selects the Pods of `__app__-green` and no others, even if `__app__-blue` has Pods.
     - The Service must have a ready endpoint at all times.
     - Afterwards, scale `__app__-blue` to 0, and keep it with its image for a rollback.
   zh: |
-    在命名空间 `__ns__` 中，Service `__app__` 把流量发给 Deployment `__app__-blue`。
+    在命名空间 `__ns__` 中，Service `__app__` 把流量发给 Deployment `__app__-blue`。不要修改或删除其他应用。
 
     - 创建 Deployment `__app__-green`，副本数、端口和探针与之相同，但镜像为 `nginx:1.28`，Pod 带有标签 `slot=green`。
     - 切换该 Service，使它只选中 `__app__-green` 的 Pod，即使 `__app__-blue` 还有 Pod 也是如此。
@@ -62,20 +62,28 @@ goals:
             containers:
               - image: nginx:1.28
                 ports: [{ name: http, containerPort: 80 }]
-                readinessProbe: { httpGet: { path: / }, initialDelaySeconds: 5, periodSeconds: 5 }
-      status: { replicas: __replicas__, readyReplicas: __replicas__ }
+                readinessProbe:
+                  { httpGet: { path: / }, initialDelaySeconds: 5, periodSeconds: 5, timeoutSeconds: 1, successThreshold: 1, failureThreshold: 3 }
+      status: { replicas: __replicas__, updatedReplicas: __replicas__, readyReplicas: __replicas__ }
     en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.28`, `slot=green`, the port `http` and the same readiness probe'
     zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.28`、`slot=green`、端口 `http` 和相同的就绪探针'
+  - id: answers
+    points: 0
+    request: { to: svc/__app__, namespace: __ns__, port: 80 }
+    en: The Service still answers on port `80`
+    zh: Service 的 `80` 端口仍有响应
   - id: switched
     points: 2
+    needs: [answers]
     cel: >-
-      allServices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "__app__")[0].spec.selector != {"app": "__app__"} &&
-      allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__")
-      .map(s, s.endpoints.map(e, e.targetRef.name).filter(n, !n.startsWith("__app__-green-"))).filter(l, size(l) > 0) == [] &&
-      allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && size(s.ports) > 0)
-      .map(s, size(s.endpoints.filter(e, e.conditions.ready))).sum() == __replicas__
-    en: The Service selects the __replicas__ Pods of `__app__-green`, and no others
-    zh: Service 只选中 `__app__-green` 的 __replicas__ 个 Pod
+      isReady(allDeployments.byName("__ns__", "__app__-green")) &&
+      podsSelectedBy(allServices.byName("__ns__", "__app__")).map(p, p.metadata.name) ==
+      podsOf(allDeployments.byName("__ns__", "__app__-green")).map(p, p.metadata.name) &&
+      !selects(allServices.byName("__ns__", "__app__").spec.selector, start.allDeployments.byName("__ns__", "__app__-blue").spec.template) &&
+      changes(start.allDeployments.byName("__ns__", "reviews-green")) == [] &&
+      !selects(allServices.byName("__ns__", "__app__").spec.selector, start.allDeployments.byName("__ns__", "reviews-green").spec.template)
+    en: The Service selects the ready Pods of `__app__-green` and no others, and `reviews-green` is unchanged
+    zh: Service 只选中 `__app__-green` 的就绪 Pod，且 `reviews-green` 未被修改
   - id: no-gap
     points: 1
     needs: [switched]
@@ -87,12 +95,11 @@ goals:
   - id: blue-kept
     points: 1
     needs: [green]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__-blue, namespace: __ns__ }
-      spec: { replicas: 0, template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
-    en: '`__app__-blue` has 0 replicas, and still has `nginx:1.27`'
-    zh: '`__app__-blue` 的副本数为 0，镜像仍是 `nginx:1.27`'
+    cel: >-
+      allDeployments.byName("__ns__", "__app__-blue").spec.replicas == 0 &&
+      changes(start.allDeployments.byName("__ns__", "__app__-blue"), ["spec.replicas", "metadata"]) == []
+    en: '`__app__-blue` has 0 replicas, and is otherwise unchanged'
+    zh: '`__app__-blue` 的副本数为 0，其他设置未变'
 explanation:
   en: |
     In a blue-green release, both versions run in full, and one change to the Service's selector moves all traffic. Copy the blue Deployment, so that the named port and the probe stay the same. Wait until the green Pods are ready before you switch, and scale down last. Keep `app` in the selector: `slot=green` alone also matches the Pod of `reviews-green`. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/).
@@ -120,5 +127,13 @@ wrong:
   only-the-slot:
     points: 3
     run: [*copy, *ready, k -n __ns__ set selector service __app__ slot=green, *down]
+  deleted-the-other-application:
+    points: 3
+    run:
+      - *copy
+      - *ready
+      - k -n __ns__ delete deployment reviews-green
+      - k -n __ns__ set selector service __app__ slot=green
+      - *down
 undo:
   - k -n __ns__ delete deployment __app__-green

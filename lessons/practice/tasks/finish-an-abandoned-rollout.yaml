@@ -57,7 +57,10 @@ goals:
     points: 1
     assert:
       kind: ReplicaSet
-      metadata: { namespace: __ns__, annotations: { kubernetes.io/change-cause: ticket __ticket__ } }
+      metadata:
+        namespace: __ns__
+        ownerReferences: [{ name: __app__ }]
+        annotations: { kubernetes.io/change-cause: ticket __ticket__ }
       spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
     en: The revision with `nginx:1.28` has the change cause `ticket __ticket__`
     zh: 使用 `nginx:1.28` 的修订版本的变更原因是 `ticket __ticket__`
@@ -65,8 +68,8 @@ goals:
     points: 1
     needs: [cause]
     cel: >-
-      ["nginx:1.27", "nginx:1.82"].map(i, allReplicasets.filter(r, r.metadata.namespace == "__ns__" && r.spec.template.spec.containers[0].image == i)
-      .map(r, r.metadata.annotations["kubernetes.io/change-cause"])[0]) == ["first release", "monthly update"]
+      start.allReplicasets.filter(r, r.metadata.namespace == "__ns__").all(r,
+      allReplicasets.byName("__ns__", r.metadata.name).metadata.annotations["kubernetes.io/change-cause"] == r.metadata.annotations["kubernetes.io/change-cause"])
     en: The earlier revisions still have the causes `first release` and `monthly update`
     zh: 之前的修订版本的变更原因仍是 `first release` 和 `monthly update`
 explanation:

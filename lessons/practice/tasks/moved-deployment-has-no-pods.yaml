@@ -30,13 +30,13 @@ text:
     The Deployment `__app__` was moved to the namespace `__ns__`, and has had no Pods since. Do not change the namespace's labels at any time.
 
     - Write the message of an event that gives the reason to `/opt/answers/reason.txt`. The file may contain other text too.
-    - Change the Deployment so that its 2 replicas are ready. Keep both containers and their images. They must still share a volume at `/scratch`, whose data need not outlive the Pod.
+    - Change the Deployment so that its 2 replicas are ready. Keep both containers, with their names, images and commands. They must still share a volume at `/scratch`, whose data need not outlive the Pod.
     - Both containers must run with the user ID `__uid__`.
   zh: |
     Deployment `__app__` 迁移到命名空间 `__ns__` 之后一直没有 Pod。任何时候都不要修改该命名空间的标签。
 
     - 找到说明原因的事件，把它的消息写入 `/opt/answers/reason.txt`。文件中可以有其他文字。
-    - 修改该 Deployment，使 2 个副本都就绪。保留两个容器及其镜像；它们仍须共享挂载在 `/scratch` 的卷，其中的数据不必在 Pod 删除后保留。
+    - 修改该 Deployment，使 2 个副本都就绪。保留两个容器及其名称、镜像和命令；它们仍须共享挂载在 `/scratch` 的卷，其中的数据不必在 Pod 删除后保留。
     - 两个容器都必须以用户 ID `__uid__` 运行。
 goals:
   - id: reason
@@ -50,9 +50,18 @@ goals:
     always: 'ns["__ns__"].metadata.labels == start.ns["__ns__"].metadata.labels'
     en: The namespace's labels were never changed
     zh: 命名空间的标签始终未被修改
+  - id: shared
+    points: 0
+    cel: >-
+      ["prepare", "server"].all(name,
+      commandOf(allDeployments.byName("__ns__", "__app__"), name) == commandOf(start.allDeployments.byName("__ns__", "__app__"), name)) &&
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/scratch", "prepare").name == mountAt(allDeployments.byName("__ns__", "__app__"), "/scratch", "server").name &&
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/scratch", "prepare").subPath == mountAt(allDeployments.byName("__ns__", "__app__"), "/scratch", "server").subPath
+    en: Both containers keep their commands, and have the same volume at `/scratch`
+    zh: 两个容器的命令不变，且 `/scratch` 是同一个卷
   - id: ready
     points: 3
-    needs: [labels-kept]
+    needs: [labels-kept, shared]
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
@@ -81,7 +90,7 @@ explanation:
 solutions:
   patch:
     - k -n __ns__ get events | grep FailedCreate | tail -1 | tee /opt/answers/reason.txt
-    - |
+    - &patch |
       cat > patch.yaml <<EOF
       spec:
         template:
@@ -126,6 +135,14 @@ wrong:
     run:
       - k -n __ns__ get events > /opt/answers/reason.txt
       - k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"runAsUser":__uid__}}}}}'
+  two-volumes:
+    points: 0
+    run:
+      - *patch
+      - k -n __ns__ patch deployment __app__ --patch-file patch.yaml
+      - >-
+        k -n __ns__ patch deployment __app__ -p 'spec: {template: {spec: {volumes: [{name: own, emptyDir: {}}],
+        containers: [{name: server, volumeMounts: [{name: own, mountPath: /scratch}]}]}}}'
 undo:
   - rm /opt/answers/reason.txt
   - k -n __ns__ rollout undo deployment __app__

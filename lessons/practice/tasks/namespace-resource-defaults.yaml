@@ -63,12 +63,13 @@ goals:
   - id: defaults-applied
     points: 1
     needs: [template-kept]
-    assert:
-      kind: Pod
-      metadata: { namespace: __ns__, labels: { app: portal } }
-      spec:
-        containers: [{ resources: { requests: { cpu: __cpu__, memory: 64Mi }, limits: { cpu: 500m, memory: 128Mi } } }]
-      status: { phase: Running }
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "portal")) &&
+      podsOf(allDeployments.byName("__ns__", "portal")).all(p,
+      quantity(containerOf(p).resources.requests["cpu"]) == quantity("__cpu__") &&
+      quantity(containerOf(p).resources.requests["memory"]) == quantity("64Mi") &&
+      quantity(containerOf(p).resources.limits["cpu"]) == quantity("500m") &&
+      quantity(containerOf(p).resources.limits["memory"]) == quantity("128Mi"))
     en: The running Pod of `portal` has the default requests and limits
     zh: '`portal` 正在运行的 Pod 带有默认的请求和限制'
   - id: within-maximum

@@ -125,10 +125,12 @@ goals:
   - id: scaled
     points: 2
     cel: >-
-      custom["MemoryStore"].filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "sessions")[0].spec.members == __members__ &&
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "sessions")[0].status.readyReplicas == __members__
-    en: The MemoryStore `sessions` has __members__ members, and as many Pods are ready
-    zh: MemoryStore `sessions` 有 __members__ 个成员，且同样数量的 Pod 已就绪
+      custom["MemoryStore"].byName("__ns__", "sessions").spec.members == __members__ &&
+      isReady(allDeployments.byName("__ns__", "sessions"), __members__) &&
+      commandOf(allDeployments.byName("__ns__", "sessions")) == ["--appendonly", "no"] &&
+      changes(start.allDeployments.byName("__ns__", "operator")) == []
+    en: The MemoryStore `sessions` has __members__ members and no other new setting, and the unchanged operator runs as many ready Pods
+    zh: MemoryStore `sessions` 有 __members__ 个成员，其他设置未变；Operator 未被修改，并运行着同样数量的就绪 Pod
   - id: new-cache-runs
     points: 0
     assert:

@@ -67,13 +67,21 @@ goals:
   - id: from-the-overlay
     points: 0
     run: >-
-      ssh control-plane 'cd /opt/catalog/overlays/__env__ && grep -q base kustomization.yaml &&
+      ssh control-plane 'cd /opt/catalog/overlays/__env__ &&
       kubectl kustomize . | grep "name: __env__-catalog" && kubectl diff -k .'
-    en: The overlay uses the base, and the cluster matches what it builds
-    zh: 覆盖引用了基准，且集群与它的构建结果一致
+    en: The cluster matches what the overlay builds
+    zh: 集群与覆盖的构建结果一致
+  - id: uses-the-base
+    points: 0
+    cel: >-
+      fromYaml(machines["control-plane"].files["/opt/catalog/overlays/__env__/kustomization.yaml"]).exists(k,
+      ["resources", "bases"].exists(key, key in k && k[key].exists(path,
+      "/opt/catalog/base" in [cleanPath(path), cleanPath("/opt/catalog/overlays/__env__/" + path)])))
+    en: The overlay refers to `/opt/catalog/base`
+    zh: 覆盖引用了 `/opt/catalog/base`
   - id: names
     points: 2
-    needs: [base-kept, from-the-overlay]
+    needs: [base-kept, from-the-overlay, uses-the-base]
     assert: { kind: Deployment, metadata: { name: __env__-catalog, namespace: shop-__env__ } }
     en: The Deployment `__env__-catalog` is in the namespace `shop-__env__`
     zh: Deployment `__env__-catalog` 位于命名空间 `shop-__env__`
@@ -84,14 +92,17 @@ goals:
       kind: Deployment
       metadata: { name: __env__-catalog, namespace: shop-__env__ }
       spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
-      status: { readyReplicas: __replicas__ }
+      status: { updatedReplicas: __replicas__, replicas: __replicas__, readyReplicas: __replicas__ }
     en: It has __replicas__ ready replicas with `nginx:1.28`
     zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.28`
   - id: generated
     points: 0
-    assert: { kind: ConfigMap, metadata: { namespace: shop-__env__ }, data: { LOG_LEVEL: __level__, CURRENCY: EUR } }
-    en: The ConfigMap has `LOG_LEVEL=__level__` and `CURRENCY=EUR`
-    zh: ConfigMap 中有 `LOG_LEVEL=__level__` 和 `CURRENCY=EUR`
+    cel: >-
+      allConfigmaps.exists(c, c.metadata.namespace == "shop-__env__" && c.metadata.name.startsWith("__env__-settings") &&
+      ["LOG_LEVEL", "CURRENCY"].all(key, envSourcesOf(allDeployments.byName("shop-__env__", "__env__-catalog"))[key] == "ConfigMap/" + c.metadata.name + "/" + key) &&
+      c.data["LOG_LEVEL"] == "__level__" && c.data["CURRENCY"] == "EUR")
+    en: The Deployment reads `LOG_LEVEL=__level__` and `CURRENCY=EUR` from the generated ConfigMap
+    zh: Deployment 从生成的 ConfigMap 中读取 `LOG_LEVEL=__level__` 和 `CURRENCY=EUR`
   - id: settings
     points: 3
     needs: [names, generated]

@@ -37,9 +37,9 @@ goals:
   - id: volume
     points: 2
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.volumes.filter(v, v.name == "site" && has(v.emptyDir)).map(v, v.name) == ["site"] &&
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].volumeMounts
-      .filter(m, m.mountPath.matches("^/usr/share/nginx/html/?$")).map(m, m.name) == ["site"]
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").name == "site" &&
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").sources == ["emptyDir"] &&
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").mountPath == "/usr/share/nginx/html"
     en: '`nginx` mounts the `emptyDir` volume `site` at `/usr/share/nginx/html`'
     zh: '`nginx` 把 `emptyDir` 卷 `site` 挂载在 `/usr/share/nginx/html`'
   - id: init-container
@@ -51,14 +51,25 @@ goals:
       status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 }
     en: 2 Pods are ready with the init container `render`, which runs `busybox:1.36` and mounts `site`
     zh: 2 个 Pod 已就绪，其 Init 容器 `render` 运行 `busybox:1.36` 并挂载了 `site`
+  - id: new-pod
+    points: 0
+    run: |
+      kubectl -n __ns__ rollout restart deployment __app__ >/dev/null &&
+      kubectl -n __ns__ rollout status deployment __app__ --timeout=40s >/dev/null && sleep 3 &&
+      kubectl -n __ns__ exec deployment/__app__ -c nginx -- curl -sS -m 3 127.0.0.1
+    prints: ^__words__ __app__-[a-z0-9]+-[a-z0-9]{5}$
+    en: A new Pod serves a page with its name
+    zh: 新建的 Pod 能提供带有自己名称的网页
   - id: page
     points: 2
-    needs: [init-container]
+    needs: [init-container, new-pod]
     cel: >-
-      containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, c.files["/usr/share/nginx/html/index.html"].trim()) ==
-      containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, "__words__ " + c.pod)
-    en: In each Pod, `index.html` has `__words__` and the Pod's name
-    zh: 每个 Pod 的 `index.html` 中都是 `__words__` 加上该 Pod 的名称
+      podSpecOf(allDeployments.byName("__ns__", "__app__")).containers.all(c, !has(c.lifecycle) || !has(c.lifecycle.postStart)) &&
+      !commandOf(allDeployments.byName("__ns__", "__app__"), "nginx").join(" ").contains("index.html") &&
+      runningContainersOf(allDeployments.byName("__ns__", "__app__")).filter(c, c.name == "nginx").all(c,
+      c.files["/usr/share/nginx/html/index.html"].trim() == "__words__ " + c.pod)
+    en: In each Pod, the init container has written `__words__` and the Pod's name to `index.html`
+    zh: 在每个 Pod 中，Init 容器都已把 `__words__` 加上该 Pod 的名称写入 `index.html`
 explanation:
   en: |
     An init container runs to completion before the other containers start, and an `emptyDir` volume passes its files to them. The new mount must replace the ConfigMap's, because two volumes cannot have the same mount path. A Pod's hostname is its name; the downward API (`metadata.name`) gives it too. Redirection needs `sh -c`, and the manifest must reach the API server with `$(hostname)` unexpanded, so quote the delimiter of a heredoc. See [Configure Pod Initialization](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-initialization/).
@@ -95,6 +106,7 @@ solutions:
       containers: [{name: nginx, image: "nginx:1.27", volumeMounts: [{name: site, mountPath: /usr/share/nginx/html/}]}],
       initContainers: [{name: render, image: "busybox:1.36", env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],
       command: [sh, -c, "echo __words__ $(POD) > /w/index.html"], volumeMounts: [{name: site, mountPath: /w}]}]}}}'
+    - k -n __ns__ run nginx --image=nginx
 wrong:
   expanded-on-the-host:
     points: 4
@@ -111,4 +123,4 @@ wrong:
         containers: [{name: nginx, volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]}],
         initContainers: [{name: render, image: "busybox:1.36", command: [sh, -c, "echo __words__ $(hostname) > /w/index.html; sleep 3600"], volumeMounts: [{name: site, mountPath: /w}]}]}}}'
 undo:
-  - k -n __ns__ rollout undo deployment __app__
+  - k -n __ns__ rollout undo deployment __app__ --to-revision=1

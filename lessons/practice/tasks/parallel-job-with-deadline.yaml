@@ -30,10 +30,11 @@ text:
 goals:
   - id: same-work
     points: 0
-    run: kubectl -n __ns__ logs job/__job__
-    prints: batch processed
-    en: The Job's Pods still print `batch processed`
-    zh: Job 的 Pod 仍然输出 `batch processed`
+    cel: >-
+      commandOf(allJobs.byName("__ns__", "__job__")).join("|").matches(
+      "^(/bin/)?sh[|]-c[|]sleep 2 *[;\\n]\\s*echo ['\"]?batch processed['\"]?;?\\s*$")
+    en: The Job still runs `sleep 2; echo batch processed` in `sh`
+    zh: Job 仍然用 `sh` 运行 `sleep 2; echo batch processed`
   - id: completed
     points: 3
     needs: [same-work]

@@ -37,26 +37,22 @@ text:
 goals:
   - id: kept
     points: 0
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec:
-        template:
-          spec:
-            containers:
-              - env: *env
-                livenessProbe: { httpGet: { path: /healthz }, initialDelaySeconds: 0, periodSeconds: 4, failureThreshold: 2 }
-                readinessProbe: { httpGet: { path: /ready }, initialDelaySeconds: 0, periodSeconds: 5 }
-    en: The environment, the liveness probe and the readiness probe are unchanged
-    zh: 环境变量、存活探针和就绪探针都未被修改
+    cel: >-
+      containerOf(allDeployments.byName("__ns__", "__app__")).env == containerOf(start.allDeployments.byName("__ns__", "__app__")).env &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).livenessProbe == containerOf(start.allDeployments.byName("__ns__", "__app__")).livenessProbe &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe == containerOf(start.allDeployments.byName("__ns__", "__app__")).readinessProbe &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).image == containerOf(start.allDeployments.byName("__ns__", "__app__")).image &&
+      commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__"))
+    en: The image, the command, the environment, the liveness probe and the readiness probe are unchanged
+    zh: 镜像、命令、环境变量、存活探针和就绪探针都未被修改
   - id: probe
     points: 1
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ startupProbe: { httpGet: { path: /healthz }, periodSeconds: 5 } }] } } }
-    en: A startup probe requests `/healthz` every 5 seconds
-    zh: 启动探针每 5 秒请求一次 `/healthz`
+    cel: >-
+      containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.path == "/healthz" &&
+      portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.port) == 8080 &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.periodSeconds == 5
+    en: A startup probe requests `/healthz` on the port `8080` every 5 seconds
+    zh: 启动探针每 5 秒请求一次 `8080` 端口的 `/healthz`
   - id: time-to-start
     points: 2
     cel: >-
@@ -69,10 +65,9 @@ goals:
   - id: ready
     points: 2
     needs: [kept]
-    assert:
-      kind: Pod
-      metadata: { namespace: __ns__, labels: { app: __app__ } }
-      status: { containerStatuses: [{ ready: true, restartCount: 0 }] }
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__")) &&
+      podsOf(allDeployments.byName("__ns__", "__app__")).all(p, p.status.containerStatuses.all(c, c.restartCount == 0))
     en: The Pod is ready, with 0 restarts
     zh: Pod 已就绪，重启次数为 0
 explanation:

@@ -50,11 +50,11 @@ goals:
   - id: from-the-secret
     points: 0
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "gateway")[0].spec.template.spec.volumes.exists(v,
-      has(v.secret) && v.secret.secretName == "partner-api" || has(v.projected) && v.projected.sources.exists(s, has(s.secret) && s.secret.name == "partner-api")) &&
-      allSecrets.filter(s, s.metadata.name == "partner-api" && s.metadata.namespace == "__ns__")[0].data == start.allSecrets.filter(s, s.metadata.name == "partner-api")[0].data
-    en: '`gateway` has a volume from the Secret `partner-api`, which is unchanged'
-    zh: '`gateway` 有一个来自 Secret `partner-api` 的卷，且该 Secret 未被修改'
+      "Secret/partner-api" in mountAt(allDeployments.byName("__ns__", "gateway"), "__dir__/token").sources &&
+      changes(start.allSecrets.byName("__ns__", "partner-api")) == [] &&
+      isReady(allDeployments.byName("__ns__", "gateway"))
+    en: '`gateway` is rolled out with `__dir__/token` from the Secret `partner-api`, which is unchanged'
+    zh: '`gateway` 已完成上线，`__dir__/token` 来自 Secret `partner-api`，且该 Secret 未被修改'
   - id: no-other-key
     points: 0
     run: >-
@@ -63,9 +63,16 @@ goals:
     fails: true
     en: No mounted file has the value of `admin-token` or `signing-key`
     zh: 挂载的文件中没有 `admin-token` 或 `signing-key` 的值
+  - id: container-kept
+    points: 0
+    cel: >-
+      containerOf(allDeployments.byName("__ns__", "gateway")).image == "nginx:1.27" &&
+      envOf(allDeployments.byName("__ns__", "gateway"))["DB_PASSWORD"] == "__password__"
+    en: The container still has its image and its database password
+    zh: 容器的镜像和数据库密码保持不变
   - id: one-key
     points: 2
-    needs: [from-the-secret, no-other-key]
+    needs: [from-the-secret, no-other-key, container-kept]
     run: kubectl -n __ns__ exec deployment/gateway -- sh -c 'ls __dir__; cat __dir__/token'
     prints: '^token\s+t-58d1c0$'
     en: '`__dir__` contains only the file `token`, with the value of `api-token`'
@@ -131,6 +138,12 @@ wrong:
       - >-
         k -n __ns__ patch deployment gateway -p 'spec: {template: {spec: {volumes: [{name: s, secret: {secretName: partner-api, defaultMode: 0__mode__}}],
         containers: [{name: nginx, volumeMounts: [{name: s, mountPath: /mnt/all}, {name: s, mountPath: __dir__/token, subPath: api-token}]}]}}}'
+  container-replaced:
+    points: 1
+    run:
+      - >-
+        k -n __ns__ patch deployment gateway --type=merge -p 'spec: {template: {spec: {volumes: [{name: s, secret: {secretName: partner-api, defaultMode: 0__mode__}}],
+        containers: [{name: nginx, image: "nginx:1.27", volumeMounts: [{name: s, mountPath: __dir__/token, subPath: api-token}]}]}}}'
 undo:
   - rm /opt/answers/password.txt
   - k -n __ns__ rollout undo deployment gateway

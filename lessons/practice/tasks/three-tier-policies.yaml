@@ -43,24 +43,35 @@ text:
     - A policy `default-deny` denies all incoming traffic to all of the namespace's Pods, including future ones.
     - `web` accepts connections from all Pods in the namespace `__edge__` and no others, and `api` only from the Pods of `web`. Both accept them only on the port behind their Service's port `80`.
     - `db` accepts connections only from the Pods of `api`.
-    - `api` may connect only to `db`, and to DNS.
+    - `api` may connect only to `db`, and to DNS. Do not restrict the outgoing traffic of other Pods.
   zh: |
     Deployment `web`、`api` 和 `db` 运行在命名空间 `__ns__` 中，各有一个同名的 Service。请在该命名空间中编写 NetworkPolicy，不要修改 Pod 的标签和 Service。
 
     - 策略 `default-deny` 拒绝发往该命名空间所有 Pod 的入站流量，包括以后创建的 Pod。
     - `web` 接受且只接受来自命名空间 `__edge__` 中任意 Pod 的连接，`api` 只接受来自 `web` 的 Pod 的连接。两者都只开放各自 Service 的 `80` 端口所对应的端口。
     - `db` 只接受来自 `api` 的 Pod 的连接。
-    - `api` 只能连接 `db` 和 DNS。
+    - `api` 只能连接 `db` 和 DNS。不要限制其他 Pod 的出站流量。
 goals:
   - id: unchanged
     points: 0
     cel: >-
-      allPods.filter(p, p.metadata.namespace in ["__ns__", "__edge__"]).all(p, start.allPods.all(q, q.metadata.uid != p.metadata.uid || q.metadata.labels == p.metadata.labels)) &&
-      start.allServices.all(s, allServices.exists(t, t.metadata.uid == s.metadata.uid && t.spec == s.spec))
-    en: The Pods' labels and the Services are unchanged
-    zh: Pod 的标签和 Service 未被修改
+      changesIn("__ns__", ["Namespace/*", "**.annotations", "spec.replicas", "**.containers[*].ports"]) == [] &&
+      changesIn("__edge__", ["Namespace/*", "**.annotations"]) == [] && changes(start.allDaemonsets) == []
+    en: The workloads, their labels, the Services and the network plugins are unchanged
+    zh: 工作负载及其标签、Service 和网络插件都未被修改
+  - id: other-pods
+    points: 0
+    cel: >-
+      extraTraffic("pod/reports in __ns__", "from", []) == [] &&
+      extraTraffic("pods in __ns__", "from", []) == [] &&
+      missingTraffic("deployment/web in __ns__", "to", ["any"]) == [] &&
+      missingTraffic("deployment/db in __ns__", "to", ["any"]) == [] &&
+      missingTraffic("pod/reports in __ns__", "to", ["any"]) == []
+    en: Other Pods accept no traffic, and only `api` has limits on its outgoing traffic
+    zh: 其他 Pod 不接受任何入站流量，且只有 `api` 的出站流量受到限制
   - id: default-deny
     points: 1
+    needs: [other-pods]
     assert:
       kind: NetworkPolicy
       metadata: { name: default-deny, namespace: __ns__ }
@@ -70,50 +81,41 @@ goals:
   - id: web
     points: 2
     needs: [unchanged]
-    # The goals below use these Pods too: one with another label in __edge__, and a "db" in a third namespace.
-    run: |
-      kubectl -n __edge__ run newcomer --image=busybox:1.36 -- sleep infinity >/dev/null 2>&1
-      kubectl -n kube-system run outsider --image=busybox:1.36 -l app=db -- httpd -f -p 6379 >/dev/null 2>&1
-      kubectl -n __edge__ wait --for=condition=Ready pod/newcomer >/dev/null
-      kubectl -n kube-system wait --for=condition=Ready pod/outsider >/dev/null
-      ip=$(kubectl -n __ns__ get service web -o jsonpath='{.spec.clusterIP}')
-      try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip $3 >/dev/null 2>&1 && echo "$2 to $3: open" || echo "$2 to $3: blocked"; }
-      try __edge__ proxy 80; try __edge__ newcomer 80; try __edge__ proxy 9090; try __ns__ reports 80; try kube-system outsider 80
-    prints: '^proxy to 80: open\s+newcomer to 80: open\s+proxy to 9090: blocked\s+reports to 80: blocked\s+outsider to 80: blocked$'
+    cel: >-
+      extraTraffic("deployment/web in __ns__", "from", ["pods in __edge__ on __port__"]) == [] &&
+      missingTraffic("deployment/web in __ns__", "from", ["pods in __edge__ on __port__"]) == []
     en: '`web` accepts only Pods of `__edge__`, and only on port __port__'
     zh: '`web` 只接受 `__edge__` 中的 Pod，且只开放 __port__ 端口'
   - id: api
     points: 2
     needs: [unchanged]
-    run: |
-      ip=$(kubectl -n __ns__ get service api -o jsonpath='{.spec.clusterIP}')
-      try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip $3 >/dev/null 2>&1 && echo "$2 to $3: open" || echo "$2 to $3: blocked"; }
-      try __ns__ deploy/web 80; try __ns__ deploy/web 9090; try __ns__ reports 80; try __edge__ proxy 80; try kube-system outsider 80
-      label() { kubectl -n __ns__ label pod reports app=$1 --overwrite >/dev/null; sleep 2; }
-      label db; echo -n 'as app=db, '; try __ns__ reports 80; label reports
-    prints: '^deploy/web to 80: open\s+deploy/web to 9090: blocked\s+reports to 80: blocked\s+proxy to 80: blocked\s+outsider to 80: blocked\s+as app=db, reports to 80: blocked$'
+    cel: >-
+      extraTraffic("deployment/api in __ns__", "from", ["deployment/web in __ns__ on __port__"]) == [] &&
+      missingTraffic("deployment/api in __ns__", "from", ["deployment/web in __ns__ on __port__"]) == [] &&
+      missingTraffic("deployment/web in __ns__", "to", ["deployment/api in __ns__ on __port__"]) == []
     en: '`api` accepts only the Pods of `web`, and only on port __port__'
     zh: '`api` 只接受 `web` 的 Pod，且只开放 __port__ 端口'
   - id: db
     points: 1
     needs: [unchanged]
-    run: |
-      ip=$(kubectl -n __ns__ get service db -o jsonpath='{.spec.clusterIP}')
-      try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip 6379 >/dev/null 2>&1 && echo "$2: open" || echo "$2: blocked"; }
-      try __ns__ deploy/api; try __ns__ deploy/web; try __ns__ reports; try __edge__ gateway; try kube-system outsider
-    prints: '^deploy/api: open\s+deploy/web: blocked\s+reports: blocked\s+gateway: blocked\s+outsider: blocked$'
+    cel: >-
+      extraTraffic("deployment/db in __ns__", "from", ["deployment/api in __ns__"]) == [] &&
+      missingTraffic("deployment/db in __ns__", "from", ["deployment/api in __ns__ on 6379"]) == []
     en: '`db` accepts only the Pods of `api`'
     zh: '`db` 只接受 `api` 的 Pod'
+  - id: by-name
+    points: 0
+    run: kubectl -n __ns__ exec deploy/api -- nc -z -w 1 db 6379
+    en: '`api` reaches `db` by its name'
+    zh: '`api` 能通过名称访问 `db`'
   - id: egress
     points: 2
-    needs: [unchanged]
-    run: |
-      try() { kubectl -n __ns__ exec deploy/api -- nc -z -w 1 $1 $2 >/dev/null 2>&1 && echo "${3:-$1}: open" || echo "${3:-$1}: blocked"; }
-      try db 6379; try proxy.__edge__ 80
-      try "$(kubectl -n kube-system get pod outsider -o jsonpath='{.status.podIP}')" 6379 outsider.kube-system
-    prints: '^db: open\s+proxy.__edge__: blocked\s+outsider.kube-system: blocked$'
-    en: '`api` reaches `db` by its name, and cannot connect elsewhere'
-    zh: '`api` 能通过名称访问 `db`，且无法连接其他目标'
+    needs: [unchanged, by-name]
+    cel: >-
+      extraTraffic("deployment/api in __ns__", "to", ["deployment/db in __ns__", "deployment/coredns in kube-system", "any on 53,53/UDP"]) == [] &&
+      missingTraffic("deployment/api in __ns__", "to", ["deployment/db in __ns__ on 6379"]) == []
+    en: '`api` may connect to `db` and DNS, and nowhere else'
+    zh: '`api` 只能连接 `db` 和 DNS'
 explanation:
   en: |
     Policies add up: one denies everything, and each of the others allows one connection. A policy's port is the Pod's port, here __port__ or its name `http`, and not the Service's port 80. Every namespace has the label `kubernetes.io/metadata.name` for a `namespaceSelector`; a `podSelector` alone matches only Pods in the policy's own namespace. Once a Pod has an egress policy, it also needs a rule for port 53, or it cannot resolve names. See [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/).
