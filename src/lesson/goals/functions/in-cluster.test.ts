@@ -50,6 +50,11 @@ test('restarting and recreating objects changes nothing, but editing a ConfigMap
   for (const command of created) learner.click(command);
   learner.settle(30_000);
   expect(learner.checkpoint('recreated').missed).toEqual(['live']);
+  learner.click(
+    'kubectl debug $(kubectl get pods -l app=web -o name) --image=busybox:1.36 -- sleep 600',
+  );
+  learner.settle(10_000);
+  expect(learner.checkpoint('debugged').missed).toEqual(['live']);
   learner.click(`kubectl patch configmap settings -p '{"data":{"MODE":"live"}}'`);
   expect(learner.checkpoint('edited').missed).toEqual(['unchanged']);
 });

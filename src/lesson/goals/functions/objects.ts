@@ -53,7 +53,11 @@ export const objectFunctions: readonly LessonFunction[] = [
     kinds: [...ownedKinds, containerKind],
     call: ({ cluster, clusterOf, containersOf }, value: unknown) => {
       const owner = toApiObject(value);
-      return podsOf(owner, cluster(clusterOf(owner))).flatMap(containersOf);
+      return podsOf(owner, cluster(clusterOf(owner))).flatMap((pod) =>
+        (containersOf(pod) as readonly Named[]).filter(
+          ({ name }) => !pod.spec?.ephemeralContainers?.some((each) => each.name === name),
+        ),
+      );
     },
   },
   {
