@@ -26,8 +26,17 @@ text:
     - 删除 StatefulSet 时必须同时删除它的申领，但缩容时不能删除。
     - 即使申领被删除，这两个卷也必须保留数据。
 goals:
+  - id: rolled-out
+    points: 0
+    cel: >-
+      isReady(allStatefulsets.byName("__ns__", "__name__"), 2)
+      && allPersistentvolumeclaims.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name in ["data-__name__-0", "data-__name__-1"])
+      .all(c, quantity(c.spec.resources.requests["storage"]) == quantity("__size__"))
+    en: Both replicas are updated and ready, and their claims request `__size__`
+    zh: 两个副本都已更新并就绪，且它们的申领请求 `__size__`
   - id: running
     points: 2
+    needs: [rolled-out]
     assert:
       kind: StatefulSet
       metadata: { name: __name__, namespace: __ns__ }
@@ -102,7 +111,7 @@ solutions:
   own-class:
     - "k get storageclass local-path -o yaml | sed 's/name: local-path/name: kept/; s/Delete/Retain/' | k create -f -"
     - *manifest
-    - sed s/local-path/kept/ set.yaml | k create -f -
+    - sed 's/local-path/kept/; s,/data,/data/,' set.yaml | k create -f -
 wrong:
   volumes-are-deleted:
     points: 3

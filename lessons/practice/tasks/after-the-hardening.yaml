@@ -23,26 +23,34 @@ run:
 title: { en: Two failures after a cluster change, zh: 集群变更后的两个故障 }
 text:
   en: |
-    The cluster's components were reconfigured last night. Since then, the Deployment `__app__` in the namespace `__ns__` does not scale, and the Pod `client` cannot reach the new Service `__app__`. The objects in that namespace are correct.
+    The cluster's components were reconfigured last night. Since then, the Deployment `__app__` in the namespace `__ns__` does not scale, and the Pod `client` cannot reach the new Service `__app__`. The objects in that namespace are correct: do not change them.
 
     - The Deployment must have __replicas__ ready replicas.
     - The Service's ClusterIP must answer on port 80 from every node.
   zh: |
-    昨晚有人调整了集群组件的配置。此后，命名空间 `__ns__` 中的 Deployment `__app__` 无法扩容，Pod `client` 也访问不了新建的 Service `__app__`。该命名空间中的对象本身没有问题。
+    昨晚有人调整了集群组件的配置。此后，命名空间 `__ns__` 中的 Deployment `__app__` 无法扩容，Pod `client` 也访问不了新建的 Service `__app__`。该命名空间中的对象本身没有问题，不要修改它们。
 
     - Deployment 必须有 __replicas__ 个就绪的副本。
     - 从每个节点访问该 Service 的 ClusterIP 的 80 端口，都必须有响应。
 goals:
   - id: scaled
     points: 3
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      status: { readyReplicas: __replicas__ }
-    en: The Deployment `__app__` has __replicas__ ready replicas
-    zh: Deployment `__app__` 有 __replicas__ 个就绪的副本
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__"), __replicas__) && size(podsOf(allDeployments.byName("__ns__", "__app__"))) == __replicas__
+      && changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata"]) == []
+    en: The Deployment `__app__` is unchanged, and has __replicas__ ready replicas
+    zh: Deployment `__app__` 没有改动，且有 __replicas__ 个就绪的副本
+  - id: proxied
+    points: 0
+    lesson: nobody-lives-here
+    cel: >-
+      changes(start.allServices.byName("__ns__", "__app__"), ["metadata"]) == []
+      && isReady(allDaemonsets.byName("kube-system", "kube-proxy"), 3)
+    en: The Service is unchanged, and kube-proxy is ready on all three nodes
+    zh: Service 没有改动，且三个节点上的 kube-proxy 都已就绪
   - id: answers
     points: 3
+    needs: [proxied]
     lesson: nobody-lives-here
     run: >-
       ip=$(kubectl -n __ns__ get service __app__ -o jsonpath='{.spec.clusterIP}');

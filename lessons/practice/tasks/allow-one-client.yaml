@@ -40,6 +40,7 @@ text:
     - Create a NetworkPolicy named `__app__-access` that applies only to the Pods of this Deployment.
     - They must accept connections only from Pods that are in the namespace `frontend` and have the label `role=__client__`.
     - These clients must reach port `8080` of the Service `__app__`, and no other port.
+    - Do not restrict outgoing traffic, or the traffic of other Pods.
     - Write the ClusterIP of that Service, and nothing else, to `/opt/answers/ip.txt`.
   zh: |
     目前任何 Pod 都能连接命名空间 `__ns__` 中的 Deployment `__app__`。
@@ -47,15 +48,15 @@ text:
     - 创建名为 `__app__-access` 的 NetworkPolicy，只作用于该 Deployment 的 Pod。
     - 这些 Pod 只接受位于命名空间 `frontend` 且带有标签 `role=__client__` 的 Pod 发起的连接。
     - 这些客户端必须能访问 Service `__app__` 的 `8080` 端口，且不能访问其他端口。
+    - 不要限制出站流量，也不要限制其他 Pod 的流量。
     - 把该 Service 的 ClusterIP 写入 `/opt/answers/ip.txt`，不要包含其他内容。
 wait: 20s
 goals:
   - id: policy
     points: 1
     cel: >-
-      allNetworkpolicies.filter(n, n.metadata.namespace == "__ns__" && n.metadata.name == "__app__-access")
-      .map(n, n.spec.podSelector.matchLabels == {"app": "__app__"}
-      || n.spec.podSelector.matchExpressions.exists(e, e.key == "app" && e.operator == "In" && e.values == ["__app__"])) == [true]
+      extraSelectedPods("networkpolicy/__app__-access in __ns__", ["deployment/__app__ in __ns__"]) == []
+      && selects(allNetworkpolicies.byName("__ns__", "__app__-access").spec.podSelector, allDeployments.byName("__ns__", "__app__").spec.template)
     en: The NetworkPolicy `__app__-access` in `__ns__` selects only the Pods of `__app__`
     zh: '`__ns__` 中的 NetworkPolicy `__app__-access` 只选中 `__app__` 的 Pod'
   - id: client-connects
@@ -64,22 +65,33 @@ goals:
     prints: Welcome to nginx
     en: The Pod `__client__` in `frontend` can still connect to port `8080` of the Service
     zh: '`frontend` 中的 Pod `__client__` 仍然可以连接 Service 的 `8080` 端口'
+  - id: enforced
+    points: 0
+    request: { to: svc/__app__, namespace: __ns__, port: 8080, from: deploy/coredns, fromNamespace: kube-system, status: none }
+    en: A connection from a Pod in `kube-system` is blocked
+    zh: 来自 `kube-system` 中 Pod 的连接被阻止
   - id: others-blocked
-    points: 3
-    needs: [policy, client-connects]
-    run: >-
-      kubectl -n frontend exec batch -- wget -T 2 -qO /dev/null __app__.__ns__:8080 && echo frontend/batch connects;
-      kubectl -n __ns__ exec preview -- wget -T 2 -qO /dev/null __app__.__ns__:8080 && echo __ns__/preview connects
-    prints: 'timed out[^]*timed out'
-    en: Pods without the label `role=__client__`, and Pods outside `frontend`, cannot connect
-    zh: 没有标签 `role=__client__` 的 Pod，以及 `frontend` 之外的 Pod，都无法连接
+    points: 2
+    needs: [policy, client-connects, enforced]
+    cel: >-
+      extraTraffic("deployment/__app__ in __ns__", "from", ["role=__client__ in frontend"]) == []
+      && missingTraffic("deployment/__app__ in __ns__", "from", ["role=__client__ in frontend on 80"]) == []
+    en: All Pods in `frontend` with the label `role=__client__` may connect, and no other Pod or address may
+    zh: '`frontend` 中带有标签 `role=__client__` 的 Pod 都可以连接，其他 Pod 和地址都不可以'
   - id: one-port
     points: 1
     needs: [policy, client-connects]
-    run: kubectl -n frontend exec __client__ -- wget -T 2 -qO- __app__.__ns__:9090
-    prints: timed out
-    en: The Pod `__client__` cannot connect to the other port, `9090`
-    zh: Pod `__client__` 无法连接另一个端口 `9090`
+    cel: 'extraTraffic("deployment/__app__ in __ns__", "from", ["any on 80"]) == []'
+    en: Only the Pods' TCP port `80`, the target of the Service's port `8080`, is open
+    zh: 只开放了 Pod 的 TCP 端口 `80`，即 Service 端口 `8080` 的目标端口
+  - id: rest-is-open
+    points: 1
+    needs: [policy, client-connects]
+    cel: >-
+      missingTraffic("deployment/__app__ in __ns__", "to", ["any"]) == []
+      && missingTraffic("role=__client__ in __ns__", "from", ["any"]) == [] && missingTraffic("role=batch in frontend", "to", ["any"]) == []
+    en: Outgoing traffic and the traffic of other Pods are not restricted
+    zh: 出站流量和其他 Pod 的流量没有受到限制
   - id: address
     points: 1
     lesson: nobody-lives-here
@@ -137,12 +149,19 @@ wrong:
       - >-
         echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__app__-access"},"spec":{"podSelector":{"matchLabels":{"app":"__app__"}}}}' | k -n __ns__ create -f -
   either-selector:
-    points: 2
+    points: 3
     run:
       - >-
         echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__app__-access"},"spec":{"podSelector":{"matchLabels":{"app":"__app__"}},"ingress":[{"ports":[{"port":80}],
         "from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"frontend"}}},{"podSelector":{"matchLabels":{"role":"__client__"}}}]}]}}' | k -n __ns__ create -f -
       - k -n frontend get pod batch -o jsonpath='{.status.podIP}' > /opt/answers/ip.txt
+  example-not-trimmed:
+    points: 2
+    run:
+      - >-
+        echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__app__-access"},"spec":{"podSelector":{"matchLabels":{"app":"__app__"}},
+        "policyTypes":["Ingress","Egress"],"ingress":[{"ports":[{"port":80}],"from":[{"ipBlock":{"cidr":"172.17.0.0/16"}},
+        {"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"frontend"}},"podSelector":{"matchLabels":{"role":"__client__"}}}]}]}}' | k -n __ns__ create -f -
 undo:
   - k -n __ns__ delete networkpolicy __app__-access
   - rm /opt/answers/ip.txt

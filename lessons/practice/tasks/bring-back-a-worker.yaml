@@ -27,12 +27,16 @@ wait: 30s
 goals:
   - id: still-secure
     points: 0
-    cel: >-
-      fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authentication.x509.clientCAFile != ""
-      && fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authentication.anonymous.enabled == false
-      && fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authorization.mode == "Webhook"
-    en: The kubelet still has a `clientCAFile`, refuses anonymous requests, and uses `Webhook` authorization
-    zh: kubelet 仍然配置了 `clientCAFile`，拒绝匿名请求，并使用 `Webhook` 鉴权
+    # Flags and drop-in files also configure the kubelet, so this reads its effective configuration.
+    run: >-
+      config=$(kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s) &&
+      echo "$config" | jq -r '.kubeletconfig | "anonymous: \(.authentication.anonymous.enabled), authorization: \(.authorization.mode), readOnlyPort: \(.readOnlyPort // 0)"' &&
+      file=$(echo "$config" | jq -r .kubeletconfig.authentication.x509.clientCAFile) &&
+      if [ "$(ssh __node__ "cat '$file'")" = "$(ssh control-plane cat /etc/kubernetes/pki/ca.crt)" ];
+      then echo "clientCAFile is the cluster CA"; else echo "clientCAFile is not the cluster CA"; fi
+    prints: '^anonymous: false, authorization: Webhook, readOnlyPort: 0\nclientCAFile is the cluster CA$'
+    en: The kubelet runs with the cluster's CA as its `clientCAFile`, refuses anonymous requests, and uses `Webhook` authorization
+    zh: kubelet 正在运行，其 `clientCAFile` 是集群的 CA，拒绝匿名请求，并使用 `Webhook` 鉴权
   - id: ready
     points: 4
     needs: [still-secure]
@@ -48,10 +52,12 @@ goals:
   - id: survives-a-reboot
     points: 2
     needs: [ready]
-    run: ssh __node__ systemctl is-enabled kubelet
-    prints: ^enabled$
-    en: The unit `kubelet` is enabled, so it starts after a reboot
-    zh: 服务 `kubelet` 已启用，节点重启后会自动启动
+    run: >-
+      ssh __node__ "systemctl is-active kubelet && reboot" > /dev/null 2>&1; sleep 40;
+      ssh __node__ systemctl is-active containerd kubelet
+    prints: '^active\nactive$'
+    en: After a reboot, the kubelet and containerd run again
+    zh: 节点重启后，kubelet 和 containerd 会重新运行
 explanation:
   en: |
     The kubelet exited at every start, because `clientCAFile` in `/var/lib/kubelet/config.yaml` named a file that does not exist.
@@ -84,6 +90,12 @@ wrong:
     points: 0
     run:
       - sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl enable kubelet; systemctl restart kubelet
+      - exit
+      - k uncordon __node__
+  own-certificate:
+    points: 0
+    run:
+      - sed -i s,/etc/kubernetes/__path__,/var/lib/kubelet/pki/kubelet.crt, /var/lib/kubelet/config.yaml; systemctl enable --now kubelet
       - exit
       - k uncordon __node__
 undo:

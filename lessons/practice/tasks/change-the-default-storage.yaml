@@ -48,10 +48,11 @@ goals:
   - id: only-default
     points: 1
     cel: >-
-      storageclasses.filter(c, c.metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class"
-      && c.metadata.annotations[k] == "true")).map(c, c.metadata.name) == ["__class__"] && "local-path" in sc
-    en: '`__class__` is the only default class, and `local-path` still exists'
-    zh: '`__class__` 是唯一的默认存储类，且 `local-path` 仍然存在'
+      storageclasses.filter(c, c.metadata.annotations.exists(k, c.metadata.annotations[k] == "true"
+      && k in ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"])).map(c, c.metadata.name) == ["__class__"]
+      && sc["local-path"].metadata.uid == start.sc["local-path"].metadata.uid
+    en: '`__class__` is the only default class, and `local-path` was not deleted'
+    zh: '`__class__` 是唯一的默认存储类，且 `local-path` 未被删除'
   - id: provisioned
     points: 0
     assert:
@@ -68,13 +69,12 @@ goals:
   - id: db-runs
     points: 2
     needs: [provisioned]
-    assert:
-      kind: Deployment
-      metadata: { name: db, namespace: __ns__ }
-      spec: { template: { spec: { volumes: [{ name: data, persistentVolumeClaim: { claimName: __claim__ } }] } } }
-      status: { readyReplicas: 1 }
-    en: The Deployment `db` is ready, and still uses the claim `__claim__`
-    zh: Deployment `db` 已就绪，且仍在使用申领 `__claim__`
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "db"))
+      && podSpecOf(allDeployments.byName("__ns__", "db")).volumes == podSpecOf(start.allDeployments.byName("__ns__", "db")).volumes
+      && containerOf(allDeployments.byName("__ns__", "db")).volumeMounts == containerOf(start.allDeployments.byName("__ns__", "db")).volumeMounts
+    en: The Deployment `db` is ready, and its volumes and mounts are unchanged
+    zh: Deployment `db` 已就绪，且它的卷和挂载没有改动
 explanation:
   en: |
     `kubectl get storageclass` shows the provisioner's name, and which class is the default.

@@ -65,9 +65,9 @@ text:
 goals:
   - id: other-kept
     points: 0
-    assert: { kind: PersistentVolume, metadata: { name: __pv.other__ }, status: { phase: Released } }
-    en: The volume `__pv.other__` is still `Released`
-    zh: 卷 `__pv.other__` 仍处于 `Released` 状态
+    cel: 'changes(start.pv["__pv.other__"]) == [] && pv["__pv.other__"].status.phase == "Released"'
+    en: The volume `__pv.other__` is unchanged, and still `Released`
+    zh: 卷 `__pv.other__` 没有改动，仍处于 `Released` 状态
   - id: bound
     points: 3
     needs: [other-kept]
@@ -80,10 +80,10 @@ goals:
     zh: 申领 `__app__-recovered` 已绑定到 `__pv.right__`
   - id: in-use
     points: 2
-    run: >-
-      kubectl -n __ns__ get deployment __app__ -o jsonpath='{.spec.template.spec.volumes..claimName}'; echo;
-      kubectl -n __ns__ exec deploy/__app__ -- cat /usr/share/nginx/html/index.html
-    prints: '__app__-recovered.*\nproduction data$'
+    cel: >-
+      mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html").sources == ["PersistentVolumeClaim/__app__-recovered"]
+      && isReady(allDeployments.byName("__ns__", "__app__"))
+      && runningContainersOf(allDeployments.byName("__ns__", "__app__")).exists(c, c.files["/usr/share/nginx/html/index.html"].trim() == "production data")
     en: '`__app__` uses the new claim, and has its old files in `/usr/share/nginx/html`'
     zh: '`__app__` 使用新的申领，且 `/usr/share/nginx/html` 中是它原有的文件'
 explanation:

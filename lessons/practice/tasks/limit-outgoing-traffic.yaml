@@ -32,13 +32,13 @@ until: 'size(allPods.filter(p, p.metadata.namespace in ["__ns__", "__data__"] &&
 title: { en: Limit an application's outgoing traffic, zh: 限制应用的出站流量 }
 text:
   en: |
-    The Deployment `__app__` in the namespace `__ns__` processes untrusted files. Restrict its outgoing traffic with a NetworkPolicy named `__app__-egress`. Other Pods must not be affected.
+    The Deployment `__app__` in the namespace `__ns__` processes untrusted files. Restrict its outgoing traffic with a NetworkPolicy named `__app__-egress`. Its incoming traffic and other Pods must not be affected.
 
     - Its Pods can use the Service `store` in the namespace `__data__`.
     - They can resolve names through the cluster's DNS. You may open the DNS port to any destination.
     - They can connect to nothing else, not even to other ports of the `store` Pods.
   zh: |
-    命名空间 `__ns__` 中的 Deployment `__app__` 要处理不可信的文件。请用名为 `__app__-egress` 的 NetworkPolicy 限制它的出站流量，且不得影响其他 Pod。
+    命名空间 `__ns__` 中的 Deployment `__app__` 要处理不可信的文件。请用名为 `__app__-egress` 的 NetworkPolicy 限制它的出站流量，且不得影响它的入站流量和其他 Pod。
 
     - 它的 Pod 可以访问命名空间 `__data__` 中的 Service `store`。
     - 它们可以通过集群 DNS 解析域名。DNS 端口可以对任意目标开放。
@@ -46,9 +46,11 @@ text:
 goals:
   - id: policy
     points: 0
-    assert: { kind: NetworkPolicy, metadata: { name: __app__-egress, namespace: __ns__ }, spec: { policyTypes: [Egress] } }
-    en: The NetworkPolicy `__app__-egress` restricts outgoing traffic
-    zh: NetworkPolicy `__app__-egress` 限制出站流量
+    cel: >-
+      "Egress" in allNetworkpolicies.byName("__ns__", "__app__-egress").spec.policyTypes
+      && selects(allNetworkpolicies.byName("__ns__", "__app__-egress").spec.podSelector, allDeployments.byName("__ns__", "__app__").spec.template)
+    en: The NetworkPolicy `__app__-egress` restricts the outgoing traffic of `__app__`
+    zh: NetworkPolicy `__app__-egress` 限制 `__app__` 的出站流量
   - id: only-this-app
     points: 0
     needs: [policy]
@@ -73,15 +75,22 @@ goals:
     en: '`__app__` can resolve names'
     zh: '`__app__` 可以解析域名'
   - id: nothing-else
-    points: 3
+    points: 2
     needs: [store]
-    run: >-
-      ip() { kubectl -n $1 get pods -l $2 -o jsonpath='{.items[0].status.podIP}'; };
-      for to in $(ip __data__ app=store):9901 $(ip __ns__ app=store):__port__ $(ip kube-system k8s-app=kube-dns):8080/health;
-      do echo $to $(kubectl -n __ns__ exec deploy/__app__ -- wget -T 2 -qO- $to 2>/dev/null || echo blocked); done
-    prints: '^(\S+ blocked\n?){3}$'
-    en: '`__app__` cannot connect to port 9901 of `store`, to the Pod `test-store`, or to port 8080 of CoreDNS'
-    zh: '`__app__` 无法连接 `store` 的 9901 端口、Pod `test-store` 和 CoreDNS 的 8080 端口'
+    cel: >-
+      extraTraffic("deployment/__app__ in __ns__", "to", ["deployment/store in __data__ on __port__", "any on 53,53/UDP",
+      allServices.byName("__data__", "store").spec.clusterIP + "/32"]) == []
+      && missingTraffic("deployment/__app__ in __ns__", "to", ["deployment/store in __data__ on __port__"]) == []
+    en: Apart from DNS, `__app__` may connect to port __port__ of all `store` Pods in `__data__`, and to nothing else
+    zh: 除 DNS 之外，`__app__` 可以且只能连接 `__data__` 中所有 `store` Pod 的 __port__ 端口
+  - id: rest-is-open
+    points: 1
+    needs: [store]
+    cel: >-
+      extraSelectedPods("networkpolicy/__app__-egress in __ns__", ["deployment/__app__ in __ns__"]) == []
+      && missingTraffic("deployment/__app__ in __ns__", "from", ["any"]) == [] && missingTraffic("deployment/store in __data__", "from", ["any"]) == []
+    en: The policy applies to no other Pods, and incoming traffic is not restricted
+    zh: 该策略不作用于其他 Pod，入站流量也没有受到限制
 explanation:
   en: |
     A policy sees a connection after the Service's address has been translated, so it needs the Pods' port __port__, not the Service's port 80. Put `namespaceSelector` and `podSelector` in one list item, which means "and"; two items mean "or". Every namespace has the label `kubernetes.io/metadata.name`. An egress policy also blocks DNS, so add a second rule for port 53, over UDP and TCP. See [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/).

@@ -43,23 +43,25 @@ goals:
     points: 0
     needs: [base-kept]
     run: ssh control-plane "grep /base /opt/metrics-server/__env__/*ustomization*"
+    prints: '(^|\n)[^#\n]*(\.\.|/metrics-server)/base(?![\w.-])'
     en: The overlay refers to the base
     zh: 覆盖引用了基准
   - id: annotated
     points: 1
     needs: [uses-base]
     run: >-
-      ssh control-plane "kubectl kustomize /opt/metrics-server/__env__" | grep -c '^    owner: __team__$'
+      ssh control-plane "kubectl kustomize /opt/metrics-server/__env__ | yq .metadata.annotations.owner" | grep -cx __team__
     prints: ^9$
     en: 'All 9 objects of the overlay have the annotation `owner: __team__`'
     zh: '覆盖中的 9 个对象都带有注解 `owner: __team__`'
   - id: arguments
     points: 2
     needs: [uses-base]
-    run: ssh control-plane "kubectl kustomize /opt/metrics-server/__env__" | grep -e '- --'
-    prints: '^(?=[^]*--kubelet-insecure-tls)(?=[^]*--secure-port)(?=[^]*--kubelet-preferred-address-types)(?=[^]*--kubelet-use-node-status-port)(?=[^]*--metric-resolution)'
-    en: In the overlay, the container has its four original arguments and `--kubelet-insecure-tls`
-    zh: 覆盖中的容器带有原来的四个参数和 `--kubelet-insecure-tls`
+    run: >-
+      ssh control-plane "kubectl kustomize /opt/metrics-server/__env__" | grep -e '- --' | sed 's/^ *- //' | sort -u | xargs
+    prints: '^--kubelet-insecure-tls(=true)? --kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname --kubelet-use-node-status-port --metric-resolution=15s --secure-port=10250$'
+    en: In the overlay, the container has exactly its four original arguments and `--kubelet-insecure-tls`
+    zh: 覆盖中容器的参数恰好是原来的四个和 `--kubelet-insecure-tls`
   - id: installed
     points: 2
     needs: [arguments]
@@ -122,5 +124,11 @@ wrong:
       - cd /opt/metrics-server/base
       - sed -i 's/^\( *- \)--secure-port.*/&\n\1--kubelet-insecure-tls/' components.yaml
       - k apply -k .
+  label-for-annotation:
+    points: 0
+    run:
+      - mkdir /opt/metrics-server/__env__; cd /opt/metrics-server/__env__
+      - >-
+        echo '{resources: [../base], labels: [{pairs: {owner: __team__}}]}' > kustomization.yaml
 undo:
   - rm -r /opt/metrics-server/__env__

@@ -31,7 +31,7 @@ goals:
   - id: volume
     points: 2
     cel: >-
-      pv["__name__-pv"].spec.hostPath.path in ["/srv/__name__", "/srv/__name__/"] && quantity(pv["__name__-pv"].spec.capacity["storage"]) == quantity("__size__Gi")
+      cleanPath(pv["__name__-pv"].spec.hostPath.path) == "/srv/__name__" && quantity(pv["__name__-pv"].spec.capacity["storage"]) == quantity("__size__Gi")
       && pv["__name__-pv"].spec.accessModes == ["ReadWriteOnce"] && pv["__name__-pv"].spec.storageClassName == "manual"
       && pv["__name__-pv"].spec.persistentVolumeReclaimPolicy == "Retain"
     en: '`__name__-pv` offers `/srv/__name__` with `__size__Gi`, `ReadWriteOnce`, the class `manual` and the reclaim policy `Retain`'
@@ -39,11 +39,7 @@ goals:
   - id: spare-is-kept
     points: 0
     # The task's claim may be bound to it by mistake, which changes only its claimRef.
-    always: >-
-      [pv["spare"]].all(v, !has(v.metadata.deletionTimestamp)) && pv["spare"].metadata.uid == start.pv["spare"].metadata.uid
-      && [pv["spare"].spec].all(s, s.storageClassName == "manual" && s.accessModes == ["ReadWriteOnce"] && s.capacity["storage"] == "1Gi"
-      && s.hostPath.path == "/srv/spare" && s.persistentVolumeReclaimPolicy == "Retain" && !has(s.nodeAffinity)
-      && (!has(s.claimRef) || s.claimRef.uid != ""))
+    always: 'changes(start.pv["spare"]) == [] && [pv["spare"].spec].all(s, !has(s.claimRef) || s.claimRef.uid != "")'
     en: The PersistentVolume `spare` was never changed or deleted
     zh: PersistentVolume `spare` 从未被修改或删除
   - id: claim
@@ -59,10 +55,9 @@ goals:
   - id: pod
     points: 1
     cel: >-
-      allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name == "reader" && p.status.phase == "Running"
-      && p.spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "__name__"
-      && p.spec.containers.exists(c, c.image.matches("(^|/)nginx:1.27$") && c.volumeMounts.exists(m,
-      m.name == v.name && m.mountPath in ["/data", "/data/"] && (m.readOnly || v.persistentVolumeClaim.readOnly)))))
+      allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name == "reader" && isReady(p)
+      && p.spec.containers.exists(c, c.image == "nginx:1.27" && mountAt(p, "/data", c.name).sources == ["PersistentVolumeClaim/__name__"]
+      && mountAt(p, "/data", c.name).subPath == "" && mountAt(p, "/data", c.name).readOnly))
     en: The Pod `reader` runs `nginx:1.27`, and mounts the claim `__name__` read-only at `/data`
     zh: Pod `reader` 运行 `nginx:1.27`，并把申领 `__name__` 以只读方式挂载到 `/data`
 explanation:

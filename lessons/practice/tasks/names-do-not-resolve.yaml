@@ -21,41 +21,48 @@ text:
     No Pod can resolve the names of Services. For example, the Pod `client` in the namespace `__ns__` cannot resolve `__app__.__ns__.svc.cluster.local`.
 
     - Both replicas of the cluster's DNS server must be ready.
-    - Service names must resolve through the address `10.96.0.10`.
+    - Service names must resolve through the address `10.96.0.10`, over UDP and TCP.
     - The DNS server must not be able to read Secrets or to change Services.
   zh: |
     所有 Pod 都无法解析 Service 的域名。例如，命名空间 `__ns__` 中的 Pod `client` 解析不了 `__app__.__ns__.svc.cluster.local`。
 
     - 集群 DNS 服务器的两个副本都必须就绪。
-    - 必须能通过地址 `10.96.0.10` 解析 Service 的域名。
+    - 必须能通过地址 `10.96.0.10` 解析 Service 的域名，UDP 和 TCP 都要可用。
     - DNS 服务器不得拥有读取 Secret 或修改 Service 的权限。
 goals:
   - id: few-rights
     points: 0
     lesson: rbac
     cel: >-
-      !can("system:serviceaccount:kube-system:coredns", "list", "secrets", "") &&
-      !can("system:serviceaccount:kube-system:coredns", "get", "secrets", "kube-system") &&
-      !can("system:serviceaccount:kube-system:coredns", "update", "services", "") &&
-      !can("system:serviceaccount:kube-system:coredns", "patch", "services", "")
-    en: The ServiceAccount `coredns` cannot read Secrets or change Services
-    zh: ServiceAccount `coredns` 不能读取 Secret，也不能修改 Service
+      podsOf(allDeployments.byName("kube-system", "coredns")).all(p, forbiddenPermissions("system:serviceaccount:kube-system:" + p.spec.serviceAccountName,
+      ["get,list,watch secrets", "create,update,patch,delete,deletecollection services,services/status"]) == [])
+    en: The ServiceAccount of CoreDNS cannot read Secrets or change Services, in any namespace
+    zh: CoreDNS 的 ServiceAccount 在任何命名空间中都不能读取 Secret，也不能修改 Service
   - id: ready
     points: 3
     needs: [few-rights]
-    assert:
-      kind: Deployment
-      metadata: { name: coredns, namespace: kube-system }
-      spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: { path: /ready } } }] } } }
-      status: { readyReplicas: 2 }
-    en: Both replicas of `coredns` pass their readiness probe
-    zh: '`coredns` 的两个副本都通过了就绪探针'
+    cel: >-
+      isReady(allDeployments.byName("kube-system", "coredns"), 2)
+      && podsOf(allDeployments.byName("kube-system", "coredns")).all(p, containerOf(p).readinessProbe.httpGet.path == "/ready"
+      && missingPermissions("system:serviceaccount:kube-system:" + p.spec.serviceAccountName, ["list,watch services,namespaces,endpointslices"]) == [])
+    en: Both replicas of `coredns` pass their readiness probe, and may list and watch Services, Namespaces and EndpointSlices
+    zh: '`coredns` 的两个副本都通过了就绪探针，且有权列举和监视 Service、Namespace 和 EndpointSlice'
   - id: resolves
-    points: 3
+    points: 2
     run: kubectl -n __ns__ exec client -- nslookup __app__.__ns__.svc.cluster.local 10.96.0.10
     prints: 'Name:\s+__app__'
     en: '`client` resolves `__app__.__ns__.svc.cluster.local` through `10.96.0.10`'
     zh: '`client` 能通过 `10.96.0.10` 解析 `__app__.__ns__.svc.cluster.local`'
+  - id: over-tcp
+    points: 1
+    needs: [resolves]
+    cel: >-
+      allServices.byName("kube-system", "kube-dns").spec.ports.filter(p, p.port == 53 && p.protocol == "TCP")
+      .map(p, portOf(allDeployments.byName("kube-system", "coredns"), p.targetPort))
+      == allServices.byName("kube-system", "kube-dns").spec.ports.filter(p, p.port == 53 && p.protocol == "UDP")
+      .map(p, portOf(allDeployments.byName("kube-system", "coredns"), p.targetPort))
+    en: The Service `kube-dns` forwards port 53 to the same port for TCP as for UDP
+    zh: Service `kube-dns` 把 TCP 和 UDP 的 53 端口转发到同一个端口
 explanation:
   en: |
     There were two faults. CoreDNS was not ready, and its log said that it may not list Services: the ClusterRole `system:coredns` had lost that resource. The Service `kube-dns` also forwarded to port __port__, while CoreDNS listens on 53. Check in this order: the Pods, their log, then the Service and its EndpointSlices. See [Debugging DNS Resolution](https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/).
@@ -81,5 +88,10 @@ wrong:
   cluster-admin:
     points: 0
     run: ['k create clusterrolebinding dns --clusterrole=cluster-admin --serviceaccount=kube-system:coredns']
+  only-udp:
+    points: 5
+    run:
+      - k create clusterrolebinding dns --clusterrole=view --serviceaccount=kube-system:coredns
+      - k -n kube-system patch service kube-dns --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":53}]'
 undo:
   - k -n kube-system scale deployment coredns --replicas=0

@@ -21,20 +21,21 @@ text:
     - With a Role and a RoleBinding, both named `__sa__`, allow it to `get`, `list` and `patch` Deployments in `__ns__`.
     - With the same Role, allow it to `get` the ConfigMap `__cm__`.
     - It must have no other permissions, in any namespace, beyond those that every ServiceAccount has.
-    - Other ServiceAccounts must keep their permissions.
+    - The permissions of other ServiceAccounts and users must not change.
   zh: |
     审计发现，命名空间 `__ns__` 中的 ServiceAccount `__sa__` 权限过大。
 
     - 用名称均为 `__sa__` 的 Role 和 RoleBinding，允许它对 `__ns__` 中的 Deployment 执行 `get`、`list` 和 `patch`。
     - 用同一个 Role，允许它对 ConfigMap `__cm__` 执行 `get`。
     - 除了所有 ServiceAccount 都有的权限，它在任何命名空间中都不得有其他权限。
-    - 其他 ServiceAccount 必须保留现有的权限。
+    - 其他 ServiceAccount 和用户的权限必须保持不变。
 wait: 10s
 goals:
   - id: bound
     points: 1
     cel: >-
-      allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__").map(b, b.roleRef.kind + "/" + b.roleRef.name) == ["Role/__sa__"]
+      allServiceaccounts.byName("__ns__", "__sa__") != null
+      && allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__").map(b, b.roleRef.kind + "/" + b.roleRef.name) == ["Role/__sa__"]
       && allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__")[0].subjects.exists(s,
       s.kind == "ServiceAccount" && s.name == "__sa__" && s.namespace in ["", "__ns__"]
       || s.kind == "User" && s.name == "system:serviceaccount:__ns__:__sa__")
@@ -48,33 +49,29 @@ goals:
       && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__"
       && o.rules.exists(r, "apps" in r.apiGroups && "deployments" in r.resources && v in r.verbs && r.resourceNames == []))) == ["get", "list", "patch"]
       && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__"
-      && o.rules.exists(r, "" in r.apiGroups && "configmaps" in r.resources && "get" in r.verbs))
+      && o.rules.exists(r, "" in r.apiGroups && "configmaps" in r.resources && "get" in r.verbs && (r.resourceNames == [] || "__cm__" in r.resourceNames)))
       && can("system:serviceaccount:__ns__:__sa__", "get", "configmaps:__cm__", "__ns__")
     en: The Role allows `get`, `list` and `patch` on Deployments, and `get` on the ConfigMap `__cm__`
     zh: 该 Role 允许对 Deployment 执行 `get`、`list` 和 `patch`，并允许对 ConfigMap `__cm__` 执行 `get`
   - id: role-is-minimal
     points: 1
     needs: [allowed]
-    cel: >-
-      allRoles.filter(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__")[0].rules.filter(r, "*" in r.apiGroups || !(
-      r.resources == ["deployments"] && r.verbs.all(v, v in ["get", "list", "patch"])
-      || r.resources == ["configmaps"] && r.verbs == ["get"] && r.resourceNames == ["__cm__"])) == []
-    en: The Role allows nothing else, not even reading other ConfigMaps
-    zh: 该 Role 不允许任何其他操作，包括读取其他 ConfigMap
+    cel: 'extraPermissions("system:serviceaccount:__ns__:__sa__", ["get,list,patch deployments in __ns__", "get configmaps:__cm__ in __ns__"]) == []'
+    en: '`__sa__` may do nothing else, not even read other ConfigMaps'
+    zh: '`__sa__` 不能执行任何其他操作，包括读取其他 ConfigMap'
   - id: others-keep-theirs
     points: 0
-    cel: 'can("system:serviceaccount:__ns__:platform", "create", "deployments", "")'
-    en: The ServiceAccount `platform` still has the ClusterRole `edit` in all namespaces
-    zh: ServiceAccount `platform` 在所有命名空间中仍然拥有 ClusterRole `edit`
+    cel: >-
+      lostPermissionsExcept(["system:serviceaccount:__ns__:__sa__"]) == [] && gainedPermissionsExcept(["system:serviceaccount:__ns__:__sa__"]) == []
+      && allServiceaccounts.byName("__ns__", "platform") != null
+    en: The permissions of `platform` and of all other subjects are unchanged
+    zh: '`platform` 及其他所有主体的权限都没有变化'
   - id: old-access-removed
     points: 2
     needs: [others-keep-theirs]
-    cel: >-
-      ["__ns__", "default", "kube-system"].filter(n, can("system:serviceaccount:__ns__:__sa__", "get", "pods", n)
-      || can("system:serviceaccount:__ns__:__sa__", "get", "secrets", n) || can("system:serviceaccount:__ns__:__sa__", "get", "configmaps:database", n)
-      || n != "__ns__" && can("system:serviceaccount:__ns__:__sa__", "get", "deployments", n)) == []
-    en: No other binding gives `__sa__` access, in `__ns__` or elsewhere
-    zh: 没有其他绑定授予 `__sa__` 权限，无论是在 `__ns__` 还是其他命名空间
+    cel: 'extraPermissions("system:serviceaccount:__ns__:__sa__", ["* deployments,deployments/scale,configmaps in __ns__"]) == []'
+    en: '`__sa__` has no access beyond the Deployments and ConfigMaps of `__ns__`'
+    zh: 除了 `__ns__` 中的 Deployment 和 ConfigMap，`__sa__` 不能访问其他资源
 explanation:
   en: |
     RBAC only adds permissions, so a small Role changes nothing while the ClusterRoleBinding `automation` still grants `edit`.

@@ -22,31 +22,29 @@ text:
     No new Pod has started since a colleague worked on this cluster. The Deployment `__app__` in the namespace `__ns__` is affected.
 
     - Repair the cluster. Every control plane component must be ready, and run as a static Pod.
-    - `__app__` must have __replicas__ ready replicas. Do not assign its Pods to nodes yourself.
+    - `__app__` must have __replicas__ ready replicas. Do not change its Pod template, or assign its Pods to nodes yourself.
   zh: |
     自从一位同事操作过这个集群，新的 Pod 都无法启动。命名空间 `__ns__` 中的 Deployment `__app__` 也受到影响。
 
     - 修复集群。每个控制平面组件都必须就绪，并以静态 Pod 的形式运行。
-    - `__app__` 必须有 __replicas__ 个就绪的副本。不要手动为它的 Pod 指定节点。
+    - `__app__` 必须有 __replicas__ 个就绪的副本。不要修改它的 Pod 模板，也不要手动为它的 Pod 指定节点。
 goals:
   - id: components-ready
     points: 5
     cel: >-
-      allPods.filter(p, p.metadata.namespace == "kube-system" && "kubernetes.io/config.mirror" in p.metadata.annotations
-      && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(p, p.metadata.labels["component"])
-      == ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+      ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].filter(name, !allPods.exists(p,
+      p.metadata.namespace == "kube-system" && "kubernetes.io/config.mirror" in p.metadata.annotations
+      && containerOf(p).image.contains("/" + name + ":") && isReady(p))) == []
     en: The static Pods of etcd, kube-apiserver, kube-controller-manager and kube-scheduler are ready
     zh: etcd、kube-apiserver、kube-controller-manager 和 kube-scheduler 的静态 Pod 均已就绪
   - id: pods-run
     points: 2
     needs: [components-ready]
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { nodeName: '' } } }
-      status: { readyReplicas: __replicas__ }
-    en: '`__app__` has __replicas__ ready replicas, and its Pod template has no `nodeName`'
-    zh: '`__app__` 有 __replicas__ 个就绪的副本，且 Pod 模板中没有 `nodeName`'
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__"), __replicas__)
+      && changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata", "spec.strategy"]) == []
+    en: '`__app__` has __replicas__ ready replicas, and its Pod template is unchanged'
+    zh: '`__app__` 有 __replicas__ 个就绪的副本，且 Pod 模板没有改动'
 explanation:
   en: |
     A Pod that is `Pending` with no node and no events has not been seen by a scheduler.

@@ -32,17 +32,19 @@ text:
 goals:
   - id: page
     points: 2
-    run: >-
-      kubectl -n __ns__ get deployment __app__ -o jsonpath='{.spec.template.spec.volumes..name}'; echo;
-      kubectl -n __ns__ exec deploy/__app__ -- cat /usr/share/nginx/html/__page__.html
-    prints: '\bpages\b.*\n<p>Closed on Friday</p>$'
+    cel: >-
+      "ConfigMap/pages" in mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html/__page__.html").sources
+      && allConfigmaps.byName("__ns__", "pages") != null && isReady(allDeployments.byName("__ns__", "__app__"))
+      && runningContainersOf(allDeployments.byName("__ns__", "__app__")).all(c, c.name != containerOf(allDeployments.byName("__ns__", "__app__")).name
+      || c.files["/usr/share/nginx/html/__page__.html"].trim() == "<p>Closed on Friday</p>")
     en: The container has the page as `/usr/share/nginx/html/__page__.html`, from the ConfigMap `pages`
     zh: 容器中的 `/usr/share/nginx/html/__page__.html` 是该页面，且来自 ConfigMap `pages`
   - id: others-visible
     points: 1
     needs: [page]
-    run: kubectl -n __ns__ exec deploy/__app__ -- ls /usr/share/nginx/html
-    prints: index\.html
+    cel: >-
+      !("ConfigMap/pages" in mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html/index.html").sources)
+      && runningContainersOf(allDeployments.byName("__ns__", "__app__")).exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Welcome to nginx"))
     en: The image's `index.html` is still visible
     zh: 镜像中的 `index.html` 仍然可见
   - id: from-the-secret
@@ -61,10 +63,12 @@ goals:
     points: 2
     needs: [from-the-secret]
     lesson: secrets
-    run: kubectl -n __ns__ exec deploy/__app__ -- sh -c 'echo "[$UPSTREAM_TOKEN]"'
-    prints: ^\[__token__\]$
-    en: In the container, `UPSTREAM_TOKEN` is exactly `__token__`
-    zh: 容器中 `UPSTREAM_TOKEN` 的值恰好是 `__token__`
+    cel: >-
+      envOf(allDeployments.byName("__ns__", "__app__"))["UPSTREAM_TOKEN"] == "__token__" && isReady(allDeployments.byName("__ns__", "__app__"))
+      && runningContainersOf(allDeployments.byName("__ns__", "__app__")).all(c, c.name != containerOf(allDeployments.byName("__ns__", "__app__")).name
+      || c.env["UPSTREAM_TOKEN"] == "__token__")
+    en: In the Secret and in the running container, the token is exactly `__token__`
+    zh: Secret 和运行中的容器里，令牌的值都恰好是 `__token__`
 explanation:
   en: |
     A volume that is mounted on a directory hides the files that the image has there. With `subPath`, only one key is mounted, as one file; such a file is not updated when the ConfigMap changes. `secretKeyRef` gives a Secret's key any variable name. Create the Secret with `--from-literal`, because `echo` piped into `base64` adds a newline to the value. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).

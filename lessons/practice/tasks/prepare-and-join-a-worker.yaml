@@ -38,15 +38,24 @@ goals:
     assert: { kind: Node, metadata: { name: __node__, labels: { pool: __pool__ } } }
     en: The node has the label `pool=__pool__`
     zh: 节点带有标签 `pool=__pool__`
+  - id: kernel-now
+    points: 0
+    lesson: only-a-computer
+    run: >-
+      ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
+    prints: ip_forward = 1\nbr_netfilter
+    en: '`net.ipv4.ip_forward` is 1 and `br_netfilter` is loaded'
+    zh: '`net.ipv4.ip_forward` 为 1，且 `br_netfilter` 已加载'
   - id: swap
     points: 1
     lesson: only-a-computer
-    run: ssh __node__ reboot > /dev/null 2>&1; sleep 30; ssh __node__ "swapon --show"
+    run: ssh __node__ "swapon --show"; ssh __node__ reboot > /dev/null 2>&1; sleep 30; ssh __node__ "swapon --show"
     prints: ^$
-    en: After a reboot, swap is off
-    zh: 重启之后，交换分区处于关闭状态
+    en: Swap is off, before and after a reboot
+    zh: 重启前后，交换分区都处于关闭状态
   - id: kernel
     points: 2
+    needs: [kernel-now]
     lesson: only-a-computer
     run: ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
     prints: 'ip_forward = 1\nbr_netfilter'

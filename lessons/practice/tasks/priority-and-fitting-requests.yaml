@@ -28,29 +28,29 @@ text:
   en: |
     Only two of the __fit.replicas__ replicas of the Deployment `__app__` in the namespace `__ns__` are running. A short outage is acceptable.
 
-    - Create a PriorityClass `__app__-priority` with the value __value__. Its Pods must never preempt other Pods. Use it for the Deployment.
+    - Create a PriorityClass `__app__-priority` with the value __value__. Its Pods must never preempt other Pods. Use it only for the Deployment.
     - Set the container's CPU request to the largest multiple of `100m` at which all replicas fit on the two workers, beside the other Pods that run there.
     - All __fit.replicas__ replicas must be updated and ready.
   zh: |
     命名空间 `__ns__` 中的 Deployment `__app__` 有 __fit.replicas__ 个副本，但只有两个在运行。允许短暂中断服务。
 
-    - 创建 PriorityClass `__app__-priority`，值为 __value__，使用它的 Pod 不得抢占其他 Pod。让该 Deployment 使用它。
+    - 创建 PriorityClass `__app__-priority`，值为 __value__，使用它的 Pod 不得抢占其他 Pod。只让该 Deployment 使用它。
     - 设置容器的 CPU 请求：在两个工作节点上其他 Pod 保持不变、且全部副本都装得下的前提下，取 `100m` 的最大整数倍。
     - 全部 __fit.replicas__ 个副本都必须已更新并就绪。
 goals:
   - id: class
     points: 1
-    assert: { kind: PriorityClass, metadata: { name: __app__-priority }, value: __value__, preemptionPolicy: Never }
-    en: The PriorityClass `__app__-priority` has the value __value__ and the preemption policy `Never`
-    zh: PriorityClass `__app__-priority` 的值为 __value__，抢占策略为 `Never`
+    assert: { kind: PriorityClass, metadata: { name: __app__-priority }, value: __value__, preemptionPolicy: Never, globalDefault: false }
+    en: The PriorityClass `__app__-priority` has the value __value__ and the preemption policy `Never`, and is not the default
+    zh: PriorityClass `__app__-priority` 的值为 __value__，抢占策略为 `Never`，且不是集群默认的优先级类
   - id: used
     points: 1
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { priorityClassName: __app__-priority } } }
-    en: The Deployment uses `__app__-priority`
-    zh: Deployment 使用了 `__app__-priority`
+    cel: >-
+      podSpecOf(allDeployments.byName("__ns__", "__app__")).priorityClassName == "__app__-priority"
+      && podsOf(allDeployments.byName("__ns__", "__app__")).filter(p, p.spec.priorityClassName == "__app__-priority").all(p,
+      p.spec.priority == priorityclasses.byName("__app__-priority").value && p.spec.preemptionPolicy == priorityclasses.byName("__app__-priority").preemptionPolicy)
+    en: The Deployment uses `__app__-priority`, and its new Pods have that class's current value and preemption policy
+    zh: Deployment 使用了 `__app__-priority`，其新 Pod 的优先级和抢占策略与该类当前的设置一致
   - id: request
     points: 2
     lesson: requests-and-limits
@@ -62,12 +62,12 @@ goals:
     zh: 容器的 CPU 请求为 `__fit.cpu__`
   - id: ready
     points: 1
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      status: { replicas: __fit.replicas__, updatedReplicas: __fit.replicas__, readyReplicas: __fit.replicas__ }
-    en: All __fit.replicas__ replicas are updated and ready
-    zh: 全部 __fit.replicas__ 个副本都已更新并就绪
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__"), __fit.replicas__)
+      && podsOf(allDeployments.byName("__ns__", "__app__")).all(p, p.spec.nodeName != "control-plane")
+      && changes(start.allDaemonsets) == [] && isReady(allDaemonsets.byName("kube-system", "node-agent"), 2)
+    en: All __fit.replicas__ replicas are updated and ready on the workers, beside the unchanged DaemonSets
+    zh: 全部 __fit.replicas__ 个副本都已在工作节点上更新并就绪，且各 DaemonSet 没有改动
 explanation:
   en: |
     The scheduler compares requests with what is left of a node's allocatable CPU. Each worker has 2000m, of which flannel requests 100m and `node-agent` __fit.agent__. That leaves __fit.free__ for half of the replicas, or 100m less where a CoreDNS Pod runs, so each can request __fit.cpu__. A rolling update then gets stuck: the old Pods hold the CPU that the new ones need, and too few are available to remove one. Scale to zero and back, or use the strategy `Recreate`. See [Pod Priority and Preemption](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#non-preempting-priority-class).

@@ -27,13 +27,13 @@ text:
 
     - Declare this port on that container, with the name `__name__`.
     - Create a Service of type `NodePort` named `__app__-external`. Its only port, `80`, must refer to the container's port by name.
-    - The application must answer on port `__port__` of every node.
+    - Through this Service, the application must answer on port `__port__` of every node.
   zh: |
     在命名空间 `__ns__` 中，Deployment `__app__` 的容器 `server` 监听 TCP 端口 `8080`。
 
     - 在该容器上声明这个端口，命名为 `__name__`。
     - 创建名为 `__app__-external` 的 `NodePort` 类型 Service。它只有一个端口 `80`，并且必须按名称引用容器的端口。
-    - 通过每个节点的 `__port__` 端口都必须能访问该应用。
+    - 这个 Service 必须让该应用在每个节点的 `__port__` 端口上都能访问。
 wait: 30s
 goals:
   - id: named-port
@@ -52,8 +52,14 @@ goals:
       .spec.ports.map(p, string(p.port) + " to " + string(p.targetPort)) == ["80 to __name__"]
     en: The `NodePort` Service `__app__-external` has only the port `80`, with the `targetPort` `__name__`
     zh: '`NodePort` 类型的 Service `__app__-external` 只有端口 `80`，其 `targetPort` 为 `__name__`'
+  - id: node-port
+    points: 0
+    assert: { kind: Service, metadata: { name: __app__-external, namespace: __ns__ }, spec: { ports: [{ nodePort: __port__ }] } }
+    en: The Service `__app__-external` has the node port `__port__`
+    zh: Service `__app__-external` 的节点端口为 `__port__`
   - id: answers
     points: 2
+    needs: [node-port]
     run: for node in control-plane worker-1 worker-2; do curl -sS -m 3 http://$node:__port__; done
     prints: '^(Welcome to __app__\s*){3}$'
     en: The application answers on port `__port__` of all three nodes

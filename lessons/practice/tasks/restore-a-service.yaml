@@ -39,13 +39,13 @@ text:
   en: |
     In the namespace `__ns__`, the Pod `client` gets no answer from `http://__app__`.
 
-    - The endpoints of the Service `__app__` must be all Pods of the Deployment `__app__`, and no others.
+    - The endpoints of the Service `__app__` must be all Pods of the Deployment `__app__`, and no others, also after a future rollout.
     - `client` must get an answer from that address.
     - Do not change or delete any Deployment, or the labels of any Pod.
   zh: |
     在命名空间 `__ns__` 中，Pod `client` 访问 `http://__app__` 得不到响应。
 
-    - Service `__app__` 的端点必须是 Deployment `__app__` 的全部 Pod，且不包含其他 Pod。
+    - Service `__app__` 的端点必须是 Deployment `__app__` 的全部 Pod，且不包含其他 Pod，今后滚动更新之后也是如此。
     - `client` 必须能从该地址得到响应。
     - 不要修改或删除任何 Deployment，也不要修改任何 Pod 的标签。
 wait: 20s
@@ -53,19 +53,19 @@ goals:
   - id: workloads-unchanged
     points: 0
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__").map(d, d.spec) == start.allDeployments.filter(d, d.metadata.namespace == "__ns__").map(d, d.spec)
-      && allPods.filter(p, p.metadata.namespace == "__ns__" && "app" in p.metadata.labels).map(p, p.metadata.labels)
-      == start.allPods.filter(p, p.metadata.namespace == "__ns__" && "app" in p.metadata.labels).map(p, p.metadata.labels)
-    en: The Deployments and the labels of their Pods are unchanged
-    zh: 各 Deployment 及其 Pod 的标签没有改动
+      changesIn("__ns__", ["Service/__app__", "Namespace/__ns__", "Pod/client spec"]) == []
+      && podsOf(allDeployments.byName("__ns__", "__app__")).all(p, sorted(p.metadata.labels.map(key, key)) == ["app", "pod-template-hash", "track"])
+    en: The Deployments and the labels of the Pods are unchanged
+    zh: 各 Deployment 和 Pod 的标签没有改动
   - id: endpoints
     points: 4
     needs: [workloads-unchanged]
     cel: >-
-      allEndpoints.filter(e, e.metadata.namespace == "__ns__" && e.metadata.name == "__app__")[0]
-      .subsets.map(s, s.addresses.map(a, a.targetRef.name.split("-")[0])) == [["__app__", "__app__"]]
-    en: The Service's endpoints are exactly the two Pods of the Deployment `__app__`
-    zh: Service 的端点恰好是 Deployment `__app__` 的两个 Pod
+      allEndpoints.byName("__ns__", "__app__").subsets.map(s, sorted(s.addresses.map(a, a.targetRef.name)))
+      == [sorted(podsOf(allDeployments.byName("__ns__", "__app__")).map(p, p.metadata.name))]
+      && selects(allServices.byName("__ns__", "__app__").spec.selector, allDeployments.byName("__ns__", "__app__").spec.template)
+    en: The Service selects the Pod template of the Deployment `__app__`, and its endpoints are exactly that Deployment's Pods
+    zh: Service 的选择算符匹配 Deployment `__app__` 的 Pod 模板，且端点恰好是该 Deployment 的 Pod
   - id: answers
     points: 3
     needs: [workloads-unchanged]
@@ -90,6 +90,8 @@ solutions:
     - k -n __ns__ logs deployment/__app__
     - k -n __ns__ patch service __app__ -p '{"spec":{"ports":[{"port":80,"targetPort":__port__}]}}'
   recreate:
+    - k -n __ns__ create deployment debug --image=busybox:1.36 -- sleep infinity
+    - k -n __ns__ rollout restart deployment __app__
     - k -n __ns__ delete service __app__
     - k -n __ns__ expose deployment __app__ --port=80 --target-port=__port__
 wrong:

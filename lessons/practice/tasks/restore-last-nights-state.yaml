@@ -36,8 +36,16 @@ goals:
     run: ssh control-plane "etcdutl snapshot status /backup/__save__.db && grep -c written-this-morning /backup/__save__.db"
     en: '`/backup/__save__.db` is a snapshot of the state before the restore'
     zh: '`/backup/__save__.db` 是恢复之前的状态的快照'
+  - id: from-the-snapshot
+    points: 0
+    run: >-
+      uid=$(kubectl -n __ns__ get configmap __map__ -o jsonpath='{.metadata.uid}' --request-timeout=5s) &&
+      ssh control-plane grep -c $uid /backup/nightly.db
+    en: The ConfigMap `__map__` has the UID that it has in the snapshot
+    zh: ConfigMap `__map__` 的 UID 与快照中的一致
   - id: restored
     points: 4
+    needs: [from-the-snapshot]
     run: kubectl -n __ns__ get configmap __map__ written-this-morning --ignore-not-found --no-headers -o custom-columns=R:.data.revision --request-timeout=5s
     prints: ^r7f3a91$
     en: The API server serves the ConfigMap `__map__` with last night's data, and not one that was created this morning
@@ -45,10 +53,12 @@ goals:
   - id: directory
     points: 1
     needs: [restored]
-    run: ssh control-plane "grep /var/lib /etc/kubernetes/manifests/etcd.yaml"
-    prints: 'path: .?/var/lib/__dir__'
-    en: The etcd Pod mounts the node's directory `/var/lib/__dir__`
-    zh: etcd Pod 挂载了节点的 `/var/lib/__dir__` 目录
+    cel: >-
+      fromYaml(machines["control-plane"].files["/etc/kubernetes/manifests/etcd.yaml"]).exists(p,
+      p.spec.containers[0].command.map(word, mountAt(p, word.replace("--data-dir=", "")))
+      .exists(m, m.sources.exists(source, (source + "/" + m.subPath + "/").startsWith("hostPath/var/lib/__dir__/"))))
+    en: etcd's `--data-dir` is in the node's directory `/var/lib/__dir__`
+    zh: etcd 的 `--data-dir` 位于节点的 `/var/lib/__dir__` 目录中
 explanation:
   en: |
     `etcdctl snapshot save` talks to etcd, so it needs the certificates that `etcd.yaml` names. `etcdutl snapshot restore` only writes a new data directory, and nothing changes until etcd uses it. Change the `hostPath` in the manifest: `--data-dir` is a path inside the container, and changing only that starts an empty etcd. Stop the API server while you switch, and bump the revision so that the controllers drop their caches. See [Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/).

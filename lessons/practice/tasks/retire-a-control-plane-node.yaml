@@ -43,26 +43,26 @@ text:
 goals:
   - id: stayed-up
     points: 0
-    always: >-
-      allPods.exists(p, p.metadata.namespace == "__ns__" && !has(p.metadata.deletionTimestamp) &&
-      p.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
+    always: 'podsOf(allDeployments.byName("__ns__", "__app__")).exists(p, isReady(p))'
     en: '`__app__` had a ready Pod at all times'
     zh: '`__app__` 始终有就绪的 Pod'
   - id: budget-kept
     points: 0
-    assert: { kind: PodDisruptionBudget, metadata: { name: __app__, namespace: __ns__ }, spec: { minAvailable: 1 } }
-    en: The PodDisruptionBudget still has `minAvailable` 1
-    zh: PodDisruptionBudget 的 `minAvailable` 仍为 1
+    always: 'changes(start.allPoddisruptionbudgets.byName("__ns__", "__app__"), ["metadata"]) == []'
+    en: The PodDisruptionBudget was never changed or deleted
+    zh: PodDisruptionBudget 从未被修改或删除
   - id: drained
     points: 2
     needs: [stayed-up, budget-kept]
     lesson: upgrade-a-cluster
+    # The Node may be deleted after the drain. A Pod without an owner can only be a test Pod.
     cel: >-
-      size(nodes.filter(n, n.metadata.name == "__node.old__" && !n.spec.unschedulable)) == 0 &&
-      size(allPods.filter(p, p.spec.nodeName == "__node.old__" &&
-      !p.metadata.ownerReferences.exists(o, o.kind in ["DaemonSet", "Node"]))) == 0
-    en: '`__node.old__` is unschedulable, and has only DaemonSet Pods and static Pods'
-    zh: '`__node.old__` 不可调度，且只剩下 DaemonSet 的 Pod 和静态 Pod'
+      ("__node.old__" in no ? no["__node.old__"].spec.unschedulable
+      : writes.exists(w, w.kind == "Node" && w.name == "__node.old__" && w.verb == "update"))
+      && allPods.filter(p, p.spec.nodeName == "__node.old__" && p.metadata.ownerReferences.exists(o, !(o.kind in ["DaemonSet", "Node"])))
+      .map(p, p.metadata.name) == []
+    en: '`__node.old__` is cordoned, and runs no workloads except DaemonSets and static Pods'
+    zh: '`__node.old__` 已被封锁，除 DaemonSet 和静态 Pod 之外不再运行其他工作负载'
   - id: member-removed
     points: 3
     run: >-
@@ -104,6 +104,7 @@ solutions:
     - k drain __node.old__ --ignore-daemonsets
     - exit
     - ssh __node.old__ kubeadm reset -f
+    - k delete node __node.old__
 wrong:
   deleted-the-budget:
     points: 1

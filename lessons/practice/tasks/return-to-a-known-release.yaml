@@ -42,11 +42,12 @@ goals:
     zh: '`/opt/answers/revision.txt` 的内容是 `__good.revision__`'
   - id: rolled-back
     points: 2
-    assert:
-      kind: Deployment
-      metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:__good.tag__', env: [{ name: CACHE, value: __good.mode__ }] }] } } }
-      status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
+    cel: >-
+      containerOf(allDeployments.byName("__ns__", "__app__")).image == "nginx:__good.tag__"
+      && envOf(allDeployments.byName("__ns__", "__app__")) == {"CACHE": "__good.mode__"}
+      && isReady(allDeployments.byName("__ns__", "__app__"), 3)
+      && changes(start.allDeployments.byName("__ns__", "__app__"), ["**.image", "**.env", "metadata", "spec.strategy",
+      "spec.minReadySeconds", "spec.progressDeadlineSeconds", "spec.revisionHistoryLimit"]) == []
     en: Three ready replicas run the template of revision __good.revision__, with `nginx:__good.tag__` and `CACHE` set to `__good.mode__`
     zh: 三个就绪的副本运行修订版本 __good.revision__ 的模板：镜像为 `nginx:__good.tag__`，`CACHE` 为 `__good.mode__`
   - id: strategy

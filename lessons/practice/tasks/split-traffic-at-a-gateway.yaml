@@ -66,13 +66,13 @@ goals:
   - id: nothing-else
     points: 2
     needs: [gateway]
-    run: >-
-      ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') &&
-      for url in __app__.example.com/api __app__.example.com/ other.example.com/api; do
-      ssh control-plane "curl -s -m 2 -o /dev/null -w '$url %{http_code}\n' -H 'Host: ${url%%/*}' http://$ip/${url#*/}"; done
-    prints: '^\S+ (200|500)\s+\S+ 404\s+\S+ 404$'
-    en: The route matches `/api` on `__app__.example.com`; other paths and other hosts get `404`
-    zh: 路由匹配 `__app__.example.com` 上的 `/api`，其他路径和其他主机返回 `404`
+    cel: >-
+      missingRoutes("httproute/__app__ in __ns__", ["__app__.example.com/api*"]) == []
+      && extraRoutes("httproute/__app__ in __ns__", ["__app__.example.com/api*"]) == []
+      && custom["HTTPRoute"].byName("__ns__", "__app__").spec.parentRefs.exists(p, p.name == "edge")
+      && custom["HTTPRoute"].byName("__ns__", "__app__").spec.rules.exists(r, r.matches.exists(m, !has(m.method)))
+    en: The route is attached to `edge`, and matches only `/api` and the paths below it on `__app__.example.com`, with any method
+    zh: 路由已挂接到 `edge`，且只匹配 `__app__.example.com` 上的 `/api` 及其下级路径，不限请求方法
 explanation:
   en: |
     `kubectl get gatewayclass` shows the class that a Gateway must name.

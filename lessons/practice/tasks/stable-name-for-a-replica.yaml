@@ -35,12 +35,12 @@ goals:
   - id: headless
     points: 2
     lesson: statefulsets
-    assert:
-      kind: Service
-      metadata: { name: __service__, namespace: __ns__ }
-      spec: { clusterIP: None, selector: { app: __set__ }, ports: [{ port: 80 }] }
-    en: The headless Service `__service__` selects `app=__set__`, and has port 80
-    zh: 无头 Service `__service__` 选择 `app=__set__`，端口为 80
+    cel: >-
+      allServices.byName("__ns__", "__service__").spec.clusterIP == "None"
+      && selects(allServices.byName("__ns__", "__service__").spec.selector, allStatefulsets.byName("__ns__", "__set__").spec.template)
+      && allServices.byName("__ns__", "__service__").spec.ports.exists(p, p.port == 80 && p.protocol == "TCP")
+    en: The headless Service `__service__` selects all Pods of `__set__`, and has TCP port 80
+    zh: 无头 Service `__service__` 选中 `__set__` 的所有 Pod，TCP 端口为 80
   - id: name
     points: 1
     lesson: service-dns
@@ -61,9 +61,9 @@ goals:
       kubectl -n __ns__ delete pod __set__-0 > /dev/null; sleep 35;
       echo Pod: $(kubectl -n __ns__ get pod __set__-0 -o jsonpath='{.status.podIP}');
       kubectl -n __ns__ exec client -- nslookup __alias__.corp.example
-    prints: '^Pod: (\S+)\n[^]*Address: \1(\n|$)'
-    en: After `__set__-0` is replaced, `__alias__.corp.example` resolves to its new address
-    zh: '`__set__-0` 被替换后，`__alias__.corp.example` 解析为它的新地址'
+    prints: '^Pod: (\S+)\n(?![^]*Name:[^]*Address: (?!\1(\n|$)))[^]*Address: \1(\n|$)'
+    en: After `__set__-0` is replaced, `__alias__.corp.example` resolves only to its new address
+    zh: '`__set__-0` 被替换后，`__alias__.corp.example` 只解析为它的新地址'
 explanation:
   en: |
     The Service must have the name in the StatefulSet's `serviceName`. Each Pod then gets the name `POD.SERVICE.NAMESPACE.svc.cluster.local`. A `hosts` entry in the Corefile holds a fixed address, which is wrong as soon as the Pod is replaced. A `rewrite name` rule maps the alias to the Pod's name instead. CoreDNS reloads its ConfigMap within about two minutes, or at once if you restart it. See [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/) and [Customizing DNS Service](https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/).
@@ -115,6 +115,14 @@ wrong:
         k -n kube-system get configmap coredns -o yaml
         | sed 's/^ *ready$/&\n        rewrite name regex .* __set__-0.__service__.__ns__.svc.cluster.local/' | k replace -f -
       - k -n kube-system rollout restart deployment coredns
+  all-replicas:
+    points: 2
+    run:
+      - k -n __ns__ create service clusterip __service__ --clusterip=None --tcp=80
+      - k -n __ns__ set selector service __service__ app=__set__
+      - >-
+        k -n kube-system get configmap coredns -o yaml
+        | sed 's/^ *ready$/&\n        rewrite name __alias__.corp.example __service__.__ns__.svc.cluster.local/' | k replace -f -
 undo:
   - k -n __ns__ delete service __service__
   - rm /opt/answers/name.txt

@@ -62,17 +62,22 @@ goals:
     zh: '`control-plane` 的 kubelet 和 kubectl 版本是 `v1.33.1`'
   - id: drained-first
     points: 0
+    # The new package is installed before the node reports its version. A quick uncordon may fall into that time.
     never: >-
       no["control-plane"].status.nodeInfo.kubeletVersion == "v1.33.1"
-      && pods.exists(p, start.pods.exists(s, s.metadata.uid == p.metadata.uid))
-    en: The node was drained before its new kubelet started
-    zh: 新版 kubelet 启动之前，节点已被腾空
+      ? pods.exists(p, start.pods.exists(s, s.metadata.uid == p.metadata.uid))
+      : machines["control-plane"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.33.1")
+      && (allPods.exists(p, p.spec.nodeName == "control-plane" && p.status.phase == "Running" && p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet"))
+      || !no["control-plane"].spec.unschedulable
+      && !writes.exists(w, w.kind == "Node" && w.name == "control-plane" && w.reason.matches("drain|cordon|unschedulable")))
+    en: The node was cordoned and drained when its kubelet was upgraded
+    zh: 升级 kubelet 时，节点已被封锁并腾空
   - id: back-in-service
     points: 2
     needs: [drained-first]
     cel: >-
       no["control-plane"].status.nodeInfo.kubeletVersion == "v1.33.1" && no["control-plane"].spec.unschedulable == false
-      && pods.filter(p, p.metadata.name.startsWith("__app__-") && p.status.phase == "Running").exists(p, p.spec.nodeName == "control-plane")
+      && isReady(deploy["__app__"]) && podsOf(deploy["__app__"]).exists(p, p.spec.nodeName == "control-plane")
     en: The upgraded node is uncordoned, and `__app__` runs on it again
     zh: 升级后的节点已解除封锁，`__app__` 重新在其上运行
 explanation:
@@ -106,6 +111,18 @@ wrong:
   wrong-node:
     points: 0
     run: [exit, 'ssh worker-1 "apt-get update; apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet"']
+  pods-deleted:
+    points: 2
+    run:
+      - k delete pods --all
+      - apt-get update; apt-get install -y --allow-change-held-packages kubelet kubectl; systemctl restart kubelet
+  uncordoned-too-early:
+    points: 2
+    run:
+      - k drain control-plane --ignore-daemonsets --delete-emptydir-data
+      - k uncordon control-plane
+      - { wait: 15s }
+      - apt-get update; apt-get install -y --allow-change-held-packages kubelet kubectl; systemctl restart kubelet
 undo:
   - rm /opt/answers/__file__.txt
   - apt-get install -y --allow-change-held-packages --allow-downgrades kubelet=1.33.0-1.1; systemctl restart kubelet
