@@ -171,13 +171,7 @@ export class Sessions {
     await this.#saver.saveNow();
     let slot = await slotOfLesson(id);
     const stored = slot.stored?.session;
-    // Only a restart replaces the learner's work, and nothing replaces a damaged session.
-    const isKept =
-      stored !== undefined &&
-      (isAnew
-        ? isRefusal(checkSession(stored))
-        : saved && hasWork(stored) && !continues(saved, stored));
-    if (isKept) slot = newSlot(slot.key);
+    if (stored !== undefined && !this.#mayReplace(stored, isAnew, saved)) slot = newSlot(slot.key);
     const wanted = isAnew ? undefined : (saved ?? stored);
     const fresh = { lesson, world: lesson.world.name, seed: lesson.world.seed };
     if (wanted === undefined) await this.#open(fresh, slot);
@@ -191,6 +185,12 @@ export class Sessions {
     }
     this.#host.onSwitched();
     return true;
+  }
+
+  /** Only a restart of the learner's own session replaces their work, and nothing replaces a damaged session. */
+  #mayReplace(stored: SessionFile, isAnew: boolean, saved = stored): boolean {
+    if (isRefusal(checkSession(stored))) return false;
+    return !hasWork(stored) || (isAnew ? !this.isForeign : continues(saved, stored));
   }
 
   /** Returns to the user's own cluster, as it was left. */
