@@ -3,10 +3,20 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import { atStep, finishStep, inPanel } from './lesson-panel.ts';
-import { collectErrors, consoleText, holdClock, openLesson, reloadHeld, run, storeText, waitUntilStored } from './page.ts';
+import {
+  collectErrors,
+  consoleText,
+  holdClock,
+  openLesson,
+  reloadHeld,
+  run,
+  storeText,
+  waitUntilStored,
+} from './page.ts';
 
 const lesson = 'what-is-kubernetes';
-const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string): Locator =>
+  page.getByRole('button', { name, exact: true });
 const banner = (page: Page): Locator => inPanel(page, '.session-banner');
 const storedProgress = (page: Page) => page.evaluate(() => localStorage['kubarium.progress'] ?? '');
 
@@ -32,7 +42,9 @@ async function solveFirstStep(page: Page): Promise<void> {
   await atStep(page, 1);
 }
 
-test('the best result survives a reset of the lesson, is handed in, and can be reopened', async ({ page }) => {
+test('the best result survives a reset of the lesson, is handed in, and can be reopened', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await solveFirstStep(page);
   await expect(banner(page)).toHaveCount(0);
@@ -60,7 +72,40 @@ test('the best result survives a reset of the lesson, is handed in, and can be r
   expect(errors).toEqual([]);
 });
 
-test('a link earns nothing in another browser, and is its author’s own work', async ({ page, browser }) => {
+test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked', async ({
+  page,
+  context,
+  baseURL,
+}) => {
+  // This address is no secure context. playwright.config.ts maps it to the test's own server.
+  const address = `${baseURL?.replace('127.0.0.1', '0.0.0.0')}/?lang=en#lesson=${lesson}`;
+  const other = await context.newPage();
+  for (const tab of [page, other]) {
+    await tab.goto(address);
+    await holdClock(tab);
+    await atStep(tab, 0);
+  }
+  expect(await page.evaluate(() => 'locks' in navigator)).toBe(false);
+  await run(page, 'echo first tab');
+  await waitUntilStored(page, 'echo first tab');
+  await run(other, 'kubectl get nodes');
+  await expect(banner(page)).toContainText('Your best result: 1 of 4');
+  await other.close();
+
+  // Handing in writes this tab's progress, and leaving the lesson saves its session.
+  expect((await handIn(page)).result.reached).toHaveLength(1);
+  expect(await storedProgress(page)).toContain(lesson);
+  await page.evaluate(() => (location.hash = ''));
+  await expect.poll(() => consoleText(page)).not.toContain('first tab');
+  await page.goto(address);
+  await expect.poll(() => consoleText(page)).toContain('kubectl get nodes');
+  expect(await storeText(page)).toContain('echo first tab');
+});
+
+test('a link earns nothing in another browser, and is its author’s own work', async ({
+  page,
+  browser,
+}) => {
   await solveFirstStep(page);
   const link = `./?lang=en${toFragment(await handIn(page))}`;
   await page.goto(link);
@@ -103,7 +148,10 @@ test('a full store says so, and the progress file has the unsaved work', async (
   expect(sessions[`lesson/${lesson}/best`].reached).toHaveLength(1);
 });
 
-test('an exam moves between two tabs with its answers, and is handed in once', async ({ page, context }) => {
+test('an exam moves between two tabs with its answers, and is handed in once', async ({
+  page,
+  context,
+}) => {
   await page.goto('./?lang=en#exam=kcna&seed=3');
   await button(page, 'Start the exam').click();
   await expect(page.getByRole('timer')).toBeVisible();
