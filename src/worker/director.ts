@@ -270,10 +270,10 @@ export class SessionDirector implements Director {
     return this.timeline.session(this.host.engine?.now);
   }
 
-  async exportCounted(): Promise<CountedSession> {
+  async exportCounted(isQuick = false): Promise<CountedSession> {
     const before = this.countSteps();
     const { current } = this.timeline;
-    await this.export();
+    await this.export(isQuick);
     // A seek or an undo may have started while the record was made.
     return this.seeking.isRunning || this.timeline.current !== current ? before : this.countSteps();
   }

@@ -199,7 +199,7 @@ export interface Director {
   /** @param isQuick whether to leave the session's record as it is, and answer at once. */
   export(isQuick?: boolean): Promise<SessionFile>;
   /** Exports the session together with the steps that it has solved at the time that is shown. */
-  exportCounted(): Promise<CountedSession>;
+  exportCounted(isQuick?: boolean): Promise<CountedSession>;
   /** Returns undefined if no replay is running. */
   replayProgress(): Promise<ReplayProgress | undefined>;
   /** Returns performance counters. It waits for the shards, so an answer shows that all are alive. */

@@ -15,6 +15,7 @@ import {
   inClusterView,
   readyPods,
 } from './page.ts';
+import { restoreStorage } from './restore-storage.ts';
 
 const all = 'tests/sessions';
 const releasesWith = (file: string): string[] =>
@@ -128,7 +129,10 @@ test.describe('stored by 63f09cf5', () => {
     await expectProgress(page);
   });
 
-  test('one file moves everything to another browser, where a restart keeps the result', async ({ page, browser }) => {
+  test('one file moves everything to another browser, where a restart keeps the result', async ({
+    page,
+    browser,
+  }) => {
     const exportFrom = async (from: Page) => {
       const download = from.waitForEvent('download');
       await from.getByRole('button', { name: 'Export progress' }).click();
@@ -150,7 +154,13 @@ test.describe('stored by 63f09cf5', () => {
     await other.goto('./#lessons');
     await holdClock(other);
     const importFile = (json: object) =>
-      other.getByLabel('Import progress').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(json)) });
+      other
+        .getByLabel('Import progress')
+        .setInputFiles({
+          name: 'a.json',
+          mimeType: 'application/json',
+          buffer: Buffer.from(JSON.stringify(json)),
+        });
     await importFile(file);
     await expect(other.locator('.notice')).toContainText('was added to yours.');
     await importFile({ ...file, exams: [{ ...exams[0], scores: 1 }] });
@@ -159,7 +169,9 @@ test.describe('stored by 63f09cf5', () => {
     expect(again).toMatchObject({ exams, packs, runningExams, history });
     expect(Object.keys(again.sessions).toSorted()).toEqual(Object.keys(file.sessions).toSorted());
 
-    await catalogueEntry(other, 'finished', 'helm').getByRole('button', { name: 'Start again' }).click();
+    await catalogueEntry(other, 'finished', 'helm')
+      .getByRole('button', { name: 'Start again' })
+      .click();
     await expect(other.locator('.session-banner')).toContainText('Your best result: 5 of 5');
     expect(errors).toEqual([]);
     await other.close();
@@ -222,35 +234,3 @@ test('a session that now replays differently shows a notice and can be downloade
   const file = await (await download).path();
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(session);
 });
-
-interface RecordedDatabase {
-  readonly version: number;
-  readonly stores: Readonly<
-    Record<string, BrowserStore['stores'][string] & IDBObjectStoreParameters>
-  >;
-}
-
-interface RecordedStorage extends Pick<BrowserStore, 'local'> {
-  readonly databases: Readonly<Record<string, RecordedDatabase>>;
-}
-
-/** Writes recorded data to localStorage and IndexedDB, from an empty page. */
-async function restoreStorage(page: Page, storage: RecordedStorage): Promise<void> {
-  await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-  await page.goto('./before');
-  await page.evaluate(async ({ databases, local }) => {
-    for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
-    for (const [database, { version, stores }] of Object.entries(databases)) {
-      const request = indexedDB.open(database, version);
-      request.addEventListener('upgradeneeded', () => {
-        for (const [name, { keyPath, keys, values }] of Object.entries(stores)) {
-          const store = request.result.createObjectStore(name, { keyPath });
-          for (const [i, key] of keys.entries())
-            store.put(values[i], keyPath ? undefined : (key as string));
-        }
-      });
-      await new Promise((resolve) => request.addEventListener('success', resolve));
-      request.result.close();
-    }
-  }, storage);
-}

@@ -51,6 +51,12 @@ async function openPlatform(page: Page, ids: string[]): Promise<string[]> {
     const body = Buffer.from(files[item]);
     await page.route(`**/${item}`, (route) => route.fulfill({ contentType: 'text/html', body }));
   }
+  // A second course has the same package in a folder of its own.
+  await page.route('**/course-2/**', async (route) => {
+    const url = route.request().url().replace('course-2/', '');
+    if (url.includes('/launch-')) return route.fallback();
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
   await page.route('**/lms', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<body>' }),
   );
@@ -80,6 +86,14 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   const other = await launch(page, 'bo');
   await expect(other.locator('.reader li.here')).toContainText('Step 1');
   expect((await leave(page)).core.score.raw).toBe('0');
+
+  // Another course starts empty. A new attempt in the first course continues.
+  for (const [folder, step, raw] of [['course-2/', 'Step 1', '0'], ['', 'Step 2', '25']]) {
+    const again = await launchItem(page, folder + launchPage, 'ada');
+    await expect(again.locator('.reader li.here')).toContainText(step);
+    await expect.poll(async () => (await cmiOf(page)).core.score.raw).toBe(raw);
+    await leave(page);
+  }
 
   // With another id, the browser has nothing stored, as on another computer.
   const { score, lesson_status, lesson_location } = core;
@@ -120,6 +134,8 @@ test('a lesson continues from the data that a platform stored for 63f09cf5', asy
   const lesson = await launchItem(page, 'launch-helm.html', 'ada', { core, suspend_data });
   await expect(lesson.locator('.reader li.here')).toContainText('Step 3');
   await expect(lesson.locator('.reader li.solved')).toHaveCount(2);
+  // That release stored the learner's work under this profile.
+  await expect(lesson.owner()).toHaveAttribute('src', /profile=scorm-ada#/);
   await expect(
     lesson.locator('[data-tree]', { hasText: /^\s*Pod web-nginx.*1\/1 Running/ }),
   ).toHaveCount(3);

@@ -26,11 +26,32 @@ export const isGuest = (): boolean => isServed() || isAudience() || isHandout() 
 /** Whether this is the frame in which a teacher looks at a learner's session. */
 export const isReview = (): boolean => hasParameter('review');
 
+/** Whether this is a learner's page of `kubarium classroom`, whether or not they have joined. */
+export const isInClass = (): boolean => hasParameter('class') && !isGuest();
+
+/** The fragment with which the page was loaded. */
+export const openingFragment = globalThis.location?.hash ?? '';
+
+/** The key of the profile in a class: this tab's in session storage, the last used in local storage. */
+export const learnerKey = 'kubarium.learner';
+/** It is read once, so that a switch of learner never sends this page's writes to another profile. */
+let classProfile: string | undefined;
+
+function readClassProfile(): string {
+  try {
+    return sessionStorage.getItem(learnerKey) ?? localStorage.getItem(learnerKey) ?? '';
+  } catch {
+    return '';
+  }
+}
+
 /** Returns the name under which one of several learners in this browser is stored, or else ''. */
-export const profile = (): string => new URLSearchParams(location.search).get('profile') ?? '';
+export const profile = (): string =>
+  new URLSearchParams(location.search).get('profile') ??
+  (isInClass() ? (classProfile ??= readClassProfile()) : '');
 
 /** Returns the key of a learner's stored data. A review stores nothing: there it throws, as blocked storage does. */
-export function storageKey(key: string): string {
+export function storageKey(key: string, owner = profile()): string {
   if (isReview()) throw new Error('no storage');
-  return profile() ? `${key}/${profile()}` : key;
+  return owner ? `${key}/${owner}` : key;
 }

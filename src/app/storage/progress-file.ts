@@ -5,7 +5,7 @@ import { progress } from '../learning/progress/progress.svelte.ts';
 import { readFileText } from '../session/files.ts';
 import { slotOfLesson } from '../session/session-slots.ts';
 import { hasWork } from '../session/work.ts';
-import { isGuest } from '../state/page-mode.ts';
+import { isGuest, isInClass } from '../state/page-mode.ts';
 import { world } from '../state/world.svelte.ts';
 import { download } from '../ui/download.ts';
 import { storageMessages } from './messages.ts';
@@ -38,6 +38,10 @@ export async function importProgressFile(file: File): Promise<void> {
 async function importProgress(text: string): Promise<void> {
   const file = parseProgressFile(text);
   if (typeof file === 'string') return world.notify(file, 'bad');
+  if (isInClass()) {
+    const { confirmImport } = await import('../teaching/classroom/confirm-import.ts');
+    if (!confirmImport(file['name'])) return;
+  }
   progress.import(file);
   const incomplete: PartName[] = [];
   for (const name of partNames.filter((each) => file[each] !== undefined)) {

@@ -4,6 +4,7 @@
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
   import { formatClock } from '../../ui/format-time.ts';
+  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -63,6 +64,7 @@
     </button>
   {/if}
   <span class="space"></span>
+  <ClassSlot />
   {#if !isEmbedded()}<LookButtons />{/if}
   <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}>
     {words.handIn}

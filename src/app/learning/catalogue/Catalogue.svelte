@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
+  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { closeCatalogue, route } from '../lesson/route.svelte.ts';
@@ -84,6 +85,7 @@
       {/each}
     </nav>
     <div class="settings">
+      <ClassSlot />
       <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
         {messages.current.docs}
       </a>

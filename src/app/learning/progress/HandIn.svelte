@@ -4,6 +4,7 @@
   import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
+  import { isInClass } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -56,6 +57,11 @@
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
     </p>{/if}
+  {#if isInClass()}
+    {#await import('../../teaching/classroom/SendingNote.svelte') then { default: SendingNote }}
+      <SendingNote of="lesson" />
+    {/await}
+  {/if}
   <label for="hand-in-name">{messages.current.yourName}</label>
   <div class="row">
     <input

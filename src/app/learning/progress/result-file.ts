@@ -46,6 +46,7 @@ export async function workToHandIn(): Promise<CountedSession | undefined> {
 export async function createResult(
   name: string,
   work: CountedSession | undefined,
+  at = new Date(),
 ): Promise<SavedResult | undefined> {
   const module = work?.session.lesson && (await fetchLesson(work.session.lesson.id));
   if (work === undefined || module === undefined) return undefined;
@@ -59,7 +60,7 @@ export async function createResult(
     ...(record === undefined ? {} : { record: kept as typeof record }),
     result: {
       name: name.trim(),
-      at: new Date().toISOString(),
+      at: at.toISOString(),
       reached,
       ...resultVersions(session, lesson),
       ...(edition !== undefined && { edition }),

@@ -11,22 +11,63 @@ export const messages = {
   sharedNow: 'Your teacher can see:',
   shared: [
     'your name, your lesson and step, and how long you have worked on a goal',
-    'your answers to predictions and questions',
+    'your answers to predictions and questions, your best result in each lesson, and your mock exams',
     'a read-only copy of your cluster and console, with every command that you have typed there and every file that you have added',
   ],
-  kept: 'This data is stored on your teacher’s computer, and is sent without encryption. Other learners cannot open it, but your teacher may show it to the class. If you leave, it is deleted there.',
+  kept: 'This data is stored on your teacher’s computer, and is sent without encryption. Other learners cannot open it, but your teacher may show it to the class. When you leave, you can have it deleted.',
   name: 'Your name',
   join: 'Join',
   decline: 'Continue without joining',
   leave: 'Leave the class',
   close: 'Close',
-  removed: 'You are no longer in this class. You can join again.',
+  goBack: 'Back',
+  confirmTitle: (name: string) => `Are you ${name}?`,
+  confirmAbout: (name: string) =>
+    `${name} used this browser last. Each learner has their own work here, and switching deletes nothing.`,
+  notMe: (name: string) => `Not ${name}?`,
+  continueAs: (name: string) => `Continue as ${name}`,
+  rejoinAs: (name: string) => `Join again as ${name}`,
+  guestWork: 'This browser has work that was done without joining. Is it yours?',
+  earlierWork: (owner: string) =>
+    `This browser has earlier work by ${owner}. Is it yours, and should it count in this class?`,
+  earlierWorkAbout: (name: string) =>
+    `If so, your teacher gets it under the name ${name}. If not, it stays in this browser, apart from your new work.`,
+  bringWork: 'Yes, continue with it',
+  startEmpty: 'No, start without it',
+  leaveTitle: (name: string) => `Leave the class as ${name}?`,
+  leaveAbout:
+    'Nothing more is sent to your teacher. Your work stays in this browser, and you can join again. At the end of a lesson you need not leave: just close the page.',
+  leaveUnsent: 'Your latest work may not have reached your teacher yet.',
+  deleteWork: 'Also delete my work on the teacher’s computer',
+  deleteWarning:
+    'Your teacher will have none of your lessons or exams, and cannot give you marks for them.',
+  leaveAndKeep: 'Leave',
+  leaveAndDelete: 'Leave and delete my work',
+  stay: 'Stay in the class',
+  refusals: {
+    removed: (name: string) => `The teacher has removed ${name} from this class. The work is kept.`,
+    unknown: (name: string) =>
+      `This is not the class that ${name} joined. That work stays in this browser.`,
+  },
+  confirmImport: (name: string) =>
+    `This file does not have your name. Its lessons and exams would go to your teacher as the work of ${name}. Is it your own work?`,
+  allSent: 'Your teacher has all your work.',
+  sending: 'Your work is being sent.',
+  sentAs: {
+    lesson: (name: string) =>
+      `Your best result is sent to your teacher automatically, as ${name}. You need a file only if your teacher asks for one.`,
+    exam: (name: string) =>
+      `Your work in this exam and its score are sent to your teacher, as ${name}. Your teacher sees every attempt.`,
+  },
+  sentLater:
+    'The class is offline. Your work is sent when this page can reach the teacher’s computer again.',
+  nothingSent: 'You have not joined the class, so nothing is sent to your teacher.',
   leaving: 'You have left. Your data will be deleted when the teacher’s computer can be reached.',
-  inClass: 'In class',
+  inClass: (name: string) => `In class: ${name}`,
   notInClass: 'Join the class',
   notSending: 'Class offline',
   willResend: 'Keep working, and do not reload the page. Your progress will be sent later.',
-  sessionTooLarge: `Your session is too large to share (${sessionMb} MB, or ${learnerMb} MB for all lessons). Your teacher still sees your progress.`,
+  sessionTooLarge: `Your session is too large to share (${sessionMb} MB, or ${learnerMb} MB for all lessons). Your teacher still sees your progress. For a mark, save the result as a file, and give that to your teacher.`,
   downloading: 'Lessons are being downloaded, so that they work without a connection.',
   downloaded:
     'All lessons are downloaded. They work without a connection until you reload the page.',

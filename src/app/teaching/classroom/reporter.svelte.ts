@@ -1,206 +1,181 @@
-/** Joins the class, and sends the learner's progress and sessions until the server has them. */
-import { classLimits, classTimes, sandboxKey } from '../../../lib/classroom.ts';
-import { resultVersions, parseTaskName, solvedStepsOf } from '../../../worker/for-lessons.ts';
-import type { SessionFile } from '../../../worker/protocol.ts';
-import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
-import { lessonOf } from '../../session/check.ts';
-import { loadSessions } from '../../session/store.ts';
+/** Watches a member's page, and sends their progress and their work until the server has them. */
+import { classTimes } from '../../../lib/classroom.ts';
+import { watchResults } from '../../exams/sitting/attempts.ts';
+import { route } from '../../learning/lesson/route.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
-import { type Member, type Membership, readMembership, writeMembership } from './membership.ts';
-import { request, type RequestProblem } from './request.ts';
-import { noTracking, track } from './tracking.ts';
+import { attendance } from './attendance.svelte.ts';
+import { sendDeletions } from './deletions.ts';
+import { readMembership } from './membership.ts';
+import { currentReport, liveKey, trackPage } from './page-state.ts';
+import { changeReportState, noteSize, readReportState } from './report-state.ts';
+import { type Reply, request, type RequestProblem } from './request.ts';
+import { Sender } from './sender.ts';
+import { openSessionFile, storedFiles } from './stored-work.ts';
 
-/** Real ms between two uploads, and before a failed report is sent again. */
+/** Real ms between two uploads, and before a failed request is sent again. */
 const uploadMs = 1_500;
 const retryMs = 2_000;
 /** A running cluster changes without inputs, so its session is sent again after this real time. */
 const refreshMs = 10_000;
+/** Real ms between two searches for work that another tab has stored and not sent. */
+const compareMs = 30_000;
+/** Real ms for which a switch of learner waits for the previous one's work to be sent. */
+const switchMs = 5_000;
 /** A hidden tab's timers run once a minute. A longer pause means that the computer slept. */
 const maxPauseMs = 70_000;
-/** A view that is more simulated ms than this before the end shows the past. */
-const presentMs = 2_000;
 
-const keyOf = (session: unknown): string => lessonOf(session) ?? sandboxKey;
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Runs a task for as long as the page is open, with a pause after each run. */
+function repeat(pauseMs: number, task: () => Promise<void>): void {
+  void task().finally(() => setTimeout(repeat, pauseMs, pauseMs, task));
+}
 
 class Reporter {
-  state = $state<Membership['is']>('new');
-  name = $state('');
-  /** Why the last report failed. */
-  problem = $state<RequestProblem | undefined>();
-  /** Whether the server refused the last session for its size. */
-  isSessionTooLarge = $state(false);
+  /** Whether some of the learner's work is too large to send. */
+  isTooLarge = $state(false);
+  isAllSent = $state(false);
 
   readonly #tab = Math.random().toString(36).slice(2);
+  readonly #sender = new Sender({
+    request: (...sent) => this.#request(...sent),
+    storedFiles: () => storedFiles(attendance.name ?? ''),
+    onSettled: noteSize,
+  });
+  #reportProblem = $state<RequestProblem | undefined>();
+  #uploadProblem = $state<RequestProblem | undefined>();
   #sampledAt = performance.now();
-  #sent = { content: '', at: -Infinity };
-  #isReporting = false;
-  #isUploading = false;
-  #uploadAt = 0;
-  /** The session's state when it was last marked as unsent. */
-  #marked = { change: '', until: 0, at: 0 };
+  #reporting: Promise<void> | undefined;
+  #reported = { content: '', at: -Infinity };
+  /** The open session's state when it was last queued. */
+  #queued = { change: '', until: 0, at: 0 };
+  /** What the page showed at the last sample. */
+  #context: readonly unknown[] = [];
+
+  /** Why the last report or upload failed. */
+  get problem(): RequestProblem | undefined {
+    return this.#reportProblem ?? this.#uploadProblem;
+  }
 
   start(): void {
-    this.#show(readMembership());
-    setInterval(() => this.#tick(), classTimes.sample);
-    addEventListener('pagehide', () =>
-      this.#update((member) => (member.tab === this.#tab ? { ...member, tab: undefined } : member)),
-    );
+    this.#sample();
+    setInterval(() => this.#sample(), classTimes.sample);
+    setInterval(() => this.#sender.requestComparison(), compareMs);
+    watchResults(() => this.#sender.requestComparison());
+    repeat(uploadMs, () => this.#upload());
+    repeat(retryMs, sendDeletions);
+    for (const type of ['pointerdown', 'keydown'])
+      addEventListener(type, () => this.#noteActivity(), { capture: true });
+    addEventListener('focus', () => this.#lead());
+    addEventListener('pagehide', () => {
+      if (this.#isLeader) changeReportState(() => ({ tab: undefined }));
+    });
+    attendance.beforeSwitch = async () => {
+      await world.sessions.saveNow();
+      this.#sender.requestComparison();
+      await Promise.race([this.#upload(), pause(switchMs)]);
+    };
   }
 
-  /** Returns the problem if the learner could not join. */
-  async join(name: string): Promise<RequestProblem | undefined> {
-    if (!(await this.#finishLeaving())) return 'offline';
-    const reply = await request<{ token: string }>('POST', 'join', '', JSON.stringify({ name }));
-    if ('problem' in reply) return reply.problem;
-    this.#sent = { content: '', at: -Infinity };
-    this.#marked.change = '';
-    this.problem = undefined;
-    this.#set({ is: 'member', name, token: reply.value.token, tracking: noTracking, unsent: {} });
-    return undefined;
+  /** Whether this is the tab that the board follows: the one that the learner used last. */
+  get #isLeader(): boolean {
+    return isPresent() && (readReportState().tab ?? this.#tab) === this.#tab;
   }
 
-  /** Declines, or leaves. Nothing more is sent, except the request to delete the learner's data. */
-  leave(): void {
-    const membership = readMembership();
-    this.#sent.at = -Infinity;
-    this.#set(
-      'token' in membership ? { is: 'leaving', token: membership.token } : { is: 'declined' },
-    );
+  #noteActivity(): void {
+    attendance.noteActivity();
+    this.#lead();
   }
 
-  /** Returns false if the server still has the data of a learner who left. */
-  async #finishLeaving(): Promise<boolean> {
-    const membership = readMembership();
-    if (membership.is !== 'leaving') return true;
-    const reply = await request('DELETE', 'me', membership.token);
-    if ('problem' in reply && reply.problem !== 'unknown') return false;
-    if (readMembership().is === 'leaving') this.#set({ is: 'declined' });
-    return true;
+  #lead(): void {
+    if (isPresent() && !this.#isLeader) changeReportState(() => ({ tab: this.#tab }));
   }
 
-  #set(membership: Membership): void {
-    writeMembership(membership);
-    this.#show(membership);
-  }
-
-  #show(membership: Membership): void {
-    this.state = membership.is;
-    if (membership.is === 'member') this.name = membership.name;
-  }
-
-  #update(change: (member: Member) => Membership, token?: string): void {
-    const member = readMembership();
-    if (member.is === 'member' && member.token === (token ?? member.token))
-      this.#set(change(member));
-  }
-
-  #tick(): void {
+  #sample(): void {
     const now = performance.now();
     const passedMs = now - this.#sampledAt > maxPauseMs ? 0 : Math.round(now - this.#sampledAt);
     this.#sampledAt = now;
-    const stored = readMembership();
-    this.#show(stored);
-    if (stored.is === 'leaving' && now - this.#sent.at > retryMs) {
-      this.#sent.at = now;
-      void this.#finishLeaving();
+    attendance.refresh();
+    const context = [attendance.name, isPresent(), route.page, world.sessions.keeper.slot];
+    if (context.some((each, index) => each !== this.#context[index])) {
+      this.#context = context;
+      this.#queued.change = '';
+      this.#sender.requestComparison();
+      this.#lead();
     }
-    if (stored.is !== 'member') return;
-    if ((stored.tab ?? this.#tab) !== this.#tab && !document.hasFocus()) return;
-    const member = { ...this.#sample(stored, passedMs, now), tab: this.#tab };
-    writeMembership(member);
-    if (!this.#isReporting) void this.#report(member, now);
-    if (this.#isUploading || now < this.#uploadAt || this.problem !== undefined) return;
-    this.#isUploading = true;
-    void this.#upload(member).finally(() => {
-      this.#isUploading = false;
-      this.#uploadAt = performance.now() + uploadMs;
-    });
+    if (this.#isLeader)
+      changeReportState(({ tracking }) => ({
+        tab: this.#tab,
+        tracking: trackPage(tracking, passedMs),
+      }));
+    this.isTooLarge = isPresent() && Object.keys(readReportState().tooLarge).length > 0;
+    this.isAllSent = this.#sender.isDone && (!liveKey() || this.#change === this.#queued.change);
+    this.#reporting ??= this.#report().finally(() => (this.#reporting = undefined));
   }
 
-  /** Adds what the page shows now. While it shows the past, the learner's position stays. */
-  #sample(member: Member, passedMs: number, now: number): Member {
-    const { lesson: view, lessonId, playback, transcript, model } = world;
-    // A task of an exam or of the daily review is not a lesson in progress.
-    if (parseTaskName(lessonId ?? ''))
-      return { ...member, tracking: track(member.tracking, undefined, 0) };
-    const isSettled = world.isOpen && !world.isOpening && !playback.isSeeking;
-    const isBegun = lessonId === undefined || (view?.id === lessonId && view.step !== undefined);
-    if (!isSettled || !isBegun || playback.until - world.now > presentMs) {
-      const waitedMs = member.tracking.waitedMs + passedMs;
-      return { ...member, tracking: { ...member.tracking, waitedMs } };
-    }
-    const tracking = track(member.tracking, view, passedMs);
-    const { position, answers } = tracking;
+  /** Sends a request as the member, and notes whether the server still knows them. */
+  async #request(method: 'GET' | 'PUT', path: string, body?: string): Promise<Reply<unknown>> {
+    const { membership } = attendance;
+    if (!membership || readMembership()?.is !== 'member') return { problem: 'unknown' };
+    const reply = await request(method, path, membership.token, body);
+    // The learner may have left or joined again meanwhile.
+    if (membership !== attendance.membership) return reply;
+    const problem = 'problem' in reply ? reply.problem : undefined;
+    if (problem === undefined || problem === 'unknown' || problem === 'removed')
+      attendance.refusal = problem;
+    return reply;
+  }
+
+  /** Sends the learner's state if it is due. Any other tab than the leader only checks the connection. */
+  async #report(): Promise<void> {
+    if (attendance.membership?.is !== 'member') return;
+    const report = this.#isLeader ? currentReport() : undefined;
+    const content = JSON.stringify([{ ...report, waitedMs: 0 }, readReportState().tracking.best]);
+    const usualMs = content === this.#reported.content ? classTimes.heartbeat : 0;
+    if (this.#sampledAt - this.#reported.at < (this.#reportProblem ? retryMs : usualMs)) return;
+    this.#reported = { content, at: this.#sampledAt };
+    const reply = await this.#request(report ? 'PUT' : 'GET', 'me', JSON.stringify(report));
+    this.#reportProblem = problemToShow('problem' in reply ? reply.problem : undefined);
+    if ('problem' in reply) this.#sender.requestComparison();
+  }
+
+  async #upload(): Promise<void> {
+    if (attendance.name === undefined) return;
+    if (attendance.isConfirmed) await this.#queueOpenSession(attendance.name);
+    this.#uploadProblem = this.#reportProblem
+      ? undefined
+      : problemToShow(await this.#sender.send());
+  }
+
+  /** A text that changes with the learner's work in the open session. */
+  get #change(): string {
+    const { lesson, playback, transcript, model } = world;
     const inputs = model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault').length;
-    const change = JSON.stringify([position, answers, playback.branch, inputs, transcript.length]);
-    const marked = this.#marked;
-    const isStale = playback.until !== marked.until && now - marked.at > refreshMs;
-    if (change === marked.change && !isStale) return { ...member, tracking };
-    this.#marked = { change, until: playback.until, at: now };
-    const unsent = { ...member.unsent, [lessonId ?? sandboxKey]: view ? solvedStepsOf(view) : [] };
-    return { ...member, tracking, unsent };
+    const answers = [lesson?.prediction?.answer, lesson?.quiz, lesson?.questions];
+    const work = [lesson?.step, lesson?.steps, answers, playback.branch, inputs];
+    return JSON.stringify([work, this.#isLeader && transcript.length]);
   }
 
-  async #report({ token, tracking }: Member, now: number): Promise<void> {
-    const { position, waitedMs, answers, best } = tracking;
-    const content = JSON.stringify([position, answers, best]);
-    const usualMs = content === this.#sent.content ? classTimes.heartbeat : 0;
-    if (now - this.#sent.at < (this.problem === undefined ? usualMs : retryMs)) return;
-    this.#isReporting = true;
-    const reply = await request(
-      'PUT',
-      'me',
-      token,
-      JSON.stringify({ position, waitedMs, answers }),
-    );
-    this.#isReporting = false;
-    this.#sent = { content, at: now };
-    this.problem = 'problem' in reply ? reply.problem : undefined;
-    if (this.problem === 'unknown') this.#update(() => ({ is: 'removed' }), token);
-  }
-
-  /** Sends one session. Those of lessons that were left go first, since the open one changes again. */
-  async #upload({ name, token, unsent }: Member): Promise<void> {
-    const keys = Object.keys(unsent);
-    const key = keys.find((each) => each !== (world.lessonId ?? sandboxKey)) ?? keys[0];
-    if (key === undefined) return;
-    const marked = this.#marked;
-    const session = await findSession(key);
-    if (session !== undefined) {
-      const lesson = key === sandboxKey ? undefined : (await fetchLesson(key))?.lesson;
-      const at = new Date().toISOString();
-      const result = lesson && {
-        name,
-        at,
-        reached: unsent[key],
-        ...resultVersions(session, lesson),
-      };
-      const body = JSON.stringify({ ...session, result });
-      if (readMembership().is !== 'member') return;
-      const reply =
-        new Blob([body]).size > classLimits.sessionBytes
-          ? { problem: 'too-large' }
-          : await request('PUT', `me/${key}`, token, body);
-      const problem = 'problem' in reply ? reply.problem : undefined;
-      this.isSessionTooLarge = problem === 'too-large';
-      if (problem !== undefined && problem !== 'too-large' && problem !== 'invalid') return;
-    }
-    // The open session may have changed meanwhile.
-    if (marked !== this.#marked && key === (world.lessonId ?? sandboxKey)) return;
-    this.#update(
-      ({ unsent: { [key]: _, ...rest }, ...member }) => ({ ...member, unsent: rest }),
-      token,
-    );
+  async #queueOpenSession(name: string): Promise<void> {
+    const key = liveKey();
+    const [queued, change, at] = [this.#queued, this.#change, performance.now()];
+    const { until } = world.playback;
+    const isStale = this.#isLeader && until !== queued.until && at - queued.at > refreshMs;
+    if (key === undefined || (change === queued.change && !isStale)) return;
+    const file = await openSessionFile(key, name);
+    if (file === undefined) return;
+    this.#queued = { change, until, at };
+    // Another tab's session must not replace the one that the teacher looks at.
+    if (this.#isLeader) this.#sender.offer(file);
+    else if (file.progress > 0) this.#sender.offer({ ...file, kind: 'best' });
   }
 }
 
-/** Returns the open session if it has this key, or else the newest stored one. */
-async function findSession(key: string): Promise<SessionFile | undefined> {
-  const isOpen = world.isOpen && !world.isOpening && key === (world.lessonId ?? sandboxKey);
-  const open = isOpen ? await world.director?.export(true).catch(() => undefined) : undefined;
-  if (open !== undefined && keyOf(open) === key) return open;
-  const stored = await loadSessions().catch(() => undefined);
-  return [...(stored?.values() ?? [])].find(({ session }) => keyOf(session) === key)?.session;
-}
+/** Whether the member is known to be the one who uses this tab. */
+const isPresent = (): boolean => attendance.isConfirmed && attendance.name !== undefined;
+
+/** Leaves out the rate limit, which only delays, and the refusals that the class dialog handles. */
+const problemToShow = (problem: RequestProblem | undefined): RequestProblem | undefined =>
+  problem === 'too-fast' || problem === 'unknown' || problem === 'removed' ? undefined : problem;
 
 export const reporter = new Reporter();

@@ -10,14 +10,15 @@ export interface WorkFile {
   readonly key: string;
   /** A session's solved steps. For an exam, 1 if it has its score, and else 0. */
   readonly progress: number;
-  readonly text: () => string;
+  /** Returns undefined if the file cannot be made now. A later comparison finds it again. */
+  readonly text: () => string | Promise<string | undefined>;
 }
 
 export interface SenderHost {
   /** Sends a request with the learner's token. */
   readonly request: (method: 'GET' | 'PUT', path: string, body?: string) => Promise<Reply<unknown>>;
   /** Returns the learner's own best results and handed-in exams. */
-  readonly storedFiles: (inventory: Inventory) => Promise<readonly WorkFile[]>;
+  readonly storedFiles: () => Promise<readonly WorkFile[]>;
   /** Called when a file has arrived, or has turned out to be too large. */
   readonly onSettled: (file: WorkFile, isTooLarge: boolean) => void;
 }
@@ -84,20 +85,23 @@ export class Sender {
     if ('problem' in reply) return reply.problem;
     this.#needsComparison = false;
     const inventory = reply.value as Inventory;
-    for (const file of await this.#host.storedFiles(inventory))
+    for (const file of await this.#host.storedFiles())
       if (isMissing(file, inventory)) this.offer(file);
     return undefined;
+  }
+
+  async #put(file: WorkFile): Promise<RequestProblem | undefined> {
+    const body = await file.text();
+    if (body === undefined) return 'invalid';
+    if (new Blob([body]).size > maxBytesOf(file.kind)) return 'too-large';
+    const reply = await this.#host.request('PUT', pathOf(file), body);
+    return 'problem' in reply ? reply.problem : undefined;
   }
 
   async #upload(kind: WorkKind): Promise<RequestProblem | undefined> {
     for (const [path, file] of this.#queue) {
       if (file.kind !== kind) continue;
-      const body = file.text();
-      const reply: Reply<unknown> =
-        new Blob([body]).size > maxBytesOf(kind)
-          ? { problem: 'too-large' }
-          : await this.#host.request('PUT', path, body);
-      const problem = 'problem' in reply ? reply.problem : undefined;
+      const problem = await this.#put(file);
       // A file that the server will never accept must not hold up the others.
       if (problem !== undefined && problem !== 'too-large' && problem !== 'invalid') return problem;
       if (this.#queue.get(path) === file) this.#queue.delete(path);

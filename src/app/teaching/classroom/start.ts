@@ -1,6 +1,6 @@
 /** Starts a page that `kubarium classroom` serves: a learner's, the board, or a learner's copy. */
-import { mount } from 'svelte';
-import { isBoard, isGuest } from '../../state/page-mode.ts';
+import { type Component, mount } from 'svelte';
+import { isBoard, isInClass } from '../../state/page-mode.ts';
 
 export default async function startClassroom(target: HTMLElement): Promise<void> {
   if (isBoard()) {
@@ -8,5 +8,8 @@ export default async function startClassroom(target: HTMLElement): Promise<void>
     void import('../../ui/fonts.css');
     if (id) mount((await import('./Copy.svelte')).default, { target, props: { id } });
     else mount((await import('./Board.svelte')).default, { target });
-  } else if (!isGuest()) mount((await import('./Join.svelte')).default, { target });
+  } else if (isInClass()) mount((await import('./ClassDialog.svelte')).default, { target });
 }
+
+/** Loads the class button. Imported from here, the list of its files stays out of the first load. */
+export const loadButton = async (): Promise<Component> => (await import('./ClassButton.svelte')).default;

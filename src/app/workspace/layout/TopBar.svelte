@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
+  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
   import { settings, switchLanguage } from '../../state/settings.svelte.ts';
@@ -143,6 +144,7 @@
   </div>
   <div class="tabs">{@render children()}</div>
   <div class="end">
+    <ClassSlot />
     {#if !world.playback.isServed}
       <button class="button" onclick={share} title={i18n.current.share}>
         <Icon name="share" /><span class="word">{i18n.current.share}</span>

@@ -1,0 +1,107 @@
+<script lang="ts">
+  /** The learner's dialog of a class: it asks who is there, and lets them join, switch or leave. */
+  import { onMount, untrack } from 'svelte';
+  import { progress } from '../../learning/progress/progress.svelte.ts';
+  import { profile } from '../../state/page-mode.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import LookButtons from '../../ui/LookButtons.svelte';
+  import { attendance } from './attendance.svelte.ts';
+  import './class-dialog.css';
+  import { downloadAhead } from './download-ahead.ts';
+  import JoinForm from './JoinForm.svelte';
+  import LeaveForm from './LeaveForm.svelte';
+  import { messages } from './messages.ts';
+  import { reporter } from './reporter.svelte.ts';
+  import SharedData from './SharedData.svelte';
+
+  let dialog: HTMLDialogElement;
+  let chosen = $state<'join' | 'leave'>();
+  let isDownloaded = $state(false);
+
+  const words = $derived(messages.current);
+  const name = $derived(attendance.name ?? '');
+  const needsAnswer = $derived(!attendance.isConfirmed || attendance.refusal !== undefined);
+  const isOpen = $derived(needsAnswer || attendance.isDialogOpen);
+  const view = $derived(name === '' ? 'join' : (chosen ?? (needsAnswer ? 'confirm' : 'member')));
+  const titles = $derived({
+    join: words.joinTitle,
+    confirm: words.confirmTitle(name),
+    member: words.memberTitle(name),
+    leave: words.leaveTitle(name),
+  });
+
+  reporter.start();
+  onMount(() => void world.opened.then(downloadAhead).then(() => (isDownloaded = true)));
+
+  $effect(() => {
+    void view;
+    if (isOpen) return show();
+    dialog.close();
+    chosen = undefined;
+  });
+  $effect(() => {
+    // "Hand in" offers this name.
+    if (name !== '') untrack(() => (progress.name = name));
+  });
+  $effect(() => {
+    if (reporter.isTooLarge) world.notify(words.sessionTooLarge, 'bad');
+  });
+
+  function show(): void {
+    if (!dialog.open) dialog.showModal();
+    dialog.querySelector<HTMLElement>('[data-focus]')?.focus();
+  }
+
+  /** Escape must not let a newcomer into another learner's work. */
+  function onclose(): void {
+    if (dialog.open) return;
+    attendance.isDialogOpen = false;
+    if (attendance.membership === undefined) void attendance.decline();
+    else if (needsAnswer) show();
+  }
+
+  const back = (): void => (chosen = undefined);
+</script>
+
+<dialog
+  class="class-dialog"
+  class:hides-page={needsAnswer && attendance.membership !== undefined}
+  aria-labelledby="class-title"
+  bind:this={dialog}
+  {onclose}
+  onkeydown={(event) => event.stopPropagation()}
+>
+  {#if isOpen}
+    <header>
+      <h2 id="class-title">{titles[view]}</h2>
+      <LookButtons />
+    </header>
+    {#if view === 'join'}<JoinForm onback={name === '' ? undefined : back} />
+    {:else if view === 'leave'}<LeaveForm oncancel={back} />
+    {:else}
+      {#if view === 'confirm'}<p>{words.confirmAbout(name)}</p>
+      {:else}
+        <SharedData intro={words.sharedNow} />
+        <p class="quiet">{isDownloaded ? words.downloaded : words.downloading}</p>
+        {#if reporter.problem}
+          <p class="problem" role="alert">
+            {words.problems[reporter.problem] ?? words.refused}
+            {words.willResend}
+          </p>
+        {:else if reporter.isTooLarge}<p class="problem">{words.sessionTooLarge}</p>
+        {:else}<p>{reporter.isAllSent ? words.allSent : words.sending}</p>{/if}
+      {/if}
+      <footer>
+        {#if view === 'member'}
+          <button class="button first" onclick={() => (chosen = 'leave')}>{words.leave}</button>
+        {/if}
+        <button class="button outlined" onclick={() => (chosen = 'join')}>
+          {words.notMe(name)}
+        </button>
+        <button class="button strong" data-focus onclick={() => attendance.continueIn(profile())}>
+          {view === 'confirm' ? words.continueAs(name) : words.close}
+        </button>
+      </footer>
+    {/if}
+  {/if}
+</dialog>

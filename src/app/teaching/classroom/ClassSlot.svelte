@@ -1,0 +1,8 @@
+<script lang="ts">
+  /** The place of the class button in a top bar. Only a page in a class loads the button. */
+  import { isInClass } from '../../state/page-mode.ts';
+</script>
+
+{#if isInClass()}
+  {#await import('./start.ts').then(({ loadButton }) => loadButton()) then ClassButton}<ClassButton />{/await}
+{/if}

@@ -1,0 +1,61 @@
+/** Reads from the page what a learner is doing. */
+import { type Report, type RunningExam, sandboxKey, taskKey } from '../../../lib/classroom.ts';
+import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { examEntries } from '../../exams/practice/library.ts';
+import { msLeft } from '../../exams/sitting/clock.ts';
+import { addressOfAttempt, currentClock, readAttempt } from '../../exams/sitting/running.ts';
+import { route } from '../../learning/lesson/route.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { readReportState } from './report-state.ts';
+import { track, type Tracking } from './tracking.ts';
+
+/** A view that is more simulated ms than this before the end shows the past. */
+const presentMs = 2_000;
+
+/** Whether the page shows the end of a session that has finished opening. */
+function showsPresent(): boolean {
+  const { lesson: view, lessonId, playback } = world;
+  const isSettled = world.isOpen && !world.isOpening && !playback.isSeeking;
+  const isBegun = lessonId === undefined || (view?.id === lessonId && view.step !== undefined);
+  return isSettled && isBegun && playback.until - world.now <= presentMs;
+}
+
+/** Returns the key under which the open session is sent, or undefined if it is not sent now. */
+export function liveKey(): string | undefined {
+  if (world.sessions.isForeign || !showsPresent()) return undefined;
+  if (!parseTaskName(world.lessonId ?? '')) return world.lessonId ?? sandboxKey;
+  return route.page === 'attempt' ? taskKey : undefined;
+}
+
+/** Adds what the page shows now. While it shows the past, the learner's position stays. */
+export function trackPage(tracking: Tracking, passedMs: number): Tracking {
+  const isInExam = route.page === 'attempt' || route.page === 'exam';
+  if (isInExam || world.sessions.isForeign || parseTaskName(world.lessonId ?? ''))
+    return track(tracking, undefined, 0);
+  if (showsPresent()) return track(tracking, world.lesson, passedMs);
+  return { ...tracking, waitedMs: tracking.waitedMs + passedMs };
+}
+
+export function currentReport(): Report {
+  const { tracking, tooLarge } = readReportState();
+  const { position, waitedMs, answers } = tracking;
+  const isForeign = world.sessions.isForeign && route.page === undefined;
+  return { position, waitedMs, answers, exam: runningExam(), isForeign, tooLarge: Object.keys(tooLarge) };
+}
+
+/** Returns the exam that the page shows, or else one whose clock runs on without it. */
+function runningExam(): RunningExam | undefined {
+  const isShown = (exam: string): boolean => location.hash === addressOfAttempt(exam);
+  const running = examEntries.flatMap(({ id, minutes }) => {
+    const attempt = readAttempt(id);
+    if (attempt === undefined) return [];
+    return {
+      exam: id,
+      isPractice: attempt.isPractice,
+      started: attempt.opened.length + Object.keys(attempt.answers).length,
+      minutesLeft: Math.ceil(msLeft(currentClock(attempt), minutes) / 60_000),
+      isInTask: isShown(id) && attempt.opened.length > 0,
+    };
+  });
+  return running.find(({ exam }) => isShown(exam)) ?? running.find(({ isPractice }) => !isPractice);
+}

@@ -1,0 +1,34 @@
+import type { Page } from '@playwright/test';
+import type { BrowserStore } from '../../tools/sessions/browser-store.ts';
+
+interface RecordedDatabase {
+  readonly version: number;
+  readonly stores: Readonly<
+    Record<string, BrowserStore['stores'][string] & IDBObjectStoreParameters>
+  >;
+}
+
+interface RecordedStorage extends Pick<BrowserStore, 'local'> {
+  readonly databases: Readonly<Record<string, RecordedDatabase>>;
+}
+
+/** Writes recorded data to localStorage and IndexedDB, from an empty page. */
+export async function restoreStorage(page: Page, storage: RecordedStorage): Promise<void> {
+  await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto('./before');
+  await page.evaluate(async ({ databases, local }) => {
+    for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
+    for (const [database, { version, stores }] of Object.entries(databases)) {
+      const request = indexedDB.open(database, version);
+      request.addEventListener('upgradeneeded', () => {
+        for (const [name, { keyPath, keys, values }] of Object.entries(stores)) {
+          const store = request.result.createObjectStore(name, { keyPath });
+          for (const [i, key] of keys.entries())
+            store.put(values[i], keyPath ? undefined : (key as string));
+        }
+      });
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+      request.result.close();
+    }
+  }, storage);
+}
