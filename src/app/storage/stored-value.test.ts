@@ -17,7 +17,10 @@ class Tab {
   constructor(all: Tab[] = []) {
     this.#all = all;
     all.push(this);
-    vi.stubGlobal('addEventListener', (_: string, listener: () => void) => (this.#listener ??= listener));
+    vi.stubGlobal(
+      'addEventListener',
+      (_: string, listener: () => void) => (this.#listener ??= listener),
+    );
     this.list = new StoredValue({ key: () => 'list', empty: [], parse: parseStrings });
   }
 
@@ -80,24 +83,31 @@ afterEach(() => {
 });
 
 test('racing writes lose nothing, while merging before each write is not enough', () => {
-  const merge = (tab: Tab, item: string) => tab.setItem('list', JSON.stringify([...tab.stored, item]));
+  const merge = (tab: Tab, item: string) =>
+    tab.setItem('list', JSON.stringify([...tab.stored, item]));
   for (let seed = 1; seed <= 100; seed++) {
-    expect(lostItems(seed, (tab, item) => tab.add(item)), `seed ${seed}`).toEqual([]);
+    expect(
+      lostItems(seed, (tab, item) => tab.add(item)),
+      `seed ${seed}`,
+    ).toEqual([]);
     expect(lostItems(seed, merge), `seed ${seed}`).not.toEqual([]);
   }
 });
 
-test.each([true, false])('another tab does not undo a reset (it has seen the reset: %s)', (hasSeen) => {
-  const tabs: Tab[] = [];
-  const [one, two] = [new Tab(tabs), new Tab(tabs)];
-  one.add('old');
-  settle(tabs);
-  two.enter().list.update((all) => all.filter((item) => item !== 'old'));
-  if (hasSeen) settle(tabs);
-  one.add('new');
-  settle(tabs);
-  expect([one.stored, two.stored]).toEqual([['new'], ['new']]);
-});
+test.each([true, false])(
+  'another tab does not undo a reset (it has seen the reset: %s)',
+  (hasSeen) => {
+    const tabs: Tab[] = [];
+    const [one, two] = [new Tab(tabs), new Tab(tabs)];
+    one.add('old');
+    settle(tabs);
+    two.enter().list.update((all) => all.filter((item) => item !== 'old'));
+    if (hasSeen) settle(tabs);
+    one.add('new');
+    settle(tabs);
+    expect([one.stored, two.stored]).toEqual([['new'], ['new']]);
+  },
+);
 
 test('a full store is reported, and gets the change with the next write', () => {
   const tabs: Tab[] = [];

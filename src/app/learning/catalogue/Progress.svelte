@@ -34,7 +34,7 @@
     color: var(--quiet);
     font-size: 14px;
   }
-  button {
+  .progress :global(.action) {
     margin: 12px 4px 0 0;
   }
 </style>

@@ -43,7 +43,7 @@ export const messages = {
   bestResult: 'Best result',
   fromLink: 'From a link or file',
   solved: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'} solved`,
-  isOpen: 'Open now',
+  isOpen: 'In this tab',
   open: 'Open',
   delete: 'Delete',
   // The lesson panel

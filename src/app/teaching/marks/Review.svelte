@@ -5,7 +5,7 @@
   import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
-  import { isGuest, isServed } from '../../state/page-mode.ts';
+  import { isClassroom, isEmbedded, isGuest, isServed } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
@@ -63,7 +63,7 @@
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>
-    {#if !isGuest()}
+    {#if !isGuest() && !isClassroom() && !isEmbedded()}
       <button class="button own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</button>
     {/if}
   </header>
