@@ -42,6 +42,7 @@ async function importProgress(text: string): Promise<void> {
     const { confirmImport } = await import('../teaching/classroom/confirm-import.ts');
     if (!confirmImport(file['name'])) return;
   }
+  world.notify(storageMessages.current.importing, 'good');
   progress.import(file);
   const incomplete: PartName[] = [];
   for (const name of partNames.filter((each) => file[each] !== undefined)) {

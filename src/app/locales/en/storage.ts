@@ -16,6 +16,7 @@ export const messages = {
   importProgress: 'Import progress…',
   exportIncomplete:
     'The browser’s storage could not be read, so the file may lack work from earlier visits.',
+  importing: 'Importing the file…',
   imported: 'The progress in the file was added to yours.',
   importedPartly: (parts: readonly string[]) =>
     `The progress in the file was added to yours, except some of its ${parts.join(', ')}. They are damaged, cannot be stored here, or would replace your unfinished work. Keep the file.`,

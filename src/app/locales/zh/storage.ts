@@ -13,6 +13,7 @@ export const messages: typeof english = {
   exportProgress: '导出进度',
   importProgress: '导入进度……',
   exportIncomplete: '无法读取浏览器的存储，文件中可能缺少以前保存的内容。',
+  importing: '正在导入文件……',
   imported: '文件中的进度已与现有进度合并。',
   importedPartly: (parts) =>
     `文件中的进度已与现有进度合并，但部分${parts.join('、')}没有导入：它们已损坏、无法保存在这里，或会覆盖你尚未完成的内容。请保留这个文件。`,

@@ -56,6 +56,7 @@ class PackLibrary {
   /** Stores a pack from a progress file, unless a newer version is stored. Returns false if that fails. */
   async restore(text: string, savedAt: number): Promise<boolean> {
     await this.load();
+    if ([...this.#stored.values()].includes(text)) return true;
     const contents = await parsePack(text);
     if ('problem' in contents) return false;
     const key = contents.lessons.map(idOf).join(',');
