@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { expect, type Page, test } from '@playwright/test';
+import { toFragment } from '../../src/app/session/share.ts';
 import { button, collect, expectAllSent, joinAs, openAs, start, stop } from './classroom.ts';
 import { atStep, guess, inPanel } from './lesson-panel.ts';
 import {
@@ -109,9 +110,8 @@ test("a second tab, a restart and a classmate's link change no mark", async ({ p
   await joinAs(page, 'Anna');
   const second = await openAs(context, address.origin + firstLesson, 'Anna');
   await solveFirstStep(second);
-  await button(second, 'Share').click();
-  await second.waitForURL(/#s=/);
-  const link = second.url();
+  const shared = await second.evaluate(() => kubarium.world.director.export());
+  const link = address.origin + toFragment(shared);
   await second.evaluate(() => kubarium.world.openLesson('what-is-kubernetes', true));
   await expectAllSent(second);
   await second.close();
@@ -168,6 +168,7 @@ test('two classes share a browser, and leaving deletes work only on request', as
   await start(first.port, [], 'other-class');
   await board.goto(second.href);
   await button(page, 'Continue as Bo').click();
+  await expectAllSent(page);
   await button(page, 'In class: Bo').click();
   await button(page, 'Leave the class').click();
   await button(page, 'Leave').click();

@@ -29,6 +29,8 @@
   const words = $derived(messages.current);
   const { position, exam, handedIn, bestSolved, tooLarge = [] } = $derived(learner);
   const handedInExams = $derived(new Set(handedIn.map((attempt) => attempt.exam)));
+  /** An exam's clock runs on while its page is closed, except in practice mode. */
+  const unseenMinutes = $derived(exam?.isPractice ? 0 : Math.floor(learner.silentMs / 60_000));
   const isFinished = $derived(position !== undefined && position.solved >= position.steps);
   const status = $derived.by(() => {
     const waited = words.duration(learner.waitedMs);
@@ -56,7 +58,9 @@
       {#if exam}
         <span class="exam number">
           <b>{examTitleOf(exam.exam)}</b>{exam.isPractice ? words.practice : ''} ·
-          {examProgressOf(exam.exam, exam.started)} · {words.timeLeft(exam.minutesLeft)}
+          {examProgressOf(exam.exam, exam.started)} · {words.timeLeft(
+            exam.minutesLeft - unseenMinutes,
+          )}
         </span>
       {/if}
     </span>
@@ -159,10 +163,9 @@
   }
   @media (max-width: 560px) {
     a {
-      grid-template: 'name status' auto 'lesson lesson' auto 'details details' auto / minmax(
-          0,
-          1fr
-        ) auto;
+      grid-template:
+        'name status' auto 'lesson lesson' auto 'details details' auto / minmax(0, 1fr)
+        auto;
     }
   }
 </style>

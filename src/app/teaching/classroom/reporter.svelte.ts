@@ -71,9 +71,8 @@ class Reporter {
       if (this.#isLeader) changeReportState(() => ({ tab: undefined }));
     });
     attendance.beforeSwitch = async () => {
-      await world.sessions.saveNow();
       this.#sender.requestComparison();
-      await Promise.race([this.#upload(), pause(switchMs)]);
+      await Promise.race([world.sessions.saveNow().then(() => this.#upload()), pause(switchMs)]);
     };
   }
 
@@ -88,7 +87,9 @@ class Reporter {
   }
 
   #lead(): void {
-    if (isPresent() && !this.#isLeader) changeReportState(() => ({ tab: this.#tab }));
+    if (!isPresent() || this.#isLeader) return;
+    changeReportState(() => ({ tab: this.#tab }));
+    this.#queued.change = '';
   }
 
   #sample(): void {
@@ -103,11 +104,11 @@ class Reporter {
       this.#sender.requestComparison();
       this.#lead();
     }
-    if (this.#isLeader)
-      changeReportState(({ tracking }) => ({
-        tab: this.#tab,
-        tracking: trackPage(tracking, passedMs),
-      }));
+    if (this.#isLeader) {
+      const tracking = trackPage(readReportState().tracking, passedMs);
+      // The change may be applied again after another tab has taken the lead.
+      changeReportState(({ tab = this.#tab }) => (tab === this.#tab ? { tab, tracking } : {}));
+    }
     this.isTooLarge = isPresent() && Object.keys(readReportState().tooLarge).length > 0;
     this.isAllSent = this.#sender.isDone && (!liveKey() || this.#change === this.#queued.change);
     this.#reporting ??= this.#report().finally(() => (this.#reporting = undefined));
@@ -160,13 +161,14 @@ class Reporter {
     const key = liveKey();
     const [queued, change, at] = [this.#queued, this.#change, performance.now()];
     const { until } = world.playback;
-    const isStale = this.#isLeader && until !== queued.until && at - queued.at > refreshMs;
+    const isLeader = this.#isLeader;
+    const isStale = isLeader && until !== queued.until && at - queued.at > refreshMs;
     if (key === undefined || (change === queued.change && !isStale)) return;
     const file = await openSessionFile(key, name);
     if (file === undefined) return;
     this.#queued = { change, until, at };
     // Another tab's session must not replace the one that the teacher looks at.
-    if (this.#isLeader) this.#sender.offer(file);
+    if (isLeader) this.#sender.offer(file);
     else if (file.progress > 0) this.#sender.offer({ ...file, kind: 'best' });
   }
 }

@@ -4,6 +4,7 @@
   import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
+  import { isInClass } from '../../state/page-mode.ts';
   import { settings, switchLanguage } from '../../state/settings.svelte.ts';
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -69,7 +70,7 @@
         <Icon name="column" />
       </button>
     {/if}
-    <h1>
+    <h1 class:crowded={isInClass()}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
         <path
@@ -292,6 +293,7 @@
   }
   /* The logo replaces the name when the buttons need the room. */
   @media (max-width: 420px) {
+    .crowded,
     button + h1 {
       gap: 0;
       font-size: 0;
