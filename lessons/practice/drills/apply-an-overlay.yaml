@@ -25,20 +25,29 @@ title:
   en: Change and apply an overlay
   zh: 修改并应用 overlay
 text:
-  en: Make the Kustomize overlay in `~/__ns__` put its objects into the existing namespace `__ns__`, and apply it.
-  zh: 修改 `~/__ns__` 中的 Kustomize overlay，使它的对象位于已有的命名空间 `__ns__` 中，然后应用它。
+  en: Make the Kustomize overlay in `~/__ns__` put its objects into the existing namespace `__ns__`, and apply it. Do not set a namespace in the base.
+  zh: 修改 `~/__ns__` 中的 Kustomize overlay，使它的对象位于已有的命名空间 `__ns__` 中，然后应用它。不要在 base 中设置命名空间。
 wait: 15s
 goals:
+  - id: base
+    points: 0
+    cel: >-
+      !("namespace" in fromYaml(files["base/kustomization.yaml"])[0]) &&
+      !("namespace" in fromYaml(files["base/settings.yaml"])[0].metadata)
+    en: The base sets no namespace
+    zh: base 没有设置命名空间
   - id: overlay
     points: 1
-    cel: fromYaml(files["__ns__/kustomization.yaml"])[0]["namespace"] == "__ns__"
-    en: The overlay sets the namespace `__ns__`
-    zh: overlay 设置了命名空间 `__ns__`
+    needs: [base]
+    run: kubectl kustomize ~/__ns__
+    prints: '\n  name: __app__\n  namespace: __ns__(\n|$)'
+    en: The overlay puts its objects into the namespace `__ns__`
+    zh: overlay 把它的对象放入命名空间 `__ns__`
   - id: applied
     points: 1
-    assert: {kind: ConfigMap, metadata: {name: __app__, namespace: __ns__}}
-    en: The ConfigMap `__app__` exists in `__ns__`
-    zh: '`__ns__` 中有 ConfigMap `__app__`'
+    assert: {kind: ConfigMap, metadata: {name: __app__, namespace: __ns__}, data: {theme: blue}}
+    en: The overlay's ConfigMap `__app__` exists in `__ns__`
+    zh: '`__ns__` 中有 overlay 生成的 ConfigMap `__app__`'
 explanation:
   en: The field `namespace` in `kustomization.yaml` sets the namespace of all its objects. `kubectl apply -k DIRECTORY` builds the overlay and applies the result.
   zh: '`kustomization.yaml` 中的 `namespace` 字段为其中所有对象设置命名空间。`kubectl apply -k DIRECTORY` 构建 overlay 并应用结果。'
@@ -54,6 +63,11 @@ wrong:
     points: 1
     run:
       - kubectl apply -f base/settings.yaml -n __ns__
+  in-the-base:
+    points: 1
+    run:
+      - 'echo ''namespace: __ns__'' >> base/kustomization.yaml'
+      - kubectl apply -k __ns__
 undo:
   - kubectl delete -k __ns__
   - rm __ns__/kustomization.yaml

@@ -16,9 +16,11 @@ wait: 15s
 goals:
   - id: no-more
     points: 0
-    cel: '!can("__user__", "list", "pods", "default") && !can("__user__", "delete", "pods", "__ns__") && !can("__user__", "list", "services", "__ns__")'
-    en: '`__user__` has no other rights'
-    zh: '`__user__` 没有其他权限'
+    cel: >-
+      extraPermissions("__user__", ["get,list pods in __ns__"]) == [] &&
+      gainedPermissionsExcept(["__user__"]) == []
+    en: '`__user__` has no other rights, and nobody else has new ones'
+    zh: '`__user__` 没有其他权限，其他主体也没有获得新权限'
   - id: reads
     points: 1
     needs:

@@ -41,12 +41,11 @@ goals:
     zh: '`__app__.yaml` 中的副本数是 __n__'
   - id: ready
     points: 1
-    assert:
-      kind: Deployment
-      metadata: {name: __app__}
-      status: {readyReplicas: __n__}
-    en: The Deployment `__app__` has __n__ ready Pods
-    zh: Deployment `__app__` 有 __n__ 个就绪的 Pod
+    cel: >-
+      isReady(deploy["__app__"], __n__) &&
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"]
+    en: The Deployment `__app__` has __n__ ready Pods of `nginx:1.27`
+    zh: Deployment `__app__` 有 __n__ 个运行 `nginx:1.27` 的就绪 Pod
 explanation:
   en: Change `replicas` in the editor (the solution uses `sed` for that), then run `kubectl apply -f FILE`. With `kubectl scale` alone, the next apply would restore the old number.
   zh: 在编辑器中修改 `replicas`（参考解法用 `sed` 完成这一步），再运行 `kubectl apply -f FILE`。如果只用 `kubectl scale`，下次应用清单时副本数又会变回去。

@@ -18,12 +18,11 @@ wait: 15s
 goals:
   - id: image
     points: 1
-    assert:
-      kind: Deployment
-      metadata: {name: __app__}
-      spec: {template: {spec: {containers: [{image: nginx:1.28}]}}}
-    en: The Pod template of `__app__` has the image `nginx:1.28`
-    zh: '`__app__` 的 Pod 模板使用镜像 `nginx:1.28`'
+    cel: >-
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.28"] &&
+      isReady(deploy["__app__"])
+    en: '`__app__` is rolled out, with `nginx:1.28` as its only image'
+    zh: '`__app__` 已完成上线，且只使用镜像 `nginx:1.28`'
 explanation:
   en: '`kubectl set image deployment/NAME CONTAINER=IMAGE` changes the Pod template, and the Deployment replaces its Pods. `kubectl get deployments -o wide` shows the name of the container.'
   zh: '`kubectl set image deployment/NAME CONTAINER=IMAGE` 修改 Pod 模板，随后 Deployment 会替换它的 Pod。容器名称可以用 `kubectl get deployments -o wide` 查看。'
@@ -38,5 +37,9 @@ wrong:
     points: 0
     run:
       - kubectl set image pods -l app=__app__ __container__=nginx:1.28
+  second-container:
+    points: 0
+    run:
+      - kubectl patch deployment __app__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.28"}]}}}}'
 undo:
   - kubectl rollout undo deployment/__app__

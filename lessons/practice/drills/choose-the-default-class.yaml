@@ -31,9 +31,12 @@ goals:
     zh: '`__new__` 是默认存储类'
   - id: old
     points: 1
-    cel: '!sc["__old__"].metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class" && sc["__old__"].metadata.annotations[k] == "true")'
-    en: '`__old__` exists, and is no longer a default class'
-    zh: '`__old__` 仍然存在，但不再是默认存储类'
+    cel: >-
+      "__old__" in sc &&
+      !storageclasses.exists(s, s.metadata.name != "__new__" &&
+      s.metadata.annotations.exists(k, k.endsWith("kubernetes.io/is-default-class") && s.metadata.annotations[k] == "true"))
+    en: '`__old__` exists, and no class except `__new__` is a default class'
+    zh: '`__old__` 仍然存在，且除 `__new__` 外没有默认存储类'
 explanation:
   en: The annotation `storageclass.kubernetes.io/is-default-class` marks a default class. Use `kubectl annotate` to set it to `true` on the new class, and to `false` on the old one.
   zh: 注解 `storageclass.kubernetes.io/is-default-class` 用来标记默认存储类。用 `kubectl annotate` 在新的存储类上把它设为 `true`，在旧的存储类上设为 `false`。

@@ -14,14 +14,20 @@ wait: 15s
 goals:
   - id: job
     points: 1
-    cel: cj["__name__"].spec.jobTemplate.spec.template.spec.containers.exists(c, c.image == "busybox:1.36" && (c.command + c.args).exists(w, w.contains("date")))
+    cel: >-
+      containerOf(cj["__name__"]).image == "busybox:1.36" &&
+      !commandOf(cj["__name__"])[0].contains(" ") &&
+      commandOf(cj["__name__"]).join(" ").matches("^((/bin/)?a?sh (-[a-z]+ )+([\\s\\S]*[;&|(\\n])? *)?(exec |(/bin/)?(busybox|env) )?(/bin/)?date($|[\\s;&|)])")
     en: The CronJob `__name__` runs `date` in `busybox:1.36`
     zh: CronJob `__name__` 用 `busybox:1.36` 运行 `date`
   - id: schedule
     points: 1
-    cel: cj["__name__"].spec.schedule.matches("^__minute__ +0?__hour__ +[*] +[*] +[*]$")
-    en: Its schedule is `__minute__ __hour__ * * *`
-    zh: 它的时间表是 `__minute__ __hour__ * * *`
+    assert:
+      kind: CronJob
+      metadata: {name: __name__}
+      spec: {schedule: '__minute__ __hour__ * * *', suspend: false}
+    en: Its schedule is `__minute__ __hour__ * * *`, and it is not suspended
+    zh: 它的时间表是 `__minute__ __hour__ * * *`，且没有被挂起
 explanation:
   en: '`kubectl create cronjob NAME --image=IMAGE --schedule=SCHEDULE -- COMMAND` creates a CronJob. The five fields of a schedule are minute, hour, day of the month, month and day of the week.'
   zh: '`kubectl create cronjob NAME --image=IMAGE --schedule=SCHEDULE -- COMMAND` 创建 CronJob。时间表的五个字段依次是分钟、小时、日、月和星期。'
@@ -35,5 +41,9 @@ wrong:
     points: 1
     run:
       - kubectl create cronjob __name__ --image=busybox:1.36 --schedule='__minute__ * * * *' -- date
+  prints-the-word:
+    points: 1
+    run:
+      - kubectl create cronjob __name__ --image=busybox:1.36 --schedule='__minute__ __hour__ * * 0-6' -- sh -c 'echo date'
 undo:
   - kubectl delete cronjob __name__

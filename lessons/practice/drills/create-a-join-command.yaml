@@ -17,17 +17,21 @@ goals:
     points: 1
     cel: >-
       allSecrets.exists(s, s.type == "bootstrap.kubernetes.io/token" &&
+      ["usage-bootstrap-authentication", "usage-bootstrap-signing"].all(k, k in s.data) &&
       machines["control-plane"].files["/opt/answers/__name__.sh"].contains(fromBase64(s.data["token-id"]) + "." + fromBase64(s.data["token-secret"])))
-    en: '`/opt/answers/__name__.sh` has a token that exists in the cluster'
-    zh: '`/opt/answers/__name__.sh` 中的令牌存在于集群中'
+    en: '`/opt/answers/__name__.sh` has a token with which a node can join the cluster'
+    zh: '`/opt/answers/__name__.sh` 中的令牌可以让节点加入集群'
   - id: command
     points: 1
     needs: [token]
     run: |
       hash=$(ssh control-plane cat /etc/kubernetes/pki/ca.crt | openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)
-      ssh control-plane cat /opt/answers/__name__.sh | tr '\n' ' ' | grep 'kubeadm join.*:6443' | grep "discovery-token-ca-cert-hash[= ]*sha256:$hash"
-    en: The command has the API server's address, and the hash of the cluster's certificate authority
-    zh: 命令中有 API 服务器的地址和集群证书颁发机构的哈希值
+      address=$(ssh control-plane grep advertise-address= /etc/kubernetes/manifests/kube-apiserver.yaml | cut -d= -f2)
+      ssh control-plane cat /opt/answers/__name__.sh | grep -v '^#' | tr -d "\"'" | tr '\t\r\n' '   ' |
+        grep -E "kubeadm +join.* ($address|control-plane):6443\b" | grep -E ' --(discovery-)?token[= ]' |
+        grep -v ' --control-plane' | grep -E " --discovery-token-ca-cert-hash[= ]+sha256:$hash\b"
+    en: The command joins a worker node, with the API server's address and the hash of the cluster's certificate authority
+    zh: 命令用于加入工作节点，其中有 API 服务器的地址和集群证书颁发机构的哈希值
 explanation:
   en: '`kubeadm token create --print-join-command` creates a token and prints the whole command. The token is valid for 24 hours, unless you set `--ttl`.'
   zh: '`kubeadm token create --print-join-command` 会创建令牌并输出完整的命令。令牌的有效期默认为 24 小时，可以用 `--ttl` 修改。'
@@ -41,5 +45,9 @@ wrong:
     points: 1
     run:
       - kubeadm token create > /opt/answers/__name__.sh
+  other-address:
+    points: 1
+    run:
+      - kubeadm token create --print-join-command | sed 's/join [^:]*/join localhost/' > /opt/answers/__name__.sh
 undo:
   - rm /opt/answers/__name__.sh

@@ -19,12 +19,21 @@ text:
   zh: 为 Deployment `__app__` 创建自动扩缩器：副本数在 2 到 __max__ 之间，目标 CPU 利用率为 __percent__%。Metrics Server 稍后才会安装。
 wait: 15s
 goals:
+  - id: only
+    points: 0
+    cel: >-
+      "__app__" in deploy &&
+      size(horizontalpodautoscalers.filter(h, h.spec.scaleTargetRef.name == "__app__")) == 1 &&
+      horizontalpodautoscalers.filter(h, h.spec.scaleTargetRef.name == "__app__").all(h, size(h.spec.metrics) == 1)
+    en: '`__app__` has exactly one autoscaler, with one metric'
+    zh: '`__app__` 恰好有一个自动扩缩器，且只使用一个指标'
   - id: autoscaler
     points: 1
+    needs: [only]
     assert:
       kind: HorizontalPodAutoscaler
       spec:
-        scaleTargetRef: {kind: Deployment, name: __app__}
+        scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: __app__}
         minReplicas: 2
         maxReplicas: __max__
         metrics: [{resource: {name: cpu, target: {averageUtilization: __percent__}}}]

@@ -19,14 +19,16 @@ wait: 15s
 goals:
   - id: class
     points: 1
-    assert: {kind: Ingress, metadata: {name: __app__}, spec: {ingressClassName: nginx}}
+    cel: ing["__app__"].spec.ingressClassName == "nginx" || ing["__app__"].metadata.annotations["kubernetes.io/ingress.class"] == "nginx"
     en: The Ingress `__app__` has the class `nginx`
     zh: Ingress `__app__` 的类是 `nginx`
   - id: rule
     points: 1
-    cel: ing["__app__"].spec.rules.exists(r, r.host == "__app__.example.com" && r.http.paths.exists(p, p.path in ["", "/"] && p.pathType != "Exact" && p.backend.service.name == "__app__" && (p.backend.service.port.number == __port__ || p.backend.service.port.name == "http")))
-    en: It sends the prefix `/` of `__app__.example.com` to `__app__:__port__`
-    zh: 它把 `__app__.example.com` 的前缀 `/` 转发到 `__app__:__port__`
+    cel: >-
+      ing["__app__"].spec.rules.exists(r, r.host == "__app__.example.com") &&
+      missingRoutes("ingress/__app__ in default", ["__app__.example.com/*=__app__:__port__"]) == []
+    en: It names the host `__app__.example.com`, and sends all its paths to `__app__:__port__`
+    zh: 它指定了主机 `__app__.example.com`，并把该主机的所有路径转发到 `__app__:__port__`
 explanation:
   en: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'` creates an Ingress with one rule. The `*` makes the path a prefix; without it, only `/` itself matches."
   zh: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'` 创建带有一条规则的 Ingress。`*` 表示按前缀匹配；不写它就只匹配 `/` 本身。"

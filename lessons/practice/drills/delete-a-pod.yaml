@@ -21,9 +21,9 @@ wait: 15s
 goals:
   - id: kept
     points: 0
-    cel: po["__kept__"].status.phase == "Running"
-    en: The Pod `__kept__` is still running
-    zh: Pod `__kept__` 仍在运行
+    cel: isReady(po["__kept__"]) && po["__kept__"].metadata.uid == start.po["__kept__"].metadata.uid
+    en: The original Pod `__kept__` is still running
+    zh: 原来的 Pod `__kept__` 仍在运行
   - id: deleted
     points: 1
     needs:

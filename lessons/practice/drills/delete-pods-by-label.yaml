@@ -27,21 +27,18 @@ wait: 15s
 goals:
   - id: kept
     points: 0
-    cel: po["web-b"].status.phase == "Running" && po["web-c"].status.phase == "Running"
-    en: The Pods `web-b` and `web-c` are still running
-    zh: Pod `web-b` 和 `web-c` 仍在运行
+    cel: >-
+      isReady(po["web-b"]) && po["web-b"].metadata.uid == start.po["web-b"].metadata.uid &&
+      isReady(po["web-c"]) && po["web-c"].metadata.uid == start.po["web-c"].metadata.uid
+    en: The original Pods `web-b` and `web-c` are still running
+    zh: 原来的 Pod `web-b` 和 `web-c` 仍在运行
   - id: deleted
     points: 1
     needs:
       - kept
-    error:
-      kind: Pod
-      metadata:
-        labels:
-          app: __app__
-          env: __env__
-    en: No Pod has both `app=__app__` and `env=__env__`
-    zh: 没有 Pod 同时带有 `app=__app__` 和 `env=__env__`
+    cel: '!("web-a" in po) && !("web-d" in po)'
+    en: The Pods that had both `app=__app__` and `env=__env__` are deleted
+    zh: 原先同时带有 `app=__app__` 和 `env=__env__` 的 Pod 已删除
 explanation:
   en: '`kubectl delete pods -l KEY=VALUE,KEY=VALUE` deletes the Pods that have all of these labels. Try the selector with `kubectl get pods` first.'
   zh: '`kubectl delete pods -l KEY=VALUE,KEY=VALUE` 删除同时带有这些标签的 Pod。建议先用 `kubectl get pods` 试一下选择算符。'
@@ -56,5 +53,9 @@ wrong:
     points: 0
     run:
       - kubectl delete pods -l env=__env__
+  label-removed:
+    points: 0
+    run:
+      - kubectl label pods web-a web-d env-
 undo:
   - kubectl run web-a --image=nginx:1.27 -l app=__app__,env=__env__

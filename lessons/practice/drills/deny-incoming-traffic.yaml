@@ -14,9 +14,14 @@ wait: 15s
 goals:
   - id: policy
     points: 1
-    cel: allNetworkpolicies.exists(n, n.metadata.namespace == "__ns__" && n.metadata.name == "__name__" && size(n.spec.podSelector.matchLabels) == 0 && size(n.spec.podSelector.matchExpressions) == 0 && n.spec.policyTypes == ["Ingress"] && size(n.spec.ingress) == 0)
-    en: '`__name__` in `__ns__` selects all Pods, has only the type `Ingress`, and has no rule'
-    zh: '`__ns__` 中的 `__name__` 选中所有 Pod，类型只有 `Ingress`，且没有任何规则'
+    cel: >-
+      size(allNetworkpolicies.byName("__ns__", "__name__").spec.podSelector.matchLabels) == 0 &&
+      size(allNetworkpolicies.byName("__ns__", "__name__").spec.podSelector.matchExpressions) == 0 &&
+      "Ingress" in allNetworkpolicies.byName("__ns__", "__name__").spec.policyTypes &&
+      allNetworkpolicies.filter(n, n.metadata.namespace == "__ns__").all(n, size(n.spec.ingress) == 0) &&
+      missingTraffic("pods in __ns__", "to", ["any"]) == []
+    en: '`__name__` in `__ns__` selects all Pods. No incoming traffic is allowed, and all outgoing traffic is'
+    zh: '`__ns__` 中的 `__name__` 选中所有 Pod；入站流量全部被拒绝，出站流量不受限制'
 explanation:
   en: An empty `podSelector` selects every Pod of the namespace, and the type `Ingress` without rules allows nothing in. No command generates a policy, so write the manifest and use `kubectl apply -f`.
   zh: 空的 `podSelector` 选中命名空间中的所有 Pod，类型为 `Ingress` 而没有规则，就不放行任何入站流量。没有命令能生成策略，需要自己编写清单，再用 `kubectl apply -f` 应用。
@@ -35,6 +40,8 @@ solutions:
       EOF
   defaults:
     - echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__name__","namespace":"__ns__"},"spec":{"podSelector":{},"ingress":[]}}' | kubectl create -f -
+  egress-allowed:
+    - echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__name__","namespace":"__ns__"},"spec":{"podSelector":{},"egress":[{}]}}' | kubectl create -f -
 wrong:
   empty-rule:
     points: 0

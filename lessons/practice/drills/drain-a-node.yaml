@@ -18,12 +18,14 @@ wait: 20s
 goals:
   - id: cordoned
     points: 1
-    assert: {kind: Node, metadata: {name: __node__}, spec: {unschedulable: true}}
-    en: '`__node__` is cordoned'
-    zh: '`__node__` 已被标记为不可调度'
+    cel: no["__node__"].spec.unschedulable || no["__node__"].spec.taints.exists(t, t.effect != "PreferNoSchedule" && !t.key.startsWith("node.kubernetes.io/"))
+    en: '`__node__` is cordoned, or has a taint that keeps new Pods off it'
+    zh: '`__node__` 已被标记为不可调度，或带有阻止新 Pod 调度的污点'
   - id: moved
     points: 1
-    cel: size(pods.filter(p, p.metadata.labels.app == "__app__" && p.spec.nodeName != "__node__" && p.status.phase == "Running")) == 2
+    cel: >-
+      isReady(deploy["__app__"], 2) &&
+      podsOf(deploy["__app__"]).all(p, p.spec.nodeName != "__node__")
     en: Both Pods of `__app__` run on other nodes
     zh: '`__app__` 的两个 Pod 都运行在其他节点上'
 explanation:
@@ -35,6 +37,8 @@ solutions:
   by-hand:
     - kubectl cordon __node__
     - kubectl delete pods --field-selector spec.nodeName=__node__
+  taint:
+    - kubectl taint node __node__ maintenance:NoExecute
 wrong:
   cordoned:
     points: 1

@@ -30,15 +30,12 @@ wait: 15s
 goals:
   - id: toleration
     points: 1
-    assert:
-      kind: Deployment
-      metadata: {name: __app__}
-      spec:
-        template:
-          spec:
-            tolerations: [{key: node.kubernetes.io/unreachable, tolerationSeconds: __seconds__}]
-    en: The Pod template of `__app__` tolerates `node.kubernetes.io/unreachable` for __seconds__ seconds
-    zh: '`__app__` 的 Pod 模板对 `node.kubernetes.io/unreachable` 的容忍时间是 __seconds__ 秒'
+    cel: >-
+      podSpecOf(deploy["__app__"]).tolerations.filter(t, t.key in ["", "node.kubernetes.io/unreachable"] &&
+      t.value == "" && t.effect in ["", "NoExecute"])[0].tolerationSeconds == __seconds__ &&
+      isReady(deploy["__app__"])
+    en: '`__app__` is rolled out, and its first toleration for `node.kubernetes.io/unreachable` lasts __seconds__ seconds'
+    zh: '`__app__` 已完成上线，且第一个匹配 `node.kubernetes.io/unreachable` 的容忍度时长为 __seconds__ 秒'
 explanation:
   en: '`tolerationSeconds` says how long a Pod stays on a node that has the taint, here `node.kubernetes.io/unreachable`. Change it in the Pod template with `kubectl edit deployment NAME` (the solution uses `sed` instead of an editor).'
   zh: '`tolerationSeconds` 决定节点带上污点后 Pod 还能停留多久，这里的污点是 `node.kubernetes.io/unreachable`。用 `kubectl edit deployment NAME` 在 Pod 模板中修改它（参考解法用 `sed` 代替编辑器）。'

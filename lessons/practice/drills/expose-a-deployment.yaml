@@ -18,12 +18,13 @@ wait: 15s
 goals:
   - id: service
     points: 1
-    assert:
-      kind: Service
-      metadata: {name: __app__}
-      spec: {selector: {app: __app__}, ports: [{port: __port__, targetPort: 80}]}
-    en: The Service `__app__` forwards its port `__port__` to port `80` of the Pods with `app=__app__`
-    zh: Service `__app__` 把 `__port__` 端口转发到带有 `app=__app__` 的 Pod 的 `80` 端口
+    cel: >-
+      svc["__app__"].spec.ports.exists(p, p.port == __port__ && p.protocol == "TCP" && portOf(deploy["__app__"], p.targetPort) == 80) &&
+      isReady(deploy["__app__"]) &&
+      podsOf(deploy["__app__"]).all(p, selects(svc["__app__"].spec.selector, p)) &&
+      !(svc["__app__"].spec.clusterIP in ["", "None"])
+    en: The Service `__app__` forwards TCP port `__port__` of its ClusterIP to port `80` of the Deployment's Pods
+    zh: Service `__app__` 把 ClusterIP 的 TCP `__port__` 端口转发到该 Deployment 各 Pod 的 `80` 端口
 explanation:
   en: '`kubectl expose deployment NAME --port=PORT --target-port=PORT` creates a Service with the selector of the Deployment. Without `--target-port`, it forwards to the same port that it listens on.'
   zh: '`kubectl expose deployment NAME --port=PORT --target-port=PORT` 用 Deployment 的选择算符创建 Service。不写 `--target-port` 时，目标端口与 Service 的端口相同。'

@@ -12,19 +12,22 @@ text:
   zh: 把一个 Deployment 的清单写入 `~/__app__.yaml`：名称为 `__app__`，镜像为 `__image__`，__n__ 个副本。不要创建这个 Deployment。
 wait: 15s
 goals:
+  - id: valid
+    points: 0
+    run: kubectl apply --dry-run=server -f ~/__app__.yaml
+    en: The API server accepts `__app__.yaml` in a dry run
+    zh: API 服务器在试运行中接受 `__app__.yaml`
   - id: not-created
     points: 0
-    error:
-      kind: Deployment
-      metadata:
-        name: __app__
-    en: The cluster has no Deployment `__app__`
-    zh: 集群中没有 Deployment `__app__`
+    never: '"__app__" in deploy'
+    en: The Deployment `__app__` was never created
+    zh: 从未创建过 Deployment `__app__`
   - id: file
     points: 1
-    needs:
-      - not-created
-    cel: fromYaml(files["__app__.yaml"])[0].kind == "Deployment" && fromYaml(files["__app__.yaml"])[0].metadata.name == "__app__" && fromYaml(files["__app__.yaml"])[0].spec.replicas == __n__ && fromYaml(files["__app__.yaml"])[0].spec.template.spec.containers[0].image == "__image__"
+    needs: [valid, not-created]
+    cel: >-
+      fromYaml(files["__app__.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "__app__" &&
+      d.spec.replicas == __n__ && d.spec.template.spec.containers.map(c, c.image) == ["__image__"])
     en: '`__app__.yaml` describes the Deployment `__app__` with __n__ replicas of `__image__`'
     zh: '`__app__.yaml` 描述了 Deployment `__app__`，镜像为 `__image__`，有 __n__ 个副本'
 explanation:
@@ -40,5 +43,9 @@ wrong:
     points: 0
     run:
       - kubectl create deployment __app__ --image=__image__ --replicas=__n__ -o yaml > __app__.yaml
+  other-version:
+    points: 0
+    run:
+      - kubectl create deployment __app__ --image=__image__ --replicas=__n__ --dry-run=client -o yaml | sed s,apps/v1,v1, > __app__.yaml
 undo:
   - rm __app__.yaml

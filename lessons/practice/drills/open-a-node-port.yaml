@@ -21,12 +21,13 @@ wait: 15s
 goals:
   - id: port
     points: 1
-    assert:
-      kind: Service
-      metadata: {name: __app__}
-      spec: {selector: {app: __app__}, ports: [{nodePort: __port__, targetPort: 80}]}
-    en: The Service `__app__` forwards the node port `__port__` to its Pods
-    zh: Service `__app__` 把节点端口 `__port__` 转发到它的 Pod
+    cel: >-
+      svc["__app__"].spec.ports.exists(p, p.nodePort == __port__ && p.protocol == "TCP" && portOf(deploy["__app__"], p.targetPort) == 80) &&
+      isReady(deploy["__app__"]) &&
+      podsOf(deploy["__app__"]).all(p, selects(svc["__app__"].spec.selector, p)) &&
+      svc["__app__"].spec.externalTrafficPolicy != "Local"
+    en: On every node, the Service `__app__` forwards the node port `__port__` to its Pods
+    zh: Service `__app__` 在每个节点上都把节点端口 `__port__` 转发到它的 Pod
 explanation:
   en: 'Set `type: NodePort`, and `nodePort` in the entry of the port, with `kubectl edit service NAME` or a patch. Without `nodePort`, the API server chooses a free port from 30000 to 32767.'
   zh: '用 `kubectl edit service NAME` 或补丁设置 `type: NodePort`，并在端口条目中写上 `nodePort`。不写 `nodePort` 时，API 服务器会在 30000 到 32767 之间选一个空闲端口。'

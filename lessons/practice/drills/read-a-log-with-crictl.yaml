@@ -23,7 +23,9 @@ wait: 6s
 goals:
   - id: log
     points: 1
-    cel: 'machines["__node__"].files["/opt/answers/__app__.log"].contains("fatal: error __code__") && machines["__node__"].files["/opt/answers/__app__.log"].contains("Starting")'
+    cel: >-
+      lines(machines["__node__"].files["/opt/answers/__app__.log"]).exists(l, l.endsWith("fatal: error __code__")) &&
+      lines(machines["__node__"].files["/opt/answers/__app__.log"]).exists(l, l.endsWith("Starting"))
     en: '`/opt/answers/__app__.log` has the container''s stdout and stderr'
     zh: '`/opt/answers/__app__.log` 中有容器的标准输出和标准错误'
 explanation:

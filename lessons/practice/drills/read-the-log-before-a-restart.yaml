@@ -27,9 +27,11 @@ wait: 15s
 goals:
   - id: log
     points: 1
-    cel: 'files["crash.log"].contains("FATAL: error __code__")'
-    en: '`crash.log` has the line `FATAL: error __code__`'
-    zh: '`crash.log` 中有 `FATAL: error __code__` 这一行'
+    cel: >-
+      lines(files["crash.log"]).exists(l, l.endsWith("FATAL: error __code__")) &&
+      lines(files["crash.log"]).exists(l, l.endsWith("Started"))
+    en: '`crash.log` has the lines `Started` and `FATAL: error __code__`'
+    zh: '`crash.log` 中有 `Started` 和 `FATAL: error __code__` 这两行'
 explanation:
   en: '`kubectl logs POD` shows only the log of the current container. `--previous` shows the log of the one before the last restart.'
   zh: '`kubectl logs POD` 只显示当前容器的日志。加上 `--previous` 可以查看最近一次重启之前那个容器的日志。'
@@ -43,5 +45,9 @@ wrong:
     points: 0
     run:
       - kubectl logs __app__ > crash.log
+  described:
+    points: 0
+    run:
+      - kubectl describe pod __app__ > crash.log
 undo:
   - rm crash.log

@@ -24,7 +24,7 @@ wait: 15s
 goals:
   - id: log
     points: 1
-    cel: files["init.log"].contains("Waiting for import __n__")
+    cel: lines(files["init.log"]).exists(l, l.endsWith("Waiting for import __n__"))
     en: '`init.log` has the log of the init container `__init__`'
     zh: '`init.log` 中是 Init 容器 `__init__` 的日志'
 explanation:

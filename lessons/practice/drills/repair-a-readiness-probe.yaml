@@ -25,9 +25,13 @@ wait: 20s
 goals:
   - id: probe
     points: 0
-    cel: deploy["__app__"].spec.template.spec.containers.all(c, has(c.readinessProbe))
-    en: The container still has a readiness probe
-    zh: 容器仍然有就绪探针
+    cel: >-
+      podSpecOf(deploy["__app__"]).containers.all(c, has(c.readinessProbe) &&
+      (!has(c.readinessProbe.exec) || c.readinessProbe.exec.command.exists(w, w.matches("curl|wget|/dev/tcp/")))) &&
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"] &&
+      commandOf(deploy["__app__"]) == [] && containerOf(deploy["__app__"]).volumeMounts == []
+    en: The container runs the same server, and still has a readiness probe that connects to it
+    zh: 容器仍运行原来的服务器，且仍有连接该服务器的就绪探针
   - id: ready
     points: 1
     needs:
@@ -49,5 +53,9 @@ wrong:
     points: 0
     run:
       - kubectl patch deployment __app__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":null}]}}}}'
+  tests-nothing:
+    points: 0
+    run:
+      - kubectl patch deployment __app__ --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe","value":{"exec":{"command":["true"]}}}]'
 undo:
   - "kubectl get deployment __app__ -o yaml | sed 's/port: 80$/port: __port__/' | kubectl replace -f -"

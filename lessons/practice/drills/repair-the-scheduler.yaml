@@ -18,9 +18,11 @@ wait: 45s
 goals:
   - id: scheduler
     points: 1
-    cel: allPods.exists(p, p.metadata.name == "kube-scheduler-control-plane" && p.status.containerStatuses.exists(c, c.ready))
-    en: The component that assigns Pods to nodes is ready
-    zh: 负责把 Pod 分配到节点的组件已就绪
+    cel: >-
+      isReady(allPods.byName("kube-system", "kube-scheduler-control-plane")) &&
+      !pods.exists(p, p.metadata.name == "__app__" && p.spec.nodeName == "")
+    en: The component that assigns Pods to nodes is ready, and `__app__` no longer waits for it
+    zh: 负责把 Pod 分配到节点的组件已就绪，`__app__` 不再等待分配
 explanation:
   en: A Pending Pod without events has not been seen by the scheduler. The log of `kube-scheduler-control-plane` names a file that does not exist. Correct `--kubeconfig` in `/etc/kubernetes/manifests/kube-scheduler.yaml`, and the kubelet starts the static Pod again.
   zh: Pod 处于 Pending 状态却没有事件，说明调度器还没有处理过它。`kube-scheduler-control-plane` 的日志指出了一个不存在的文件。改正 `/etc/kubernetes/manifests/kube-scheduler.yaml` 中的 `--kubeconfig` 后，kubelet 会重新启动这个静态 Pod。

@@ -21,12 +21,11 @@ wait: 15s
 goals:
   - id: image
     points: 1
-    assert:
-      kind: Deployment
-      metadata: {name: __app__}
-      spec: {template: {spec: {containers: [{image: nginx:__tag__}]}}}
-    en: The Pod template of `__app__` has the image `nginx:__tag__` again
-    zh: '`__app__` 的 Pod 模板恢复为镜像 `nginx:__tag__`'
+    cel: >-
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:__tag__"] &&
+      isReady(deploy["__app__"])
+    en: '`__app__` is rolled out with the image `nginx:__tag__` again'
+    zh: '`__app__` 已恢复为镜像 `nginx:__tag__` 并完成上线'
 explanation:
   en: '`kubectl rollout undo deployment/NAME` restores the Pod template of the previous revision. Deleting the stuck Pod does not help, because its replacement has the same image.'
   zh: '`kubectl rollout undo deployment/NAME` 恢复上一个修订版本的 Pod 模板。删除卡住的 Pod 没有用，因为新建的 Pod 仍使用同一个镜像。'

@@ -17,10 +17,10 @@ wait: 15s
 goals:
   - id: values
     points: 1
-    run: helm get values __app__
-    prints: 'message: __message__'
-    en: 'The release `__app__` has the value `message: __message__` again'
-    zh: 'Release `__app__` 的配置值恢复为 `message: __message__`'
+    run: 'helm status __app__ | grep -q ''STATUS: deployed'' && helm get values __app__ -o yaml'
+    prints: '^message: __message__\nservice:\n +type: ClusterIP$'
+    en: The release `__app__` is deployed with exactly the values of its first revision
+    zh: Release `__app__` 已部署，配置值与第一个修订版本完全相同
 explanation:
   en: '`helm history RELEASE` lists the revisions, and `helm rollback RELEASE REVISION` returns to one. `kubectl rollout undo` would change only the Deployment, not the release.'
   zh: '`helm history RELEASE` 列出各个修订版本，`helm rollback RELEASE REVISION` 回滚到其中之一。`kubectl rollout undo` 只会修改 Deployment，不会修改 Release。'
@@ -36,5 +36,9 @@ wrong:
     points: 0
     run:
       - helm rollback __app__ 2
+  one-value:
+    points: 0
+    run:
+      - helm upgrade __app__ bitnami/nginx --set message=__message__
 undo:
   - helm rollback __app__ 2

@@ -14,11 +14,10 @@ wait: 40s
 goals:
   - id: static
     points: 1
-    assert:
-      kind: Pod
-      metadata: {name: __app__-control-plane, annotations: {kubernetes.io/config.source: file}}
-      spec: {containers: [{image: __image__}]}
-      status: {phase: Running}
+    cel: >-
+      allPods.exists(p, p.metadata.name == "__app__-control-plane" &&
+      p.metadata.ownerReferences.exists(o, o.kind == "Node" && o.name == "control-plane") &&
+      containerOf(p).image == "__image__" && isReady(p))
     en: The static Pod runs `__image__`, and is listed as `__app__-control-plane`
     zh: 静态 Pod 运行 `__image__`，并以 `__app__-control-plane` 的名称列出
 explanation:

@@ -31,10 +31,10 @@ goals:
     assert:
       kind: Pod
       metadata: {name: __app__}
-      spec: {nodeName: __node__}
+      spec: {nodeName: __node__, nodeSelector: {__label.key__: __label.value__}}
       status: {phase: Running}
-    en: The Pod `__app__` runs on `__node__`
-    zh: Pod `__app__` 在 `__node__` 上运行
+    en: The Pod `__app__` runs on `__node__`, and still has its node selector
+    zh: Pod `__app__` 在 `__node__` 上运行，且保留了节点选择算符
 explanation:
   en: The event `FailedScheduling` in `kubectl describe pod NAME` says which filter removed each node, here the node selector. After `kubectl label node NODE KEY=VALUE`, the scheduler tries again.
   zh: '`kubectl describe pod NAME` 中的 `FailedScheduling` 事件说明各节点被哪个过滤条件排除，这里是节点选择算符。运行 `kubectl label node NODE KEY=VALUE` 之后，调度器会重试。'

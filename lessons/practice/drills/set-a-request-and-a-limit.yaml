@@ -17,6 +17,13 @@ text:
   zh: 为 Deployment `__app__` 的容器设置 `__cpu__m` 的 CPU 请求和 `__memory__Mi` 的内存限制。
 wait: 15s
 goals:
+  - id: rolled-out
+    points: 0
+    cel: >-
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"] &&
+      isReady(deploy["__app__"])
+    en: '`__app__` is rolled out, and still has one container, with the same image'
+    zh: '`__app__` 已完成上线，仍然只有一个容器，且镜像不变'
   - id: request
     points: 1
     assert:
@@ -27,6 +34,7 @@ goals:
     zh: 容器的 CPU 请求是 `__cpu__m`
   - id: limit
     points: 1
+    needs: [rolled-out]
     assert:
       kind: Deployment
       metadata: {name: __app__}
@@ -47,5 +55,10 @@ wrong:
     points: 1
     run:
       - kubectl set resources deployment __app__ --requests=cpu=__cpu__m,memory=__memory__Mi
+  paused:
+    points: 1
+    run:
+      - kubectl rollout pause deployment/__app__
+      - kubectl set resources deployment __app__ --requests=cpu=__cpu__m --limits=memory=__memory__Mi
 undo:
   - kubectl rollout undo deployment/__app__

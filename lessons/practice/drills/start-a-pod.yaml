@@ -13,7 +13,7 @@ wait: 30s
 goals:
   - id: running
     points: 1
-    cel: po["__pod__"].spec.containers[0].image.matches("(^|/)__image__(:|$)") && po["__pod__"].status.phase == "Running"
+    cel: containerOf(po["__pod__"]).image.matches("^__image__([:@]|$)") && isReady(po["__pod__"])
     en: The Pod `__pod__` is running the image `__image__`
     zh: Pod `__pod__` 正在运行镜像 `__image__`
 explanation:

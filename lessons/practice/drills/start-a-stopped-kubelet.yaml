@@ -15,7 +15,7 @@ wait: 20s
 goals:
   - id: ready
     points: 1
-    cel: no["__node__"].status.conditions.filter(c, c.type == "Ready")[0].status == "True"
+    cel: isReady(no["__node__"]) && nodes.all(n, isReady(n))
     en: Every node is `Ready`
     zh: 所有节点都处于 `Ready` 状态
   - id: enabled

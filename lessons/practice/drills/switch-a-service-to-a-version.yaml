@@ -28,16 +28,21 @@ wait: 15s
 goals:
   - id: kept
     points: 0
-    cel: po["__app__-__version.old__"].status.phase == "Running"
-    en: The old version is still running
-    zh: 旧版本仍在运行
+    cel: >-
+      isReady(po["__app__-__version.old__"]) && po["__app__-__version.old__"].metadata.labels.version == "__version.old__" &&
+      isReady(po["__app__-__version.new__"]) && po["__app__-__version.new__"].metadata.labels.version == "__version.new__"
+    en: Both versions are still running, each with its own label `version`
+    zh: 两个版本都仍在运行，且各自的 `version` 标签不变
   - id: selector
     points: 1
     needs:
       - kept
-    cel: svc["__app__"].spec.selector.version == "__version.new__" && svc["__app__"].spec.selector.all(k, svc["__app__"].spec.selector[k] == po["__app__-__version.new__"].metadata.labels[k])
-    en: The Service `__app__` selects only the Pod with `version=__version.new__`
-    zh: Service `__app__` 只选中带有 `version=__version.new__` 的 Pod
+    cel: >-
+      selects(svc["__app__"].spec.selector, po["__app__-__version.new__"]) &&
+      !selects(svc["__app__"].spec.selector, po["__app__-__version.old__"]) &&
+      svc["__app__"].spec.ports.exists(p, p.port == 80 && p.protocol == "TCP" && p.targetPort == 80)
+    en: The Service `__app__` forwards port `80` only to the Pod with `version=__version.new__`
+    zh: Service `__app__` 只把 `80` 端口转发到带有 `version=__version.new__` 的 Pod
 explanation:
   en: '`kubectl set selector service NAME app=APP,version=VERSION` switches all new connections at once. The old version keeps running, so the same command can switch back.'
   zh: '`kubectl set selector service NAME app=APP,version=VERSION` 一次切换所有新连接。旧版本仍在运行，所以用同一条命令就能切换回去。'

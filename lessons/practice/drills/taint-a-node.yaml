@@ -11,8 +11,16 @@ text:
   zh: 给节点 `__node__` 添加污点 `team=__team__`：没有相应容忍度的新 Pod 不能调度上去，已有的 Pod 不会被驱逐。
 wait: 15s
 goals:
+  - id: no-more
+    points: 0
+    cel: >-
+      no["__node__"].spec.taints.all(t, t.effect != "NoExecute") &&
+      nodes.filter(n, n.metadata.name != "__node__").all(n, n.spec.taints.all(t, t.key != "team"))
+    en: '`__node__` has no taint that evicts Pods, and no other node has the taint `team`'
+    zh: '`__node__` 没有会驱逐 Pod 的污点，其他节点也没有 `team` 污点'
   - id: taint
     points: 1
+    needs: [no-more]
     assert:
       kind: Node
       metadata: {name: __node__}
