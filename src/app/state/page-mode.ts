@@ -34,7 +34,7 @@ export const openingFragment = globalThis.location?.hash ?? '';
 
 /** The key of the profile in a class: this tab's in session storage, the last used in local storage. */
 export const learnerKey = 'kubarium.learner';
-/** It is read once, so that a switch of learner never sends this page's writes to another profile. */
+/** This page's profile in a class. It is read once, so that no write goes to the next learner's. */
 let classProfile: string | undefined;
 
 function readClassProfile(): string {

@@ -1,5 +1,5 @@
 /**
- * Who is using this tab. Each learner has a storage profile of their own, which a page keeps until it
+ * The user of this tab. Each learner has a storage profile of their own, which a page keeps until it
  * is loaded again. A profile without a membership belongs to whoever works without joining.
  */
 import { learnerKey, openingFragment, profile } from '../../state/page-mode.ts';

@@ -1,4 +1,4 @@
-/** What a learner's reports are made from. All their tabs share it, and it outlasts a reload. */
+/** The state behind a learner's reports. All their tabs share it, and it outlasts a reload. */
 import { readReport } from '../../../lib/classroom.ts';
 import { isObject } from '../../../lib/json.ts';
 import { storageKey } from '../../state/page-mode.ts';

@@ -45,11 +45,11 @@ class Reporter {
   #reportProblem = $state<RequestProblem | undefined>();
   #uploadProblem = $state<RequestProblem | undefined>();
   #sampledAt = performance.now();
-  #reporting: Promise<void> | undefined;
+  #isReporting = false;
   #reported = { content: '', at: -Infinity };
   /** The open session's state when it was last queued. */
   #queued = { change: '', until: 0, at: 0 };
-  /** What the page showed at the last sample. */
+  /** The learner, the page and the session at the last sample. */
   #context: readonly unknown[] = [];
 
   /** Why the last report or upload failed. */
@@ -111,7 +111,7 @@ class Reporter {
     }
     this.isTooLarge = isPresent() && Object.keys(readReportState().tooLarge).length > 0;
     this.isAllSent = this.#sender.isDone && (!liveKey() || this.#change === this.#queued.change);
-    this.#reporting ??= this.#report().finally(() => (this.#reporting = undefined));
+    if (!this.#isReporting) void this.#report();
   }
 
   /** Sends a request as the member, and notes whether the server still knows them. */
@@ -135,7 +135,9 @@ class Reporter {
     const usualMs = content === this.#reported.content ? classTimes.heartbeat : 0;
     if (this.#sampledAt - this.#reported.at < (this.#reportProblem ? retryMs : usualMs)) return;
     this.#reported = { content, at: this.#sampledAt };
+    this.#isReporting = true;
     const reply = await this.#request(report ? 'PUT' : 'GET', 'me', JSON.stringify(report));
+    this.#isReporting = false;
     this.#reportProblem = problemToShow('problem' in reply ? reply.problem : undefined);
     if ('problem' in reply) this.#sender.requestComparison();
   }
