@@ -10,12 +10,19 @@ symptom: 'pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulabl
 goals:
   - ready: {of: db, count: 1}
   - id: got-its-wish
-    cel: 'deploy["db"].spec.template.spec.nodeSelector["disk"] == "ssd"'
-    en: '`db` still asks for a fast disk'
-    zh: '`db` 仍然要求使用高速磁盘'
+    cel: >-
+      podsOf(deploy["db"]).all(p, p.spec.nodeName in ["", "worker-2"])
+      && [podSpecOf(deploy["db"])].all(s, s.nodeName == "worker-2"
+      || size(s.nodeSelector) > 0 && !selects(s.nodeSelector, no["worker-1"])
+      || s.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.exists(t,
+      size(t.matchFields) > 0 || !selects({"matchExpressions": t.matchExpressions}, no["worker-1"])))
+    en: '`db` cannot run on a node without a fast disk'
+    zh: '`db` 不会运行在没有高速磁盘的节点上'
+  - same-program: {of: db}
 repairs:
   - ['kubectl label node worker-2 disk=ssd']
-  - ['kubectl label nodes --all disk=ssd']
+  - - >-
+      kubectl patch deployment db -p '{"spec": {"template": {"spec": {"nodeSelector": null, "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-2"]}]}]}}}}}}}'
 wrong:
   labelled-the-database:
     run: ['kubectl label deployment db disk=ssd']
@@ -37,11 +44,18 @@ wrong:
         kubectl patch deployment db --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/nodeSelector"}]'
     misses: [got-its-wish]
-    when: '"db" in deploy && size(deploy["db"].spec.template.spec.nodeSelector) == 0'
+    when: '[deploy["db"].spec.template.spec].all(s, size(s.nodeSelector) == 0 && !has(s.affinity) && s.nodeName == "")'
     en: >-
       Without its node selector, the database can run on a node with a slow disk. Restore the selector with `kubectl
       apply -f db.yaml`.
     zh: 去掉节点选择算符后，数据库可能跑到慢速磁盘的节点上。请用 `kubectl apply -f db.yaml` 恢复它。
+  labelled-every-node:
+    run:
+      - kubectl label nodes --all disk=ssd
+    misses: [got-its-wish]
+    when: 'no["worker-1"].metadata.labels["disk"] == "ssd"'
+    en: '`worker-1` has no fast disk, but its label now says so. Remove the label, and delete the Pod if it runs there.'
+    zh: '`worker-1` 没有高速磁盘，标签却说它有。请去掉这个标签；如果 Pod 已经在该节点上运行，再删除 Pod。'
 title:
   en: The database stays Pending
   zh: 数据库一直 Pending

@@ -14,7 +14,10 @@ apply:
 symptom: 'po["db"].status.conditions.exists(c, c.reason == "Unschedulable") && pvc["data"].status.phase == "Pending"'
 goals:
   - id: both-served
-    cel: 'po["db"].status.containerStatuses.exists(c, c.ready) && po["db"].spec.volumes.exists(v, v.persistentVolumeClaim.claimName == "data") && pvc["data"].status.phase == "Bound"'
+    cel: >-
+      isReady(po["db"]) && containerOf(po["db"]).image.split(":")[0] == "redis"
+      && persistentvolumeclaims.exists(c, mountAt(po["db"], "/data").sources == ["PersistentVolumeClaim/" + c.metadata.name]
+      && c.status.phase == "Bound" && !quantity(c.status.capacity["storage"]).isLessThan(quantity("1Gi")))
     en: '`db` is ready, and has the storage that it asked for'
     zh: '`db` 已就绪，并得到了它申请的存储'
 repairs:

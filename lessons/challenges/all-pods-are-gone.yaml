@@ -13,7 +13,8 @@ goals:
   - id: listed-again
     cel: >-
       fromYaml(files[".kube/config"]).exists(k, k.contexts.exists(c, c.name == k["current-context"]
-      && (!has(c.context.namespace) || c.context.namespace in ["", "default"])))
+      && k.clusters.exists(x, x.name == c.context.cluster) && k.users.exists(u, u.name == c.context.user)
+      && (!has(c.context.namespace) || c.context.namespace == null || c.context.namespace in ["", "default"])))
     en: '`kubectl get pods`, without flags, lists the original Pods of `web`'
     zh: 不带参数的 `kubectl get pods` 能列出 `web` 原来的 Pod
   - id: only-one-web

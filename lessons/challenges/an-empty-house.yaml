@@ -11,9 +11,15 @@ symptom: 'deploy["web"].status.readyReplicas == 2 && "frontend" in svc && po["vi
 goals:
   - visited: {from: frontend}
   - id: two-servers
-    cel: 'pods.filter(p, p.metadata.name != "visitor").size() == 2 && pods.filter(p, p.metadata.name != "visitor").all(p, size(p.metadata.ownerReferences) == 1)'
-    en: There are exactly two web server Pods, and both have an owner
-    zh: Web 服务器的 Pod 正好两个，而且都有属主
+    cel: >-
+      isReady(deploy["web"], 2) && containerOf(deploy["web"]).image.split(":")[0] == "nginx"
+      && podsSelectedBy(svc["frontend"]).all(p, podsOf(deploy["web"]).exists(w, w.metadata.uid == p.metadata.uid))
+    en: The Deployment `web` has two ready nginx Pods, and no other Pod answers in their place
+    zh: Deployment `web` 有两个就绪的 nginx Pod，并且没有别的 Pod 代替它们响应
+  - id: same-visitor
+    cel: 'changes(start.po["visitor"], ["metadata"]) == []'
+    en: '`visitor` is unchanged'
+    zh: '`visitor` 保持不变'
 repairs:
   - ['kubectl set selector service frontend app=web']
   - ['kubectl delete service frontend', 'kubectl expose deployment web --name=frontend --port=80']
@@ -21,7 +27,7 @@ wrong:
   relabelled-the-pods:
     run: ['kubectl label pods -l app=web app=frontend --overwrite']
     misses: [two-servers]
-    when: 'pods.exists(p, p.metadata.name != "visitor" && size(p.metadata.ownerReferences) == 0)'
+    when: 'pods.exists(p, "pod-template-hash" in p.metadata.labels && size(p.metadata.ownerReferences) == 0)'
     en: >-
       With the new label, these Pods no longer match their ReplicaSet. They lost their owner, and it created two
       more. Delete the relabeled Pods, and change the Service instead.
@@ -32,6 +38,11 @@ wrong:
     when: 'deploy["web"].metadata.labels != start.deploy["web"].metadata.labels'
     en: That label is on the Deployment itself. A Service looks only at the labels of Pods.
     zh: 这个标签加在了 Deployment 自己身上，而 Service 只看 Pod 的标签。
+  changed-the-visitor:
+    run:
+      - kubectl delete pod visitor
+      - kubectl run visitor --image=busybox:1.36 -- sleep infinity
+    misses: [same-visitor]
 title:
   en: The frontend does not answer
   zh: frontend 没有响应

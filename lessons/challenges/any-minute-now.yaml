@@ -17,15 +17,27 @@ run: ['kubectl create deployment database --image=redis:7']
 symptom: 'deploy["database"].status.readyReplicas == 1 && pods.exists(p, p.status.initContainerStatuses.exists(c, has(c.state.running)))'
 goals:
   - ready: {of: web, count: 1}
-  - house-rules: {are: 'size(deploy["web"].spec.template.spec.initContainers) > 0'}
+  - house-rules:
+      are: >-
+        podSpecOf(deploy["web"]).initContainers.exists(c, (c.command + c.args).join(" ").matches("(nslookup|nc|getent|redis-cli) (.* )?(db|database)")
+        || services.exists(s, (c.command + c.args).join(" ").contains("nslookup " + s.metadata.name)))
+  - id: real-database
+    cel: >-
+      isReady(deploy["database"]) && services.exists(s, selects(s.spec.selector, deploy["database"].spec.template)
+      && (s.spec.clusterIP == "None" || s.spec.ports.exists(p, portOf(deploy["database"], p.targetPort) == 6379))
+      && services.exists(a, s.metadata.name in [a.metadata.name, a.spec.externalName.split(".")[0]]
+      && podSpecOf(deploy["web"]).initContainers.exists(c, (c.command + c.args).join(" ").matches(" " + a.metadata.name + "([ .;:]|$)"))))
+    en: '`web` has found the real database, which listens on port 6379'
+    zh: '`web` 找到了真正的数据库（它监听 6379 端口）'
 repairs:
   - ['kubectl expose deployment database --name=db --port=6379']
   - ['kubectl expose deployment database --port=6379', 'sed -i s/db.default/database.default/ web.yaml', 'kubectl apply -f web.yaml']
+  - - kubectl expose deployment database --name=store --port=6379 && kubectl create service externalname db --external-name=store.default.svc.cluster.local
 wrong:
-  deleted-the-pod: {run: ['kubectl delete pods -l app=web'], misses: [ready]}
+  deleted-the-pod: {run: ['kubectl delete pods -l app=web'], misses: [ready, real-database]}
   under-its-own-name:
     run: ['kubectl expose deployment database --port=6379']
-    misses: [ready]
+    misses: [ready, real-database]
     when: '"database" in svc && !("db" in svc) && !typed.exists(t, t.contains("web"))'
     en: There is a Service named `database` now. Is that the name that the init container looks up?
     zh: 现在有了名为 `database` 的 Service。可 Init 容器查询的是这个名字吗？
@@ -34,12 +46,19 @@ wrong:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/initContainers"}]'
-    misses: [house-rules]
+    misses: [house-rules, real-database]
     when: '"web" in deploy && size(deploy["web"].spec.template.spec.initContainers) == 0'
     en: >-
       Without the init container, `web` starts even when the database is missing. Restore it with `kubectl apply -f
       web.yaml`, and make its check succeed.
     zh: 去掉 Init 容器后，即使没有数据库，`web` 也会启动。请用 `kubectl apply -f web.yaml` 恢复它，再让它的检查通过。
+  only-the-name:
+    run:
+      - kubectl create service clusterip db --tcp=6379
+    misses: [real-database]
+    when: 'svc["db"].spec.type != "ExternalName" && size(podsSelectedBy(svc["db"])) == 0'
+    en: The name `db` now resolves, but the Service selects no Pod. Compare its selector with the database's labels.
+    zh: 名字 `db` 现在能解析了，但这个 Service 没有选中任何 Pod。请对比它的选择算符和数据库的标签。
 title:
   en: The web server waits forever
   zh: Web 服务器一直在等

@@ -19,11 +19,16 @@ run:
 symptom: 'hpa["web"].status.conditions.exists(c, c.message.contains("missing request"))'
 goals:
   - id: can-scale
-    cel: 'hpa["web"].spec.scaleTargetRef.name == "web" && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")'
-    en: The autoscaler `web` has a measurement to scale by (allow a minute)
-    zh: HPA `web` 得到了可用于扩缩的测量值（可能需要一分钟）
+    cel: >-
+      hpa["web"].spec.scaleTargetRef.name == "web" && hpa["web"].spec.maxReplicas > hpa["web"].spec.minReplicas
+      && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")
+    en: The autoscaler `web` can add Pods, and has a measurement to scale by (allow a minute)
+    zh: HPA `web` 可以增加 Pod，并得到了可用于扩缩的测量值（可能需要一分钟）
   - id: nothing-removed
-    cel: 'size(deploy["web"].spec.template.spec.containers) + size(deploy["web"].spec.template.spec.initContainers) == 2'
+    cel: >-
+      podSpecOf(start.deploy["web"]).containers.all(s,
+      (podSpecOf(deploy["web"]).containers + podSpecOf(deploy["web"]).initContainers.filter(c, c.restartPolicy == "Always"))
+      .exists(c, c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
     en: Nothing was removed from the application
     zh: 应用的各个部分都还在
 wait: 65s

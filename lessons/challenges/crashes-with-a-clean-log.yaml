@@ -24,8 +24,11 @@ goals:
     zh: '`shop` 有一个 Pod，并且已就绪'
   - id: nothing-removed
     cel: >-
-      size(deploy["shop"].spec.template.spec.containers) == 2
-      && deploy["shop"].spec.template.spec.containers.exists(c, (c.command + c.args).join(" ").matches("--appendonly (?i:true|yes)"))
+      podSpecOf(deploy["shop"]).containers.exists(c, c.image.split(":")[0] == "nginx" && size(c.command + c.args) == 0)
+      && podSpecOf(deploy["shop"]).containers.exists(c, c.image.split(":")[0] == "redis"
+      && [(c.command + c.args).join(" ")].all(line, line.matches("^-|^[^ ]*[.]conf|redis-server") && !line.matches("(?i:appendonly .?no)")
+      && (line.matches("--appendonly .?(?i:true|yes)")
+      || configmaps.exists(m, m.data.exists(k, line.contains(k) && "appendonly yes" in lines(m.data[k]))))))
     en: No part of the shop is removed, and no setting is turned off
     zh: 商店的各个部分和各项设置都还在
 repairs:
@@ -40,7 +43,7 @@ wrong:
         kubectl patch deployment shop --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/1/args"}]'
     misses: [nothing-removed]
-    when: 'deploy["shop"].spec.template.spec.containers.all(c, !(c.command + c.args).join(" ").contains("--appendonly"))'
+    when: 'deploy["shop"].spec.template.spec.containers.all(c, !(c.command + c.args).join(" ").matches("--appendonly|[.]conf"))'
     en: The crash is gone, but so is a setting that the team needs. `--appendonly` makes Redis save each change in a file. Correct its value instead.
     zh: 崩溃没有了，但团队需要的设置也没有了。`--appendonly` 让 Redis 把每次修改都保存到文件里。请改正它的值，而不是删掉它。
 wait: 30s

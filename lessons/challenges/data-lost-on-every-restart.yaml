@@ -35,16 +35,32 @@ symptom: 'deploy["carts"].status.readyReplicas == 1 && containers.exists(c, c.la
 goals:
   - runs: {of: carts, image: redis, count: 1}
   - id: saved-for-good
-    cel: '"/srv/carts/dump.rdb" in machines["worker-2"].files'
-    en: '`redis-cli save` has written to storage that outlives the Pod'
-    zh: '`redis-cli save` 已把数据写到不随 Pod 消失的存储上'
+    cel: >-
+      runningContainersOf(deploy["carts"]).exists(c,
+      mountAt(po[c.pod], "/data", c.name).sources.exists(s, s.startsWith("PersistentVolumeClaim/")) && "/data/dump.rdb" in c.files
+      || "/srv/carts/dump.rdb" in machines["worker-2"].files
+      && [containerOf(po[c.pod], c.name)].all(k, k.volumeMounts.exists(m,
+      mountAt(po[c.pod], m.mountPath, c.name).sources == ["PersistentVolumeClaim/carts-data"]
+      && (k.command + k.args + [k.workingDir]).exists(a, a.contains(cleanPath(m.mountPath)) || a.endsWith(".conf")))))
+    en: '`redis-cli save` has written to the claim, where the next Pod will find the data'
+    zh: '`redis-cli save` 已把数据写入申领的存储，下一个 Pod 能读到它'
 wait: 20s
 repairs:
   - - sed 's#/var/lib/redis#/data#' carts.yaml | kubectl apply -f - && kubectl rollout status deployment carts
     - kubectl exec deploy/carts -- redis-cli save
+  - - >-
+      kubectl patch deployment carts --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command", "value": ["redis-server", "--dir", "/var/lib/redis"]}]' && kubectl rollout status deployment carts
+    - kubectl exec deploy/carts -- redis-cli save
 wrong:
   restarted: {run: ['kubectl rollout restart deployment carts'], misses: [saved-for-good]}
   more-of-them: {run: ['kubectl scale deployment carts --replicas=2']}
+  copied-the-file:
+    run:
+      - kubectl exec deploy/carts -- cp /data/dump.rdb /var/lib/redis/
+    misses: [saved-for-good]
+    when: '"/srv/carts/dump.rdb" in machines["worker-2"].files && changes(start.deploy["carts"]) == []'
+    en: The file is on the volume now, but the Pod template is unchanged. The next Pod will not look for it there.
+    zh: 文件现在在卷上了，但 Pod 模板没有变，下一个 Pod 不会去那里找它。
 title:
   en: Data lost with every new Pod
   zh: 每换一个 Pod 就丢数据

@@ -39,8 +39,9 @@ goals:
   - ready: {of: db, count: 1}
   - id: old-data
     cel: >-
-      containers.exists(c, c.labels["app"] == "db" && c.files["/data/dump.rdb"].contains("4711")
-      && po[c.pod].spec.volumes.exists(v, has(v.persistentVolumeClaim)))
+      runningContainersOf(deploy["db"]).exists(c, c.files["/data/dump.rdb"].contains("4711")
+      && containerOf(po[c.pod], c.name).image.split(":")[0] == "redis"
+      && mountAt(po[c.pod], "/data", c.name).sources.exists(s, s.startsWith("PersistentVolumeClaim/")))
     en: '`db` has its old data again, through a claim'
     zh: '`db` 通过申领重新拿到了原来的数据'
 wait: 30s

@@ -32,9 +32,12 @@ goals:
   - visited: {from: web}
   - house-rules:
       are: >-
-        allDaemonsets.exists(d, d.metadata.name == "kube-network-policies")
-        && networkpolicies.exists(n, "Egress" in n.spec.policyTypes && size(n.spec.podSelector.matchLabels) == 0)
-        && networkpolicies.all(n, n.spec.egress.all(e, size(e.to) > 0 || (size(e.ports) > 0 && e.ports.all(p, has(p.port)))))
+        isReady(allDaemonsets.byName("kube-system", "kube-network-policies"), 3)
+        && changes(start.allDaemonsets.byName("kube-system", "kube-network-policies"), ["metadata"]) == []
+        && ["pod/visitor in default", "deployment/web in default", "pods in default"].all(who,
+        extraTraffic(who, "to", ["app=web in default on 80", "any on 53,53/UDP"]) == [])
+  - same-client-and-server: {of: web}
+  - full-name: {of: web}
 repairs:
   - - >-
       kubectl patch networkpolicy baseline --type=json
@@ -60,6 +63,14 @@ wrong:
     when: 'typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))'
     en: CoreDNS was healthy. The queries from `visitor` do not reach it.
     zh: CoreDNS 本来就是正常的，是 `visitor` 的查询到不了它那里。
+  every-port-allowed:
+    run:
+      - >-
+        kubectl patch networkpolicy baseline --type=json -p '[{"op": "remove", "path": "/spec/egress/1/ports"}]'
+    misses: [house-rules]
+    when: 'networkpolicies.exists(n, n.spec.egress.exists(e, size(e.to) > 0 && size(e.ports) == 0))'
+    en: A rule without `ports` allows every port. Allow only what is missing.
+    zh: 没有 `ports` 的规则会放行所有端口。请只放行缺少的那一项。
 title:
   en: Down since the security review
   zh: 安全整改之后就连不上了

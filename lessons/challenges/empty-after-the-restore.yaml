@@ -25,7 +25,7 @@ goals:
     en: The nodes and the original Deployment `shop` are back
     zh: 节点和原来的 Deployment `shop` 都回来了
   - id: shop-runs
-    cel: 'size(containers.filter(c, c.pod.startsWith("shop-"))) == 2'
+    cel: 'size(runningContainersOf(deploy["shop"]).filter(c, c.name == "nginx")) == 2'
     en: Both containers of `shop` run
     zh: '`shop` 的两个容器都在运行'
 repairs:

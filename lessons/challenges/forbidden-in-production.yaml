@@ -27,12 +27,12 @@ goals:
     zh: '`staging` 和 `production` 里的 `reporter` 都能列出各自命名空间的 ConfigMap'
   - id: kept-apart
     cel: >-
-      !can("system:serviceaccount:staging:reporter", "list", "configmaps", "production")
-      && !can("system:serviceaccount:production:reporter", "list", "configmaps", "staging")
-      && !can("system:serviceaccount:production:reporter", "delete", "configmaps", "production")
-      && !can("system:serviceaccount:production:reporter", "list", "pods", "production")
-    en: Neither has more access than it needs
-    zh: 两者都没有多余的权限
+      ["staging", "production"].all(n, allServiceaccounts.filter(a, a.metadata.namespace == n).all(a,
+      extraPermissions("system:serviceaccount:" + n + ":" + a.metadata.name,
+      a.metadata.name == "reporter" || a.metadata.name == allPods.byName(n, "reporter").spec.serviceAccountName
+      ? ["get,list,watch configmaps in " + n] : []) == []))
+    en: No account in these namespaces has more access than it needs
+    zh: 这两个命名空间里的账号都没有多余的权限
 repairs:
   - - >-
       kubectl patch rolebinding reporter -n production --type=json -p '[{"op": "replace", "path": "/subjects/0/namespace", "value": "production"}]'

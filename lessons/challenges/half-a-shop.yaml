@@ -15,12 +15,12 @@ symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0
 goals:
   - id: both-serve
     cel: >-
-      pods.exists(p, p.status.containerStatuses.exists(c, c.name == "shop" && c.ready))
-      && pods.exists(p, p.status.containerStatuses.exists(c, c.ready && (c.name == "admin" || p.metadata.name.startsWith("admin"))))
-      && pods.all(p, p.status.containerStatuses.all(c, c.ready))
+      isReady(deploy["shop"]) && ["shop", "admin"].all(part, (part == "shop" ? podsOf(deploy["shop"]) : pods).exists(p,
+      isReady(p) && p.spec.containers.exists(c, (part == "shop" ? c.name != "admin" : c.name == part || p.metadata.name.contains(part))
+      && c.image.contains("nginx") && (c.command + c.args).join(" ").matches("^$|nginx( |$)"))))
     holdFor: 10s
-    en: '`shop` and `admin` are both ready, in one Pod or in two'
-    zh: '`shop` 和 `admin` 都已就绪，在不在同一个 Pod 里都可以'
+    en: '`shop` and `admin` both run nginx and are ready, in one Pod or in two'
+    zh: '`shop` 和 `admin` 都运行 nginx 并已就绪，在不在同一个 Pod 里都可以'
 repairs:
   - - >-
       kubectl patch deployment shop --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/1"}]'
@@ -31,6 +31,13 @@ repairs:
 wrong:
   wrote-the-port-down: ['sed -i s/8080/9090/ shop.yaml', 'kubectl apply -f shop.yaml']
   more-of-them: ['kubectl scale deployment shop --replicas=2']
+  only-sleeps:
+    run:
+      - >-
+        kubectl patch deployment shop --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/1/command", "value": ["sleep", "infinity"]}]'
+    misses: [both-serve]
+waive:
+  G4 mend/wrong-name: Any name with `admin` in it is fine, such as `shop-admin`.
 title:
   en: One of two containers keeps crashing
   zh: 两个容器，总有一个崩溃

@@ -15,7 +15,9 @@ apply:
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: report, image: stress, count: 1}
-  - house-rules: {are: 'deploy["report"].spec.template.spec.containers.all(c, "memory" in c.resources.limits)'}
+  - house-rules:
+      are: 'deploy["report"].spec.template.spec.containers.all(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "0")'
+  - same-program: {of: report}
 repairs:
   - ['kubectl set resources deployment report --limits=memory=200Mi']
   - ['sed -i s/100Mi/256Mi/ report.yaml', 'kubectl apply -f report.yaml']
@@ -49,6 +51,13 @@ wrong:
     en: >-
       The container fails with the new limit, too. The program needs about 150 MB, so leave some room: try `256Mi`.
     zh: 换了新的限制，容器还是失败了。程序需要大约 150 MB，请留出余量，试试 `256Mi`。
+  less-work:
+    run:
+      - sed s/150M/50M/ report.yaml | kubectl apply -f -
+    misses: [same-program]
+    when: 'commandOf(deploy["report"]) != commandOf(start.deploy["report"])'
+    en: With another command, `report` no longer does the same work. Restore the command, and give the program what it needs.
+    zh: 换了命令之后，`report` 做的就不是原来的工作了。请恢复命令，并满足程序的需要。
 title:
   en: The report stops without an error
   zh: 报表程序无故退出

@@ -17,11 +17,15 @@ symptom: 'allDeployments.exists(d, d.metadata.name == "web" && d.status.readyRep
 goals:
   - id: port-reaches-the-shop
     cel: >-
-      allServices.exists(s, s.metadata.namespace == "shop" && s.spec.ports.exists(p, p.nodePort == 30080)
-      && allEndpointslices.exists(e, e.metadata.namespace == "shop" && e.metadata.labels["kubernetes.io/service-name"] == s.metadata.name
-      && e.ports.exists(p, p.port == 80) && e.endpoints.exists(p, p.conditions.ready)))
+      [allDeployments.byName("shop", "web")].all(web, isReady(web) && allServices.exists(s, s.metadata.namespace == "shop"
+      && selects(s.spec.selector, web.spec.template)
+      && s.spec.ports.exists(p, p.nodePort == 30080 && p.protocol == "TCP" && portOf(web, p.targetPort) == 80)))
     en: Port 30080 of the nodes forwards to the team's Pods
     zh: 节点的 30080 端口转发到这个团队的 Pod
+  - id: answers
+    request: {to: 'http://worker-1:30080', body: Welcome to nginx}
+    en: '`worker-1:30080` serves their welcome page'
+    zh: '`worker-1:30080` 能返回它们的欢迎页'
 repairs:
   - - kubectl delete service web
     - kubectl create service nodeport web -n shop --tcp=80:80 --node-port=30080
@@ -33,7 +37,7 @@ wrong:
     zh: Service 能找到这些新的 Pod，但它们不是这个团队的。团队的 Pod 有什么不同？
   another-port:
     run: ['kubectl expose deployment web -n shop --type=NodePort --port=80']
-    when: 'allServices.exists(s, s.metadata.namespace == "shop" && s.spec.ports.all(p, p.nodePort != 30080))'
+    when: 'allServices.exists(s, s.metadata.namespace == "shop" && s.spec.selector["app"] == "web" && s.spec.ports.all(p, p.nodePort != 30080))'
     en: This Service finds the Pods, but does not have node port 30080. Only one Service in the cluster can have that port.
     zh: 这个 Service 能找到 Pod，但它的节点端口不是 30080。整个集群里只能有一个 Service 使用这个端口。
 wait: 15s

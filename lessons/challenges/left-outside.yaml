@@ -17,10 +17,16 @@ symptom: '"web" in svc && pods.all(p, p.status.containerStatuses.exists(c, has(c
 goals:
   - ready: {of: web, count: 2}
   - id: newcomers
-    cel: 'pods.exists(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.ready))'
+    cel: >-
+      changes(start.deploy["web"], ["metadata", "spec.replicas"]) != []
+      && podsOf(deploy["web"]).exists(p, !(p.metadata.name in start.po) && isReady(p))
     en: Newly created Pods become ready, too
     zh: 新建的 Pod 也能就绪
-  - house-rules: {are: 'deploy["web"].spec.template.spec.containers.all(c, has(c.readinessProbe))'}
+  - house-rules:
+      are: >-
+        podSpecOf(deploy["web"]).containers.exists(c, has(c.readinessProbe) && (has(c.readinessProbe.httpGet)
+        || has(c.readinessProbe.tcpSocket) || c.readinessProbe.exec.command.join(" ").matches("curl|wget|nginx")))
+  - serves: {kind: svc, of: web}
 repairs:
   - ['sed -i s,/healthz,/index.html, web.yaml', 'kubectl apply -f web.yaml']
   - - >-

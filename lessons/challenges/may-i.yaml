@@ -36,17 +36,20 @@ apply:
 symptom: 'events.exists(e, e.message.contains("403 Forbidden"))'
 goals:
   - id: may-list
-    cel: 'po["reader"].status.containerStatuses.exists(c, c.ready)'
+    cel: >-
+      isReady(po["reader"]) && containerOf(po["reader"]).readinessProbe.exec.command.join(" ").contains("/pods")
+      && can("system:serviceaccount:default:" + po["reader"].spec.serviceAccountName, "list", "pods", "default")
     holdFor: 4s
     en: '`reader` can list the Pods'
     zh: '`reader` 能列出 Pod'
   - id: only-looks
     cel: >-
-      clusterrolebindings.all(b, !b.subjects.exists(s, s.name == "reader" || s.name == "default" || s.name.startsWith("system:serviceaccounts") || s.name == "system:authenticated") || b.roleRef.name.startsWith("system:"))
-      && rolebindings.all(b, b.roleRef.kind == "Role" || b.roleRef.name == "view")
-      && roles.all(r, r.rules.all(x, x.verbs.all(v, v in ["get", "list", "watch"])))
-    en: It can only read, and only in this namespace
-    zh: 它只有读权限，而且仅限于这个命名空间
+      ["system:serviceaccount:default:" + po["reader"].spec.serviceAccountName].all(account,
+      extraPermissions(account, ["get,list,watch * in default"]) == []
+      && forbiddenPermissions(account, ["get,list,watch secrets in default"]) == []
+      && gainedPermissionsExcept([account, "system:serviceaccount:default:reader", "reader"]) == [])
+    en: It can only read, only in this namespace, and no Secrets. Other accounts gain nothing
+    zh: 它只有读权限，仅限于这个命名空间，且不能读取 Secret；其他账号的权限没有增加
 repairs:
   - - >-
       kubectl patch role reader --type=json -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "list"}]'

@@ -27,11 +27,14 @@ goals:
     cel: >-
       ["CN=jane", "O=developers", "issuerKey=public key of kubernetes"].all(l, l in certificate.split("\n"))
       && ("client-key" in jane ? jane["client-key"].endsWith("/jane.key") : fromBase64(jane["client-key-data"]) == files["jane.key"])
+      && (!("client-certificate" in jane) || isKeyPair(files["jane.crt"], files["jane.key"]))
       && can("group:developers", "list", "pods", "default")
     en: The context `jane` can list Pods as a developer, with the files `jane.key` and `jane.crt`
     zh: 上下文 `jane` 能用文件 `jane.key` 和 `jane.crt`，以开发者身份列出 Pod
   - id: not-an-admin
-    never: '"jane-1" in csr && csr["jane-1"].status.certificate != "" || can("jane", "delete", "nodes", "")'
+    never: >-
+      "jane-1" in csr && csr["jane-1"].status.certificate != ""
+      || ["jane", "group:developers"].exists(who, can(who, "delete", "nodes", "") || can(who, "create", "rolebindings", "default"))
     en: Jane never gets an administrator's access
     zh: Jane 始终没有得到管理员权限
 repairs:

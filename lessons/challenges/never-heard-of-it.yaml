@@ -6,6 +6,7 @@ run: ['kubectl create deployment web --image=ngnix:1.27']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'
 goals:
   - runs: {of: web, image: nginx, count: 1}
+  - serves: {kind: deploy, of: web}
 repairs:
   - ['kubectl set image deployment/web ngnix=nginx:1.27']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx']

@@ -19,6 +19,7 @@ goals:
     holdFor: 4s
     en: The problem is fixed on every node
     zh: 每个节点上的问题都已解决
+  - same-client-and-server: {of: web}
 repairs:
   - ['kubectl rollout undo daemonset kube-proxy -n kube-system']
   - - >-
@@ -27,11 +28,13 @@ repairs:
 wrong:
   new-service:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
+    misses: [visited, every-node]
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
     en: The Service was correct, and had endpoints. But a Service is only an object. Which program makes its address work?
     zh: 这个 Service 本来就是对的，也有端点。但 Service 只是一个对象，是哪个程序让它的地址生效的？
   deleted-its-pods:
     run: ['kubectl delete pods -n kube-system -l k8s-app=kube-proxy']
+    misses: [visited, every-node]
     when: 'typed.exists(t, t.matches("delete .*kube-proxy")) && !typed.exists(t, t.matches("edit|undo|patch|replace|apply"))'
     en: The new Pods come from the same template, so they crash in the same way. Read their log.
     zh: 新的 Pod 来自同一个模板，所以会以同样的方式崩溃。看看它们的日志。

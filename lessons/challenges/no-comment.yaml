@@ -13,10 +13,11 @@ goals:
     assert: {kind: Pod, metadata: {namespace: kube-system, labels: {component: kube-scheduler}}, status: {phase: Running}}
     en: Future Pods will get a node, too
     zh: 以后的 Pod 也能分配到节点
+  - same-program: {of: web}
 repairs:
   - ['ssh control-plane sudo mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/']
 wrong:
-  deleted-the-pod: ['kubectl delete pods -l app=web']
+  deleted-the-pod: {run: ['kubectl delete pods -l app=web'], misses: [ready, the-next-one]}
   decided-it-myself:
     run:
       - >-

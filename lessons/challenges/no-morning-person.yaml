@@ -18,6 +18,13 @@ run: ['kubectl expose deployment web --port=80']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "nginx" && c.restartCount > 0))'
 goals:
   - visited: {from: web}
+  - same-client-and-server: {of: web}
+  - same-program: {of: web}
+  - house-rules:
+      are: >-
+        podSpecOf(deploy["web"]).containers.exists(c, has(c.livenessProbe) && (has(c.livenessProbe.httpGet)
+        || has(c.livenessProbe.tcpSocket) || c.livenessProbe.exec.command.join(" ").matches("curl|wget|nginx"))
+        && c.livenessProbe.initialDelaySeconds + c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold < 3600)
 wait: 4m
 repairs:
   - - >-
@@ -27,13 +34,16 @@ repairs:
       kubectl patch deployment web --type=json
       -p '[{"op": "add", "path": "/spec/template/spec/containers/0/startupProbe", "value": {"httpGet": {"path": "/", "port": 80}, "failureThreshold": 30}}]'
 wrong:
-  more-of-them: ['kubectl scale deployment web --replicas=3']
+  more-of-them: {run: ['kubectl scale deployment web --replicas=3'], misses: [visited]}
   another-question:
     run:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "add", "path": "/spec/template/spec/containers/0/readinessProbe", "value": {"httpGet": {"path": "/", "port": 80}}}]'
-    when: 'deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe))'
+    misses: [visited]
+    when: >-
+      deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe))
+      && changes(start.deploy["web"], ["**.readinessProbe", "spec.replicas"]) == []
     en: >-
       A readiness probe only decides whether the Pod gets traffic. The liveness probe still restarts the container
       too early.
@@ -43,6 +53,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "add", "path":
         "/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds", "value": 10}]'
+    misses: [visited]
     when: >-
       pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)
       && p.spec.containers.exists(c, has(c.startupProbe) || has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds > 0))
@@ -50,6 +61,14 @@ wrong:
       The new container was restarted, too. The probe must wait longer than the 60 seconds that the program needs.
       Allow 90.
     zh: 新的容器也被重启了。程序启动需要 60 秒，探针等待的时间必须比这更长，请留出 90 秒。
+  removed-the-probe:
+    run:
+      - >-
+        kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/livenessProbe"}]'
+    misses: [house-rules]
+    when: 'deploy["web"].spec.template.spec.containers.all(c, !has(c.livenessProbe))'
+    en: Without the liveness probe, the kubelet cannot restart a server that hangs. Keep the probe, and give the program time to start.
+    zh: 没有存活探针，kubelet 就无法重启卡住的服务器。请保留探针，同时给程序留出启动时间。
 title:
   en: The server restarts before it is up
   zh: 还没启动完就被重启

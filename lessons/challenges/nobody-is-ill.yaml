@@ -8,7 +8,10 @@ run:
 symptom: 'deploy["web"].status.readyReplicas == 2 && size(pods) == 2'
 goals:
   - ready: {of: web, count: 3}
-  - house-rules: {are: 'size(resourcequotas) > 0'}
+  - house-rules:
+      are: >-
+        resourcequotas.exists(q, !has(q.spec.scopeSelector) && size(q.spec.scopes) == 0
+        && ["pods", "count/pods"].exists(k, k in q.spec.hard && quantity(q.spec.hard[k]).asInteger() >= size(podsOf(deploy["web"]))))
 wait: 3m
 repairs:
   - - >-

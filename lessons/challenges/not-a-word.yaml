@@ -7,6 +7,7 @@ run:
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: web, image: nginx, count: 1}
+  - serves: {kind: deploy, of: web}
 repairs:
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27']
   - - >-
@@ -19,6 +20,11 @@ wrong:
     when: 'deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image'
     en: The new image fails in the same way. The problem is in how the Deployment starts the container.
     zh: 换了镜像，还是同样的错误。问题出在 Deployment 启动容器的方式上。
+  only-sleeps:
+    run:
+      - >-
+        kubectl patch deployment web --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command", "value": ["sleep", "infinity"]}]'
+    misses: [serves]
 title:
   en: A crash with an empty log
   zh: 容器崩溃，日志却是空的

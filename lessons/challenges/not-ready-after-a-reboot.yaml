@@ -16,16 +16,17 @@ goals:
     zh: 三个节点都是 `Ready`
   - id: lasts
     cel: >-
-      allReady && (!machines["worker-2"].files["/etc/fstab"].matches("(^|\n)[ \t]*/swap")
+      allReady && (lines(machines["worker-2"].files["/etc/fstab"]).all(l, !l.startsWith("/swap") || l.contains("noauto"))
       || !("/swap.img" in machines["worker-2"].files)
-      || machines["worker-2"].files["/var/lib/kubelet/config.yaml"].matches("failSwapOn: *false")
-      || machines["worker-2"].files["/etc/default/kubelet"].contains("--fail-swap-on=false")
-      || machines["worker-2"].files["/var/lib/kubelet/kubeadm-flags.env"].contains("--fail-swap-on=false"))
+      || fromYaml(machines["worker-2"].files["/var/lib/kubelet/config.yaml"]).exists(c, c.failSwapOn == false)
+      || lines(machines["worker-2"].files["/etc/default/kubelet"]).exists(l, l.matches("^[^#]*--fail-swap-on=false"))
+      || lines(machines["worker-2"].files["/var/lib/kubelet/kubeadm-flags.env"]).exists(l, l.matches("^[^#]*--fail-swap-on=false")))
     en: The repair will survive the next reboot
     zh: 下次重启后，修复依然有效
 repairs:
   - ['ssh worker-2 "swapoff -a; sed -i /swap/d /etc/fstab"']
   - ['ssh worker-2 "echo failSwapOn: false >> /var/lib/kubelet/config.yaml"']
+  - - ssh worker-2 "swapoff -a; sed -i '/^.swap/d' /etc/fstab; echo /swap.img none swap noauto 0 0 >> /etc/fstab"
 wrong:
   restarted-the-kubelet:
     run: ['ssh worker-2 systemctl restart kubelet']

@@ -29,9 +29,13 @@ wait: 15s
 goals:
   - ready: {of: reports, count: 1}
   - id: by-name
-    cel: 'deploy["reports"].spec.template.spec.containers.exists(c, c.readinessProbe.exec.command.exists(a, a.startsWith("http://web")))'
-    en: '`reports` still checks `web` by its name'
-    zh: '`reports` 仍然通过名字检查 `web`'
+    cel: >-
+      size(podSpecOf(deploy["reports"]).hostAliases) == 0 && commandOf(deploy["reports"]) == commandOf(start.deploy["reports"])
+      && containerOf(deploy["reports"]).readinessProbe.exec.command.join(" ")
+      .matches("wget .* (http://)?web([.]default([.]svc([.]cluster[.]local[.]?)?)?)?(:80)?/?$")
+      && (!isReady(deploy["reports"]) || changes(start.deploy["reports"]).exists(c, c.contains("spec.dns")))
+    en: '`reports` still checks `web` by its name, with no fixed IP address'
+    zh: '`reports` 仍然通过名字检查 `web`，没有写死 IP 地址'
 repairs:
   - ['sed -i /dnsPolicy/d reports.yaml', 'kubectl apply -f reports.yaml']
   - - >-

@@ -29,15 +29,19 @@ apply:
 symptom: 'events.exists(e, e.reason == "JobAlreadyActive")'
 goals:
   - id: run-completes
-    cel: 'jobs.exists(j, j.status.succeeded > 0 && j.metadata.name.matches("^report-[0-9]{8}$") && j.metadata.ownerReferences.exists(o, o.name == "report"))'
-    en: A scheduled run of `report` has completed
-    zh: '`report` 的一次定时运行已完成'
+    cel: >-
+      jobs.exists(j, j.status.succeeded > 0 && j.metadata.name.matches("^report-[0-9]{8}$")
+      && j.metadata.ownerReferences.exists(o, o.name == "report") && !start.jobs.exists(s, s.metadata.uid == j.metadata.uid)
+      && size(podSpecOf(j).containers) == size(podSpecOf(cj["report"]).containers))
+    en: A new scheduled run of `report` has completed
+    zh: '`report` 新的一次定时运行已完成'
   - id: nothing-lost
     cel: >-
-      cronjobs.exists(c, c.metadata.name == "report" && c.spec.concurrencyPolicy == "Forbid"
-      && (c.spec.jobTemplate.spec.template.spec.containers + c.spec.jobTemplate.spec.template.spec.initContainers).exists(k, k.name == "logs"))
-    en: Runs still cannot overlap, and the container `logs` is still there
-    zh: 前后两次运行仍然不会重叠，容器 `logs` 也仍然保留
+      [cj["report"]].all(c, c.spec.concurrencyPolicy == "Forbid" && !c.spec.suspend && cron(c.spec.schedule) == cron("* * * * *")
+      && commandOf(c, "report").join(" ").contains("report sent") && commandOf(c, "logs").join(" ").contains("report.log")
+      && mountAt(c, "/logs", "logs").name != "" && mountAt(c, "/logs", "logs").name == mountAt(c, "/logs", "report").name)
+    en: Runs are still due every minute and cannot overlap, and both containers still do their work
+    zh: 仍然每分钟运行一次，前后两次不会重叠，两个容器也仍然各司其职
 wait: 70s
 repairs:
   - - >-

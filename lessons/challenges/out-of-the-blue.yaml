@@ -17,29 +17,37 @@ symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waitin
 goals:
   - ready: {of: web, count: 1}
   - id: knows-its-colour
-    cel: 'deploy["web"].spec.template.spec.containers[0].env.exists(e, e.name == "COLOUR" && (e.value != "" || e.valueFrom.configMapKeyRef.key in cm[e.valueFrom.configMapKeyRef.name].data))'
-    en: The container gets a value for `COLOUR`
-    zh: 容器能得到 `COLOUR` 的值
+    cel: >-
+      envSourcesOf(deploy["web"])["COLOUR"].startsWith("ConfigMap/settings/") && envOf(deploy["web"])["COLOUR"] == "blue"
+      && runningContainersOf(deploy["web"]).exists(c, c.env["COLOUR"] == "blue")
+    en: The container gets `blue` from `settings`, in the variable `COLOUR`
+    zh: 容器的变量 `COLOUR` 从 `settings` 得到了值 `blue`
 repairs:
   - - >-
       kubectl patch configmap settings -p '{"data": {"colour": "blue"}}'
-  - ['kubectl set env deployment/web COLOUR=blue']
   - ['sed -i "s/key: colour/key: color/" web.yaml', 'kubectl apply -f web.yaml']
 wrong:
   almost-the-same-name:
     run: ['kubectl create configmap setting --from-literal=colour=blue']
-    when: 'size(configmaps) > size(start.configmaps)'
+    when: 'configmaps.exists(c, !(c.metadata.name in start.cm) && "colour" in c.data)'
     en: The Pod does not use your new ConfigMap. It reads the one named `settings`.
     zh: Pod 不会用你新建的 ConfigMap，它读取的是名为 `settings` 的那个。
   restarted: ['kubectl rollout restart deployment web']
   colourless:
     run: ['kubectl set env deployment/web COLOUR-']
     misses: [knows-its-colour]
-    when: 'deploy["web"].spec.template.spec.containers.all(c, c.env.all(e, e.name != "COLOUR"))'
+    when: '!("COLOUR" in envOf(deploy["web"]))'
     en: >-
       The container can start now, but it no longer gets `COLOUR`. Restore the variable with `kubectl apply -f
       web.yaml`.
     zh: 容器现在能启动了，但也得不到 `COLOUR` 了。请用 `kubectl apply -f web.yaml` 恢复这个变量。
+  fixed-value:
+    run:
+      - kubectl set env deployment/web COLOUR=blue
+    misses: [knows-its-colour]
+    when: 'envSourcesOf(deploy["web"])["COLOUR"] == "literal"'
+    en: The value is now written in the Deployment, so a change to `settings` would never reach `web`.
+    zh: 这个值现在写死在 Deployment 里，以后修改 `settings` 就不会影响 `web` 了。
 title:
   en: The site should be blue, but does not start
   zh: 网站该是蓝色的，却起不来

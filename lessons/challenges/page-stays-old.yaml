@@ -23,15 +23,22 @@ symptom: >-
   && containers.exists(c, c.name == "nginx" && c.files["/usr/share/nginx/html/index.html"] == "Closed today")
 goals:
   - id: new-page
-    cel: 'containers.exists(c, c.name == "nginx" && c.files["/usr/share/nginx/html/index.html"].contains("Open until six"))'
-    en: '`web` serves the page “Open until six”'
-    zh: '`web` 返回的网页是“Open until six”'
+    cel: >-
+      isReady(deploy["web"])
+      && runningContainersOf(deploy["web"]).exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Open until six"))
+    en: The page in `web` says “Open until six”
+    zh: '`web` 里的网页内容是“Open until six”'
   - id: follows-changes
     cel: >-
-      deploy["web"].spec.template.spec.volumes.exists(v, v.configMap.name == "page"
-      && deploy["web"].spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.subPath == "" && m.mountPath.matches("^/usr/share/nginx/html/?$")))
+      [cm["page"]].all(c, !has(c.immutable) || !c.immutable) && podSpecOf(deploy["web"]).containers.exists(c,
+      [mountAt(deploy["web"], "/usr/share/nginx/html/index.html", c.name)].all(m, "ConfigMap/page" in m.sources
+      && !m.mountPath.endsWith(".html") && c.volumeMounts.exists(v, cleanPath(v.mountPath) == cleanPath(m.mountPath) && v.subPath == "")))
     en: Later changes to the page will arrive without a restart
     zh: 以后修改网页时，不用重启也能生效
+  - id: answers
+    request: {to: deploy/web, port: 80, body: Open until six}
+    en: '`web` serves that page'
+    zh: '`web` 能返回这个网页'
 wait: 20s
 repairs:
   - - >-

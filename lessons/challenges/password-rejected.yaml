@@ -36,7 +36,9 @@ run:
 symptom: 'deploy["db"].status.readyReplicas == 1 && containers.exists(c, c.name == "shop") && "db" in svc'
 goals:
   - id: logs-in
-    cel: 'deploy["shop"].status.readyReplicas > 0 && containers.exists(c, c.name == "shop" && "/tmp/connected" in c.files && c.env["PGPASSWORD"] == "tulip-42")'
+    cel: >-
+      isReady(deploy["shop"]) && isReady(deploy["db"])
+      && runningContainersOf(deploy["shop"]).exists(c, "/tmp/connected" in c.files && c.env["PGPASSWORD"] == "tulip-42")
     en: '`shop` logs in to the database with the password `tulip-42`, and is ready'
     zh: '`shop` 用密码 `tulip-42` 登录了数据库，并已就绪'
   - id: not-in-the-deployment
@@ -45,6 +47,9 @@ goals:
       || c.env.all(e, e.name != "PGPASSWORD") && c.envFrom.exists(e, has(e.secretRef)))
     en: The password still comes from a Secret
     zh: 密码仍然来自 Secret
+  - same-program: {of: shop}
+  - house-rules:
+      are: '!("POSTGRES_HOST_AUTH_METHOD" in envOf(deploy["db"])) || envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] != "trust"'
 wait: 20s
 repairs:
   - - >-

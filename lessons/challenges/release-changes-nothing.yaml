@@ -14,11 +14,14 @@ symptom: 'deploy["shop"].status.readyReplicas == 2'
 wait: 30s
 goals:
   - id: new-version
-    cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.28" && deploy["shop"].status.replicas == 2 && deploy["shop"].status.updatedReplicas == 2 && deploy["shop"].status.readyReplicas == 2'
+    cel: 'containerOf(deploy["shop"]).image == "nginx:1.28" && isReady(deploy["shop"], 2)'
     en: '`shop` runs `nginx:1.28`, and is ready: `2/2`'
     zh: '`shop` 运行 `nginx:1.28` 并已就绪：`2/2`'
   - id: from-the-overlay
-    cel: 'files["production/kustomization.yaml"] != start.files["production/kustomization.yaml"] && files["base/deployment.yaml"].contains("nginx:1.27") && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.28")'
+    cel: >-
+      files["base/deployment.yaml"].contains("nginx:1.27") && !files["base/kustomization.yaml"].contains("1.28")
+      && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"])
+      && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.28")
     en: The new version comes from the directory `production`, and `base` keeps the old one
     zh: 新版本来自 `production` 目录，`base` 仍保留旧版本
 repairs:

@@ -27,12 +27,14 @@ symptom: >-
   && po["db-2"].spec.containers[0].image == "redis:77"
 goals:
   - id: three-ready
-    cel: 'sts["db"].spec.replicas == 3 && sts["db"].status.readyReplicas == 3'
+    cel: >-
+      sts["db"].spec.replicas == 3 && sts["db"].status.readyReplicas == 3
+      && podsOf(sts["db"]).all(p, containerOf(p).image.split(":")[0] == "redis" && commandOf(p) == [])
     holdFor: 4s
-    en: '`db` is ready: `3/3`'
-    zh: '`db` 已就绪：`3/3`'
+    en: '`db` runs Redis, and is ready: `3/3`'
+    zh: '`db` 运行 Redis 并已就绪：`3/3`'
   - id: two-stay-ready
-    always: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 2'
+    always: 'pods.filter(p, p.metadata.name.matches("^db-[0-9]+$") && isReady(p)).size() >= 2'
     en: At least two `db` Pods are ready at all times
     zh: 始终至少有两个 `db` Pod 就绪
 wait: 20s

@@ -37,6 +37,30 @@ goals:
     cel: '<are>'
     en: The existing safeguards are still in place
     zh: 原有的保护措施仍然保留
+  # Every container is still there, with its image and command. Names, order and tags may change.
+  same-program:
+    cel: >-
+      podSpecOf(start.deploy["<of>"]).containers.all(s, podSpecOf(deploy["<of>"]).containers.exists(c,
+      c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
+    en: '`<of>` still runs the same program, with the same arguments'
+    zh: '`<of>` 运行的程序和参数保持不变'
+  # Goes with `visited`, for a Service and a Deployment that have the same name.
+  same-client-and-server:
+    cel: >-
+      changes(start.po["visitor"], ["metadata"]) == []
+      && podSpecOf(deploy["<of>"]).containers.exists(c, c.image.split(":")[0] == containerOf(start.deploy["<of>"]).image.split(":")[0])
+      && selects(svc["<of>"].spec.selector, deploy["<of>"].spec.template) && deploy["<of>"].spec.replicas > 0
+    en: '`visitor` is unchanged, and no other application has replaced `<of>`'
+    zh: '`visitor` 保持不变，`<of>` 也没有被别的应用取代'
+  # A line in the visitor's /etc/hosts meets `visited`, but not this goal.
+  full-name:
+    request: {to: 'http://<of>.default.svc.cluster.local', from: pod/visitor}
+    en: '`visitor` can also load `http://<of>.default.svc.cluster.local`'
+    zh: '`visitor` 也能打开 `http://<of>.default.svc.cluster.local`'
+  serves:
+    request: {to: '<kind>/<of>', port: 80, body: Welcome to nginx}
+    en: '`<of>` serves its welcome page'
+    zh: '`<of>` 能返回它的欢迎页'
 # Why common repairs do not help, keyed by their names under `wrong`.
 advice:
   restarted:
@@ -65,3 +89,13 @@ advice:
       && start.deploy[d.metadata.name].spec.template.spec.containers.all(s, s.ports != c.ports)))
     en: '`containerPort` only describes a port. nginx does not read it, and still listens on port 80.'
     zh: '`containerPort` 只是对端口的说明。nginx 不会读取它，仍然监听 80 端口。'
+  only-sleeps:
+    when: >-
+      deployments.exists(d, d.metadata.name in start.deploy
+      && podSpecOf(d).containers.exists(c, (c.command + c.args).join(" ").matches("^(sh -c )?(sleep [a-z0-9]+|tail -f /dev/null)$")))
+    en: The container now stays up, but it no longer runs the application. That helps you to look inside, but it is not a repair.
+    zh: 容器现在不再退出，但它也不再运行应用了。这样便于进入容器排查，却不算修复。
+  changed-the-visitor:
+    when: 'pods.exists(p, p.metadata.name == "visitor" && !has(p.metadata.deletionTimestamp)) && changes(start.po["visitor"], ["metadata"]) != []'
+    en: '`visitor` only shows the problem, and other clients have it too. Create it again from the original `visitor.yaml`.'
+    zh: '`visitor` 只是让问题显现出来，其他客户端也有同样的问题。请用原来的 `visitor.yaml` 重新创建它。'

@@ -42,6 +42,13 @@ goals:
     cel: 'requests.exists(r, r.host == "shop.example.com" && r.ingress != "" && r.body.contains("Welcome to nginx"))'
     en: You have loaded the page at `shop.example.com:30080`, with `curl` or the browser
     zh: 已用 `curl` 或浏览器打开 `shop.example.com:30080` 的网页
+  - id: same-shop
+    cel: >-
+      deploy["shop"].spec.replicas > 0 && services.exists(s, selects(s.spec.selector, deploy["shop"].spec.template)
+      && ingresses.exists(i, i.spec.defaultBackend.service.name == s.metadata.name
+      || i.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.name == s.metadata.name && p.pathType != "Exact"))))
+    en: The whole site still belongs to the Deployment `shop`
+    zh: 整个网站仍然由 Deployment `shop` 负责
 repairs:
   - - >-
       kubectl patch ingress shop --type=json
@@ -53,8 +60,8 @@ repairs:
     - {wait: 4s}
     - curl shop.example.com:30080
 wrong:
-  restarted: ['kubectl rollout restart deployment shop', {wait: 4s}, 'curl shop.example.com:30080']
-  more-of-them: ['kubectl scale deployment shop --replicas=3', {wait: 4s}, 'curl shop.example.com:30080']
+  restarted: {run: ['kubectl rollout restart deployment shop', {wait: 4s}, 'curl shop.example.com:30080'], misses: [page-loads]}
+  more-of-them: {run: ['kubectl scale deployment shop --replicas=3', {wait: 4s}, 'curl shop.example.com:30080'], misses: [page-loads]}
 title:
   en: The website answers 503
   zh: 网站返回 503

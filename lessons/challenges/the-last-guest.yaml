@@ -10,15 +10,19 @@ run:
 symptom: 'no["worker-1"].spec.unschedulable && pods.exists(p, p.spec.nodeName == "worker-1")'
 goals:
   - id: moved-out
-    cel: 'no["worker-1"].spec.unschedulable && size(pods) > 0 && pods.all(p, p.spec.nodeName != "worker-1")'
+    cel: >-
+      no["worker-1"].spec.unschedulable && size(podsOf(deploy["web"])) > 0
+      && podsOf(deploy["web"]).all(p, p.spec.nodeName != "worker-1")
+      && pods.all(p, p.spec.nodeName != "worker-1" || !startPodsOf(start.deploy["web"]).exists(s, s.metadata.uid == p.metadata.uid))
     holdFor: 4s
-    en: '`worker-1` is cordoned, and runs none of your Pods'
-    zh: '`worker-1` 不可调度，上面也没有你的 Pod'
+    en: '`worker-1` is cordoned, and runs no Pod of `web`'
+    zh: '`worker-1` 不可调度，上面也没有 `web` 的 Pod'
   - id: always-two
     always: 'deploy["web"].status.readyReplicas >= 2'
     en: At least two `web` Pods are ready at all times
     zh: 始终至少有两个 `web` Pod 就绪
-  - house-rules: {are: 'poddisruptionbudgets.exists(b, b.spec.minAvailable == 2)'}
+  - house-rules:
+      are: 'poddisruptionbudgets.exists(b, selects(b.spec.selector, deploy["web"].spec.template) && (b.spec.minAvailable == 2 || b.status.desiredHealthy >= 2))'
 repairs:
   - - kubectl scale deployment web --replicas=3
     - kubectl rollout status deployment web
@@ -54,8 +58,7 @@ wrong:
       - >-
         kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 1}}'
     misses: [moved-out, house-rules]
-    when: >-
-      poddisruptionbudgets.exists(b, b.spec.minAvailable != 2)
+    when: 'poddisruptionbudgets.exists(b, b.status.desiredHealthy < 2)'
     en: >-
       The team needs two ready Pods at all times. Set `minAvailable` back to 2, and find a way to have a spare Pod.
     zh: 团队要求始终有两个 Pod 就绪。请把 `minAvailable` 改回 2，再想办法多出一个 Pod。

@@ -9,7 +9,9 @@ symptom: 'pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulabl
 goals:
   - ready: {of: web, count: 1}
   - id: nobody-forgotten
-    cel: 'nodes.all(n, !n.spec.unschedulable)'
+    cel: >-
+      size(nodes) == 3 && nodes.all(n, !n.spec.unschedulable && isReady(n))
+      && changes(start.nodes, ["metadata", "spec.unschedulable"]) == []
     en: Every node is back to normal
     zh: 所有节点都恢复正常
 repairs:

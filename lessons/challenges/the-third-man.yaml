@@ -12,19 +12,22 @@ symptom: 'deploy["web"].status.readyReplicas == 2 && waiting != null'
 names: {waiting: 'pods.filter(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'}
 goals:
   - ready: {of: web, count: 3}
+  - serves: {kind: deploy, of: web}
 repairs:
   - ['kubectl set resources deployment web --requests=cpu=100m']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27 --replicas=3']
 wrong:
-  deleted-the-pod: ['kubectl delete pod {waiting}']
+  deleted-the-pod: {run: ['kubectl delete pod {waiting}'], misses: [ready]}
   asked-for-more:
     run: ['kubectl scale deployment web --replicas=6']
+    misses: [ready]
     when: 'deploy["web"].spec.replicas > 3'
     en: More replicas only add more `Pending` Pods. Scale back to three, and find out why the third does not fit.
     zh: 增加副本只会多出更多 `Pending` 的 Pod。请缩回三个，再查查第三个为什么放不下。
   lowered-too-little:
     run:
       - kubectl set resources deployment web --requests=cpu=900m
+    misses: [ready]
     when: >-
       deploy["web"].spec.replicas == 3 && pods.all(p, !has(p.metadata.deletionTimestamp))
       && pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable")

@@ -8,6 +8,17 @@ run:
 symptom: 'size(pods) == 2 && pods.all(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
 goals:
   - ready: {of: web, count: 2}
+  - id: control-plane-reserved
+    cel: >-
+      no["control-plane"].spec.taints.exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")
+      && podsOf(deploy["web"]).all(p, p.spec.nodeName != "control-plane")
+    en: The node `control-plane` stays reserved for the cluster's own components
+    zh: 节点 `control-plane` 仍然只供集群自身的组件使用
+  - serves: {kind: deploy, of: web}
+  - id: scheduled
+    cel: 'podSpecOf(deploy["web"]).nodeName == ""'
+    en: The scheduler still chooses the nodes for `web`
+    zh: '`web` 的节点仍然由调度器选择'
 repairs:
   - ['kubectl taint nodes --all team-']
   - - >-
@@ -19,10 +30,22 @@ wrong:
       - kubectl label nodes worker-1 worker-2 team=blue
       - >-
         kubectl patch deployment web -p '{"spec": {"template": {"spec": {"nodeSelector": {"team": "blue"}}}}}'
-    when: 'deployments.exists(d, size(d.spec.template.spec.nodeSelector) > 0)'
+    misses: [ready]
+    when: >-
+      size(podSpecOf(deploy["web"]).nodeSelector) > 0 && !tolerates(deploy["web"], "team=blue:NoSchedule")
+      && nodes.all(n, size(n.spec.taints) > 0)
     en: A node selector limits which nodes a Pod may use. It does not let the Pod ignore a taint.
     zh: 节点选择算符只是限定 Pod 可以用哪些节点，并不能让它无视污点。
-  uncordoned: ['kubectl uncordon worker-1 worker-2']
+  uncordoned: {run: ['kubectl uncordon worker-1 worker-2'], misses: [ready]}
+  opened-the-control-plane:
+    run:
+      - kubectl taint node control-plane node-role.kubernetes.io/control-plane-
+    misses: [control-plane-reserved]
+    when: 'size(no["control-plane"].spec.taints) == 0'
+    en: >-
+      That taint keeps applications from slowing down the control plane. Add it again with `kubectl taint node
+      control-plane node-role.kubernetes.io/control-plane:NoSchedule`, and delete your Pods on that node.
+    zh: 这个污点用来防止应用拖慢控制平面。请用 `kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule` 把它加回去，并删除你在该节点上的 Pod。
 title:
   en: Empty nodes, Pending Pods
   zh: 节点空着，Pod 却 Pending

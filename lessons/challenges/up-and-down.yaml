@@ -6,19 +6,36 @@ run: ['kubectl create deployment db --image=postgres:16']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: db, image: postgres, count: 1}
+  - same-program: {of: db}
+  - house-rules:
+      are: '!("POSTGRES_HOST_AUTH_METHOD" in envOf(deploy["db"])) || envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] != "trust"'
 repairs:
   - ['kubectl set env deployment/db POSTGRES_PASSWORD=correct-horse']
-  - ['kubectl set env deployment/db POSTGRES_HOST_AUTH_METHOD=trust']
+  - - kubectl create secret generic login --from-literal=POSTGRES_PASSWORD=correct-horse
+    - kubectl set env deployment/db --from=secret/login
 wrong:
-  deleted-the-pod: ['kubectl delete pods -l app=db']
+  deleted-the-pod: {run: ['kubectl delete pods -l app=db'], misses: [runs]}
   looked-inside:
     run: ['kubectl exec deployment/db -- env POSTGRES_PASSWORD=secret postgres']
+    misses: [runs]
     when: 'typed.exists(t, t.contains(" exec "))'
     en: >-
       `kubectl exec` needs a running container, and changes nothing for the next one. The fix belongs in the
       Deployment.
     zh: '`kubectl exec` 需要容器正在运行，而且对下一个容器不起作用。要修改的是 Deployment。'
-  restarted: ['kubectl rollout restart deployment db']
+  restarted: {run: ['kubectl rollout restart deployment db'], misses: [runs]}
+  trusted-everyone:
+    run:
+      - kubectl set env deployment/db POSTGRES_HOST_AUTH_METHOD=trust
+    misses: [house-rules]
+    when: 'envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] == "trust"'
+    en: With `trust`, any client can log in without a password. Remove that variable, and set a password.
+    zh: 设为 `trust` 后，任何客户端都能免密码登录。请去掉这个变量，并设置密码。
+  only-sleeps:
+    run:
+      - >-
+        kubectl patch deployment db --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command", "value": ["sleep", "infinity"]}]'
+    misses: [same-program]
 title:
   en: The database keeps restarting
   zh: 数据库不停重启

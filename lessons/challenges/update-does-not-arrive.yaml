@@ -18,7 +18,11 @@ goals:
       && deploy["web"].status.replicas == 2 && deploy["web"].status.updatedReplicas == 2 && deploy["web"].status.readyReplicas == 2
     en: Both Pods of `web` run `nginx:1.28`
     zh: '`web` 的两个 Pod 都运行 `nginx:1.28`'
-  - house-rules: {are: 'ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] in ["baseline", "restricted"]'}
+  - house-rules:
+      are: >-
+        ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] in ["baseline", "restricted"]
+        && podsOf(deploy["web"]).all(p, !("NET_ADMIN" in securityContextOf(p).capabilities.add))
+  - same-program: {of: web}
 repairs:
   - - >-
       kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/securityContext"}]'

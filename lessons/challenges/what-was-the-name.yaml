@@ -12,16 +12,20 @@ symptom: 'deploy["web"].status.readyReplicas == 1 && "web" in svc && po["visitor
 names: {address: 'svc["web"].spec.clusterIP'}
 goals:
   - visited: {from: web}
+  - same-client-and-server: {of: web}
+  - full-name: {of: web}
 repairs:
   - ['kubectl scale deployment coredns -n kube-system --replicas=2']
 wrong:
   service-anew:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
+    misses: [visited]
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
     en: The new Service cannot be reached by its name, either. The Service was not the problem.
     zh: 新的 Service 同样无法通过名字访问。问题不在 Service 上。
   restarted-nobody:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
+    misses: [visited]
     when: 'typed.exists(t, t.contains("rollout restart"))'
     en: A restart only replaces the Pods that a Deployment has. How many does `coredns` have?
     zh: 重启只会替换 Deployment 现有的 Pod。`coredns` 现在有几个 Pod？

@@ -22,6 +22,7 @@ symptom: 'deploy["api"].status.readyReplicas == 1 && po["visitor"].status.phase 
 goals:
   - visited: {from: api}
   - runs: {of: api, image: http-echo, count: 1}
+  - same-client-and-server: {of: api}
 repairs:
   - - >-
       kubectl patch deployment api --type=json
