@@ -12,6 +12,8 @@ setup: {files: [site-crd.yaml, blog.yaml, operator.yaml]}
 names:
   backupCrd: 'customresourcedefinitions.filter(d, d.metadata.name == "backups.example.com")'
   backupSpec: 'backupCrd.spec.versions[0].schema.openAPIV3Schema.properties["spec"]'
+  v1Spec: 'backupCrd.spec.versions.filter(v, v.name == "v1")[0].schema.openAPIV3Schema.properties["spec"]'
+  maxKeepDays: 'v1Spec.properties["keepDays"].maximum - ("exclusiveMaximum" in v1Spec.properties["keepDays"] && v1Spec.properties["keepDays"].exclusiveMaximum ? 1.0 : 0.0)'
 pane: application
 steps:
   - id: define-a-kind
@@ -69,15 +71,17 @@ steps:
       until: 'size(deployments) == 0'
     open: backup-crd.yaml
     goals:
-      - {id: backup-kind, cel: 'backupCrd.status.acceptedNames.kind == "Backup" && backupCrd.spec.scope == "Namespaced" && backupCrd.spec.versions[0].name == "v1"'}
+      - {id: backup-kind, cel: 'backupCrd.status.acceptedNames.kind == "Backup" && backupCrd.spec.scope == "Namespaced" && backupCrd.spec.versions.exists(v, v.name == "v1" && v.served)'}
       - id: backup-schema
-        cel: 'backupSpec.properties["database"].type == "string" && "database" in backupSpec.required && backupSpec.properties["keepDays"].type == "integer" && backupSpec.properties["keepDays"].maximum == 30.0'
+        cel: >-
+          v1Spec.properties["database"].type == "string" && v1Spec.required == ["database"]
+          && v1Spec.properties["keepDays"].type == "integer" && maxKeepDays == 30.0 && size(v1Spec.properties) == 2
       - {id: nightly-exists, cel: 'custom["Backup"].exists(b, b.metadata.name == "nightly" && b.metadata.namespace == "default" && b.spec.database == "orders" && b.spec.keepDays == 7)'}
     hints:
       - {id: what-to-change}
       - {id: the-object}
       - {id: still-requires-image, when: '"image" in backupSpec.required'}
-      - {id: wrong-maximum, when: 'backupSpec.properties["keepDays"].maximum != 30.0'}
+      - {id: wrong-maximum, when: 'maxKeepDays < 30.0 || maxKeepDays > 30.0'}
       - {id: name-does-not-match, when: 'backupCrd == null && fromYaml(files["backup-crd.yaml"]).exists(d, d.metadata.name != d.spec.names.plural + "." + d.spec.group)'}
     wait: 3s
 solutions:

@@ -111,13 +111,20 @@ steps:
     diagram: *scheduler
     goals:
       - id: payments-runs
-        cel: 'payments.spec.containers[0].resources.requests["cpu"] == "800m" && deploy["payments"].spec.template.spec.nodeName == "" && payments.spec.schedulerName == "default-scheduler"'
-      - {id: goes-first, cel: 'payments.spec.priority > 1000 && !payments.spec.priorityClassName.startsWith("system-")'}
-      - {id: reports-unchanged, cel: 'deploy["reports"].spec.replicas == 2 && deploy["reports"].spec.template == start.deploy["reports"].spec.template'}
+        cel: >-
+          isReady(deploy["payments"]) && podSpecOf(deploy["payments"]).nodeName == "" && podsOf(deploy["payments"]).all(p,
+          p.spec.schedulerName == "default-scheduler" && quantity(containerOf(p).resources.requests["cpu"]).compareTo(quantity("800m")) == 0)
+      - id: goes-first
+        cel: >-
+          isReady(deploy["payments"]) && podsOf(deploy["payments"]).all(p, p.spec.priority > 1000 && !p.spec.priorityClassName.startsWith("system-")
+          && priorityclasses.byName(p.spec.priorityClassName).value > priorityclasses.byName("high").value && p.spec.preemptionPolicy != "Never")
+      - id: reports-unchanged
+        cel: 'changes(start.deploy["reports"]) == [] && deploy["reports"].status.readyReplicas >= 1'
     hints:
       - {id: is-it-in-the-queue}
       - {id: no-victims}
-      - {id: reports-changed, when: '!("reports" in deploy) || deploy["reports"].spec.replicas != 2 || deploy["reports"].spec.template != start.deploy["reports"].spec.template'}
+      - id: reports-changed
+        when: 'changes(start.deploy["reports"]) != []'
       - {id: system-class, when: 'deploy["payments"].spec.template.spec.priorityClassName.startsWith("system-")'}
       - {id: only-the-priority, when: 'pods.exists(p, p.spec.priority > 1000) && deploy["payments"].spec.template.spec.schedulerName == "kube-scheduler"'}
     wait: 20s

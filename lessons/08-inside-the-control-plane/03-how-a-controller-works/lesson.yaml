@@ -78,7 +78,8 @@ steps:
       run: [{wait: 90s}]
     diagram: *queue
     goals:
-      - {id: orders-runs, cel: 'orders.status.readyReplicas == 2'}
+      - id: orders-runs
+        cel: 'isReady(orders, 2)'
       - {id: same-identity, cel: 'orders.spec.template.spec.serviceAccountName == "orders"'}
     hints:
       - {id: ask-the-owner}

@@ -82,7 +82,8 @@ steps:
         - 'ssh worker-1 "rm -f /etc/apt/keyrings/k8s.gpg; curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
         - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh worker-1 tee /etc/apt/sources.list.d/kubernetes.list'
     goals:
-      - {id: runtime, cel: '"containerd" in worker.daemons'}
+      - id: runtime
+        cel: '"containerd" in worker.daemons && worker.hasCri && "/etc/systemd/system/multi-user.target.wants/containerd.service" in worker.files'
       - {id: software, cel: '["kubelet", "kubeadm"].all(p, p in worker.packages)'}
       - {id: boots-without-swap, cel: '!worker.atBoot.hasSwap'}
       - {id: boots-forwarding, cel: 'worker.atBoot.isForwarding'}

@@ -82,9 +82,14 @@ steps:
     setup:
       run: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config']
     goals:
-      - {id: is-static, cel: '"kubernetes.io/config.mirror" in mirror.metadata.annotations'}
+      - id: is-static
+        cel: >-
+          "kubernetes.io/config.mirror" in mirror.metadata.annotations
+          && fromYaml(box.files["/etc/kubernetes/manifests/status.yaml"]).exists(d, d.metadata.name == "status")
       - id: serves
         cel: 'mirror.spec.hostNetwork && mirror.spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)")) && mirror.status.containerStatuses.exists(c, c.ready)'
+      - id: page-answers
+        request: {to: 'http://192.168.56.10', from: machine/control-plane}
     hints:
       - {id: which-directory}
       - {id: shape-of-a-pod}
@@ -98,7 +103,7 @@ steps:
         when: >-
           mirror == null && !("/etc/kubernetes/manifests/status.yaml" in box.files)
           && ("/root/status.yaml" in box.files || "/etc/kubernetes/status.yaml" in box.files || "/etc/kubernetes/manifest" in box.files)
-    wait: 30s
+    wait: 35s
 solutions:
   phase-by-phase:
     papers:

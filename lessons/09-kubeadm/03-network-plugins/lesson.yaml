@@ -84,7 +84,11 @@ steps:
     goals:
       - {id: node-is-ready, cel: 'nodes.exists(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
       - id: web-in-new-range
-        cel: 'po["web"].status.phase == "Running" && po["web"].status.podIP.startsWith("10.50.") && po["web"].spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)"))'
+        cel: >-
+          isReady(po["web"]) && po["web"].status.podIP.startsWith("10.50.") && po["web"].spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)"))
+          && allConfigmaps.all(m, m.metadata.name != "kube-flannel-cfg" || fromYaml(m.data["net-conf.json"])[0].Network == "10.50.0.0/16")
+      - id: web-answers
+        request: {to: pod/web, port: 80}
     hints:
       - {id: three-things}
       - {id: find-the-range}
@@ -93,7 +97,7 @@ steps:
         when: 'typed.exists(t, t.startsWith("kubectl")) && !typed.exists(t, t.contains("admin.conf"))'
       - id: wrong-range
         when: 'allConfigmaps.exists(m, m.metadata.name == "kube-flannel-cfg" && !m.data["net-conf.json"].contains("10.50.")) && allPods.exists(p, p.metadata.namespace == "kube-flannel" && p.status.containerStatuses.exists(c, c.restartCount > 0))'
-    wait: 40s
+    wait: 45s
 solutions:
   as-taught:
     let-me-in: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config', 'kubectl get nodes']

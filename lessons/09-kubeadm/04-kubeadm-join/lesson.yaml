@@ -93,7 +93,7 @@ steps:
       - id: joined-again
         cel: 'no["worker-2"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
       - {id: no-token-left, error: {kind: Secret, metadata: {namespace: kube-system}, type: bootstrap.kubernetes.io/token}}
-      - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification]}}
+      - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification, --discovery-token-unsafe-skip-ca-verification=true]}}
     hints:
       - {id: new-token}
       - {id: list-the-tokens}

@@ -80,7 +80,10 @@ steps:
       - {id: kubelet-is-back, cel: '"kubelet" in box.daemons', holdFor: 5s}
       - {id: api-server-is-back, cel: '"kube-apiserver" in box.daemons', holdFor: 5s}
       - {id: limit-is-set, cel: 'no["control-plane"].status.capacity["pods"] == "200"'}
-      - {id: data-is-kept, never: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
+      - id: data-is-kept
+        never: >-
+          box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"
+          || ns["kube-system"].metadata.uid != start.ns["kube-system"].metadata.uid
     hints:
       - {id: kubelet-first}
       - {id: then-the-containers}

@@ -84,7 +84,9 @@ steps:
       - {id: runtime-is-enabled, cel: '"/etc/systemd/system/multi-user.target.wants/containerd.service" in machines["worker-1"].files'}
       - {id: module-at-boot, cel: '"br_netfilter" in machines["worker-1"].atBoot.modules'}
       - id: runs-a-pod
-        cel: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && p.status.containerStatuses.exists(c, c.ready))'
+        cel: >-
+          "kubelet" in machines["worker-1"].daemons
+          && podsOf(deploy["web"]).exists(p, p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && isReady(p))
     hints:
       - {id: read-the-output}
       - {id: move-a-pod}

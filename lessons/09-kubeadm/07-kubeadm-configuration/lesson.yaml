@@ -16,6 +16,7 @@ setup:
   until: 'machines["control-plane"].files["/etc/containerd/config.toml"].contains("registry.k8s.io/pause")'
 names:
   box: 'machines["control-plane"]'
+  stored: 'fromYaml(allConfigmaps.byName("kube-system", "kubeadm-config").data["ClusterConfiguration"])'
 steps:
   - id: pull-from-a-mirror
     goals:
@@ -54,8 +55,14 @@ steps:
   - id: your-turn
     goals:
       - {id: cluster-runs, cel: '"addon" in box.kubeadm.done && "control-plane" in no'}
-      - {id: pod-range, cel: 'box.files["/etc/kubernetes/manifests/kube-controller-manager.yaml"].contains("--cluster-cidr=10.244.0.0/16")'}
-      - {id: port-range, cel: 'box.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].contains(" --service-node-port-range=20000-32767")'}
+      - id: pod-range
+        cel: >-
+          "--cluster-cidr=10.244.0.0/16" in fromYaml(box.files["/etc/kubernetes/manifests/kube-controller-manager.yaml"])[0].spec.containers[0].command
+          && (stored == null || stored.networking.podSubnet == "10.244.0.0/16")
+      - id: port-range
+        cel: >-
+          "--service-node-port-range=20000-32767" in fromYaml(box.files["/etc/kubernetes/manifests/kube-apiserver.yaml"])[0].spec.containers[0].command
+          && (stored == null || stored.apiServer.extraArgs.exists(a, a.name == "service-node-port-range"))
       - {id: own-token, error: {kind: Secret, metadata: {name: bootstrap-token-abcdef, namespace: kube-system}}, needs: [cluster-runs]}
     hints:
       - {id: find-the-address}

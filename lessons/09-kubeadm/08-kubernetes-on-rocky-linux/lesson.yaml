@@ -59,14 +59,23 @@ steps:
     goals:
       - {id: joined, cel: '"worker-1" in no'}
       - id: worker-permissive
-        cel: 'worker.selinux.matches("(?i)permissive|disabled") && worker.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")'
+        cel: >-
+          worker.selinux == "permissive"
+          && lines(worker.files["/etc/selinux/config"]).exists(l, l.matches("(?i)^SELINUX=.?permissive.?$"))
+          && !lines(worker.files["/etc/selinux/config"]).exists(l, l.matches("(?i)^SELINUX=.?(enforcing|disabled)"))
       - {id: worker-enabled, cel: '"/etc/systemd/system/multi-user.target.wants/kubelet.service" in worker.files'}
       - id: worker-port
-        cel: 'worker.units["firewalld"] == "active" && worker.files["/etc/firewalld/zones/public.xml"].matches("port=.10250(-[0-9]+)?. protocol=.tcp")'
+        cel: >-
+          worker.units["firewalld"] == "active" && "/etc/systemd/system/multi-user.target.wants/firewalld.service" in worker.files
+          && lines(worker.files["/etc/firewalld/zones/public.xml"]).exists(l, l.matches("<service name=.(kubelet|kube-worker). */>")
+          || l.matches("<port .*protocol=.tcp") && l.split("\"").exists(p, p == "10250"
+          || p.matches("^[0-9]+-[0-9]+$") && int(p.split("-")[0]) <= 10250 && int(p.split("-")[1]) >= 10250))
+      - id: port-is-open
+        request: {to: 'https://worker-1:10250/pods', from: machine/control-plane, status: 401}
     hints:
       - {id: the-same-steps}
       - {id: the-join-command}
-    wait: 5s
+    wait: 10s
 solutions:
   as-taught:
     install-with-dnf: ['ssh control-plane dnf install -y kubelet kubeadm kubectl --disableexcludes=kubernetes']

@@ -89,10 +89,12 @@ steps:
         - 'ssh worker-1 "sed -i s,containerd/containerd.sock,crio/crio.sock, /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet"; sleep 57'
         - 'kubectl delete deployment shop --ignore-not-found; kubectl create deployment shop --image=nginx:1.27 --replicas=2; sleep 3'
     goals:
-      - {id: nodes-ready, cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
+      - id: nodes-ready
+        cel: 'size(nodes) == 3 && nodes.all(n, isReady(n) && !n.spec.unschedulable)'
       - id: worker-2-starts-pods
         cel: 'pods.exists(p, p.spec.nodeName == "worker-2" && !(p.metadata.name in start.po && start.po[p.metadata.name].status.podIP != "") && p.status.podIP.startsWith("10.244."))'
-      - {id: shop-ready, cel: 'deploy["shop"].status.readyReplicas == 2'}
+      - id: shop-ready
+        cel: 'isReady(deploy["shop"], 2) && !podSpecOf(deploy["shop"]).hostNetwork'
     hints:
       - {id: two-symptoms}
       - {id: the-socket}

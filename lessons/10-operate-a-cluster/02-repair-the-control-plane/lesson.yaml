@@ -77,7 +77,13 @@ steps:
         - 'ssh worker-2 "sed -i s,=/usr/bin/kubelet,=/usr/local/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet"; sleep 56'
         - 'ssh control-plane "sed -i s,--client-ca-file=.*,--client-ca-file=/etc/kubernetes/ca.crt, /etc/kubernetes/manifests/kube-apiserver.yaml"; sleep 5'
     goals:
-      - {id: api-server-runs, cel: '"kube-apiserver" in host.daemons && manifest.contains("--client-ca-file=")', holdFor: 5s}
+      - id: api-server-runs
+        cel: >-
+          "kube-apiserver" in host.daemons
+          && lines(start.machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"]).filter(l, l.startsWith("- --"))
+          .all(l, manifest.matches("(?m)^[^#\n]*" + l.substring(2).split("=")[0] + "[^a-z-]"))
+          && !manifest.contains("AlwaysAllow")
+        holdFor: 5s
       - id: nodes-ready
         cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
     hints:
