@@ -18,6 +18,7 @@ names:
   installed: >-
     {"worker-1": machines["worker-1"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.33.1"),
     "worker-2": machines["worker-2"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.33.1")}
+  drained: '{"nodes": nodes.filter(n, n.spec.unschedulable && podsOf(deploy["web"]).all(p, p.spec.nodeName != n.metadata.name)).map(n, n.metadata.name)}'
 steps:
   - id: upgrade-kubeadm
     goals:
@@ -73,8 +74,13 @@ steps:
         cel: >-
           ["worker-1", "worker-2"].all(w, machines[w].kubeadm.command == "upgrade" && machines[w].kubeadm.outcome == "done"
           && machines[w].files["/var/lib/dpkg/status"].matches("Package: kubeadm\n(.+\n)*Version: 1.33.1"))
+      # `until` is evaluated first, so the node must be drained at the moment of the installation.
+      - id: worker-1-drained
+        never: 'installed["worker-1"] && !start.machines["worker-1"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.33.1")'
+        until: 'installed["worker-1"] && "worker-1" in drained.nodes'
       - id: worker-2-drained
-        eventually: 'installed["worker-2"] && no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
+        never: 'installed["worker-2"] && !start.machines["worker-2"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.33.1")'
+        until: 'installed["worker-2"] && "worker-2" in drained.nodes'
       - {id: all-upgraded, cel: 'upgraded == 3 && nodes.all(n, !n.spec.unschedulable)'}
       - {id: web-stays-up, always: 'deploy["web"].status.readyReplicas >= 3'}
     hints:
@@ -132,5 +138,5 @@ rejects:
   drained-both:
     your-turn:
       run: ['kubectl drain worker-2 --ignore-daemonsets --timeout=10s']
-      fails: [kubeadm-ran, worker-2-drained, all-upgraded]
+      fails: [kubeadm-ran, worker-1-drained, worker-2-drained, all-upgraded]
       hint: both-cordoned

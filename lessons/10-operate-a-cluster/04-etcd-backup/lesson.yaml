@@ -74,10 +74,18 @@ steps:
           ssh control-plane "cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/nightly-a.db"
         - 'kubectl delete deployment orders; sleep 10'
     goals:
+      # Unlike a copy of a backup, the present state has the Events of `orders`, but not the Deployment.
       - id: present-saved
-        eventually: '"/backup/today.db" in machines["control-plane"].files && !deployments.exists(d, d.metadata.name == "orders" && "team" in d.metadata.annotations)'
-      - {id: orders-restored, cel: '"team" in deploy["orders"].metadata.annotations'}
-      - {id: orders-runs, cel: 'serving && containers.exists(c, c.labels["app"] == "orders")'}
+        eventually: >-
+          host.files["/backup/today.db"].startsWith("etcd snapshot ")
+          && ("orders" in deploy || !host.files["/backup/today.db"].matches("/deployments/default/orders[^-]"))
+          && (host.files["/backup/today.db"].contains("/events/default/orders") || !events.exists(e, e.involvedObject.name == "orders"))
+          && !deployments.exists(d, d.metadata.name == "orders" && "team" in d.metadata.annotations)
+      # When the step begins, only Events still have the original's uid.
+      - id: orders-restored
+        cel: '"team" in deploy["orders"].metadata.annotations && start.events.exists(e, e.involvedObject.uid == deploy["orders"].metadata.uid)'
+      - id: orders-runs
+        cel: 'serving && size(runningContainersOf(deploy["orders"])) > 0'
     hints:
       - {id: save-first}
       - {id: compare-the-snapshots}

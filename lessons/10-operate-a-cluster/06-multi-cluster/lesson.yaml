@@ -79,14 +79,17 @@ steps:
     open: shop.yaml
     goals:
       - id: shop-divided
-        cel: 'deploy["shop"].status.readyReplicas == 4 && shop1.status.readyReplicas == 1 && shop2.status.readyReplicas == 3'
+        cel: 'deploy["shop"].spec.replicas == 4 && deploy["shop"].status.readyReplicas == 4 && isReady(shop1, 1) && isReady(shop2, 3)'
       - id: shop-overridden
         cel: 'shop1.metadata.labels["karmada.io/managed"] == "true" && shop1.spec.template.spec.containers[0].image == "nginx:1.28" && shop2.spec.template.spec.containers[0].image == "nginx:1.27"'
         holdFor: 2s
       - id: shop-reachable
-        cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true")'
+        cel: >-
+          ["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true"
+          && selects(clusters[m].svc["shop"].spec.selector, deploy["shop"].spec.template)
+          && clusters[m].svc["shop"].spec.ports.exists(p, p.port == 80 && portOf(deploy["shop"], p.targetPort) == 80))
       - id: web-unchanged
-        cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.27" && web2.spec.template.spec.containers[0].image == "nginx:1.28"'
+        cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.27" && web2.spec.template.spec.containers[0].image == "nginx:1.28" && changes(start.deploy["web"], ["metadata"]) == []'
     hints:
       - {id: start-from-the-files}
       - {id: select-the-service}
