@@ -45,7 +45,10 @@ steps:
   - id: your-turn
     goals:
       - id: cache-runs
-        cel: 'po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)") && po["cache"].status.containerStatuses.exists(c, c.ready)'
+        # Another command would replace the server.
+        cel: >-
+          containerOf(po["cache"]).image.matches("(^|/)redis([:@]|$)") && isReady(po["cache"])
+          && commandOf(po["cache"]).join(" ").matches("^$|^--|redis-server")
     hints:
       - {id: last-command}
       - {id: the-form}

@@ -86,14 +86,18 @@ steps:
     open: blog.yaml
     goals:
       - id: written
-        cel: '["Deployment", "Service"].all(k, fromYaml(files["blog.yaml"]).exists(d, d.kind == k && d.metadata.name == "blog"))'
+        cel: >-
+          fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 2
+          && d.spec.template.metadata.labels["app"] == "blog" && podSpecOf(d).containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))
+          && fromYaml(files["blog.yaml"]).exists(s, s.kind == "Service" && s.metadata.name == "blog" && s.spec.type == "NodePort"
+          && s.spec.ports.exists(p, p.nodePort == 30081) && selects(s.spec.selector, d.spec.template)))
       - id: blog-runs
         cel: >-
-          deploy["blog"].spec.replicas == 2 && deploy["blog"].status.readyReplicas == 2
+          isReady(deploy["blog"], 2)
           && deploy["blog"].spec.template.metadata.labels["app"] == "blog"
           && deploy["blog"].spec.template.spec.containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))
       - id: blog-exposed
-        cel: 'svc["blog"].spec.ports.exists(p, p.nodePort == 30081)'
+        cel: 'svc["blog"].spec.type == "NodePort" && svc["blog"].spec.ports.exists(p, p.nodePort == 30081)'
       - id: blog-opened
         cel: 'requests.exists(r, r.isBrowser && r.service == "blog" && r.status == 200 && r.body.contains("It works"))'
     hints:
@@ -113,13 +117,13 @@ steps:
       - id: labels-differ
         when: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.spec.selector.matchLabels.exists(k, !(k in d.spec.template.metadata.labels) || d.spec.template.metadata.labels[k] != d.spec.selector.matchLabels[k]))'
       - id: kept-the-label
-        when: '"blog" in deploy && !deploy["blog"].spec.selector.matchLabels.exists(k, k == "app" && deploy["blog"].spec.selector.matchLabels[k] == "blog")'
+        when: '"blog" in deploy && !selects({"app": "blog"}, deploy["blog"].spec.template)'
       - id: wrong-image
         when: '!deploy["blog"].spec.template.spec.containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))'
       - id: selects-others
-        when: '"blog" in svc && !svc["blog"].spec.selector.exists(k, k == "app" && svc["blog"].spec.selector[k] == "blog")'
+        when: '!selects(svc["blog"].spec.selector, deploy["blog"].spec.template)'
       - id: wrong-target-port
-        when: 'svc["blog"].spec.ports.all(p, p.targetPort != 80)'
+        when: 'svc["blog"].spec.ports.all(p, portOf(deploy["blog"], p.targetPort) != 80)'
       - id: no-node-port
         when: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Service" && (!has(d.spec.type) || !(d.spec.type in ["NodePort", "LoadBalancer"])))'
       - id: node-port-taken
@@ -217,17 +221,17 @@ rejects:
   labels-differ:
     your-turn:
       run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/^        app: blog/        app: web/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [blog-runs, blog-opened]
+      fails: [written, blog-runs, blog-opened]
       hint: labels-differ
   kept-the-label:
     your-turn:
       run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/app: blog/app: web/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [blog-runs, blog-opened]
+      fails: [written, blog-runs, blog-opened]
       hint: kept-the-label
   kept-the-image:
     your-turn:
       run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/httpd:2.4/nginx:1.27/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [blog-runs, blog-opened]
+      fails: [written, blog-runs, blog-opened]
       hint: wrong-image
   selects-others:
     your-turn:
@@ -236,7 +240,7 @@ rejects:
         - "sed -i 's/^    app: blog/    app: web/' blog.yaml; kubectl apply -f blog.yaml"
         - {wait: 3s}
         - {visit: 'http://worker-1:30081'}
-      fails: [blog-opened]
+      fails: [written, blog-opened]
       hint: selects-others
   wrong-target-port:
     your-turn:
@@ -250,12 +254,12 @@ rejects:
   no-node-port:
     your-turn:
       run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i '/type:/d' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [blog-exposed, blog-opened]
+      fails: [written, blog-exposed, blog-opened]
       hint: no-node-port
   node-port-taken:
     your-turn:
       run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/30081/30080/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [blog-exposed, blog-opened]
+      fails: [written, blog-exposed, blog-opened]
       hint: node-port-taken
   without-a-manifest:
     your-turn:

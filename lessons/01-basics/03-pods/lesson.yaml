@@ -122,11 +122,15 @@ steps:
     open: orders.yaml
     goals:
       - id: file-is-fixed
-        cel: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice")))'
-      - id: orders-runs
         cel: >-
-          po["orders"].spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice"))
-          && po["orders"].status.containerStatuses.all(c, c.ready) && size(po["orders"].status.containerStatuses) > 0
+          fromYaml(files["orders.yaml"]).exists(d, d.metadata.name == "orders" && d.spec.containers.exists(c,
+          c.image.matches("(^|/)mysql:8[.]4$") && envOf(d, c.name)["MYSQL_ROOT_PASSWORD"] == "practice"))
+      - id: orders-runs
+        # Another command would replace the server.
+        cel: >-
+          isReady(po["orders"]) && po["orders"].spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$")
+          && (c.command + c.args).join(" ").matches("^$|^--|mysqld")
+          && runningContainersOf(po["orders"]).exists(r, r.name == c.name && r.env["MYSQL_ROOT_PASSWORD"] == "practice"))
     hints:
       - {id: events-first}
       - {id: then-the-log}
@@ -136,7 +140,7 @@ steps:
           po["orders"].status.containerStatuses.exists(c, has(c.lastState.terminated) || has(c.state.terminated))
           && !files["orders.yaml"].contains("env:")
       - id: other-variable
-        when: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD")))'
+        when: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !has(c.envFrom) && !c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD")))'
       - id: replace-the-pod
         when: >-
           fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !c.env.all(e,
@@ -160,7 +164,10 @@ solutions:
     kill-the-sleeper: [{wait: 15s}, 'ssh {home} sudo pkill -n pause']
     strike-it-off: ['kubectl delete pods --all']
     find-the-cause: ['kubectl logs pod/db', {answer: which-variable, type: postgres_password}]
-    your-turn: [{write: orders.yaml, from: solutions/orders.yaml}, 'kubectl replace --force -f orders.yaml']
+    your-turn:
+      - 'kubectl create secret generic orders --from-literal=password=practice'
+      - {write: orders.yaml, from: solutions/from-a-secret.yaml}
+      - 'kubectl replace --force -f orders.yaml'
 rejects:
   misspelt:
     ask-for-one:

@@ -132,12 +132,14 @@ steps:
     goals:
       - id: selects-the-shop
         cel: >-
-          svc["shop"].spec.selector == start.deploy["shop"].spec.selector.matchLabels
-          && fromYaml(files["shop-service.yaml"]).exists(d, d.spec.selector.app == "shop" && d.spec.selector.env == "prod")
+          selects(svc["shop"].spec.selector, deploy["shop"].spec.template)
+          && ["preview", "blog"].all(n, isReady(deploy[n]) && !selects(svc["shop"].spec.selector, deploy[n].spec.template))
+          && changes(start.svc["shop"], ["metadata", "spec.selector", "spec.ports[*].name"]) == []
+          && fromYaml(files["shop-service.yaml"]).exists(d, d.metadata.name == "shop" && d.spec.selector == svc["shop"].spec.selector)
       - id: faulty-is-isolated
         cel: >-
-          pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && !has(p.metadata.deletionTimestamp))
-          && deploy["shop"].status.readyReplicas == 2
+          pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && isReady(p)
+          && !selects(svc["shop"].spec.selector, p)) && isReady(deploy["shop"], 2)
     hints:
       - {id: compare-the-labels}
       - {id: two-lines}
@@ -149,6 +151,8 @@ steps:
       - id: added-a-label
         when: 'size(faulty.metadata.labels) > size(start.faulty.metadata.labels) && size(faulty.metadata.ownerReferences) > 0'
       - {id: deleted-the-faulty, when: '!(start.faulty.metadata.name in po)'}
+      - id: still-selected
+        when: 'size(faulty.metadata.ownerReferences) == 0 && selects(deploy["shop"].spec.selector, faulty) && selects(svc["shop"].spec.selector, faulty)'
     wait: 20s
 solutions:
   as-written:
@@ -253,5 +257,13 @@ rejects:
       run: ['kubectl delete pod {faulty}']
       fails: [selects-the-shop, faulty-is-isolated]
       hint: deleted-the-faulty
+  still-selected:
+    your-turn:
+      run:
+        - {write: shop-service.yaml, from: solutions/shop-service.yaml}
+        - 'kubectl apply -f shop-service.yaml'
+        - 'kubectl label pod {faulty} pod-template-hash-'
+      fails: [faulty-is-isolated]
+      hint: still-selected
 waive:
   G9 hint sent-away: Which of the four Pods is deleted depends on timing, and it is usually a new one.

@@ -159,11 +159,11 @@ steps:
     open: blog.yaml
     goals:
       - id: four-replicas
-        cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.28"'
+        cel: 'isReady(deploy["blog"], 4) && podSpecOf(deploy["blog"]).containers.exists(c, c.image == "nginx:1.28")'
       - id: every-pod-labelled
-        cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
+        cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && podsOf(deploy["blog"]).all(p, p.metadata.labels["team"] == "news")'
       - id: in-the-manifest
-        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
+        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && podSpecOf(d).containers.exists(c, c.image == "nginx:1.28") && (!("blog" in deploy) || !has(d.spec.selector.matchLabels) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
     hints:
       - {id: generate-it}
       - {id: which-labels}

@@ -108,11 +108,17 @@ steps:
     open: shop.yaml
     goals:
       - id: shop-runs
-        cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green"'
+        cel: 'isReady(deploy["shop"], 2) && podSpecOf(deploy["shop"]).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")'
       - id: ports-are-right
-        cel: 'svc["shop"].spec.type == "NodePort" && svc["shop"].spec.ports.exists(p, p.port == 80 && p.nodePort == 30080) && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "shop" && size(e.endpoints) > 0 && e.ports.exists(p, p.port == 8080))'
+        cel: >-
+          svc["shop"].spec.type == "NodePort" && selects(svc["shop"].spec.selector, deploy["shop"].spec.template)
+          && svc["shop"].spec.ports.exists(p, p.port == 80 && p.nodePort == 30080 && p.protocol == "TCP" && portOf(deploy["shop"], p.targetPort) == 8080)
       - id: in-the-manifest
-        cel: '["Deployment", "Service"].all(k, fromYaml(files["shop.yaml"]).exists(d, d.kind == k && d.metadata.name == "shop"))'
+        cel: >-
+          fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 2
+          && podSpecOf(d).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")
+          && fromYaml(files["shop.yaml"]).exists(s, s.kind == "Service" && s.metadata.name == "shop" && s.spec.type == "NodePort"
+          && selects(s.spec.selector, d.spec.template) && s.spec.ports.exists(p, p.port == 80 && p.nodePort == 30080 && portOf(d, p.targetPort) == 8080)))
       - id: seen-in-the-browser
         cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200)'
     hints:
@@ -230,7 +236,7 @@ rejects:
         - {write: shop.yaml, from: solutions/shop.yaml}
         - "sed -i /targetPort/d shop.yaml"
         - 'kubectl apply -f shop.yaml'
-      fails: [ports-are-right, seen-in-the-browser]
+      fails: [ports-are-right, in-the-manifest, seen-in-the-browser]
       hint: wrong-target-port
   selector-misses:
     your-turn:
@@ -238,7 +244,7 @@ rejects:
         - {write: shop.yaml, from: solutions/shop.yaml}
         - "sed -i 's/^    app: shop/    app: web/' shop.yaml"
         - 'kubectl apply -f shop.yaml'
-      fails: [ports-are-right, seen-in-the-browser]
+      fails: [ports-are-right, in-the-manifest, seen-in-the-browser]
       hint: selector-misses
   wrong-node-port:
     your-turn:
@@ -246,5 +252,5 @@ rejects:
         - {write: shop.yaml, from: solutions/shop.yaml}
         - "sed -i /nodePort/d shop.yaml"
         - 'kubectl apply -f shop.yaml'
-      fails: [ports-are-right, seen-in-the-browser]
+      fails: [ports-are-right, in-the-manifest, seen-in-the-browser]
       hint: wrong-node-port

@@ -128,13 +128,18 @@ steps:
     open: report.yaml
     goals:
       - id: report-is-managed
-        cel: 'deploy["report"].spec.replicas == 1 && deploy["report"].status.readyReplicas == 1 && deploy["report"].spec.template.spec.containers[0].image == "nginx:1.27" && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report")'
+        cel: >-
+          isReady(deploy["report"], 1) && containerOf(deploy["report"]).image == "nginx:1.27"
+          && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report"
+          && containerOf(d).image == "nginx:1.27" && (!has(d.spec.replicas) || d.spec.replicas == 1))
       - id: node-is-drained
-        cel: 'no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
+        cel: >-
+          no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2"
+          || p.status.phase in ["Succeeded", "Failed"] || p.metadata.ownerReferences.exists(o, o.kind == "DaemonSet"))
       - id: web-serves
-        cel: 'deploy["web"].status.readyReplicas >= 4'
+        cel: 'isReady(deploy["web"]) && deploy["web"].spec.replicas >= 4'
       - id: never-stranded
-        never: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.status.conditions.exists(c, c.reason == "Unschedulable"))'
+        never: 'podsOf(deploy["web"]).exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
     hints:
       - {id: look-first}
       - {id: in-this-order}

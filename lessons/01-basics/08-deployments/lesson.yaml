@@ -129,19 +129,24 @@ steps:
     open: shop.yaml
     goals:
       - id: green-is-out
-        cel: 'deploy["shop"].status.readyReplicas >= 3 && pods.all(p, !p.metadata.name.startsWith("shop-") || has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.endsWith(":green"))'
+        cel: 'isReady(deploy["shop"]) && podSpecOf(deploy["shop"]).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")'
       - id: never-fewer
-        always: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 3'
+        always: 'podsSelectedBy(start.svc["shop"]).filter(p, isReady(p)).size() >= 3'
       - id: in-the-manifest
-        # Without maxUnavailable, the default of 25% applies. Up to 33% of three Pods rounds down to 0.
-        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.containers[0].image.endsWith(":green") && (!has(d.spec.strategy) || !has(d.spec.strategy.rollingUpdate) || !has(d.spec.strategy.rollingUpdate.maxUnavailable) || string(d.spec.strategy.rollingUpdate.maxUnavailable).matches("^(0|([12]?[0-9]|3[0-3])%)$")))'
+        # A percentage is rounded down, so the default of 25% keeps all three Pods.
+        cel: >-
+          fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && podSpecOf(d).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")
+          && (!has(d.spec.strategy) || d.spec.strategy == null || (!has(d.spec.strategy.type) || d.spec.strategy.type != "Recreate")
+          && (!has(d.spec.strategy.rollingUpdate) || d.spec.strategy.rollingUpdate == null || !has(d.spec.strategy.rollingUpdate.maxUnavailable)
+          || [string(d.spec.strategy.rollingUpdate.maxUnavailable)].all(u,
+          d.spec.replicas - (u.endsWith("%") ? d.spec.replicas * int(u.split("%")[0]) / 100 : int(u)) >= 3))))
       - id: seen-in-the-browser
         cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200 && r.body.contains("green"))'
     hints:
       - {id: read-the-strategy}
       - {id: room-for-one-more}
       - id: went-down-again
-        when: '!deploy["shop"].spec.template.spec.containers[0].image.endsWith(":blue") && (deploy["shop"].spec.strategy.type == "Recreate" || string(deploy["shop"].spec.strategy.rollingUpdate.maxUnavailable) in ["1", "2", "3", "50%", "100%"])'
+        when: '!deploy["shop"].spec.template.spec.containers[0].image.endsWith(":blue") && (deploy["shop"].spec.strategy.type == "Recreate" || deploy["shop"].spec.replicas <= 3 && string(deploy["shop"].spec.strategy.rollingUpdate.maxUnavailable) in ["1", "2", "3", "50%", "100%"])'
       - id: both-are-zero
         when: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && string(d.spec.strategy.rollingUpdate.maxSurge) == "0" && string(d.spec.strategy.rollingUpdate.maxUnavailable) == "0") && typed.exists(t, t.contains("apply"))'
     wait: 60s

@@ -114,12 +114,17 @@ steps:
     open: shop.yaml
     goals:
       - id: in-the-manifest
-        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30))'
+        cel: >-
+          fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && tolerates(d, "node.kubernetes.io/unreachable:NoExecute")
+          && podSpecOf(d).tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30))
       - id: evicted-sooner
-        eventually: 'pods.exists(p, p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30) && p.status.conditions.exists(c, c.reason == "DeletionByTaintManager"))'
+        eventually: >-
+          pods.exists(p, selects(deploy["shop"].spec.selector, p) && !isReady(no[p.spec.nodeName])
+          && p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30)
+          && p.status.conditions.exists(c, c.reason == "DeletionByTaintManager"))
       - id: replaced
         needs: [evicted-sooner]
-        cel: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isOn && p.status.containerStatuses.exists(c, c.ready)).size() >= 2'
+        cel: 'podsOf(deploy["shop"]).filter(p, isReady(p) && machines[p.spec.nodeName].isOn).size() >= 2'
     hints:
       - {id: copy-the-default}
       - {id: where-it-goes}

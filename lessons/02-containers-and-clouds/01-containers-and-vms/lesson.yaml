@@ -59,7 +59,9 @@ steps:
     open: toolbox.yaml
     goals:
       - id: stays-running
-        cel: 'po["toolbox"].spec.containers[0].image.contains("debian") && po["toolbox"].status.containerStatuses.exists(c, c.ready)'
+        cel: >-
+          isReady(po["toolbox"]) && containerOf(po["toolbox"]).image.matches("(^|/)debian([:@]|$)")
+          && !commandOf(po["toolbox"]).join(" ").trim().matches("sleep [0-9]{1,5}[smh]?$")
         holdFor: 5s
       - id: is-limited
         assert: {kind: Pod, metadata: {name: toolbox}, spec: {containers: [{resources: {limits: {memory: 128Mi}}}]}}

@@ -87,12 +87,24 @@ steps:
     setup: {files: [{path: price/price.sh, from: price.sh}]}
     open: price/Dockerfile
     goals:
-      - {id: price-built, cel: 'builds.exists(b, b.names.exists(n, n.startsWith("learner/price:")) && b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))'}
+      - id: price-built
+        # The image may get its name later, from `docker tag`.
+        cel: >-
+          builds.exists(b, b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))
+          && lines(files["price/Dockerfile"]).exists(l, l.matches("(?i)^(FROM|ARG) .*(alpine:|=.?)3[.]21([^0-9]|$)"))
       - id: pod-completed
-        cel: 'po["price"].status.phase == "Succeeded" && po["price"].spec.containers[0].image.contains("learner/price") && po["price"].spec.containers[0].args == ["dollars"] && po["price"].spec.containers[0].command == []'
+        # A second attempt needs a new tag, because the node keeps the image that it pulled.
+        cel: >-
+          po["price"].status.phase == "Succeeded" && containerOf(po["price"]).args == ["dollars"] && containerOf(po["price"]).command == []
+          && (containerOf(po["price"]).image == "learner/price:v1" || size(builds) > 1 && containerOf(po["price"]).image.matches("^learner/price([:@]|$)"))
       - id: price-printed
         needs: [pod-completed]
-        answer: {type: text, cel: 'answer.matches("(?i)3 +dollars")'}
+        # An ENTRYPOINT without brackets, or with its own currency, ignores the argument.
+        answer:
+          type: text
+          cel: >-
+            answer.matches("(?i)(^| )3 +dollars")
+            && !lines(files["price/Dockerfile"]).exists(l, l.matches("(?i)^ENTRYPOINT +([a-z./][^$]*|[^$]*dollars[^$]*)$"))
     hints:
       - {id: three-lines}
       - {id: cmd-is-replaced, when: 'po["price"].status.containerStatuses[0].state.terminated.reason == "StartError"'}
@@ -124,7 +136,7 @@ solutions:
     push-it: *push
     release-a-change: *release
     your-turn:
-      - {write: price/Dockerfile, text: "FROM busybox\nCOPY --chmod=755 price.sh /\nENTRYPOINT [\"/price.sh\"]\nCMD [\"euros\"]\n"}
+      - {write: price/Dockerfile, text: "FROM alpine:3.21\nCOPY --chmod=755 price.sh /\nENTRYPOINT [\"/price.sh\"]\nCMD [\"euros\"]\n"}
       - *ship
       - *run
       - {wait: 10s}

@@ -66,8 +66,9 @@ steps:
     goals:
       - {id: nodes-ready, cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
       - id: blog-runs
-        assert: {kind: Deployment, metadata: {name: blog}, spec: {template: {spec: {containers: [{image: 'nginx:1.27'}]}}}, status: {readyReplicas: 2}}
+        cel: 'isReady(deploy["blog"], 2) && containerOf(deploy["blog"]).image == "nginx:1.27"'
       - {id: file-fixed, cel: 'fromYaml(files["blog.yaml"]).exists(d, d.spec.template.spec.containers[0].image == "nginx:1.27")'}
+      - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
       - {id: check-both-programs}
       - {id: check-the-image}

@@ -113,8 +113,13 @@ steps:
       until: 'shopTasks == 2 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
     goals:
       - id: same-in-kubernetes
-        cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image.contains("nginx:1.28")'
-      - {id: gone-from-swarm, cel: 'shopTasks == 0 && tasks >= 3', holdFor: 10s}
+        cel: 'isReady(deploy["shop"], 2) && containerOf(deploy["shop"]).image == "nginx:1.28"'
+      - id: gone-from-swarm
+        cel: >-
+          shopTasks == 0 && (tasks == 3 || tasks == start.tasks)
+          && dockerContainers.all(c, !c.name.startsWith("web.") || start.dockerContainers.exists(s, s.name.startsWith("web.") && s.image == c.image))
+          && changes(start.deployments.filter(d, d.metadata.name == "web")) == []
+        holdFor: 10s
       - {id: no-gap, always: 'shopTasks > 0 || deploy["shop"].status.readyReplicas > 0'}
     hints:
       - {id: read-the-service}

@@ -71,6 +71,7 @@ steps:
     goals:
       - {id: worker-1-ready, cel: 'firstIsReady'}
       - {id: orders, answer: {type: number, cel: 'answer == 137 * 23'}}
+      - {id: kubelet-reachable, request: {to: 'https://worker-2:10250/pods', from: machine/control-plane, status: 401}}
     hints:
       - {id: which-direction}
       - {id: delete-a-rule}

@@ -64,11 +64,16 @@ steps:
     open: shop.yaml
     goals:
       - id: in-a-manifest
-        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 3)'
+        cel: >-
+          fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 3
+          && podSpecOf(d).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green") && selects(svc["shop"].spec.selector, d.spec.template))
       - id: three-replicas
-        cel: 'deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green" && served >= 3'
+        cel: >-
+          isReady(deploy["shop"], 3) && podSpecOf(deploy["shop"]).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")
+          && selects(svc["shop"].spec.selector, deploy["shop"].spec.template) && served >= 3
       - {id: old-pod-is-gone, cel: '!("shop-by-hand" in po) || has(oldPod.metadata.deletionTimestamp)'}
       - {id: always-served, always: 'served >= 1'}
+      - {id: shop-answers, request: {to: svc/shop, port: 80}}
     hints:
       - {id: read-the-pod}
       - {id: generate-the-manifest}

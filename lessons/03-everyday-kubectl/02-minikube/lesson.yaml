@@ -75,10 +75,14 @@ steps:
   - id: a-clean-cluster
     goals:
       - {id: new-cluster, cel: 'no["minikube"].metadata.uid != start.no["minikube"].metadata.uid'}
-      - {id: demo-runs, assert: {kind: Deployment, metadata: {name: demo}, spec: {template: {spec: {containers: [{image: 'httpd:2.4'}]}}}, status: {readyReplicas: 1}}}
+      - id: demo-runs
+        cel: 'isReady(deploy["demo"], 1) && containerOf(deploy["demo"]).image == "httpd:2.4"'
       # For a ClusterIP Service, `minikube service` forwards a local port, so the request names no Service.
       - id: demo-answers
-        eventually: '"demo" in svc && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" || r.body.contains("It works")))'
+        cel: >-
+          selects(svc["demo"].spec.selector, deploy["demo"].spec.template) && svc["demo"].spec.ports.exists(p, portOf(deploy["demo"], p.targetPort) == 80)
+          && requests.exists(r, r.from == "laptop" && r.status == 200
+          && (r.service == "demo" && podsOf(deploy["demo"]).exists(p, p.metadata.name == r.pod) || r.service != "demo" && r.body.contains("It works")))
     hints:
       - {id: which-command}
       - {id: which-type}

@@ -71,13 +71,14 @@ steps:
     open: blog.yaml
     goals:
       - id: blog-runs
-        assert: {kind: Deployment, metadata: {name: blog, namespace: marketing}, status: {readyReplicas: 2}}
+        cel: 'isReady(allDeployments.byName("marketing", "blog"), 2) && containerOf(allDeployments.byName("marketing", "blog")).image == "nginx:1.27"'
       - id: service-finds-it
         cel: 'allEndpointslices.exists(e, e.metadata.namespace == "marketing" && e.metadata.labels["kubernetes.io/service-name"] == "blog" && size(e.endpoints) > 0)'
       - id: in-the-manifest
         cel: '["Deployment", "Service"].all(k, fromYaml(files["blog.yaml"]).exists(d, d.kind == k && has(d.metadata.namespace) && d.metadata.namespace == "marketing"))'
       - id: default-is-clean
         cel: '!("blog" in deploy) && !("blog" in svc)'
+      - {id: blog-answers, request: {to: svc/blog, namespace: marketing, port: 80}}
     hints:
       - {id: create-and-delete}
       - {id: both-objects}

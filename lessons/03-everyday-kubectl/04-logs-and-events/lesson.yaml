@@ -80,13 +80,16 @@ steps:
     goals:
       - id: logs-to-stdout
         cel: >-
-          containers.filter(c, c.namespace == "finance" && c.name == "billing"
-          && (!("/tmp/billing.log" in c.files) && (!("LOG_FILE" in c.env) || c.env["LOG_FILE"].matches("^/(tmp/billing.log|dev/std(out|err)|(dev|proc/(1|self))/fd/[12])$"))
-          || allPods.exists(p, p.metadata.name == c.pod && p.spec.containers[0].command.exists(a, a.matches("\\b(tee|tail) "))))).size() >= 2
+          [allDeployments.byName("finance", "billing")].all(d, isReady(d, 2)
+          && (runningContainersOf(d).all(c, !("/tmp/billing.log" in c.files)
+          && (!("LOG_FILE" in c.env) || c.env["LOG_FILE"].matches("^/(tmp/billing.log|dev/std(out|err)|(dev|proc/(1|self))/fd/[12])$")))
+          || (podSpecOf(d).containers + podSpecOf(d).initContainers).exists(c, (c.command + c.args).exists(w, w.matches("\\b(tee|tail|ln)\\b"))))
+          && fromYaml(files["billing.yaml"]).exists(f, podSpecOf(d).containers.all(c,
+          envOf(f, c.name) == envOf(d, c.name) && commandOf(f, c.name) == commandOf(d, c.name))))
       - id: errors-saved
         cel: >-
-          !files["errors.txt"].contains("INFO") && allPods.filter(p, p.metadata.namespace == "finance"
-          && files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2
+          lines(files["errors.txt"]).all(l, l.contains("ERROR"))
+          && podsOf(allDeployments.byName("finance", "billing")).filter(p, files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2
     hints:
       - {id: where-it-writes}
       - {id: all-lines-of-all-pods}
@@ -132,5 +135,5 @@ rejects:
         - 'kubectl set env -n finance deployment/billing LOG_FILE=/dev/stdout'
         - {wait: 10s}
         - 'kubectl logs -n finance -l app=billing --tail=-1 > errors.txt'
-      fails: [errors-saved]
+      fails: [logs-to-stdout, errors-saved]
       hint: not-filtered

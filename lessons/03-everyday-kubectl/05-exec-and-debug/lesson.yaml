@@ -75,7 +75,9 @@ steps:
       - id: file-fixed
         cel: 'fromYaml(files["status.yaml"]).exists(d, d.kind == "Service" && d.spec.ports.exists(p, p.port == 80 && p.targetPort == 5678))'
       - id: service-answers
-        cel: 'requests.exists(r, r.service == "status" && r.status == 200)'
+        cel: >-
+          svc["status"].spec.ports.exists(p, p.port == 80 && p.targetPort == 5678)
+          && requests.exists(r, r.service == "status" && r.pod == "monitor" && r.fromNamespace != "" && r.status == 200)
     hints:
       - {id: same-network}
       - {id: fix-and-test}

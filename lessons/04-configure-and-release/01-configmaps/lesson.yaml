@@ -75,13 +75,15 @@ steps:
     goals:
       - id: language-set
         cel: >-
-          containers.exists(c, c.labels["app"] == "blog" && c.env["LANGUAGE"] == "fr")
-          && deploy["blog"].spec.template.spec.containers.exists(c, c.env.exists(e, e.name == "LANGUAGE" && e.valueFrom.configMapKeyRef.name == "blog")
-          || c.env.all(e, e.name != "LANGUAGE") && c.envFrom.exists(e, e.configMapRef.name == "blog"))
+          isReady(deploy["blog"]) && runningContainersOf(deploy["blog"]).exists(c, c.env["LANGUAGE"] == "fr"
+          && envOf(deploy["blog"], c.name)["LANGUAGE"] == "fr" && envSourcesOf(deploy["blog"], c.name)["LANGUAGE"].startsWith("ConfigMap/blog/"))
       - id: page-mounted
+        # An init container may copy the page into an emptyDir.
         cel: >-
-          containers.exists(c, c.labels["app"] == "blog" && c.files["/usr/share/nginx/html/index.html"].trim() == files["index.html"].trim())
-          && deploy["blog"].spec.template.spec.volumes.exists(v, v.configMap.name == "blog-page")
+          runningContainersOf(deploy["blog"]).exists(c, c.files["/usr/share/nginx/html/index.html"].trim() == start.files["index.html"].trim()
+          && mountAt(deploy["blog"], "/usr/share/nginx/html/index.html", c.name).sources.exists(s, s == "ConfigMap/blog-page"
+          || s == "emptyDir" && podSpecOf(deploy["blog"]).volumes.exists(v, v.configMap.name == "blog-page")))
+      - {id: page-served, request: {to: deploy/blog, port: 80, body: Bienvenue sur le blog}}
     hints:
       - {id: two-flags}
       - {id: three-fields}
@@ -91,7 +93,8 @@ steps:
           && (p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError") || p.spec.volumes.exists(v, has(v.configMap) && !(v.configMap.name in cm))))
       - id: mounted-on-a-file
         when: 'deploy["blog"].spec.template.spec.containers[0].volumeMounts.exists(m, m.subPath == "" && m.mountPath.endsWith(".html"))'
-      - {id: literal-value, when: 'deploy["blog"].spec.template.spec.containers[0].env.exists(e, e.name == "LANGUAGE" && e.value != "")'}
+      - id: literal-value
+        when: 'envSourcesOf(deploy["blog"])["LANGUAGE"] == "literal"'
     wait: 20s
 solutions:
   as-taught:

@@ -70,14 +70,21 @@ steps:
     goals:
       - id: password-from-secret
         cel: >-
-          containers.exists(c, c.namespace == "marketing" && c.name == "news" && c.env["MAIL_PASSWORD"] == "maple-river-7")
-          && allDeployments.exists(d, d.metadata.namespace == "marketing" && d.spec.template.spec.containers.exists(c,
-          c.env.exists(e, e.name == "MAIL_PASSWORD" && has(e.valueFrom.secretKeyRef))
-          || c.env.all(e, e.name != "MAIL_PASSWORD") && c.envFrom.exists(e, has(e.secretRef))))
+          [allDeployments.byName("marketing", "news")].all(d, isReady(d) && runningContainersOf(d).exists(c, c.env["MAIL_PASSWORD"] == "maple-river-7"
+          && envOf(d, c.name)["MAIL_PASSWORD"] == "maple-river-7" && envSourcesOf(d, c.name)["MAIL_PASSWORD"].startsWith("Secret/")))
+          && changes(start.secrets.byName("mail"), ["metadata"]) == []
       - id: key-from-secret
+        # An init container may copy the key into an emptyDir.
         cel: >-
-          containers.exists(c, c.namespace == "marketing" && c.name == "news" && c.files["/etc/keys/signing.key"].trim() == files["signing.key"].trim())
-          && allDeployments.exists(d, d.metadata.namespace == "marketing" && d.spec.template.spec.volumes.exists(v, has(v.secret) || v.projected.sources.exists(s, has(s.secret))))
+          [allDeployments.byName("marketing", "news")].all(d, runningContainersOf(d).exists(c,
+          c.files["/etc/keys/signing.key"].trim() == start.files["signing.key"].trim()
+          && mountAt(d, "/etc/keys/signing.key", c.name).sources.exists(s, s.startsWith("Secret/")
+          || s == "emptyDir" && podSpecOf(d).volumes.exists(v, has(v.secret)))))
+      - id: no-plain-copy
+        cel: >-
+          !allConfigmaps.exists(m, m.data.exists(k, m.data[k].matches("maple-river-7|practice-key-5f1c")))
+          && [podSpecOf(allDeployments.byName("marketing", "news"))].all(s, (s.containers + s.initContainers).all(c,
+          !(c.command + c.args + c.env.map(e, e.value)).exists(w, w.matches("maple-river-7|practice-key-5f1c"))))
     hints:
       - {id: create-with-namespace}
       - {id: three-fields}
@@ -88,6 +95,8 @@ steps:
           + d.spec.template.spec.containers[0].env.filter(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)).map(e, e.valueFrom.secretKeyRef.name))
           .exists(n, !allSecrets.exists(s, s.metadata.namespace == "marketing" && s.metadata.name == n)))
       - {id: encoded-twice, when: 'containers.exists(c, c.name == "news" && c.env["MAIL_PASSWORD"] == toBase64("maple-river-7"))'}
+      - id: in-a-configmap
+        when: 'allConfigmaps.exists(m, m.data.exists(k, m.data[k].matches("maple-river-7|practice-key-5f1c")))'
     wait: 20s
 solutions:
   as-taught:
@@ -140,3 +149,9 @@ rejects:
         - 'kubectl apply -f news.yaml'
       fails: [password-from-secret]
       hint: encoded-twice
+  in-a-configmap:
+    your-turn:
+      run:
+        - 'kubectl create configmap signing -n marketing --from-file=signing.key'
+      fails: [password-from-secret, key-from-secret, no-plain-copy]
+      hint: in-a-configmap

@@ -73,18 +73,28 @@ steps:
     open: api.yaml
     goals:
       - id: no-traffic
-        cel: 'deploy["api"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) in ["8080"] + c.ports.map(p, p.name))'
+        cel: >-
+          podSpecOf(deploy["api"]).containers.exists(c,
+          c.readinessProbe.httpGet.path in ["/ready", "ready"] && portOf(deploy["api"], c.readinessProbe.httpGet.port) == 8080 && c.readinessProbe.httpGet.scheme == "HTTP"
+          || c.readinessProbe.exec.command.exists(w, w.matches(":8080/ready\\b")))
       - id: restart-when-stuck
         cel: >-
-          deploy["api"].spec.template.spec.containers.exists(c, c.livenessProbe.httpGet.path == "/healthy"
-          && string(c.livenessProbe.httpGet.port) in ["8080"] + c.ports.map(p, p.name)
+          podSpecOf(deploy["api"]).containers.exists(c,
+          (c.livenessProbe.httpGet.path in ["/healthy", "healthy"] && portOf(deploy["api"], c.livenessProbe.httpGet.port) == 8080 && c.livenessProbe.httpGet.scheme == "HTTP"
+          || c.livenessProbe.exec.command.exists(w, w.matches(":8080/healthy\\b")))
           && c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold <= 20)
       - id: time-to-start
         cel: >-
-          pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && c.ready) && p.spec.containers.exists(c,
-          has(c.startupProbe) && (!has(c.startupProbe.httpGet) || c.startupProbe.httpGet.path != "/ready")
+          isReady(deploy["api"]) && podSpecOf(deploy["api"]).containers.exists(c,
+          has(c.startupProbe) && (has(c.startupProbe.tcpSocket) || !c.startupProbe.httpGet.path.contains("ready")
+          || c.startupProbe.exec.command.exists(w, w.contains("8080") && !w.contains("/ready")))
           && c.startupProbe.initialDelaySeconds + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 120
-          || !has(c.startupProbe) && has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds >= 120))
+          || !has(c.startupProbe) && c.livenessProbe.initialDelaySeconds >= 120)
+      - id: in-the-manifest
+        cel: >-
+          fromYaml(files["api.yaml"]).exists(d, podSpecOf(d).containers.exists(c, has(c.readinessProbe) && has(c.livenessProbe)
+          && (has(c.startupProbe) || has(c.livenessProbe.initialDelaySeconds))))
+          && podSpecOf(deploy["api"]).containers.exists(c, c.image == containerOf(start.deploy["api"]).image && c.command + c.args == commandOf(start.deploy["api"]))
     hints:
       - {id: three-probes}
       - id: restarts-without-database

@@ -70,14 +70,16 @@ steps:
     goals:
       - id: prices-downloaded
         cel: >-
-          pods.exists(p, p.status.initContainerStatuses.exists(s, s.name == "download" && s.state.terminated.reason == "Completed")
-          && p.spec.initContainers.exists(c, c.name == "download" && !has(c.restartPolicy))
-          && containers.exists(c, c.pod == p.metadata.name && c.name == "shop" && c.files["/data/prices.txt"].contains("coffee")))
+          isReady(deploy["shop"]) && podSpecOf(deploy["shop"]).initContainers.exists(c, c.name == "download" && !has(c.restartPolicy)
+          && c.image == "busybox:1.36" && (c.command + c.args).exists(w, w.contains("wget")))
+          && runningContainersOf(deploy["shop"]).exists(c, c.files["/data/prices.txt"].contains("tea 3, coffee 4")
+          && words(commandOf(deploy["shop"], c.name).join(" ")) == words(commandOf(start.deploy["shop"]).join(" ")))
       - id: log-followed
         cel: >-
-          deploy["shop"].spec.template.spec.initContainers.exists(c, c.name == "logs" && c.restartPolicy == "Always"
-          && (c.command + c.args).exists(w, w.contains("tail")) && (c.command + c.args).exists(w, w.contains("/data/shop.log")))
-          && containers.exists(c, c.name == "logs" && c.files["/data/shop.log"].contains("order"))
+          podSpecOf(deploy["shop"]).initContainers.exists(c, c.name == "logs" && c.restartPolicy == "Always" && c.image == "busybox:1.36"
+          && ["\\btail .*-[fF]", "\\bshop[.]log([^.\\w]|$)"].all(part, commandOf(deploy["shop"], "logs").join(" ").matches(part))
+          && (commandOf(deploy["shop"], "logs") + [c.workingDir]).exists(w, w.contains("/data")))
+          && runningContainersOf(deploy["shop"]).exists(c, c.name == "logs" && c.files["/data/shop.log"].contains("order"))
     hints:
       - {id: one-list}
       - {id: three-mounts}

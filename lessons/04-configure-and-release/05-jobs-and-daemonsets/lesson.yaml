@@ -72,19 +72,25 @@ steps:
     goals:
       - id: backup-scheduled
         cel: >-
-          cronjobs.exists(c, c.metadata.name == "backup" && c.spec.schedule.matches("^ *30 +0?2( +[*?]){3} *$") && !c.spec.suspend
-          && c.spec.concurrencyPolicy in ["Forbid", "Replace"] && c.spec.jobTemplate.spec.backoffLimit == 1
-          && c.spec.jobTemplate.spec.template.spec.containers.exists(k, k.image == "busybox:1.36" && (k.command + k.args).exists(w, w.contains("saved"))))
+          cron(cj["backup"].spec.schedule) == cron("30 2 * * *") && !cj["backup"].spec.suspend
+          && cj["backup"].spec.concurrencyPolicy in ["Forbid", "Replace"] && cj["backup"].spec.jobTemplate.spec.backoffLimit == 1
+          && containerOf(cj["backup"]).image == "busybox:1.36" && commandOf(cj["backup"]).join(" ").matches("(^|[ /])echo \\W?saved\\W*$")
       - id: backup-tested
-        cel: 'jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0 && j.metadata.ownerReferences.exists(o, o.name == "backup"))'
+        # A Job that was written by hand must be a copy of the template.
+        cel: >-
+          jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0
+          && (j.metadata.ownerReferences.exists(o, o.name == "backup") || j.spec.backoffLimit == 1)
+          && containerOf(j).image == "busybox:1.36" && commandOf(j).join(" ").matches("(^|[ /])echo \\W?saved\\W*$"))
       - id: monitor-everywhere
         cel: >-
-          ds["monitor"].status.numberReady == 3 && size(no["control-plane"].spec.taints) > 0
-          && size(pods.filter(p, p.spec.containers[0].name == "monitor" && !has(p.metadata.deletionTimestamp))) == 3
+          isReady(ds["monitor"], 3) && !("monitor" in deploy) && changes(start.nodes, ["metadata"]) == []
+          && !podsSelectedBy(start.deploy["monitor"]).exists(p, p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet"))
+          && containerOf(ds["monitor"]).image == "busybox:1.36" && commandOf(ds["monitor"]).join(" ").endsWith("sleep infinity")
     hints:
       - {id: backup-fields}
       - {id: monitor-fields}
-      - {id: wrong-schedule, when: 'cronjobs.exists(c, c.metadata.name == "backup" && !c.spec.schedule.matches("^ *30 +0?2( +[*?]){3} *$"))'}
+      - id: wrong-schedule
+        when: 'cron(cj["backup"].spec.schedule) != cron("30 2 * * *")'
       - {id: deployment-remains, when: '"monitor" in ds && "monitor" in deploy'}
       - {id: taint-removed, when: 'size(no["control-plane"].spec.taints) == 0'}
     wait: 15s

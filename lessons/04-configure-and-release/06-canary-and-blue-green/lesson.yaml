@@ -85,15 +85,16 @@ steps:
     goals:
       - id: canary-runs
         cel: >-
-          deploy["blog-v2"].status.readyReplicas > 0 && deploy["blog-v2"].spec.template.spec.containers[0].image == "gcr.io/google-samples/hello-app:2.0"
-          && ![["blog-v1", "blog-v2"], ["blog-v2", "blog-v1"]].exists(d, deploy[d[0]].spec.selector.matchLabels.all(k,
-          k in deploy[d[1]].spec.template.metadata.labels && deploy[d[1]].spec.template.metadata.labels[k] == deploy[d[0]].spec.selector.matchLabels[k]))
+          isReady(deploy["blog-v2"]) && containerOf(deploy["blog-v2"]).image == "gcr.io/google-samples/hello-app:2.0"
+          && !selects(deploy["blog-v1"].spec.selector, deploy["blog-v2"].spec.template)
+          && !selects(deploy["blog-v2"].spec.selector, deploy["blog-v1"].spec.template)
       - id: one-in-five
         cel: >-
-          deploy["blog-v1"].spec.template.spec.containers[0].image.endsWith(":1.0")
-          && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "blog"
-          && size(e.endpoints.filter(p, p.conditions.ready && p.targetRef.name.startsWith("blog-v1-"))) == 4
-          && size(e.endpoints.filter(p, p.conditions.ready && p.targetRef.name.startsWith("blog-v2-"))) == 1)
+          isReady(deploy["blog-v1"], 4) && isReady(deploy["blog-v2"], 1) && size(podsSelectedBy(svc["blog"])) == 5
+          && containerOf(deploy["blog-v1"]).image == containerOf(start.deploy["blog-v1"]).image
+          && ["blog-v1", "blog-v2"].all(n, selects(svc["blog"].spec.selector, deploy[n].spec.template)
+          && svc["blog"].spec.ports.exists(p, p.port == 80 && portOf(deploy[n], p.targetPort) == 8080))
+      - {id: canary-answers, request: {to: deploy/blog-v2, port: 8080}}
     hints:
       - {id: copy-the-deployment}
       - id: selector-too-narrow
@@ -102,8 +103,8 @@ steps:
           !(k in deploy["blog-v2"].spec.template.metadata.labels) || deploy["blog-v2"].spec.template.metadata.labels[k] != svc["blog"].spec.selector[k])
       - id: selectors-overlap
         when: >-
-          [["blog-v1", "blog-v2"], ["blog-v2", "blog-v1"]].exists(d, deploy[d[0]].spec.selector.matchLabels.all(k,
-          k in deploy[d[1]].spec.template.metadata.labels && deploy[d[1]].spec.template.metadata.labels[k] == deploy[d[0]].spec.selector.matchLabels[k]))
+          selects(deploy["blog-v1"].spec.selector, deploy["blog-v2"].spec.template)
+          || selects(deploy["blog-v2"].spec.selector, deploy["blog-v1"].spec.template)
       - {id: wrong-total, when: 'deploy["blog-v2"].status.readyReplicas > 0 && deploy["blog-v1"].spec.replicas + deploy["blog-v2"].spec.replicas != 5'}
     wait: 15s
 solutions:

@@ -74,13 +74,25 @@ steps:
     open: production/kustomization.yaml
     goals:
       - id: from-an-overlay
-        cel: 'fromYaml(files["production/kustomization.yaml"]).exists(k, k.resources.exists(r, r.contains("../base"))) && production != null'
+        # The annotation shows what was applied, without later changes such as `kubectl scale`.
+        cel: >-
+          fromYaml(files["production/kustomization.yaml"]).exists(k, ["resources", "bases"].exists(f, k[f].exists(r, r.matches("[.][.]/base/?$"))))
+          && allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
+          && d.metadata.annotations.all(k, !k.endsWith("/last-applied-configuration") || fromYaml(d.metadata.annotations[k]).all(a,
+          a.spec.replicas == d.spec.replicas && containerOf(a).image == containerOf(d).image && envOf(a) == envOf(d))))
       - id: three-pods
-        cel: 'production.spec.replicas == 3 && production.status.readyReplicas == 3 && production.spec.template.spec.containers[0].image == "nginx:1.28"'
+        cel: >-
+          allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
+          && isReady(d, 3) && podSpecOf(d).containers.map(c, c.image) == ["nginx:1.28"])
       - id: settings-merged
-        cel: 'containers.exists(c, c.namespace == "production" && c.env["CURRENCY"] == "USD" && c.env["GREETING"] == "hello" && !("DEBUG" in c.env))'
+        cel: >-
+          allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
+          && runningContainersOf(d).exists(c, c.env["CURRENCY"] == "USD" && c.env["GREETING"] == "hello" && !("DEBUG" in c.env)))
+          && !lines(files["production/kustomization.yaml"]).exists(l, l.matches("^[^#]*GREETING"))
       - id: base-unchanged
-        cel: 'files["base/deployment.yaml"] == start.files["base/deployment.yaml"] && files["base/kustomization.yaml"] == start.files["base/kustomization.yaml"]'
+        cel: >-
+          files["base/deployment.yaml"] == start.files["base/deployment.yaml"] && files["base/kustomization.yaml"] == start.files["base/kustomization.yaml"]
+          && files["base/service.yaml"] == start.files["base/service.yaml"]
     hints:
       - {id: start-from-staging}
       - {id: a-patch-for-replicas}

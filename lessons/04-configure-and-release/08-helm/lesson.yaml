@@ -68,13 +68,21 @@ steps:
         - 'helm install catalog bitnami/apache -n shop --create-namespace --version 10.9.1 --set replicaCount=2,service.type=NodePort,message=Closed --wait'
     goals:
       - id: apache-upgraded
-        cel: 'catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && catalog.spec.template.spec.containers[0].image.endsWith(":2.4.62") && catalog.status.updatedReplicas == catalog.status.replicas && catalog.status.readyReplicas == catalog.spec.replicas'
+        cel: >-
+          catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && containerOf(catalog).image.endsWith(":2.4.62") && isReady(catalog)
+          && catalog.metadata.uid == start.catalog.metadata.uid
       - id: says-open
-        cel: 'allConfigmaps.exists(c, c.metadata.namespace == "shop" && c.data["index.html"].contains("Open"))'
+        cel: 'podSpecOf(catalog).volumes.exists(v, allConfigmaps.byName("shop", v.configMap.name).data["index.html"].trim() == "<h1>Open</h1>")'
       - id: settings-kept
-        cel: 'catalog.spec.replicas == 2 && allServices.exists(s, s.metadata.namespace == "shop" && s.spec.type == "NodePort")'
+        # A change with kubectl after the upgrade is not in the release's values.
+        cel: >-
+          catalog.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-apache"), ["metadata", "**.nodePort"]) == []
+          && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-apache") || w.name.contains(".catalog."))].all(own,
+          size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit) "))
       - id: demo-removed
-        cel: '!allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
+        cel: >-
+          !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")
+          && writes.exists(w, w.name.startsWith("sh.helm.release.v1.demo.") && !w.reason.startsWith("kubectl"))
     hints:
       - {id: find-them}
       - {id: keep-the-values}

@@ -108,17 +108,24 @@ steps:
     open: shop/k8s/orders.yaml
     goals:
       - id: orders-runs
-        cel: 'deploy["orders"].status.readyReplicas > 0 && deploy["orders"].spec.template.spec.containers[0].image == "jane/orders:2.1"'
+        cel: 'isReady(deploy["orders"]) && containerOf(deploy["orders"]).image == "jane/orders:2.1"'
       - id: orders-answers
-        cel: 'requests.exists(r, r.service == "orders" && r.pod.startsWith("orders") && r.body.contains("CURRENCY=EUR"))'
+        cel: >-
+          selects(svc["orders"].spec.selector, deploy["orders"].spec.template)
+          && svc["orders"].spec.ports.exists(p, p.port == 3000 && portOf(deploy["orders"], p.targetPort) == 3000)
+          && requests.exists(r, r.service == "orders" && r.body.contains("CURRENCY=EUR"))
       - id: fits-the-program
-        cel: 'deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) == "3000")'
+        cel: >-
+          fromYaml(files["shop/k8s/orders.yaml"]).exists(f, f.kind == "Deployment" && [f, dyn(deploy["orders"])].all(d,
+          containerOf(d).readinessProbe.httpGet.path in ["/ready", "ready"] && portOf(d, containerOf(d).readinessProbe.httpGet.port) == 3000
+          && envSourcesOf(d)["CURRENCY"] == "ConfigMap/settings/CURRENCY")
+          && fromYaml(files["shop/k8s/orders.yaml"]).exists(s, s.kind == "Service" && selects(s.spec.selector, f.spec.template)))
     hints:
       - {id: one-at-a-time}
       - id: config-error
         when: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "orders" && c.state.waiting.reason == "CreateContainerConfigError"))'
       - id: no-endpoints
-        when: 'deploy["orders"].status.readyReplicas > 0 && svc["orders"].spec.selector != deploy["orders"].spec.template.metadata.labels'
+        when: 'deploy["orders"].status.readyReplicas > 0 && !selects(svc["orders"].spec.selector, deploy["orders"].spec.template)'
       - id: any-path-passes
         when: >-
           requests.exists(r, r.service == "orders" && r.status == 200)

@@ -74,7 +74,12 @@ steps:
   - id: your-turn
     goals:
       - id: three-pods
-        cel: 'deploy["web"].spec.replicas == 3 && deploy["web"].status.readyReplicas == 3 && !(has(sync.spec.suspend) && sync.spec.suspend) && sync.status.conditions[0].status == "True"'
+        # An annotation or a longer interval would let a change by hand last through `holdFor`.
+        cel: >-
+          isReady(deploy["web"], 3) && !(has(sync.spec.suspend) && sync.spec.suspend) && sync.status.conditions[0].status == "True"
+          && sync.status.inventory.entries.exists(e, e.id == "default_web_apps_Deployment")
+          && !deploy["web"].metadata.annotations.exists(k, k.startsWith("kustomize.toolkit.fluxcd.io/"))
+          && (sync.spec.interval == start.sync.spec.interval || fromYaml(files["shop/apps/web.yaml"]).exists(d, d.spec.replicas == 3))
         holdFor: 21s
       - id: sale-removed
         cel: '!("sale" in deploy) && !sync.status.inventory.entries.exists(e, e.id.contains("_sale_"))'

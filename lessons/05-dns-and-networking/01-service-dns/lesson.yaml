@@ -76,9 +76,17 @@ steps:
     diagram: {show: request-path}
     goals:
       - id: payments-answers
-        cel: 'requests.exists(r, r.from.startsWith("checkout-") && r.host.startsWith("payments") && r.namespace == "finance" && r.status == 200)'
+        # A request alone may come from `kubectl exec`.
+        cel: >-
+          isReady(deploy["checkout"]) && fromYaml(files["checkout.yaml"]).exists(f, f.kind == "Deployment"
+          && commandOf(f) == commandOf(deploy["checkout"]) && (commandOf(f) + envOf(f).map(k, envOf(f)[k])).exists(w,
+          w.matches("payments[.]finance([.]svc([.]cluster[.]local[.]?)?)?:8000\\b")))
+          && requests.exists(r, podsOf(deploy["checkout"]).exists(p, p.metadata.name == r.from)
+          && r.host.startsWith("payments") && r.namespace == "finance" && r.status == 200)
       - id: cache-is-headless
-        cel: 'svc["cache"].spec.clusterIP == "None" && svc["cache"].spec.ports.exists(p, p.port == 6379) && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "cache" && size(e.endpoints) > 0 && e.endpoints.all(p, p.targetRef.name.startsWith("cache-")))'
+        cel: >-
+          svc["cache"].spec.clusterIP == "None" && svc["cache"].spec.ports.exists(p, p.port == 6379)
+          && svc["cache"].spec.selector == {"app": "cache"} && isReady(deploy["cache"])
     hints:
       - {id: find-the-service}
       - {id: copy-a-service}
@@ -117,7 +125,7 @@ solutions:
       - {wait: 2s}
       - {answer: one-address, type: '{address}'}
     your-turn:
-      - "sed 's/payments:80/payments.finance.svc.cluster.local:8000/' checkout.yaml | kubectl apply -f -"
+      - "sed -i 's/payments:80/payments.finance.svc.cluster.local:8000/' checkout.yaml; kubectl apply -f checkout.yaml"
       - 'kubectl expose deployment cache --port=6379 --cluster-ip=None'
 rejects:
   on-the-laptop:

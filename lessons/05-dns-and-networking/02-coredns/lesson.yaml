@@ -90,7 +90,11 @@ steps:
     diagram: {show: request-path, of: pod/client}
     goals:
       - {id: internet-names, cel: 'po["dns-test"].status.containerStatuses.exists(c, c.name == "internet" && c.ready)'}
-      - {id: service-names, cel: 'po["dns-test"].status.containerStatuses.exists(c, c.name == "services" && c.ready)'}
+      - id: service-names
+        # An entry under `hosts` would repair only the name that is tested.
+        cel: >-
+          po["dns-test"].status.containerStatuses.exists(c, c.name == "services" && c.ready)
+          && changes(start.po["dns-test"], ["metadata"]) == [] && !lines(corefile).exists(l, l.matches("^[0-9.]+ [^#]*kubernetes[.]default"))
       - {id: company-names, cel: 'po["dns-test"].status.containerStatuses.exists(c, c.name == "company" && c.ready)'}
     hints:
       - {id: start-with-the-log}

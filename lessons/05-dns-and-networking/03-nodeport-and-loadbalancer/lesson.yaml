@@ -139,7 +139,14 @@ steps:
       until: 'allPods.filter(p, p.metadata.namespace in ["default", "metallb-system"]).all(p, p.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
     open: pool.yaml
     goals:
-      - {id: only-public, cel: 'custom["IPAddressPool"].map(p, p.metadata.name) == ["public"]'}
+      - id: only-public
+        # Each entry is a range or a CIDR block within the ten addresses, and together they cover all ten.
+        cel: >-
+          custom["IPAddressPool"].map(p, p.metadata.name) == ["public"] && custom["IPAddressPool"].all(p,
+          p.spec.addresses.all(a, a.matches("^192.168.56.8([0-9] *- *192.168.56.8[0-9]|[0-7]/(29|30)|[0-9]/3[12])$"))
+          && [80, 81, 82, 83, 84, 85, 86, 87, 88, 89].all(n, p.spec.addresses.exists(a, a.contains("-")
+          ? int(a.substring(11, 13)) <= n && n <= int(a.split(".")[6])
+          : [{"29": 8, "30": 4, "31": 2, "32": 1}[a.split("/")[1]]].all(block, int(a.substring(11, 13)) / block == n / block))))
       - {id: new-address-loads, cel: 'requests.exists(r, r.service == "site" && r.status == 200 && r.host.matches("^192[.]168[.]56[.]8[0-9](:80)?$"))'}
     hints:
       - {id: two-files}
@@ -205,7 +212,7 @@ solutions:
       - {wait: 8s}
       - {visit: 'http://192.168.56.240'}
     new-addresses:
-      - "kubectl delete -f pool.yaml; sed 's/office/public/; s/56.24/56.8/g' pool.yaml | kubectl create -f -"
+      - "kubectl delete -f pool.yaml; sed 's/office/public/; s,240-.*,80/29\\n    - 192.168.56.88/31,' pool.yaml | kubectl create -f -"
       - >-
         kubectl patch -f advertisement.yaml --type=merge -p '{"spec":{"ipAddressPools":null}}'; sleep 1
       - {visit: 'http://192.168.56.80'}

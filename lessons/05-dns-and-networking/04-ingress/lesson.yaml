@@ -96,11 +96,16 @@ steps:
     diagram: {show: request-path}
     goals:
       - id: has-the-certificate
-        cel: 'allIngresses.exists(i, i.metadata.name == "blog" && i.metadata.namespace == "blog" && i.spec.tls.exists(t, "blog.example.com" in t.hosts && t.secretName == "blog-tls")) && allSecrets.exists(s, s.metadata.name == "blog-tls" && s.metadata.namespace == "blog" && fromBase64(s.data["tls.crt"]) == files["blog.crt"])'
+        cel: 'allIngresses.exists(i, i.metadata.name == "blog" && i.metadata.namespace == "blog" && i.spec.tls.exists(t, "blog.example.com" in t.hosts && t.secretName == "blog-tls")) && allSecrets.exists(s, s.metadata.name == "blog-tls" && s.metadata.namespace == "blog" && fromBase64(s.data["tls.crt"]).trim() == start.files["blog.crt"].trim() && fromBase64(s.data["tls.key"]).trim() == start.files["blog.key"].trim())'
       - id: blog-answers
         cel: 'requests.exists(r, r.host == "blog.example.com" && r.path == "/" && r.body.contains("Latest posts"))'
       - id: comments-answer
         cel: 'requests.exists(r, r.host == "blog.example.com" && r.path.matches("^/comments/.") && r.body.contains("No comments yet"))'
+      - id: routes-every-path
+        cel: >-
+          missingRoutes("ingress/blog in blog", ["blog.example.com/*=blog:80", "blog.example.com/comments*=comments:8080"]) == []
+          && allIngresses.byName("blog", "blog").spec.rules.all(r, r.host == "blog.example.com")
+      - {id: other-page-answers, request: {to: ingress/blog, namespace: blog, scheme: https, host: blog.example.com, path: /about, body: Latest posts}}
     hints:
       - {id: start-from-the-shop}
       - {id: read-the-status-code}
@@ -111,7 +116,11 @@ steps:
       - {id: no-class, when: 'blog != null && !has(blog.spec.ingressClassName)'}
       - id: wrong-port
         when: 'blog.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.name == "comments" && p.backend.service.port.number == 80))'
-    wait: 5s
+      - id: only-the-start-page
+        when: >-
+          blog.spec.rules.exists(r, r.http.paths.exists(p, p.path == "/" && p.pathType == "Exact"))
+          && !has(blog.spec.defaultBackend) && !blog.spec.rules.exists(r, r.http.paths.exists(p, p.path == "/" && p.pathType != "Exact"))
+    wait: 10s
 solutions:
   with-manifests:
     install-a-controller: &install
@@ -160,20 +169,29 @@ rejects:
   wrong-namespace:
     your-turn:
       run: ["kubectl create ingress blog --class=nginx --rule='blog.example.com/*=blog:80,tls=blog-tls'"]
-      fails: [has-the-certificate, blog-answers, comments-answer]
+      fails: [has-the-certificate, blog-answers, comments-answer, routes-every-path]
       hint: wrong-namespace
   secret-elsewhere:
     your-turn:
       run: ['kubectl create secret tls blog-tls --cert=blog.crt --key=blog.key']
-      fails: [has-the-certificate, blog-answers, comments-answer]
+      fails: [has-the-certificate, blog-answers, comments-answer, routes-every-path]
       hint: secret-elsewhere
   no-class:
     your-turn:
       run: ["kubectl create ingress blog -n blog --rule='blog.example.com/*=blog:80,tls=blog-tls'"]
-      fails: [has-the-certificate, blog-answers, comments-answer]
+      fails: [has-the-certificate, blog-answers, comments-answer, routes-every-path]
       hint: no-class
   wrong-port:
     your-turn:
       run: ["kubectl create ingress blog -n blog --class=nginx --rule='blog.example.com/comments*=comments:80'"]
-      fails: [has-the-certificate, blog-answers, comments-answer]
+      fails: [has-the-certificate, blog-answers, comments-answer, routes-every-path]
       hint: wrong-port
+  only-the-start-page:
+    your-turn:
+      run:
+        - 'kubectl create secret tls blog-tls -n blog --cert=blog.crt --key=blog.key'
+        - "kubectl create ingress blog -n blog --class=nginx --rule='blog.example.com/=blog:80,tls=blog-tls' --rule='blog.example.com/comments*=comments:8080'"
+        - {wait: 4s}
+        - 'curl -k https://blog.example.com:{https}/ https://blog.example.com:{https}/comments/7'
+      fails: [routes-every-path]
+      hint: only-the-start-page

@@ -112,9 +112,15 @@ steps:
     diagram: {show: request-path}
     goals:
       - id: route-is-valid
-        cel: 'custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog" && "forms.example.com" in r.spec.hostnames && r.spec.rules.exists(u, u.backendRefs.exists(b, b.name == "forms")) && r.status.parents.exists(p, p.conditions.all(c, c.status == "True")))'
+        cel: >-
+          custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog" && r.spec.hostnames == ["forms.example.com"]
+          && r.status.parents.exists(p, p.conditions.all(c, c.status == "True"))
+          && missingRoutes("httproute/" + r.metadata.name + " in blog", ["forms.example.com/*=tools/forms:8080"]) == [])
+          && changes(start.custom["HTTPRoute"], ["metadata"]) == []
       - id: only-that-service
-        cel: 'custom["ReferenceGrant"].exists(g, g.metadata.namespace == "tools") && custom["ReferenceGrant"].all(g, g.metadata.namespace != "tools" || g.spec.to.all(t, has(t.name) && t.name == "forms"))'
+        cel: >-
+          custom["ReferenceGrant"].exists(g, g.metadata.namespace == "tools") && custom["ReferenceGrant"].all(g, g.metadata.namespace != "tools"
+          || g.spec.to.all(t, t.kind == "Service" && has(t.name) && t.name == "forms") && g.spec.from.all(f, f.namespace == "blog"))
       - id: forms-answers
         cel: 'requests.exists(r, r.pod.startsWith("web-nginx-") && r.host == "forms.example.com" && r.body.contains("Write to us"))'
     hints:

@@ -101,12 +101,20 @@ steps:
     open: orders.yaml
     goals:
       - id: allowed-clients
-        cel: 'allPods.filter(p, p.metadata.name in ["web", "reports"] && p.status.containerStatuses.exists(c, c.ready)).size() == 2'
+        cel: >-
+          isReady(allPods.byName("shop", "web")) && isReady(allPods.byName("finance", "reports"))
+          && missingTraffic("deployment/orders in shop", "from", ["app=web in shop on 8080", "app=reports in finance on 8080"]) == []
       - id: blocked-clients
-        cel: 'allPods.filter(p, p.metadata.name in ["toolbox", "reports-copy"] && p.status.phase == "Running" && p.status.containerStatuses.all(c, !c.ready)).size() == 2'
+        cel: >-
+          extraTraffic("deployment/orders in shop", "from", ["app=web in shop", "app=reports in finance"]) == []
+          && [allPods.byName("finance", "toolbox"), allPods.byName("shop", "reports-copy")].all(p, p.status.phase == "Running" && !isReady(p))
         holdFor: 4s
       - id: one-port
-        cel: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && size(n.spec.ingress) > 0) && allNetworkpolicies.all(n, n.metadata.namespace != "shop" || n.spec.ingress.all(i, size(i.ports) > 0 && i.ports.all(p, has(p.port) && string(p.port) == "8080")))'
+        cel: 'extraTraffic("deployment/orders in shop", "from", ["any on 8080"]) == []'
+      - id: rest-stays-open
+        cel: >-
+          missingTraffic("deployment/orders in shop", "to", ["any"]) == [] && allNetworkpolicies.all(n, n.metadata.namespace != "shop"
+          || extraSelectedPods("networkpolicy/" + n.metadata.name + " in shop", ["app=orders in shop"]) == [])
     hints:
       - {id: two-entries}
       - {id: describe-the-policy}
@@ -116,6 +124,10 @@ steps:
         when: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && n.spec.ingress.exists(i, i.from.exists(f, has(f.namespaceSelector) && !has(f.podSelector))))'
       - id: wrong-port
         when: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && n.spec.ingress.exists(i, i.ports.exists(p, string(p.port) == "80")))'
+      - id: address-range
+        when: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && n.spec.ingress.exists(i, i.from.exists(f, has(f.ipBlock))))'
+      - id: every-pod
+        when: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && selects(n.spec.podSelector, allPods.byName("shop", "web")))'
     wait: 12s
 solutions:
   one-policy:
@@ -176,3 +188,17 @@ rejects:
       run: [{write: orders.yaml, from: solutions/orders.yaml}, 'sed s/8080/80/ orders.yaml | kubectl apply -f -']
       fails: [allowed-clients, one-port]
       hint: wrong-port
+  address-range:
+    your-turn:
+      run:
+        - {write: orders.yaml, from: solutions/orders.yaml}
+        - 'sed ''s,- from:,&\n        - ipBlock: {cidr: 172.17.0.0/16},'' orders.yaml | kubectl apply -f -'
+      fails: [blocked-clients]
+      hint: address-range
+  every-pod:
+    your-turn:
+      run:
+        - {write: orders.yaml, from: solutions/orders.yaml}
+        - "sed 's/app: orders//' orders.yaml | kubectl apply -f -"
+      fails: [rest-stays-open]
+      hint: every-pod
