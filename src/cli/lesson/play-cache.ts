@@ -51,9 +51,9 @@ export class FilePlayCache implements PlayCache {
   /** Writes the cache. If that fails, the next run plays again. */
   save(): void {
     if (!this.isChanged || simulation === undefined) return;
-    const text = JSON.stringify({ simulation, plays: [...this.used] });
     const temporary = `${this.file}.${process.pid}`;
     try {
+      const text = JSON.stringify({ simulation, plays: [...this.used] });
       mkdirSync(path.dirname(this.file), { recursive: true });
       writeFileSync(temporary, gzipSync(text, { level: 1 }));
       renameSync(temporary, this.file);
