@@ -61,6 +61,10 @@ steps:
       - id: no-image
         when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +cache") && !t.matches(" --image(=| +)[A-Za-z]"))'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: cache-runs
+          cel: 'po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)") && po["cache"].status.containerStatuses.exists(c, c.ready)'
 solutions:
   as-written:
     list-the-nodes: ['kubectl get nodes']

@@ -176,6 +176,14 @@ steps:
       - id: no-manifest
         when: '"blog" in deploy && !("blog.yaml" in files && size(fromYaml(files["blog.yaml"])) > 0)'
     wait: 30s
+    earlierGoals:
+      1:
+        - id: four-replicas
+          cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.28"'
+        - id: every-pod-labelled
+          cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
+        - id: in-the-manifest
+          cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
 solutions:
   as-written:
     one-more: ['kubectl run extra --image=nginx:1.27 --labels=app=web']

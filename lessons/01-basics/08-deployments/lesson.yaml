@@ -150,6 +150,16 @@ steps:
       - id: both-are-zero
         when: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && string(d.spec.strategy.rollingUpdate.maxSurge) == "0" && string(d.spec.strategy.rollingUpdate.maxUnavailable) == "0") && typed.exists(t, t.contains("apply"))'
     wait: 60s
+    earlierGoals:
+      1:
+        - id: green-is-out
+          cel: 'deploy["shop"].status.readyReplicas >= 3 && pods.all(p, !p.metadata.name.startsWith("shop-") || has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.endsWith(":green"))'
+        - id: never-fewer
+          always: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 3'
+        - id: in-the-manifest
+          # Without maxUnavailable, the default of 25% applies. Up to 33% of three Pods rounds down to 0.
+          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.containers[0].image.endsWith(":green") && (!has(d.spec.strategy) || !has(d.spec.strategy.rollingUpdate) || !has(d.spec.strategy.rollingUpdate.maxUnavailable) || string(d.spec.strategy.rollingUpdate.maxUnavailable).matches("^(0|([12]?[0-9]|3[0-3])%)$")))'
+        - seen-in-the-browser
 solutions:
   as-written:
     another-colour:

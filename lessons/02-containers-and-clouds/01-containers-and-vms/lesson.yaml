@@ -71,6 +71,12 @@ steps:
       - id: replace-the-pod
         when: 'files["toolbox.yaml"].contains("command") && typed.exists(t, t.contains("apply")) && po["toolbox"].metadata.uid == start.po["toolbox"].metadata.uid && !typed.exists(t, t.contains("delete"))'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: stays-running
+          cel: 'po["toolbox"].spec.containers[0].image.contains("debian") && po["toolbox"].status.containerStatuses.exists(c, c.ready)'
+          holdFor: 5s
+        - is-limited
 solutions:
   as-written:
     look-at-a-vm: [{answer: kernel-version, type: 6.8.0-60-generic}]

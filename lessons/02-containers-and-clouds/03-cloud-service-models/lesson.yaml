@@ -75,6 +75,12 @@ steps:
       - id: kubelet-is-fine
         when: 'typed.exists(t, t.matches("start kubelet")) && machines["worker-2"].units["containerd"] != "active"'
     wait: 30s
+    earlierGoals:
+      1:
+        - nodes-ready
+        - id: blog-runs
+          assert: {kind: Deployment, metadata: {name: blog}, spec: {template: {spec: {containers: [{image: 'nginx:1.27'}]}}}, status: {readyReplicas: 2}}
+        - file-fixed
 solutions:
   as-written:
     repair-your-vm: ['ssh worker-1 sudo systemctl start kubelet']

@@ -127,6 +127,12 @@ steps:
       - {id: swarm-replaces-them, when: 'typed.exists(t, t.matches("docker (container )?(rm|stop|kill)"))'}
       - {id: removed-too-early, when: 'shopTasks == 0 && !deployments.exists(d, d.metadata.name == "shop" && d.status.readyReplicas > 0)'}
     wait: 20s
+    earlierGoals:
+      1:
+        - id: same-in-kubernetes
+          cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image.contains("nginx:1.28")'
+        - {id: gone-from-swarm, cel: 'shopTasks == 0 && tasks >= 3', holdFor: 10s}
+        - no-gap
 solutions:
   as-written:
     run-with-docker: ['sh start.sh']

@@ -78,6 +78,8 @@ steps:
       - {id: wrong-direction, when: '!firstIsReady && typed.exists(t, t.matches("-D INPUT.*6443")) && !typed.exists(t, t.contains("OUTPUT"))'}
       - {id: kubelet-is-fine, when: '!firstIsReady && typed.exists(t, t.matches("restart kubelet")) && !typed.exists(t, t.contains("OUTPUT"))'}
     wait: 30s
+    earlierGoals:
+      1: [worker-1-ready, orders]
 solutions:
   by-rule:
     ideas-from-borg: ['kubectl get pods -o wide', {answer: addresses, type: 2}]

@@ -80,6 +80,14 @@ steps:
       - {id: labels-differ, when: 'deploy["shop"].status.readyReplicas == 3 && served == 1'}
       - {id: deleted-too-early, when: '!("shop" in svc) || served == 0'}
     wait: 20s
+    earlierGoals:
+      1:
+        - id: in-a-manifest
+          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 3)'
+        - id: three-replicas
+          cel: 'deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green" && served >= 3'
+        - old-pod-is-gone
+        - always-served
 solutions:
   written:
     many-projects: [{answer: etcd-version, type: 3.5.21-0}]

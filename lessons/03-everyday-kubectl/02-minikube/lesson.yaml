@@ -89,6 +89,12 @@ steps:
       - {id: still-the-old-cluster, when: '"demo" in deploy && no["minikube"].metadata.uid == start.no["minikube"].metadata.uid'}
       - {id: no-node-port, when: 'svc["demo"].spec.type == "ClusterIP"'}
     wait: 10s
+    earlierGoals:
+      1:
+        - new-cluster
+        - {id: demo-runs, assert: {kind: Deployment, metadata: {name: demo}, spec: {template: {spec: {containers: [{image: 'httpd:2.4'}]}}}, status: {readyReplicas: 1}}}
+        - id: demo-answers
+          eventually: '"demo" in svc && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" || r.body.contains("It works")))'
 solutions:
   as-written:
     start-the-cluster: ['minikube start', {answer: server-address, type: 'https://192.168.49.2:8443'}]

@@ -87,6 +87,13 @@ steps:
       - id: no-namespace-yet
         when: '!("marketing" in ns) && typed.exists(t, t.contains("apply")) && files["blog.yaml"].contains("marketing")'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: blog-runs
+          assert: {kind: Deployment, metadata: {name: blog, namespace: marketing}, status: {readyReplicas: 2}}
+        - service-finds-it
+        - in-the-manifest
+        - default-is-clean
 solutions:
   as-written:
     find-a-pod: ['kubectl get pods -A', {answer: which-namespace, type: finance}]

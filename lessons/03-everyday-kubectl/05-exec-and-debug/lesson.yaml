@@ -84,6 +84,12 @@ steps:
       - {id: no-tools, when: 'typed.exists(t, t.matches("exec (-\\w+ )*(pod/)?monitor")) && size(po["monitor"].spec.ephemeralContainers) == 0'}
       - {id: wrong-field, when: 'svc["status"].spec.ports.all(p, p.port != 80)'}
     wait: 15s
+    earlierGoals:
+      1:
+        - inspected
+        - file-fixed
+        - id: service-answers
+          cel: 'requests.exists(r, r.service == "status" && r.status == 200)'
 solutions:
   as-written:
     open-a-shell: ["kubectl exec web -- sh -c 'echo closed > /usr/share/nginx/html/index.html'"]

@@ -96,6 +96,17 @@ steps:
       - id: literal-value
         when: 'envSourcesOf(deploy["blog"])["LANGUAGE"] == "literal"'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: language-set
+          cel: >-
+            containers.exists(c, c.labels["app"] == "blog" && c.env["LANGUAGE"] == "fr")
+            && deploy["blog"].spec.template.spec.containers.exists(c, c.env.exists(e, e.name == "LANGUAGE" && e.valueFrom.configMapKeyRef.name == "blog")
+            || c.env.all(e, e.name != "LANGUAGE") && c.envFrom.exists(e, e.configMapRef.name == "blog"))
+        - id: page-mounted
+          cel: >-
+            containers.exists(c, c.labels["app"] == "blog" && c.files["/usr/share/nginx/html/index.html"].trim() == files["index.html"].trim())
+            && deploy["blog"].spec.template.spec.volumes.exists(v, v.configMap.name == "blog-page")
 solutions:
   as-taught:
     create-a-configmap: ['kubectl create configmap shop --from-literal=greeting=hello']

@@ -94,6 +94,19 @@ steps:
       - {id: deployment-remains, when: '"monitor" in ds && "monitor" in deploy'}
       - {id: taint-removed, when: 'size(no["control-plane"].spec.taints) == 0'}
     wait: 15s
+    earlierGoals:
+      1:
+        - id: backup-scheduled
+          cel: >-
+            cronjobs.exists(c, c.metadata.name == "backup" && c.spec.schedule.matches("^ *30 +0?2( +[*?]){3} *$") && !c.spec.suspend
+            && c.spec.concurrencyPolicy in ["Forbid", "Replace"] && c.spec.jobTemplate.spec.backoffLimit == 1
+            && c.spec.jobTemplate.spec.template.spec.containers.exists(k, k.image == "busybox:1.36" && (k.command + k.args).exists(w, w.contains("saved"))))
+        - id: backup-tested
+          cel: 'jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0 && j.metadata.ownerReferences.exists(o, o.name == "backup"))'
+        - id: monitor-everywhere
+          cel: >-
+            ds["monitor"].status.numberReady == 3 && size(no["control-plane"].spec.taints) > 0
+            && size(pods.filter(p, p.spec.containers[0].name == "monitor" && !has(p.metadata.deletionTimestamp))) == 3
 solutions:
   as-taught:
     run-a-job: ['kubectl apply -f resize.yaml', 'kubectl get pods -w  # ^C after 15s']

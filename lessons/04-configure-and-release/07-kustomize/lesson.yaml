@@ -101,6 +101,16 @@ steps:
         when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].contains("replace")'
       - {id: base-edited, when: 'files["base/deployment.yaml"] != start.files["base/deployment.yaml"] || files["base/kustomization.yaml"] != start.files["base/kustomization.yaml"]'}
     wait: 20s
+    earlierGoals:
+      1:
+        - id: from-an-overlay
+          cel: 'fromYaml(files["production/kustomization.yaml"]).exists(k, k.resources.exists(r, r.contains("../base"))) && production != null'
+        - id: three-pods
+          cel: 'production.spec.replicas == 3 && production.status.readyReplicas == 3 && production.spec.template.spec.containers[0].image == "nginx:1.28"'
+        - id: settings-merged
+          cel: 'containers.exists(c, c.namespace == "production" && c.env["CURRENCY"] == "USD" && c.env["GREETING"] == "hello" && !("DEBUG" in c.env))'
+        - id: base-unchanged
+          cel: 'files["base/deployment.yaml"] == start.files["base/deployment.yaml"] && files["base/kustomization.yaml"] == start.files["base/kustomization.yaml"]'
 solutions:
   with-a-patch:
     apply-a-folder: &first

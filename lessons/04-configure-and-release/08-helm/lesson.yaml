@@ -92,6 +92,16 @@ steps:
       - id: deleted-by-hand
         when: 'allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
     wait: 40s
+    earlierGoals:
+      1:
+        - id: apache-upgraded
+          cel: 'catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && catalog.spec.template.spec.containers[0].image.endsWith(":2.4.62") && catalog.status.updatedReplicas == catalog.status.replicas && catalog.status.readyReplicas == catalog.spec.replicas'
+        - id: says-open
+          cel: 'allConfigmaps.exists(c, c.metadata.namespace == "shop" && c.data["index.html"].contains("Open"))'
+        - id: settings-kept
+          cel: 'catalog.spec.replicas == 2 && allServices.exists(s, s.metadata.namespace == "shop" && s.spec.type == "NodePort")'
+        - id: demo-removed
+          cel: '!allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
 solutions:
   reuse-values:
     install-a-chart: &first

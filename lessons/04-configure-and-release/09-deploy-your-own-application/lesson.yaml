@@ -131,6 +131,14 @@ steps:
           requests.exists(r, r.service == "orders" && r.status == 200)
           && deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path != "/ready")
     wait: 15s
+    earlierGoals:
+      1:
+        - id: orders-runs
+          cel: 'deploy["orders"].status.readyReplicas > 0 && deploy["orders"].spec.template.spec.containers[0].image == "jane/orders:2.1"'
+        - id: orders-answers
+          cel: 'requests.exists(r, r.service == "orders" && r.pod.startsWith("orders") && r.body.contains("CURRENCY=EUR"))'
+        - id: fits-the-program
+          cel: 'deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) == "3000")'
 solutions:
   in-the-files:
     build-the-project: &build ['docker build -t learner/web:v1 shop/web; docker login -u learner -p secret; docker push learner/web:v1']

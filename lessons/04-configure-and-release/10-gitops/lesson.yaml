@@ -94,6 +94,13 @@ steps:
       - id: sync-fails
         when: 'sync.status.conditions[0].status == "False"'
     wait: 40s
+    earlierGoals:
+      1:
+        - id: three-pods
+          cel: 'deploy["web"].spec.replicas == 3 && deploy["web"].status.readyReplicas == 3 && !(has(sync.spec.suspend) && sync.spec.suspend) && sync.status.conditions[0].status == "True"'
+          holdFor: 21s
+        - sale-removed
+        - prunes
 # After an attempt, the checker opens a new terminal. Without `cd`, the next one would need a new world.
 solutions:
   as-taught:

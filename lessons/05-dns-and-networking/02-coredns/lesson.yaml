@@ -102,6 +102,11 @@ steps:
       - {id: wrong-domain, when: 'server.status.readyReplicas > 0 && corefile.contains("cluster.locale")'}
       - {id: two-hosts-blocks, when: 'corefile.matches("(?s)hosts.*hosts")'}
     wait: 15s
+    earlierGoals:
+      1:
+        - internet-names
+        - {id: service-names, cel: 'po["dns-test"].status.containerStatuses.exists(c, c.name == "services" && c.ready)'}
+        - company-names
 solutions:
   restart:
     find-the-server: &find ['kubectl get services -n kube-system', {answer: service-name, type: kube-dns}]

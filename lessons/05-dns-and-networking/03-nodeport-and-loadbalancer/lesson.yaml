@@ -154,6 +154,10 @@ steps:
       - id: not-announced
         when: 'size(custom["IPAddressPool"]) == 1 && requests.exists(r, r.status == 0) && custom["L2Advertisement"].all(a, a.spec.ipAddressPools == ["office"])'
     wait: 3s
+    earlierGoals:
+      1:
+        - {id: only-public, cel: 'custom["IPAddressPool"].map(p, p.metadata.name) == ["public"]'}
+        - new-address-loads
 solutions:
   with-manifests:
     ask-for-a-load-balancer: ['kubectl apply -f service.yaml', {wait: 5s}, 'kubectl get service web']

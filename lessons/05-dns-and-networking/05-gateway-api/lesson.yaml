@@ -135,6 +135,13 @@ steps:
       - id: not-permitted
         when: 'requests.exists(r, r.status == 500) && custom["HTTPRoute"].exists(r, r.status.parents.exists(p, p.conditions.exists(c, c.reason == "RefNotPermitted")))'
     wait: 3s
+    earlierGoals:
+      1:
+        - id: route-is-valid
+          cel: 'custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog" && "forms.example.com" in r.spec.hostnames && r.spec.rules.exists(u, u.backendRefs.exists(b, b.name == "forms")) && r.status.parents.exists(p, p.conditions.all(c, c.status == "True")))'
+        - id: only-that-service
+          cel: 'custom["ReferenceGrant"].exists(g, g.metadata.namespace == "tools") && custom["ReferenceGrant"].all(g, g.metadata.namespace != "tools" || g.spec.to.all(t, has(t.name) && t.name == "forms"))'
+        - forms-answers
 solutions:
   with-manifests:
     install: &install

@@ -122,6 +122,13 @@ steps:
         when: 'pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.operator == "In" && "worker-1" in e.values))'
       - {id: volume-released, when: 'pv["shop-disk"].status.phase == "Released"'}
     wait: 30s
+    earlierGoals:
+      1:
+        - id: volume-exists
+          cel: 'pv["shop-disk"].spec.capacity["storage"] == "2Gi" && pv["shop-disk"].spec.storageClassName == "manual" && "ReadWriteOnce" in pv["shop-disk"].spec.accessModes && pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.values == ["worker-2"]))'
+        - shop-is-bound
+        - id: page-is-mounted
+          cel: 'containers.exists(c, c.labels["app"] == "shop" && c.files["/usr/share/nginx/html/index.html"].contains("shop") && po[c.pod].spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "shop"))'
 solutions:
   as-written:
     change-nodes: ['kubectl drain worker-1 --ignore-daemonsets']

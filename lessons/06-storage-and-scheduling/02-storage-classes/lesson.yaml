@@ -106,6 +106,12 @@ steps:
         when: 'pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Delete"'
       - {id: other-class, when: 'pvc["db"].spec.storageClassName == "local-path"'}
     wait: 30s
+    earlierGoals:
+      1:
+        - class-is-right
+        - only-default
+        - id: db-is-safe
+          cel: 'deploy["db"].status.readyReplicas == 1 && pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Retain"'
 solutions:
   as-written:
     install-a-provisioner:

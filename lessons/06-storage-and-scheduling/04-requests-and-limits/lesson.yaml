@@ -118,6 +118,14 @@ steps:
       - id: out-of-memory
         when: 'podsOf(reports).exists(p, p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))'
     wait: 20s
+    earlierGoals:
+      1:
+        - requests-are-enough
+        - id: all-keep-running
+          cel: 'reports.status.readyReplicas == 3 && reports.status.updatedReplicas == 3'
+          holdFor: 5s
+        - id: quota-unchanged
+          cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard == {"requests.cpu": "600m", "requests.memory": "768Mi", "limits.memory": "768Mi"})'
 solutions:
   as-written:
     third-replica: ['kubectl scale deployment web --replicas=3']

@@ -116,6 +116,14 @@ steps:
       - id: wrong-target
         when: 'hpa["shop"].spec.scaleTargetRef.name != "shop"'
     wait: 65s
+    earlierGoals:
+      1:
+        - id: autoscaler-is-right
+          cel: 'hpa["shop"].spec.scaleTargetRef.name == "shop" && hpa["shop"].spec.minReplicas == 2 && hpa["shop"].spec.maxReplicas == 6 && hpa["shop"].spec.metrics.exists(m, m.resource.name == "cpu" && m.resource.target.averageUtilization == 70) && hpa["shop"].spec.behavior.scaleDown.stabilizationWindowSeconds == 120'
+        - id: it-can-measure
+          cel: 'deploy["shop"].spec.template.spec.containers[0].resources.requests["cpu"] == "100m" && hpa["shop"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")'
+        - id: no-fixed-replicas
+          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && !has(d.spec.replicas))'
 solutions:
   as-written:
     measure-usage:

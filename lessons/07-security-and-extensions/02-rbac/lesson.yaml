@@ -101,6 +101,18 @@ steps:
           can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")
           && extraPermissions("system:serviceaccount:shop:monitor", ["get,list,watch deployments,deployments/status,deployments/scale,pods,pods/status,pods/log in shop"]) != []
     wait: 15s
+    earlierGoals:
+      1:
+        - lists-deployments
+        - reads-logs
+        - id: least-privilege
+          cel: >-
+            !can("system:serviceaccount:shop:monitor", "list", "deployments", "default")
+            && !can("system:serviceaccount:shop:monitor", "get", "pods", "default")
+            && ["secrets", "configmaps", "services"].all(r, ["get", "list"].all(v, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
+            && ["create", "update", "patch", "delete"].all(v, ["pods", "deployments"].all(r, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
+        - id: monitor-runs
+          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "monitor" && p.spec.serviceAccountName == "monitor" && p.status.phase == "Running")'
 solutions:
   with-manifests:
     grant-access:

@@ -85,6 +85,16 @@ steps:
           allDeployments.exists(d, d.metadata.name == "cart" && d.spec.replicas == 3)
           && !writes.exists(w, w.user == "system:serviceaccount:shop:support" && w.reason.endsWith(": scale cart to 3"))
     wait: 3s
+    earlierGoals:
+      1:
+        - may-scale
+        - id: nothing-more
+          cel: >-
+            ["create", "update", "patch", "delete"].all(v, ["pods", "deployments:cart"].all(r, !can("system:serviceaccount:shop:support", v, r, "shop")))
+            && ["get", "list"].all(v, !can("system:serviceaccount:shop:support", v, "secrets", "shop"))
+            && !can("system:serviceaccount:shop:support", "list", "deployments", "default")
+            && !can("system:serviceaccount:shop:support", "update", "deployments/scale", "default")
+        - scaled-by-support
 solutions:
   port-forward:
     install-it:

@@ -86,6 +86,13 @@ steps:
       - id: command-replaced
         when: 'podSpecOf(web).containers.all(c, size(c.command) > 0 && !commandOf(web, c.name).exists(a, a.contains("nginx")))'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: web-runs
+          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.27") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
+          holdFor: 3s
+        - {id: web-read-only, cel: 'web.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem'}
+        - still-restricted
 solutions:
   in-the-container:
     choose-a-user: [{write: tools.yaml, from: solutions/tools.yaml}, 'kubectl apply -f tools.yaml']

@@ -74,6 +74,15 @@ steps:
       - {id: old-backend, when: '!("shop" in ing) && files["shop.yaml"].contains("networking.k8s.io/v1\n") && files["shop.yaml"].contains("serviceName")'}
       - {id: only-the-root, when: 'ing["shop"].spec.rules.exists(r, r.http.paths.exists(p, p.pathType == "Exact")) && missingRoutes("ingress/shop in default", ["shop.example.com/*=shop:80"]) != []'}
     wait: 17s
+    earlierGoals:
+      1:
+        - {id: shop-runs, cel: 'deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.metadata.labels["app"] == "shop"'}
+        - id: ingress-routes
+          cel: 'ing["shop"].spec.rules.exists(r, r.host == "shop.example.com" && r.http.paths.exists(p, p.path == "/" && p.pathType != "Exact" && p.backend.service.name == "shop" && p.backend.service.port.number == 80))'
+        - id: file-is-current
+          cel: >-
+            fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.apiVersion == "apps/v1" && has(d.spec.selector))
+            && fromYaml(files["shop.yaml"]).exists(d, d.kind == "Ingress" && d.apiVersion == "networking.k8s.io/v1" && d.spec.rules.all(r, r.http.paths.all(p, has(p.pathType) && has(p.backend.service))))
 solutions:
   edited:
     groups-and-versions: ['kubectl api-resources | grep -i ingress', {answer: ingress-version, type: networking.k8s.io/v1}]

@@ -94,6 +94,14 @@ steps:
       - id: sent-as-admin
         when: 'report != null && !writes.exists(w, w.user == "dana" && w.verb == "create" && w.name == "report")'
     wait: 20s
+    earlierGoals:
+      1:
+        - id: dana-may-create
+          cel: 'can("dana", "create", "pods", "finance") && !can("dana", "create", "pods", "default") && !can("dana", "get", "secrets", "finance")'
+        - id: report-runs
+          cel: 'report.status.phase == "Running" && report.spec.containers[0].resources.requests["memory"] == "128Mi"'
+        - id: quota-unchanged
+          cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'
 solutions:
   as-dana:
     follow-a-request: &first ['kubectl run web --image=nginx:1.27']

@@ -128,6 +128,12 @@ steps:
       - {id: system-class, when: 'deploy["payments"].spec.template.spec.priorityClassName.startsWith("system-")'}
       - {id: only-the-priority, when: 'pods.exists(p, p.spec.priority > 1000) && deploy["payments"].spec.template.spec.schedulerName == "kube-scheduler"'}
     wait: 20s
+    earlierGoals:
+      1:
+        - id: payments-runs
+          cel: 'payments.spec.containers[0].resources.requests["cpu"] == "800m" && deploy["payments"].spec.template.spec.nodeName == "" && payments.spec.schedulerName == "default-scheduler"'
+        - {id: goes-first, cel: 'payments.spec.priority > 1000 && !payments.spec.priorityClassName.startsWith("system-")'}
+        - {id: reports-unchanged, cel: 'deploy["reports"].spec.replicas == 2 && deploy["reports"].spec.template == start.deploy["reports"].spec.template'}
 solutions:
   edit-the-file:
     filter-and-score: &first ['kubectl apply -f web.yaml']

@@ -90,6 +90,10 @@ steps:
       - id: restarted-too-early
         when: 'allReplicasets.filter(r, r.metadata.namespace == "shop").size() > 1 && orders.status.replicas == 0 && !allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")'
     wait: 20s
+    earlierGoals:
+      1:
+        - {id: orders-runs, cel: 'orders.status.readyReplicas == 2'}
+        - same-identity
 solutions:
   annotate:
     watch-queue-reconcile: &first

@@ -96,6 +96,13 @@ steps:
       - id: written-on-the-laptop
         when: 'typed.exists(t, t.matches("^ssh worker-1 echo [^>]*> */etc"))'
     wait: 30s
+    earlierGoals:
+      1:
+        - {id: runtime, cel: '"containerd" in worker.daemons'}
+        - software
+        - boots-without-swap
+        - boots-forwarding
+        - boots-with-the-module
 solutions:
   as-taught:
     a-runtime: ['ssh control-plane "apt-get update && apt-get install -y containerd"']

@@ -104,6 +104,10 @@ steps:
           mirror == null && !("/etc/kubernetes/manifests/status.yaml" in box.files)
           && ("/root/status.yaml" in box.files || "/etc/kubernetes/status.yaml" in box.files || "/etc/kubernetes/manifest" in box.files)
     wait: 35s
+    earlierGoals:
+      1:
+        - {id: is-static, cel: '"kubernetes.io/config.mirror" in mirror.metadata.annotations'}
+        - serves
 solutions:
   phase-by-phase:
     papers:

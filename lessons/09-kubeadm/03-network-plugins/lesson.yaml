@@ -98,6 +98,11 @@ steps:
       - id: wrong-range
         when: 'allConfigmaps.exists(m, m.metadata.name == "kube-flannel-cfg" && !m.data["net-conf.json"].contains("10.50.")) && allPods.exists(p, p.metadata.namespace == "kube-flannel" && p.status.containerStatuses.exists(c, c.restartCount > 0))'
     wait: 45s
+    earlierGoals:
+      1:
+        - node-is-ready
+        - id: web-in-new-range
+          cel: 'po["web"].status.phase == "Running" && po["web"].status.podIP.startsWith("10.50.") && po["web"].spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)"))'
 solutions:
   as-taught:
     let-me-in: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config', 'kubectl get nodes']

@@ -102,6 +102,11 @@ steps:
       - {id: tokens-are-elsewhere, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
       - {id: skipped-verification, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
     wait: 40s
+    earlierGoals:
+      1:
+        - joined-again
+        - no-token-left
+        - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification]}}
 solutions:
   as-taught:
     with-a-token: ['ssh worker-1 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef']

@@ -93,6 +93,12 @@ steps:
         when: 'typed.exists(t, t.matches("start kubelet|reboot")) && machines["control-plane"].files["/etc/default/kubelet"].contains("--max-pod=")'
       - {id: reset-deletes-data, when: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
     wait: 40s
+    earlierGoals:
+      1:
+        - kubelet-is-back
+        - api-server-is-back
+        - limit-is-set
+        - {id: data-is-kept, never: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
 solutions:
   from-the-top:
     it-says-so: ['ssh control-plane sysctl -w net.ipv4.ip_forward=1']

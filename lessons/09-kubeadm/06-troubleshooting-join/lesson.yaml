@@ -98,6 +98,14 @@ steps:
       - id: ready-is-not-enough
         when: 'machines["worker-1"].isOn && !("br_netfilter" in machines["worker-1"].modules) && pods.exists(p, p.spec.nodeName == "worker-1")'
     wait: 40s
+    earlierGoals:
+      1:
+        - rejoined
+        - checks-are-met
+        - runtime-is-enabled
+        - module-at-boot
+        - id: runs-a-pod
+          cel: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && p.status.containerStatuses.exists(c, c.ready))'
 solutions:
   at-the-root:
     since-friday: ['ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)']

@@ -76,6 +76,14 @@ steps:
       - {id: the-same-steps}
       - {id: the-join-command}
     wait: 10s
+    earlierGoals:
+      1:
+        - joined
+        - id: worker-permissive
+          cel: 'worker.selinux.matches("(?i)permissive|disabled") && worker.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")'
+        - worker-enabled
+        - id: worker-port
+          cel: 'worker.units["firewalld"] == "active" && worker.files["/etc/firewalld/zones/public.xml"].matches("port=.10250(-[0-9]+)?. protocol=.tcp")'
 solutions:
   as-taught:
     install-with-dnf: ['ssh control-plane dnf install -y kubelet kubeadm kubectl --disableexcludes=kubernetes']

@@ -101,6 +101,11 @@ steps:
       - {id: the-first-file}
       - {id: removed-flannel, when: '!("/etc/cni/net.d/10-flannel.conflist" in machines["worker-2"].files)'}
     wait: 30s
+    earlierGoals:
+      1:
+        - {id: nodes-ready, cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
+        - worker-2-starts-pods
+        - {id: shop-ready, cel: 'deploy["shop"].status.readyReplicas == 2'}
 solutions:
   as-taught:
     stop-the-runtime: ['ssh worker-1 systemctl stop containerd']

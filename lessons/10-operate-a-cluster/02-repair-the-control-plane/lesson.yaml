@@ -102,6 +102,10 @@ steps:
           && !("kubelet" in machines["worker-2"].daemons) && typed.exists(t, t.contains("restart kubelet"))
           && !typed.exists(t, t.contains("daemon-reload"))
     wait: 30s
+    earlierGoals:
+      1:
+        - {id: api-server-runs, cel: '"kube-apiserver" in host.daemons && manifest.contains("--client-ca-file=")', holdFor: 5s}
+        - nodes-ready
 solutions:
   edit-the-files:
     scale-up: ['kubectl scale deployment web --replicas=3']

@@ -88,6 +88,13 @@ steps:
       - {id: version-not-found}
       - {id: both-cordoned, when: 'no["worker-1"].spec.unschedulable && no["worker-2"].spec.unschedulable'}
     wait: 10s
+    earlierGoals:
+      1:
+        - kubeadm-ran
+        - id: worker-2-drained
+          eventually: 'installed["worker-2"] && no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
+        - all-upgraded
+        - web-stays-up
 solutions:
   as-documented:
     upgrade-kubeadm:

@@ -97,6 +97,12 @@ steps:
         # `typed` has only the first 200 characters of a line.
         when: 'typed.exists(t, t.matches("snapshot restore") && size(t) < 200) && !typed.exists(t, t.matches("bump-revision"))'
     wait: 90s
+    earlierGoals:
+      1:
+        - id: present-saved
+          eventually: '"/backup/today.db" in machines["control-plane"].files && !deployments.exists(d, d.metadata.name == "orders" && "team" in d.metadata.annotations)'
+        - {id: orders-restored, cel: '"team" in deploy["orders"].metadata.annotations'}
+        - {id: orders-runs, cel: 'serving && containers.exists(c, c.labels["app"] == "orders")'}
 solutions:
   new-directory:
     save-a-snapshot:

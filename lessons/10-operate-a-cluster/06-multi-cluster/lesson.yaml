@@ -97,6 +97,15 @@ steps:
       - {id: same-name, when: 'custom["PropagationPolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web")) || custom["OverridePolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web"))'}
       - {id: made-in-a-member, when: '["member1", "member2"].exists(m, clusters[m].deployments.exists(d, d.metadata.name == "shop" && !("karmada.io/managed" in d.metadata.labels)) || clusters[m].services.exists(s, s.metadata.name == "shop" && !("karmada.io/managed" in s.metadata.labels)))'}
     wait: 20s
+    earlierGoals:
+      1:
+        - id: shop-divided
+          cel: 'deploy["shop"].status.readyReplicas == 4 && shop1.status.readyReplicas == 1 && shop2.status.readyReplicas == 3'
+        - shop-overridden
+        - id: shop-reachable
+          cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true")'
+        - id: web-unchanged
+          cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.27" && web2.spec.template.spec.containers[0].image == "nginx:1.28"'
 solutions:
   one-policy:
     switch-contexts: &look

@@ -64,3 +64,14 @@ wrong:
 undo:
   - "sed -i 's/replicas: __n__/replicas: 1/' __app__.yaml"
   - kubectl apply -f __app__.yaml
+earlierGoals:
+  1:
+    - file
+    - id: ready
+      points: 1
+      assert:
+        kind: Deployment
+        metadata: {name: __app__}
+        status: {readyReplicas: __n__}
+      en: The Deployment `__app__` has __n__ ready Pods
+      zh: Deployment `__app__` 有 __n__ 个就绪的 Pod

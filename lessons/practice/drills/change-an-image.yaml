@@ -43,3 +43,13 @@ wrong:
       - kubectl patch deployment __app__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.28"}]}}}}'
 undo:
   - kubectl rollout undo deployment/__app__
+earlierGoals:
+  1:
+    - id: image
+      points: 1
+      assert:
+        kind: Deployment
+        metadata: {name: __app__}
+        spec: {template: {spec: {containers: [{image: nginx:1.28}]}}}
+      en: The Pod template of `__app__` has the image `nginx:1.28`
+      zh: '`__app__` 的 Pod 模板使用镜像 `nginx:1.28`'

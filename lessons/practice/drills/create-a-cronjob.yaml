@@ -47,3 +47,15 @@ wrong:
       - kubectl create cronjob __name__ --image=busybox:1.36 --schedule='__minute__ __hour__ * * 0-6' -- sh -c 'echo date'
 undo:
   - kubectl delete cronjob __name__
+earlierGoals:
+  1:
+    - id: job
+      points: 1
+      cel: cj["__name__"].spec.jobTemplate.spec.template.spec.containers.exists(c, c.image == "busybox:1.36" && (c.command + c.args).exists(w, w.contains("date")))
+      en: The CronJob `__name__` runs `date` in `busybox:1.36`
+      zh: CronJob `__name__` 用 `busybox:1.36` 运行 `date`
+    - id: schedule
+      points: 1
+      cel: cj["__name__"].spec.schedule.matches("^__minute__ +0?__hour__ +[*] +[*] +[*]$")
+      en: Its schedule is `__minute__ __hour__ * * *`
+      zh: 它的时间表是 `__minute__ __hour__ * * *`

@@ -50,3 +50,11 @@ wrong:
       - kubectl delete pods --all
 undo:
   - kubectl run old-__old__ --image=nginx:1.27
+earlierGoals:
+  1:
+    - id: kept
+      points: 0
+      cel: po["__kept__"].status.phase == "Running"
+      en: The Pod `__kept__` is still running
+      zh: Pod `__kept__` 仍在运行
+    - deleted

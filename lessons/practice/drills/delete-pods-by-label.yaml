@@ -59,3 +59,22 @@ wrong:
       - kubectl label pods web-a web-d env-
 undo:
   - kubectl run web-a --image=nginx:1.27 -l app=__app__,env=__env__
+earlierGoals:
+  1:
+    - id: kept
+      points: 0
+      cel: po["web-b"].status.phase == "Running" && po["web-c"].status.phase == "Running"
+      en: The Pods `web-b` and `web-c` are still running
+      zh: Pod `web-b` 和 `web-c` 仍在运行
+    - id: deleted
+      points: 1
+      needs:
+        - kept
+      error:
+        kind: Pod
+        metadata:
+          labels:
+            app: __app__
+            env: __env__
+      en: No Pod has both `app=__app__` and `env=__env__`
+      zh: 没有 Pod 同时带有 `app=__app__` 和 `env=__env__`

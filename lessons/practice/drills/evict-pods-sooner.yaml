@@ -51,3 +51,16 @@ wrong:
       - kubectl patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/tolerations/0/tolerationSeconds","value":__seconds__}]'
 undo:
   - kubectl rollout undo deployment/__app__
+earlierGoals:
+  1:
+    - id: toleration
+      points: 1
+      assert:
+        kind: Deployment
+        metadata: {name: __app__}
+        spec:
+          template:
+            spec:
+              tolerations: [{key: node.kubernetes.io/unreachable, tolerationSeconds: __seconds__}]
+      en: The Pod template of `__app__` tolerates `node.kubernetes.io/unreachable` for __seconds__ seconds
+      zh: '`__app__` 的 Pod 模板对 `node.kubernetes.io/unreachable` 的容忍时间是 __seconds__ 秒'

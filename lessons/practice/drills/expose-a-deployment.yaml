@@ -40,3 +40,13 @@ wrong:
       - kubectl expose deployment __app__ --port=__port__
 undo:
   - kubectl delete service __app__
+earlierGoals:
+  1:
+    - id: service
+      points: 1
+      assert:
+        kind: Service
+        metadata: {name: __app__}
+        spec: {selector: {app: __app__}, ports: [{port: __port__, targetPort: 80}]}
+      en: The Service `__app__` forwards its port `__port__` to port `80` of the Pods with `app=__app__`
+      zh: Service `__app__` 把 `__port__` 端口转发到带有 `app=__app__` 的 Pod 的 `80` 端口

@@ -50,3 +50,13 @@ wrong:
       - kubectl patch service __app__ -p '{"spec":{"type":"NodePort"}}'
 undo:
   - kubectl delete service __app__
+earlierGoals:
+  1:
+    - id: port
+      points: 1
+      assert:
+        kind: Service
+        metadata: {name: __app__}
+        spec: {selector: {app: __app__}, ports: [{nodePort: __port__, targetPort: 80}]}
+      en: The Service `__app__` forwards the node port `__port__` to its Pods
+      zh: Service `__app__` 把节点端口 `__port__` 转发到它的 Pod

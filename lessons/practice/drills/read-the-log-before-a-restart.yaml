@@ -51,3 +51,10 @@ wrong:
       - kubectl describe pod __app__ > crash.log
 undo:
   - rm crash.log
+earlierGoals:
+  1:
+    - id: log
+      points: 1
+      cel: 'files["crash.log"].contains("FATAL: error __code__")'
+      en: '`crash.log` has the line `FATAL: error __code__`'
+      zh: '`crash.log` 中有 `FATAL: error __code__` 这一行'

@@ -59,3 +59,11 @@ wrong:
       - kubectl patch deployment __app__ --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe","value":{"exec":{"command":["true"]}}}]'
 undo:
   - "kubectl get deployment __app__ -o yaml | sed 's/port: 80$/port: __port__/' | kubectl replace -f -"
+earlierGoals:
+  1:
+    - id: probe
+      points: 0
+      cel: deploy["__app__"].spec.template.spec.containers.all(c, has(c.readinessProbe))
+      en: The container still has a readiness probe
+      zh: 容器仍然有就绪探针
+    - ready

@@ -41,3 +41,13 @@ wrong:
       - kubectl rollout restart deployment/__app__
 undo:
   - kubectl rollout undo deployment/__app__
+earlierGoals:
+  1:
+    - id: image
+      points: 1
+      assert:
+        kind: Deployment
+        metadata: {name: __app__}
+        spec: {template: {spec: {containers: [{image: nginx:__tag__}]}}}
+      en: The Pod template of `__app__` has the image `nginx:__tag__` again
+      zh: '`__app__` 的 Pod 模板恢复为镜像 `nginx:__tag__`'

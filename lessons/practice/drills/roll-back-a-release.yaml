@@ -42,3 +42,11 @@ wrong:
       - helm upgrade __app__ bitnami/nginx --set message=__message__
 undo:
   - helm rollback __app__ 2
+earlierGoals:
+  1:
+    - id: values
+      points: 1
+      run: helm get values __app__
+      prints: 'message: __message__'
+      en: 'The release `__app__` has the value `message: __message__` again'
+      zh: 'Release `__app__` 的配置值恢复为 `message: __message__`'

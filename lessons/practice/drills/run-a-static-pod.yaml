@@ -45,3 +45,14 @@ wrong:
       - kubectl run __app__-control-plane --image=__image__
 undo:
   - rm /etc/kubernetes/manifests/__app__.yaml
+earlierGoals:
+  1:
+    - id: static
+      points: 1
+      assert:
+        kind: Pod
+        metadata: {name: __app__-control-plane, annotations: {kubernetes.io/config.source: file}}
+        spec: {containers: [{image: __image__}]}
+        status: {phase: Running}
+      en: The static Pod runs `__image__`, and is listed as `__app__-control-plane`
+      zh: 静态 Pod 运行 `__image__`，并以 `__app__-control-plane` 的名称列出

@@ -52,3 +52,15 @@ wrong:
 undo:
   - kubectl label node __node__ __label.key__-
   - kubectl delete pod __app__
+earlierGoals:
+  1:
+    - label
+    - id: running
+      points: 1
+      assert:
+        kind: Pod
+        metadata: {name: __app__}
+        spec: {nodeName: __node__}
+        status: {phase: Running}
+      en: The Pod `__app__` runs on `__node__`
+      zh: Pod `__app__` 在 `__node__` 上运行

@@ -62,3 +62,15 @@ wrong:
       - kubectl set resources deployment __app__ --requests=cpu=__cpu__m --limits=memory=__memory__Mi
 undo:
   - kubectl rollout undo deployment/__app__
+earlierGoals:
+  1:
+    - request
+    - id: limit
+      points: 1
+      assert:
+        kind: Deployment
+        metadata: {name: __app__}
+        spec:
+          template: {spec: {containers: [{resources: {limits: {memory: __memory__Mi}}}]}}
+      en: The container has a memory limit of `__memory__Mi`
+      zh: 容器的内存限制是 `__memory__Mi`

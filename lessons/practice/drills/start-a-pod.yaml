@@ -31,3 +31,10 @@ wrong:
       - kubectl run __image__ --image=__pod__
 undo:
   - kubectl delete pod __pod__
+earlierGoals:
+  1:
+    - id: running
+      points: 1
+      cel: po["__pod__"].spec.containers[0].image.matches("(^|/)__image__(:|$)") && po["__pod__"].status.phase == "Running"
+      en: The Pod `__pod__` is running the image `__image__`
+      zh: Pod `__pod__` 正在运行镜像 `__image__`

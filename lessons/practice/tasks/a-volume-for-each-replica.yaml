@@ -121,3 +121,18 @@ wrong:
     run: [*manifest, sed /storageClassName/d set.yaml | k apply -f -]
 undo:
   - k delete -f set.yaml
+earlierGoals:
+  1:
+    - id: running
+      points: 2
+      assert:
+        kind: StatefulSet
+        metadata: { name: __name__, namespace: __ns__ }
+        spec:
+          template: { spec: { containers: [{ image: 'nginx:1.27', volumeMounts: [{ name: data, mountPath: /data }] }] } }
+          volumeClaimTemplates: [{ metadata: { name: data }, spec: { resources: { requests: { storage: __size__ } } } }]
+        status: { readyReplicas: 2 }
+      en: '`__name__` has 2 ready replicas of `nginx:1.27`, each with a claim `data` of `__size__` at `/data`'
+      zh: '`__name__` 有 2 个就绪的 `nginx:1.27` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
+    - claims-follow
+    - volumes-retained

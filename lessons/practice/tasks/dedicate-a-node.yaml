@@ -115,3 +115,18 @@ undo:
   - k taint node __node.own__ dedicated-
   - k label node __node.own__ pool-
   - k -n __ns__ rollout undo deployment __app__
+earlierGoals:
+  1:
+    - taint
+    - label
+    - affinity
+    - id: running
+      points: 1
+      needs: [taint]
+      cel: >-
+        allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-") && !has(p.metadata.deletionTimestamp)
+        && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
+        && p.spec.tolerations.exists(t, t.effect in ["", "NoSchedule"] && t.key in ["", "dedicated"] && (t.operator == "Exists" || t.value == "__pool__")))
+        .map(p, p.spec.nodeName) == ["__node.own__", "__node.own__", "__node.own__"]
+      en: All three replicas tolerate the taint, and are ready on `__node.own__`
+      zh: 三个副本都容忍该污点，并在 `__node.own__` 上就绪

@@ -98,3 +98,23 @@ wrong:
     run: [*cause, { wait: 2s }, *image, *resume]
 undo:
   - k -n __ns__ delete deployment __app__
+earlierGoals:
+  1:
+    - strategy
+    - rolled-out
+    - id: cause
+      points: 1
+      assert:
+        kind: ReplicaSet
+        metadata: { namespace: __ns__, annotations: { kubernetes.io/change-cause: ticket __ticket__ } }
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+      en: The revision with `nginx:1.28` has the change cause `ticket __ticket__`
+      zh: 使用 `nginx:1.28` 的修订版本的变更原因是 `ticket __ticket__`
+    - id: history
+      points: 1
+      needs: [cause]
+      cel: >-
+        ["nginx:1.27", "nginx:1.82"].map(i, allReplicasets.filter(r, r.metadata.namespace == "__ns__" && r.spec.template.spec.containers[0].image == i)
+        .map(r, r.metadata.annotations["kubernetes.io/change-cause"])[0]) == ["first release", "monthly update"]
+      en: The earlier revisions still have the causes `first release` and `monthly update`
+      zh: 之前的修订版本的变更原因仍是 `first release` 和 `monthly update`

@@ -76,3 +76,14 @@ wrong:
 undo:
   - rm /opt/answers/__log__.log
   - mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+earlierGoals:
+  1:
+    - log
+    - ready
+    - id: corrected
+      points: 1
+      needs: [ready]
+      run: ssh control-plane grep -e --__flag.right__ /etc/kubernetes/manifests/kube-apiserver.yaml
+      prints: '(^|\n)[^#\n]*--__flag.right__=__flag.value__'
+      en: The API server has the flag `--__flag.right__=__flag.value__`
+      zh: API 服务器带有参数 `--__flag.right__=__flag.value__`

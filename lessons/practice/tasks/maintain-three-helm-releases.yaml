@@ -93,3 +93,26 @@ undo:
   - helm rollback __app__ -n __ns__
   - helm uninstall __new__ -n __new__
   - helm install demo bitnami/node -n __node.old__ --version 19.0.2
+earlierGoals:
+  1:
+    - upgraded
+    - id: values-kept
+      points: 2
+      needs: [upgraded]
+      run: helm get values __app__ -n __ns__ -o yaml | grep -E 'message|type'
+      prints: 'message: Internal\s+type: ClusterIP'
+      en: It still has `message` set to `Internal`, and `service.type` set to `ClusterIP`
+      zh: 它的 `message` 仍为 `Internal`，`service.type` 仍为 `ClusterIP`
+    - id: uninstalled
+      points: 2
+      cel: >-
+        allSecrets.filter(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed").map(s, s.metadata.namespace) == ["__node.kept__"] &&
+        allDeployments.filter(d, d.metadata.name == "demo-node").map(d, d.metadata.namespace) == ["__node.kept__"]
+      en: The release `demo` is uninstalled from `__node.old__`, and remains in `__node.kept__`
+      zh: '`__node.old__` 中的 Release `demo` 已卸载，`__node.kept__` 中的仍然保留'
+    - id: installed
+      points: 2
+      run: helm list -n __new__ --no-headers && helm get values __new__ -n __new__ -o yaml | grep -E 'replicaCount|type'
+      prints: '__new__\s+__new__\s.*deployed\s+nginx-__version__[\s\S]*replicaCount: "?2"?\s+type: ClusterIP'
+      en: The release `__new__` uses `nginx` `__version__`, with `replicaCount` set to 2 and `service.type` set to `ClusterIP`
+      zh: Release `__new__` 使用 `nginx` `__version__`，`replicaCount` 为 2，`service.type` 为 `ClusterIP`

@@ -191,3 +191,15 @@ wrong:
 undo:
   - rm /opt/answers/crds.txt
   - k -n __ns__ delete memorystores --all
+earlierGoals:
+  1:
+    - definitions
+    - id: scaled
+      points: 2
+      cel: >-
+        custom["MemoryStore"].filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "sessions")[0].spec.members == __members__ &&
+        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "sessions")[0].status.readyReplicas == __members__
+      en: The MemoryStore `sessions` has __members__ members, and as many Pods are ready
+      zh: MemoryStore `sessions` 有 __members__ 个成员，且同样数量的 Pod 已就绪
+    - new-cache-runs
+    - new-cache

@@ -103,3 +103,21 @@ wrong:
 undo:
   - ssh __node__ "kubeadm reset -f; rm /etc/sysctl.d/k8s.conf; sed -i 's,^#*/swap,/swap,' /etc/fstab"
   - k delete node __node__
+earlierGoals:
+  1:
+    - joined
+    - label
+    - id: swap
+      points: 1
+      lesson: only-a-computer
+      run: ssh __node__ reboot > /dev/null 2>&1; sleep 30; ssh __node__ "swapon --show"
+      prints: ^$
+      en: After a reboot, swap is off
+      zh: 重启之后，交换分区处于关闭状态
+    - id: kernel
+      points: 2
+      lesson: only-a-computer
+      run: ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
+      prints: 'ip_forward = 1\nbr_netfilter'
+      en: After that reboot, `net.ipv4.ip_forward` is 1 and `br_netfilter` is loaded
+      zh: 这次重启之后，`net.ipv4.ip_forward` 为 1，且 `br_netfilter` 已加载

@@ -106,3 +106,13 @@ wrong:
 undo:
   - k -n __ns__ delete service __app__-external
   - k -n __ns__ rollout undo deployment __app__
+earlierGoals:
+  1:
+    - named-port
+    - service
+    - id: answers
+      points: 2
+      run: for node in control-plane worker-1 worker-2; do curl -sS -m 3 http://$node:__port__; done
+      prints: '^(Welcome to __app__\s*){3}$'
+      en: The application answers on port `__port__` of all three nodes
+      zh: 三个节点的 `__port__` 端口都能访问该应用

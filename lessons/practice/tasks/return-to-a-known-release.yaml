@@ -94,3 +94,16 @@ undo:
   - rm /opt/answers/revision.txt
   - k -n __ns__ rollout undo deployment __app__
   - k -n __ns__ patch deployment __app__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":1}}}}'
+earlierGoals:
+  1:
+    - revision
+    - id: rolled-back
+      points: 2
+      assert:
+        kind: Deployment
+        metadata: { name: __app__, namespace: __ns__ }
+        spec: { template: { spec: { containers: [{ image: 'nginx:__good.tag__', env: [{ name: CACHE, value: __good.mode__ }] }] } } }
+        status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
+      en: Three ready replicas run the template of revision __good.revision__, with `nginx:__good.tag__` and `CACHE` set to `__good.mode__`
+      zh: 三个就绪的副本运行修订版本 __good.revision__ 的模板：镜像为 `nginx:__good.tag__`，`CACHE` 为 `__good.mode__`
+    - strategy

@@ -106,3 +106,16 @@ wrong:
 undo:
   - rm /opt/answers/revision.txt
   - k -n __ns__ delete deployment __app__
+earlierGoals:
+  1:
+    - number
+    - id: rolled-back
+      points: 3
+      assert:
+        kind: Deployment
+        metadata: { name: __app__, namespace: __ns__ }
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: QUEUE, value: __queue__ }] }] } } }
+        status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
+      en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.27` and `QUEUE` set to `__queue__`
+      zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.27`，`QUEUE` 为 `__queue__`
+    - strategy

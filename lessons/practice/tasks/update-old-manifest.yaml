@@ -146,3 +146,21 @@ wrong:
 undo:
   - k delete -f /opt/manifests/__app__.yaml
   - rm /opt/manifests/__app__.yaml
+earlierGoals:
+  1:
+    - id: cronjob
+      points: 1
+      assert:
+        kind: CronJob
+        metadata: { name: __app__-cleanup, namespace: __ns__ }
+        spec: { schedule: 0 4 * * 0 }
+      en: The CronJob `__app__-cleanup` exists, with its schedule
+      zh: CronJob `__app__-cleanup` 存在，时间表不变
+    - budget
+    - autoscaler
+    - id: file
+      points: 1
+      run: ssh control-plane 'grep -E "^[^#]*beta" /opt/manifests/__app__.yaml || kubectl apply --dry-run=server -o name -f /opt/manifests/__app__.yaml | sort'
+      prints: 'cronjob\.batch/__app__-cleanup\s+horizontalpodautoscaler\.autoscaling/__app__\s+poddisruptionbudget\.policy/__app__'
+      en: The file mentions no removed version, and the cluster accepts its three objects
+      zh: 文件中没有已移除的版本，集群能接受其中的三个对象

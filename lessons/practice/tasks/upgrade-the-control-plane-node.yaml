@@ -127,3 +127,24 @@ undo:
   - rm /opt/answers/__file__.txt
   - apt-get install -y --allow-change-held-packages --allow-downgrades kubelet=1.33.0-1.1; systemctl restart kubelet
   - sed -i s/v1.33.1/v1.33.0/ /etc/kubernetes/manifests/kube-scheduler.yaml
+earlierGoals:
+  1:
+    - workers-unchanged
+    - plan
+    - components
+    - kubelet
+    - id: drained-first
+      points: 0
+      never: >-
+        no["control-plane"].status.nodeInfo.kubeletVersion == "v1.33.1"
+        && pods.exists(p, start.pods.exists(s, s.metadata.uid == p.metadata.uid))
+      en: The node was drained before its new kubelet started
+      zh: 新版 kubelet 启动之前，节点已被腾空
+    - id: back-in-service
+      points: 2
+      needs: [drained-first]
+      cel: >-
+        no["control-plane"].status.nodeInfo.kubeletVersion == "v1.33.1" && no["control-plane"].spec.unschedulable == false
+        && pods.filter(p, p.metadata.name.startsWith("__app__-") && p.status.phase == "Running").exists(p, p.spec.nodeName == "control-plane")
+      en: The upgraded node is uncordoned, and `__app__` runs on it again
+      zh: 升级后的节点已解除封锁，`__app__` 重新在其上运行
