@@ -107,7 +107,7 @@ export function adoptPreferences(from: Partial<Settings>): Partial<Settings> {
 }
 
 stored.watch(() => {
-  const changed = changedFields(seen, stored.read());
+  const changed = changedFields<Partial<Settings>>(seen, stored.read());
   seen = stored.read();
   saved = { ...saved, ...adoptPreferences(changed) };
 });
