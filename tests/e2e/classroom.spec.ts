@@ -5,21 +5,20 @@ import { expect, type Page, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import { button, collect, expectAllSent, joinAs, openAs, start, stop } from './classroom.ts';
 import { atStep, guess, inPanel } from './lesson-panel.ts';
-import {
-  advanceUntil,
-  collectErrors,
-  consoleText,
-  holdClock,
-  inClusterView,
-  run,
-  storeText,
-} from './page.ts';
+import { advanceUntil, consoleText, holdClock, inClusterView, run, storeText } from './page.ts';
 import { restoreStorage } from './restore-storage.ts';
 
 const formats = 'tests/sessions/63f09cf5/formats';
 const firstLesson = '#lesson=what-is-kubernetes';
 
 test.afterEach(stop);
+
+/** Collects uncaught errors. The console also has the requests that these tests make fail. */
+function collectExceptions(page: Page): string[] {
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  return errors;
+}
 
 async function solveFirstStep(page: Page): Promise<void> {
   await atStep(page, 0);
@@ -39,8 +38,7 @@ test('a learner works through a restart, and the board shows a read-only copy', 
 }) => {
   const packs = ['tests/fixtures/pack-version-1.json'];
   const address = await start('0', packs);
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
+  const errors = collectExceptions(page);
   await page.goto(address.origin);
   await holdClock(page);
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
@@ -105,7 +103,7 @@ test('a class of 63f09cf5 keeps its learner, with their answer and sessions', as
 
 test("a second tab, a restart and a classmate's link change no mark", async ({ page, context }) => {
   const address = await start('0');
-  const errors = collectErrors(page);
+  const errors = collectExceptions(page);
   await page.goto(address.origin + firstLesson);
   await joinAs(page, 'Anna');
   const second = await openAs(context, address.origin + firstLesson, 'Anna');
@@ -143,7 +141,7 @@ test('two classes share a browser, and leaving deletes work only on request', as
   context,
 }) => {
   const first = await start('0');
-  const errors = collectErrors(page);
+  const errors = collectExceptions(page);
   await page.goto(first.origin + firstLesson);
   await joinAs(page, 'Anna');
   await stop();
@@ -162,7 +160,7 @@ test('two classes share a browser, and leaving deletes work only on request', as
   expect(await consoleText(page)).not.toContain('$ kubectl get nodes');
   const board = await context.newPage();
   await board.goto(first.href);
-  expect(await marksOn(board)).toEqual(['Anna what-is-kubernetes 0']);
+  await expect.poll(() => marksOn(board)).toEqual(['Anna what-is-kubernetes 0']);
 
   await stop();
   await start(first.port, [], 'other-class');
@@ -197,7 +195,7 @@ test('every attempt at an exam reaches the board, also one handed in offline', a
   context,
 }) => {
   const address = await start('0');
-  const errors = collectErrors(page);
+  const errors = collectExceptions(page);
   await page.goto(address.origin);
   await joinAs(page, 'Anna');
   const board = await context.newPage();
