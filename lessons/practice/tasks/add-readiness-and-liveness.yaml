@@ -46,8 +46,14 @@ text:
     - TCP 连接连续失败 __failures__ 次时，重启容器。这项检查每 __period__ 秒执行一次。
     - 完成后，Deployment 的唯一副本必须已更新并就绪。
 goals:
+  - id: readiness-port
+    points: 0
+    cel: portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe.httpGet.port) == __port__
+    en: A readiness probe sends an HTTP GET to the port `__port__`
+    zh: 就绪探针向端口 `__port__` 发送 HTTP GET 请求
   - id: readiness
     points: 3
+    needs: [readiness-port]
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
@@ -57,8 +63,8 @@ goals:
             containers:
               - readinessProbe: { httpGet: { path: /ready }, initialDelaySeconds: __delay__, periodSeconds: 5 }
       status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
-    en: A readiness probe gets `/ready` after __delay__ seconds and then every 5 seconds, and the new Pod passes it on the port `__port__`
-    zh: 就绪探针在 __delay__ 秒后开始，每 5 秒请求一次 `/ready`，新的 Pod 在端口 `__port__` 上通过了检查
+    en: A readiness probe gets `/ready` after __delay__ seconds and then every 5 seconds, and the new Pod passes it
+    zh: 就绪探针在 __delay__ 秒后开始，每 5 秒请求一次 `/ready`，新的 Pod 通过了检查
   - id: liveness-port
     points: 0
     cel: >-

@@ -44,10 +44,10 @@ goals:
     points: 0
     lesson: nobody-lives-here
     cel: >-
-      changes(start.allServices.byName("__ns__", "__app__"), ["metadata"]) == []
+      changesIn("__ns__", ["metadata", "Deployment/__app__"]) == []
       && isReady(allDaemonsets.byName("kube-system", "kube-proxy"), 3)
-    en: The Service is unchanged, and kube-proxy is ready on all three nodes
-    zh: Service 没有改动，且三个节点上的 kube-proxy 都已就绪
+    en: The Service and the Pod `client` are unchanged, and kube-proxy is ready on all three nodes
+    zh: Service 和 Pod `client` 都没有改动，且三个节点上的 kube-proxy 都已就绪
   - id: answers
     points: 3
     needs: [proxied]

@@ -89,7 +89,8 @@ goals:
     needs: [policy, client-connects]
     cel: >-
       missingTraffic("deployment/__app__ in __ns__", "to", ["any"]) == []
-      && missingTraffic("role=__client__ in __ns__", "from", ["any"]) == [] && missingTraffic("role=batch in frontend", "to", ["any"]) == []
+      && ["role=__client__ in __ns__", "role=__client__ in frontend", "role=batch in frontend"].all(others,
+      missingTraffic(others, "from", ["any"]) == [] && missingTraffic(others, "to", ["any"]) == [])
     en: Outgoing traffic and the traffic of other Pods are not restricted
     zh: 出站流量和其他 Pod 的流量没有受到限制
   - id: address

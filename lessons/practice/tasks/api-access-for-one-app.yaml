@@ -41,10 +41,11 @@ goals:
     points: 1
     cel: >-
       isReady(allDeployments.byName("__ns__", "__app__")) && allServiceaccounts.byName("__ns__", "__app__-sa") != null &&
+      commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__")) &&
       podsOf(allDeployments.byName("__ns__", "__app__")).all(p, p.spec.serviceAccountName == "__app__-sa" &&
       "serviceAccountToken" in mountAt(p, "/var/run/secrets/kubernetes.io/serviceaccount/token").sources)
-    en: The Pod of `__app__` runs with the token of `__app__-sa`
-    zh: '`__app__` 的 Pod 使用 `__app__-sa` 的令牌运行'
+    en: The Pod of `__app__` runs its original command, with the token of `__app__-sa`
+    zh: '`__app__` 的 Pod 使用 `__app__-sa` 的令牌运行原有的命令'
   - id: allowed
     points: 1
     cel: >-

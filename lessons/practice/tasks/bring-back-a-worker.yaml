@@ -53,11 +53,14 @@ goals:
     points: 2
     needs: [ready]
     run: >-
+      settings() { kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s |
+      jq -c '.kubeletconfig | [.authentication.anonymous.enabled, .authorization.mode, .readOnlyPort // 0, .authentication.x509.clientCAFile != null]'; };
+      before=$(settings);
       ssh __node__ "systemctl is-active kubelet && reboot" > /dev/null 2>&1; sleep 40;
-      ssh __node__ systemctl is-active containerd kubelet
+      ssh __node__ systemctl is-active containerd kubelet && if [ "$(settings)" != "$before" ]; then echo "the security settings changed"; fi
     prints: '^active\nactive$'
-    en: After a reboot, the kubelet and containerd run again
-    zh: 节点重启后，kubelet 和 containerd 会重新运行
+    en: After a reboot, the kubelet and containerd run again, and the kubelet keeps its security settings
+    zh: 节点重启后，kubelet 和 containerd 会重新运行，且 kubelet 的安全设置不变
 explanation:
   en: |
     The kubelet exited at every start, because `clientCAFile` in `/var/lib/kubelet/config.yaml` named a file that does not exist.
@@ -96,6 +99,14 @@ wrong:
     points: 0
     run:
       - sed -i s,/etc/kubernetes/__path__,/var/lib/kubelet/pki/kubelet.crt, /var/lib/kubelet/config.yaml; systemctl enable --now kubelet
+      - exit
+      - k uncordon __node__
+  weakened-on-disk:
+    points: 5
+    run:
+      - sed -i s,/__path__,/pki/ca.crt, /var/lib/kubelet/config.yaml; systemctl enable kubelet; systemctl restart kubelet
+      - { wait: 10s }
+      - sed -i s/Webhook/AlwaysAllow/ /var/lib/kubelet/config.yaml
       - exit
       - k uncordon __node__
 undo:

@@ -18,12 +18,12 @@ text:
     Since a colleague worked on `control-plane`, every `kubectl` command fails.
 
     - Before you change anything, save the log of the API server's latest container to `/opt/answers/__log__.log`.
-    - Make the API server ready again. Correct any setting that is wrong; do not remove it. Keep the other settings.
+    - Make the API server ready again. Correct any setting that is wrong; do not remove it. Keep the other settings, and add none.
   zh: |
     一位同事在 `control-plane` 上操作之后，所有 `kubectl` 命令都失败了。
 
     - 在做任何修改之前，把 API 服务器最近一个容器的日志保存到 `/opt/answers/__log__.log`。
-    - 让 API 服务器恢复就绪。有误的设置要改正，不要删除。其他设置保持不变。
+    - 让 API 服务器恢复就绪。有误的设置要改正，不要删除。其他设置保持不变，也不要添加新的设置。
 goals:
   - id: log
     points: 2
@@ -39,13 +39,14 @@ goals:
   - id: corrected
     points: 1
     needs: [ready]
-    # Joining the words with = also accepts a value that is a word of its own.
+    # Joining the words with = also accepts a value that is a word of its own. The log level may change for debugging.
     cel: >-
-      fromYaml(start.machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])[0].spec.containers[0].command
-      .map(flag, flag.replace("--__flag.typo__=", "--__flag.right__=")).filter(flag, !flag.startsWith("--etcd-servers=")
-      && !(fromYaml(machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])[0].spec.containers[0].command.join("=") + "=").contains(flag + "=")) == []
-    en: The API server has the flag `--__flag.right__=__flag.value__`, and still has its other flags
-    zh: API 服务器带有参数 `--__flag.right__=__flag.value__`，其他参数也都保留
+      sorted(commandOf(fromYaml(machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])[0])
+      .join("=").split("=--").filter(flag, !flag.matches("^(etcd-servers|v)=")))
+      == sorted(commandOf(fromYaml(start.machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])[0])
+      .join("=").replace("--__flag.typo__=", "--__flag.right__=").split("=--").filter(flag, !flag.matches("^(etcd-servers|v)=")))
+    en: The API server has the flag `--__flag.right__=__flag.value__`, and no other setting was added, changed or removed, except the address of etcd
+    zh: API 服务器带有参数 `--__flag.right__=__flag.value__`；除 etcd 的地址外，没有增加、修改或删除其他设置
 explanation:
   en: |
     The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `crictl ps -a` and `crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
@@ -73,6 +74,12 @@ wrong:
   removed-the-flag:
     points: 3
     run: ["sed -i '/--__flag.typo__/d; s/:__port__/:2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"]
+  added-a-flag:
+    points: 3
+    run:
+      - >-
+        sed -i 's/--__flag.typo__=/--__flag.right__=/; s/:__port__/:2379/; s/^\( *- \)kube-apiserver$/&\n\1--disable-admission-plugins=PodSecurity/'
+        /etc/kubernetes/manifests/kube-apiserver.yaml
 undo:
   - rm /opt/answers/__log__.log
   - mv /etc/kubernetes/manifests/kube-apiserver.yaml /root

@@ -88,9 +88,11 @@ goals:
     needs: [store]
     cel: >-
       extraSelectedPods("networkpolicy/__app__-egress in __ns__", ["deployment/__app__ in __ns__"]) == []
-      && missingTraffic("deployment/__app__ in __ns__", "from", ["any"]) == [] && missingTraffic("deployment/store in __data__", "from", ["any"]) == []
-    en: The policy applies to no other Pods, and incoming traffic is not restricted
-    zh: 该策略不作用于其他 Pod，入站流量也没有受到限制
+      && missingTraffic("deployment/__app__ in __ns__", "from", ["any"]) == []
+      && ["deployment/store in __data__", "run=reports in __data__", "run=monitor in __ns__", "app=store in __ns__"].all(others,
+      missingTraffic(others, "from", ["any"]) == [] && missingTraffic(others, "to", ["any"]) == [])
+    en: Other Pods and incoming traffic are not restricted
+    zh: 其他 Pod 和入站流量都没有受到限制
 explanation:
   en: |
     A policy sees a connection after the Service's address has been translated, so it needs the Pods' port __port__, not the Service's port 80. Put `namespaceSelector` and `podSelector` in one list item, which means "and"; two items mean "or". Every namespace has the label `kubernetes.io/metadata.name`. An egress policy also blocks DNS, so add a second rule for port 53, over UDP and TCP. See [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/).

@@ -118,7 +118,7 @@ goals:
   - id: definitions
     points: 1
     cel: >-
-      machines["control-plane"].files["/opt/answers/crds.txt"].trim().split("\n").map(l, l.trim()) ==
+      lines(machines["control-plane"].files["/opt/answers/crds.txt"].replace("customresourcedefinition.apiextensions.k8s.io/", "")) ==
       ["exports.data.example.com", "memorystores.data.example.com"]
     en: The file lists `exports.data.example.com` and `memorystores.data.example.com`
     zh: 文件列出了 `exports.data.example.com` 和 `memorystores.data.example.com`
@@ -181,7 +181,7 @@ wrong:
   scaled-the-deployment:
     points: 1
     run:
-      - k get crd -o name | grep data.example | cut -d/ -f2 > /opt/answers/crds.txt
+      - k get crd -o name | grep data.example > /opt/answers/crds.txt
       - k -n __ns__ scale deployment sessions --replicas=__members__
   no-journal:
     points: 0

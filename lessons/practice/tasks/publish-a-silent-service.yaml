@@ -36,13 +36,13 @@ text:
   en: |
     The Service `__app__` in the namespace `__ns__` does not answer. Change only the Service.
 
-    - Its endpoints must be the Pods of the Deployment `__app__`, and no others.
+    - Its endpoints must be the Pods of the Deployment `__app__`, and no others, also after a future rollout.
     - The application must answer on the Service's port `80`.
     - Make it a NodePort Service, so that the application also answers on port `__nodePort__` of every node.
   zh: |
     命名空间 `__ns__` 中的 Service `__app__` 没有响应。只能修改该 Service。
 
-    - 它的端点必须恰好是 Deployment `__app__` 的 Pod。
+    - 它的端点必须恰好是 Deployment `__app__` 的 Pod，以后再次上线后也是如此。
     - 应用必须能通过该 Service 的 `80` 端口访问。
     - 把它改为 NodePort 类型，使应用也能通过每个节点的 `__nodePort__` 端口访问。
 goals:
@@ -56,9 +56,10 @@ goals:
     needs: [workloads-kept]
     cel: >-
       podsSelectedBy(allServices.byName("__ns__", "__app__")).map(p, p.metadata.name) ==
-      podsOf(allDeployments.byName("__ns__", "__app__")).map(p, p.metadata.name)
-    en: The Service selects the 2 Pods of `__app__`, and no others
-    zh: Service 只选中 `__app__` 的 2 个 Pod
+      podsOf(allDeployments.byName("__ns__", "__app__")).map(p, p.metadata.name) &&
+      selects(allServices.byName("__ns__", "__app__").spec.selector, allDeployments.byName("__ns__", "__app__").spec.template)
+    en: The Service selects the present and future Pods of `__app__`, and no others
+    zh: Service 只选中 `__app__` 现有的和以后的 Pod
   - id: answers
     points: 2
     needs: [workloads-kept]

@@ -27,13 +27,13 @@ text:
 
     - Declare this port on that container, with the name `__name__`.
     - Create a Service of type `NodePort` named `__app__-external`. Its only port, `80`, must refer to the container's port by name.
-    - Through this Service, the application must answer on port `__port__` of every node.
+    - Through this Service, the application must answer on port `__port__` of every node, also after a future rollout.
   zh: |
     在命名空间 `__ns__` 中，Deployment `__app__` 的容器 `server` 监听 TCP 端口 `8080`。
 
     - 在该容器上声明这个端口，命名为 `__name__`。
     - 创建名为 `__app__-external` 的 `NodePort` 类型 Service。它只有一个端口 `80`，并且必须按名称引用容器的端口。
-    - 这个 Service 必须让该应用在每个节点的 `__port__` 端口上都能访问。
+    - 这个 Service 必须让该应用在每个节点的 `__port__` 端口上都能访问，以后再次上线后也是如此。
 wait: 30s
 goals:
   - id: named-port
@@ -41,9 +41,14 @@ goals:
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ name: server, ports: [{ name: __name__, containerPort: 8080, protocol: TCP }] }] } } }
-    en: The container `server` declares TCP port `8080` with the name `__name__`
-    zh: 容器 `server` 声明了名为 `__name__` 的 TCP 端口 `8080`
+      spec:
+        template:
+          spec:
+            containers:
+              - { name: server, ports: [{ name: __name__, containerPort: 8080, protocol: TCP }] }
+              - { name: metrics, ports: [{ name: metrics, containerPort: 9100 }] }
+    en: The container `server` declares TCP port `8080` with the name `__name__`, and the container `metrics` keeps its port
+    zh: 容器 `server` 声明了名为 `__name__` 的 TCP 端口 `8080`，容器 `metrics` 的端口保持不变
   - id: service
     points: 2
     cel: >-
@@ -57,9 +62,14 @@ goals:
     assert: { kind: Service, metadata: { name: __app__-external, namespace: __ns__ }, spec: { ports: [{ nodePort: __port__ }] } }
     en: The Service `__app__-external` has the node port `__port__`
     zh: Service `__app__-external` 的节点端口为 `__port__`
+  - id: selector
+    points: 0
+    cel: selects(allServices.byName("__ns__", "__app__-external").spec.selector, allDeployments.byName("__ns__", "__app__").spec.template)
+    en: The Service's selector matches the Deployment's Pod template
+    zh: Service 的选择算符与 Deployment 的 Pod 模板匹配
   - id: answers
     points: 2
-    needs: [node-port]
+    needs: [node-port, selector]
     run: for node in control-plane worker-1 worker-2; do curl -sS -m 3 http://$node:__port__; done
     prints: '^(Welcome to __app__\s*){3}$'
     en: The application answers on port `__port__` of all three nodes

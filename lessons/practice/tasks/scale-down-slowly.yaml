@@ -33,9 +33,15 @@ wait: 30s
 goals:
   - id: one-metric
     points: 0
-    cel: 'allHorizontalpodautoscalers.filter(h, h.metadata.namespace == "__ns__" && h.metadata.name == "__app__").map(h, size(h.spec.metrics)) == [1]'
-    en: The HorizontalPodAutoscaler `__app__` has exactly one metric
-    zh: HorizontalPodAutoscaler `__app__` 只有一个指标
+    # The Pod has one container, so a ContainerResource metric measures the same.
+    cel: >-
+      size(allHorizontalpodautoscalers.byName("__ns__", "__app__").spec.metrics) == 1
+      && allHorizontalpodautoscalers.byName("__ns__", "__app__").spec.metrics.all(m, m.type == "ContainerResource"
+      ? m.containerResource.container == containerOf(allDeployments.byName("__ns__", "__app__")).name && m.containerResource.name == "cpu"
+      && m.containerResource.target.type == "Utilization" && m.containerResource.target.averageUtilization == __percent__
+      : m.resource.name == "cpu" && m.resource.target.type == "Utilization" && m.resource.target.averageUtilization == __percent__)
+    en: The only metric of the HorizontalPodAutoscaler `__app__` is a CPU utilization of __percent__%
+    zh: HorizontalPodAutoscaler `__app__` 唯一的指标是 __percent__% 的 CPU 利用率
   - id: autoscaler
     points: 2
     needs: [one-metric]
@@ -46,9 +52,8 @@ goals:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: __app__ }
         minReplicas: 2
         maxReplicas: __max__
-        metrics: [{ resource: { name: cpu, target: { type: Utilization, averageUtilization: __percent__ } } }]
-    en: It scales the Deployment `__app__` between 2 and __max__ replicas, for a CPU utilization of __percent__%
-    zh: 它以 __percent__% 的 CPU 利用率为目标，在 2 到 __max__ 个副本之间扩缩 Deployment `__app__`
+    en: It scales the Deployment `__app__` between 2 and __max__ replicas
+    zh: 它在 2 到 __max__ 个副本之间扩缩 Deployment `__app__`
   - id: request
     points: 1
     lesson: requests-and-limits
@@ -96,7 +101,7 @@ solutions:
     - >-
       echo '{"apiVersion":"autoscaling/v2","kind":"HorizontalPodAutoscaler","metadata":{"name":"__app__"},"spec":{"minReplicas":2,"maxReplicas":__max__,
       "scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"__app__"},
-      "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":__percent__}}}],
+      "metrics":[{"type":"ContainerResource","containerResource":{"container":"nginx","name":"cpu","target":{"type":"Utilization","averageUtilization":__percent__}}}],
       "behavior":{"scaleDown":{"stabilizationWindowSeconds":__window.seconds__,"selectPolicy":"Min",
       "policies":[{"type":"Percent","value":100,"periodSeconds":15},{"type":"Pods","value":1,"periodSeconds":60}]}}}}' | k -n __ns__ create -f -
 wrong:

@@ -66,7 +66,9 @@ goals:
       extraTraffic("pods in __ns__", "from", []) == [] &&
       missingTraffic("deployment/web in __ns__", "to", ["any"]) == [] &&
       missingTraffic("deployment/db in __ns__", "to", ["any"]) == [] &&
-      missingTraffic("pod/reports in __ns__", "to", ["any"]) == []
+      missingTraffic("pod/reports in __ns__", "to", ["any"]) == [] &&
+      missingTraffic("pods in __ns__", "to", ["any"]) == [] &&
+      ["app=web in __edge__", "app=api in __edge__"].all(others, missingTraffic(others, "to", ["any"]) == [])
     en: Other Pods accept no traffic, and only `api` has limits on its outgoing traffic
     zh: 其他 Pod 不接受任何入站流量，且只有 `api` 的出站流量受到限制
   - id: default-deny

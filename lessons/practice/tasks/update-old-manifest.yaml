@@ -78,11 +78,13 @@ goals:
     cel: >-
       cron(allCronjobs.byName("__ns__", "__app__-cleanup").spec.schedule) == cron("0 4 * * 0") &&
       allCronjobs.byName("__ns__", "__app__-cleanup").spec.suspend == false &&
+      allCronjobs.byName("__ns__", "__app__-cleanup").spec.concurrencyPolicy == "Allow" &&
+      [allCronjobs.byName("__ns__", "__app__-cleanup").spec].all(s, !has(s.timeZone) || s.timeZone.matches("^(Etc/)?(UTC|GMT)$")) &&
       podSpecOf(allCronjobs.byName("__ns__", "__app__-cleanup")).restartPolicy == "OnFailure" &&
       containerOf(allCronjobs.byName("__ns__", "__app__-cleanup")).image == "busybox:1.36" &&
       commandOf(allCronjobs.byName("__ns__", "__app__-cleanup")) == ["echo", "done"]
-    en: The CronJob `__app__-cleanup` exists, with its schedule, restart policy, image and command
-    zh: CronJob `__app__-cleanup` 存在，时间表、重启策略、镜像和命令都不变
+    en: The CronJob `__app__-cleanup` exists, with its schedule, time zone, policies, image and command
+    zh: CronJob `__app__-cleanup` 存在，时间表、时区、各项策略、镜像和命令都不变
   - id: budget
     points: 1
     assert:
@@ -91,8 +93,14 @@ goals:
       spec: { maxUnavailable: 1, selector: { matchLabels: { app: __app__ } } }
     en: The PodDisruptionBudget `__app__` exists, with its settings
     zh: PodDisruptionBudget `__app__` 存在，设置不变
+  - id: one-metric
+    points: 0
+    cel: size(allHorizontalpodautoscalers.byName("__ns__", "__app__").spec.metrics) == 1
+    en: The HorizontalPodAutoscaler `__app__` has exactly one metric
+    zh: HorizontalPodAutoscaler `__app__` 只有一个指标
   - id: autoscaler
     points: 2
+    needs: [one-metric]
     assert:
       kind: HorizontalPodAutoscaler
       metadata: { name: __app__, namespace: __ns__ }
@@ -143,6 +151,15 @@ wrong:
     run:
       - "sed -i '/^apiVersion/s|beta1||; s|targetAverageUtilization: .*|target: {type: Utilization, averageUtilization: __cpu__}|' /opt/manifests/__app__.yaml"
       - k apply -f /opt/manifests/__app__.yaml
+  added-settings:
+    points: 2
+    run:
+      - cd /opt/manifests && sed -i 's|extensions/v1beta1|apps/v1|; s|beta1||' __app__.yaml
+      - "sed -i 's|targetAverageUtilization: .*|target: {type: Utilization, averageUtilization: __cpu__}|' __app__.yaml"
+      - |
+        sed -i 's|  schedule:|  timeZone: Asia/Shanghai\n&|' __app__.yaml
+        sed -i 's|^\( *- \)type: Resource|\1{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 500Mi}}}\n&|' __app__.yaml
+      - k apply -f __app__.yaml
 undo:
   - k delete -f /opt/manifests/__app__.yaml
   - rm /opt/manifests/__app__.yaml

@@ -16,14 +16,14 @@ text:
   en: |
     Create a CronJob `__app__` in the namespace `__ns__`. Its container uses the image `busybox:1.36`, and runs `echo report sent`.
 
-    - It runs at 0__hour__:__minute__ from Monday to Friday. A run is skipped if the previous one is still active.
+    - It runs at 0__hour__:__minute__ UTC, the cluster's time zone, from Monday to Friday. A run is skipped if the previous one is still active.
     - It keeps __keep__ successful Jobs and 2 failed Jobs.
     - Each Job gives up after one retry, and is terminated after __deadline__ seconds in total.
     - Start one Job named `__app__-test` from the CronJob now. It must complete.
   zh: |
     在命名空间 `__ns__` 中创建 CronJob `__app__`。它的容器使用镜像 `busybox:1.36`，运行 `echo report sent`。
 
-    - 周一至周五的 0__hour__:__minute__ 运行。如果上一次运行尚未结束，则跳过本次运行。
+    - 周一至周五的 0__hour__:__minute__（UTC，即集群的时区）运行。如果上一次运行尚未结束，则跳过本次运行。
     - 保留 __keep__ 个成功的 Job 和 2 个失败的 Job。
     - 每个 Job 重试一次后仍不成功即告失败，总运行时间达到 __deadline__ 秒后被终止。
     - 立即基于该 CronJob 启动一个名为 `__app__-test` 的 Job。它必须成功完成。
@@ -33,9 +33,10 @@ goals:
     cel: >-
       cron(allCronjobs.byName("__ns__", "__app__").spec.schedule) == cron("__minute__ __hour__ * * 1-5") &&
       allCronjobs.byName("__ns__", "__app__").spec.concurrencyPolicy == "Forbid" &&
+      [allCronjobs.byName("__ns__", "__app__").spec].all(s, !has(s.timeZone) || s.timeZone.matches("^(Etc/)?(UTC|GMT)$")) &&
       allCronjobs.byName("__ns__", "__app__").spec.suspend == false
-    en: The CronJob runs on the schedule `__minute__ __hour__ * * 1-5`, with the `concurrencyPolicy` `Forbid`
-    zh: CronJob 按 `__minute__ __hour__ * * 1-5` 运行，`concurrencyPolicy` 为 `Forbid`
+    en: The CronJob runs on the schedule `__minute__ __hour__ * * 1-5` in UTC, with the `concurrencyPolicy` `Forbid`
+    zh: CronJob 按 `__minute__ __hour__ * * 1-5`（UTC）运行，`concurrencyPolicy` 为 `Forbid`
   - id: history
     points: 1
     assert:
