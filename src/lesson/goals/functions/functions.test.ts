@@ -91,6 +91,14 @@ test.each([
   [`envOf(${web})`, { DB_key: 'abc', COPY: 'abc', URL: 'db/abc', KEY: 'abc' }],
   [`["COPY", "URL"].map(v, envSourcesOf(${web})[v])`, ['Secret/db/key', 'literal']],
   [`commandOf(${web}) == ["serve", "db/abc"]`, true],
+  ...[
+    ['[sh, -c, echo, done]', ['sh', '-c', 'echo']],
+    ['[sh, -c, --, echo $0, done]', ['sh', '-c', '--', 'echo $0', 'done']],
+    ['[ping, -c, a, b]', ['ping', '-c', 'a', 'b']],
+  ].map(([command, words]) => [
+    `commandOf(fromYaml("kind: Pod\\nmetadata: {}\\nspec: {containers: [{command: ${String(command)}}]}")[0])`,
+    words,
+  ]),
   [`mountAt(${web}, "/data").sources`, ['emptyDir']],
   [`mountAt(${web}, "/database").sources`, []],
   [

@@ -54,7 +54,7 @@ export const podSpecFunctions: readonly LessonFunction[] = [
     call: (context, of: Workload, name?: string) => {
       const { command = [], args = [] } = containerOf(of, name);
       const variables = variablesOf(context, of, name);
-      return [...command, ...args].map((word) =>
+      return withoutUnusedArguments([...command, ...args]).map((word) =>
         expandVariables(word, (key) => variables.get(key)?.value),
       );
     },
@@ -184,4 +184,13 @@ function sourcesOfVolume(volume: Partial<Volume>): string[] {
     if (source.secret) return `Secret/${source.secret.name}`;
     return source.configMap ? `ConfigMap/${source.configMap.name}` : Object.keys(source);
   });
+}
+
+/** Drops the words after a shell's script unless it reads them: `sh -c echo done` prints nothing. */
+function withoutUnusedArguments(words: readonly string[]): readonly string[] {
+  const option = words.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word));
+  const isShell = option > 0 && /^(.*\/)?(a|ba|da)?sh$/.test(words[0] ?? '');
+  const script = words.findIndex((word, i) => i > option && !word.startsWith('-'));
+  const areUnused = isShell && script > 0 && !/\$\{?[\d@*]/.test(words[script] ?? '');
+  return areUnused ? words.slice(0, script + 1) : words;
 }
