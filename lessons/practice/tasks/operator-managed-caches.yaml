@@ -193,7 +193,13 @@ undo:
   - k -n __ns__ delete memorystores --all
 earlierGoals:
   1:
-    - definitions
+    - id: definitions
+      points: 1
+      cel: >-
+        machines["control-plane"].files["/opt/answers/crds.txt"].trim().split("\n").map(l, l.trim()) ==
+        ["exports.data.example.com", "memorystores.data.example.com"]
+      en: The file lists `exports.data.example.com` and `memorystores.data.example.com`
+      zh: 文件列出了 `exports.data.example.com` 和 `memorystores.data.example.com`
     - id: scaled
       points: 2
       cel: >-

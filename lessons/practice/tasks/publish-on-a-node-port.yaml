@@ -118,7 +118,14 @@ undo:
   - k -n __ns__ rollout undo deployment __app__
 earlierGoals:
   1:
-    - named-port
+    - id: named-port
+      points: 2
+      assert:
+        kind: Deployment
+        metadata: { name: __app__, namespace: __ns__ }
+        spec: { template: { spec: { containers: [{ name: server, ports: [{ name: __name__, containerPort: 8080, protocol: TCP }] }] } } }
+      en: The container `server` declares TCP port `8080` with the name `__name__`
+      zh: 容器 `server` 声明了名为 `__name__` 的 TCP 端口 `8080`
     - service
     - id: answers
       points: 2

@@ -122,8 +122,24 @@ undo:
   - k -n __ns__ rollout undo deployment __app__
 earlierGoals:
   1:
-    - one-metric
-    - autoscaler
+    - id: one-metric
+      points: 0
+      cel: 'allHorizontalpodautoscalers.filter(h, h.metadata.namespace == "__ns__" && h.metadata.name == "__app__").map(h, size(h.spec.metrics)) == [1]'
+      en: The HorizontalPodAutoscaler `__app__` has exactly one metric
+      zh: HorizontalPodAutoscaler `__app__` 只有一个指标
+    - id: autoscaler
+      points: 2
+      needs: [one-metric]
+      assert:
+        kind: HorizontalPodAutoscaler
+        metadata: { name: __app__, namespace: __ns__ }
+        spec:
+          scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: __app__ }
+          minReplicas: 2
+          maxReplicas: __max__
+          metrics: [{ resource: { name: cpu, target: { type: Utilization, averageUtilization: __percent__ } } }]
+      en: It scales the Deployment `__app__` between 2 and __max__ replicas, for a CPU utilization of __percent__%
+      zh: 它以 __percent__% 的 CPU 利用率为目标，在 2 到 __max__ 个副本之间扩缩 Deployment `__app__`
     - id: request
       points: 1
       lesson: requests-and-limits

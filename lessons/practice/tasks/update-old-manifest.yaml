@@ -174,7 +174,18 @@ earlierGoals:
       en: The CronJob `__app__-cleanup` exists, with its schedule
       zh: CronJob `__app__-cleanup` 存在，时间表不变
     - budget
-    - autoscaler
+    - id: autoscaler
+      points: 2
+      assert:
+        kind: HorizontalPodAutoscaler
+        metadata: { name: __app__, namespace: __ns__ }
+        spec:
+          scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: __app__ }
+          minReplicas: 1
+          maxReplicas: __max__
+          metrics: [{ resource: { name: cpu, target: { type: Utilization, averageUtilization: __cpu__ } } }]
+      en: The HorizontalPodAutoscaler scales the `apps/v1` Deployment between 1 and __max__ replicas, for a CPU utilization of __cpu__%
+      zh: HorizontalPodAutoscaler 以 __cpu__% 的 CPU 利用率为目标，在 1 到 __max__ 个副本之间扩缩 `apps/v1` 的 Deployment
     - id: file
       points: 1
       run: ssh control-plane 'grep -E "^[^#]*beta" /opt/manifests/__app__.yaml || kubectl apply --dry-run=server -o name -f /opt/manifests/__app__.yaml | sort'
