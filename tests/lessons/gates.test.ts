@@ -67,7 +67,15 @@ const formatFindings = (findings: readonly Finding[]): string[] =>
 
 const unsolved: StepResult = {
   ...{ at: 0, isSolved: false, isOpen: true, printed: '', isFresh: true },
-  ...{ missed: [], advised: [], outcomes: [], names: [], changes: undefined },
+  ...{
+    missed: [],
+    unsent: [],
+    responses: [],
+    advised: [],
+    outcomes: [],
+    names: [],
+    changes: undefined,
+  },
 };
 
 const noResults: PlayResults = { solutions: new Map(), attempts: new Map(), twins: new Map() };
