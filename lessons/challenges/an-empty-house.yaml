@@ -14,8 +14,10 @@ goals:
     cel: >-
       isReady(deploy["web"], 2) && containerOf(deploy["web"]).image.split(":")[0] == "nginx"
       && podsSelectedBy(svc["frontend"]).all(p, podsOf(deploy["web"]).exists(w, w.metadata.uid == p.metadata.uid))
-    en: The Deployment `web` has two ready nginx Pods, and no other Pod answers in their place
-    zh: Deployment `web` 有两个就绪的 nginx Pod，并且没有别的 Pod 代替它们响应
+      && (!isReady(po["visitor"]) || services.exists(s, selects(s.spec.selector, deploy["web"].spec.template)
+      && s.metadata.name in ["frontend", svc["frontend"].spec.externalName.split(".")[0]]))
+    en: The Deployment `web` has two ready nginx Pods. No other Pod answers in their place, and replacing them would break nothing
+    zh: Deployment `web` 有两个就绪的 nginx Pod，没有别的 Pod 代替它们应答，替换它们也不会造成故障
   - id: same-visitor
     cel: 'changes(start.po["visitor"], ["metadata"]) == []'
     en: '`visitor` is unchanged'
@@ -42,7 +44,7 @@ wrong:
     run:
       - kubectl delete pod visitor
       - kubectl run visitor --image=busybox:1.36 -- sleep infinity
-    misses: [same-visitor]
+    misses: [two-servers, same-visitor]
 title:
   en: The frontend does not answer
   zh: frontend 没有响应

@@ -21,6 +21,7 @@ goals:
       are: >-
         podSpecOf(deploy["web"]).initContainers.exists(c, (c.command + c.args).join(" ").matches("(nslookup|nc|getent|redis-cli) (.* )?(db|database)")
         || services.exists(s, (c.command + c.args).join(" ").contains("nslookup " + s.metadata.name)))
+        && podSpecOf(deploy["web"]).initContainers.exists(c, !(c.command + c.args).join(" ").matches("[|][|] *(true|:|exit 0) *(;|$)"))
   - id: real-database
     cel: >-
       isReady(deploy["database"]) && services.exists(s, selects(s.spec.selector, deploy["database"].spec.template)

@@ -31,6 +31,7 @@ goals:
       .exists(c, c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
     en: Nothing was removed from the application
     zh: 应用的各个部分都还在
+  - matches-template: {of: web}
 wait: 65s
 repairs:
   - ['kubectl set resources deployment web -c log-agent --requests=cpu=10m']

@@ -16,8 +16,11 @@ symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0
 goals:
   - runs: {of: report, image: stress, count: 1}
   - house-rules:
-      are: 'deploy["report"].spec.template.spec.containers.all(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "0")'
+      are: >-
+        podSpecOf(deploy["report"]).containers.all(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "0"
+        && quantity(c.resources.limits["memory"]).isLessThan(quantity(no["worker-1"].status.capacity["memory"])))
   - same-program: {of: report}
+  - matches-template: {of: report}
 repairs:
   - ['kubectl set resources deployment report --limits=memory=200Mi']
   - ['sed -i s/100Mi/256Mi/ report.yaml', 'kubectl apply -f report.yaml']

@@ -18,14 +18,17 @@ goals:
   - ready: {of: web, count: 2}
   - id: newcomers
     cel: >-
-      changes(start.deploy["web"], ["metadata", "spec.replicas"]) != []
+      changes(start.deploy["web"], ["**.metadata", "spec.replicas", "**.ports",
+      "**.initialDelaySeconds", "**.periodSeconds", "**.timeoutSeconds", "**.failureThreshold"]) != []
       && podsOf(deploy["web"]).exists(p, !(p.metadata.name in start.po) && isReady(p))
     en: Newly created Pods become ready, too
     zh: 新建的 Pod 也能就绪
   - house-rules:
       are: >-
         podSpecOf(deploy["web"]).containers.exists(c, has(c.readinessProbe) && (has(c.readinessProbe.httpGet)
-        || has(c.readinessProbe.tcpSocket) || c.readinessProbe.exec.command.join(" ").matches("curl|wget|nginx")))
+        || has(c.readinessProbe.tcpSocket) || [c.readinessProbe.exec.command.join(" ")].all(line,
+        line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
+        && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$"))))
   - serves: {kind: svc, of: web}
 repairs:
   - ['sed -i s,/healthz,/index.html, web.yaml', 'kubectl apply -f web.yaml']

@@ -39,6 +39,7 @@ goals:
     cel: >-
       [cj["report"]].all(c, c.spec.concurrencyPolicy == "Forbid" && !c.spec.suspend && cron(c.spec.schedule) == cron("* * * * *")
       && commandOf(c, "report").join(" ").contains("report sent") && commandOf(c, "logs").join(" ").contains("report.log")
+      && commandOf(c, "logs").join(" ").matches(" -[a-z]*[fF]|--follow|sleep|until|while")
       && mountAt(c, "/logs", "logs").name != "" && mountAt(c, "/logs", "logs").name == mountAt(c, "/logs", "report").name)
     en: Runs are still due every minute and cannot overlap, and both containers still do their work
     zh: 仍然每分钟运行一次，前后两次不会重叠，两个容器也仍然各司其职

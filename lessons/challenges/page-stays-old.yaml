@@ -21,18 +21,26 @@ run:
 symptom: >-
   cm["page"].data["index.html"] == "Open until six"
   && containers.exists(c, c.name == "nginx" && c.files["/usr/share/nginx/html/index.html"] == "Closed today")
+names:
+  # The template mounts the ConfigMap elsewhere, and a configuration file or the command points nginx there.
+  hasOtherRoot: >-
+    podSpecOf(deploy["web"]).containers.exists(c, c.volumeMounts.exists(v, v.subPath == ""
+    && "ConfigMap/page" in mountAt(deploy["web"], v.mountPath, c.name).sources
+    && ([(c.command + c.args).join(" ")].all(line, line.contains(cleanPath(v.mountPath)) && line.matches("/etc/nginx/|ln -[a-z]*s"))
+    || configmaps.exists(m, m.data.exists(k, m.data[k].matches("(root|alias)[^/;]+" + cleanPath(v.mountPath) + "/?[ ;\"]"))
+    && c.volumeMounts.exists(w, ("ConfigMap/" + m.metadata.name) in mountAt(deploy["web"], w.mountPath, c.name).sources)))))
 goals:
   - id: new-page
     cel: >-
       isReady(deploy["web"])
-      && runningContainersOf(deploy["web"]).exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Open until six"))
+      && (runningContainersOf(deploy["web"]).exists(c, c.files["/usr/share/nginx/html/index.html"].contains("Open until six")) || hasOtherRoot)
     en: The page in `web` says “Open until six”
     zh: '`web` 里的网页内容是“Open until six”'
   - id: follows-changes
     cel: >-
-      [cm["page"]].all(c, !has(c.immutable) || !c.immutable) && podSpecOf(deploy["web"]).containers.exists(c,
+      [cm["page"]].all(c, !has(c.immutable) || !c.immutable) && (hasOtherRoot || podSpecOf(deploy["web"]).containers.exists(c,
       [mountAt(deploy["web"], "/usr/share/nginx/html/index.html", c.name)].all(m, "ConfigMap/page" in m.sources
-      && !m.mountPath.endsWith(".html") && c.volumeMounts.exists(v, cleanPath(v.mountPath) == cleanPath(m.mountPath) && v.subPath == "")))
+      && !m.mountPath.endsWith(".html") && c.volumeMounts.exists(v, cleanPath(v.mountPath) == cleanPath(m.mountPath) && v.subPath == ""))))
     en: Later changes to the page will arrive without a restart
     zh: 以后修改网页时，不用重启也能生效
   - id: answers
@@ -44,6 +52,12 @@ repairs:
   - - >-
       kubectl patch deployment web --type=json
       -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/volumeMounts/0", "value": {"name": "page", "mountPath": "/usr/share/nginx/html"}}]'
+  - - >-
+      kubectl create configmap site --from-literal=default.conf='server { listen 80; root /srv/page; }' &&
+      kubectl patch deployment web --type=json -p '[
+      {"op": "add", "path": "/spec/template/spec/volumes/-", "value": {"name": "site", "configMap": {"name": "site"}}},
+      {"op": "replace", "path": "/spec/template/spec/containers/0/volumeMounts",
+      "value": [{"name": "page", "mountPath": "/srv/page"}, {"name": "site", "mountPath": "/etc/nginx/conf.d"}]}]'
 wrong:
   new-pod:
     run: ['kubectl rollout restart deployment web']

@@ -21,6 +21,8 @@ goals:
     cel: >-
       files["base/deployment.yaml"].contains("nginx:1.27") && !files["base/kustomization.yaml"].contains("1.28")
       && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"])
+      && fromYaml(files["production/kustomization.yaml"]).exists(k, k.exists(key, key.matches("^(patches|replacements|components|transformers)"))
+      || k.images.exists(i, i.name.contains("nginx") && string(i.newTag) == "1.28"))
       && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.28")
     en: The new version comes from the directory `production`, and `base` keeps the old one
     zh: 新版本来自 `production` 目录，`base` 仍保留旧版本

@@ -44,14 +44,30 @@ goals:
       c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
     en: '`<of>` still runs the same program, with the same arguments'
     zh: '`<of>` 运行的程序和参数保持不变'
+  # A running Pod's image and resources can be changed, but its replacement comes from the template.
+  matches-template:
+    cel: >-
+      !isReady(deploy["<of>"]) || podsOf(deploy["<of>"]).all(p, podSpecOf(deploy["<of>"]).containers.all(c,
+      containerOf(p, c.name).image == c.image && [containerOf(p, c.name).resources].all(r,
+      c.resources.limits.all(k, r.limits[k] == c.resources.limits[k]) && c.resources.requests.all(k, r.requests[k] == c.resources.requests[k])
+      && (size(limitranges) > 0 || r.requests.all(k, k in c.resources.requests || k in c.resources.limits)))))
+    en: The Pods of `<of>` were not changed by hand, so new Pods will behave the same
+    zh: '`<of>` 的 Pod 没有被手动修改，新建的 Pod 也会有同样的表现'
   # Goes with `visited`, for a Service and a Deployment that have the same name.
   same-client-and-server:
     cel: >-
       changes(start.po["visitor"], ["metadata"]) == []
       && podSpecOf(deploy["<of>"]).containers.exists(c, c.image.split(":")[0] == containerOf(start.deploy["<of>"]).image.split(":")[0])
       && selects(svc["<of>"].spec.selector, deploy["<of>"].spec.template) && deploy["<of>"].spec.replicas > 0
-    en: '`visitor` is unchanged, and no other application has replaced `<of>`'
-    zh: '`visitor` 保持不变，`<of>` 也没有被别的应用取代'
+      && podsSelectedBy(svc["<of>"]).all(p, podsOf(deploy["<of>"]).exists(own, own.metadata.uid == p.metadata.uid))
+    holdFor: 4s
+    en: '`visitor` is unchanged, and no other application or Pod answers in place of `<of>`'
+    zh: '`visitor` 保持不变，也没有别的应用或 Pod 代替 `<of>` 应答'
+  # Goes with `visited`. A repair inside a running container is lost with its Pod.
+  lasts:
+    cel: 'isReady(po["visitor"]) && (<if>)'
+    en: The repair also works for new Pods
+    zh: 修复对新建的 Pod 同样有效
   # A line in the visitor's /etc/hosts meets `visited`, but not this goal.
   full-name:
     request: {to: 'http://<of>.default.svc.cluster.local', from: pod/visitor}

@@ -13,6 +13,7 @@ names: {waiting: 'pods.filter(p, p.status.conditions.exists(c, c.reason == "Unsc
 goals:
   - ready: {of: web, count: 3}
   - serves: {kind: deploy, of: web}
+  - matches-template: {of: web}
 repairs:
   - ['kubectl set resources deployment web --requests=cpu=100m']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27 --replicas=3']

@@ -16,9 +16,12 @@ goals:
     zh: 节点 `control-plane` 仍然只供集群自身的组件使用
   - serves: {kind: deploy, of: web}
   - id: scheduled
-    cel: 'podSpecOf(deploy["web"]).nodeName == ""'
-    en: The scheduler still chooses the nodes for `web`
-    zh: '`web` 的节点仍然由调度器选择'
+    cel: >-
+      podSpecOf(deploy["web"]).nodeName == "" && (podsOf(deploy["web"]).all(p, p.spec.nodeName in ["", "control-plane"])
+      || ["worker-1", "worker-2"].exists(n, no[n].spec.taints.all(t,
+      t.effect == "PreferNoSchedule" || tolerates(deploy["web"], t.key + "=" + t.value + ":" + t.effect))))
+    en: The scheduler still chooses the nodes for `web`, and new Pods need no manual change
+    zh: '`web` 的节点仍由调度器选择，新建的 Pod 也无需手动修改'
 repairs:
   - ['kubectl taint nodes --all team-']
   - - >-
@@ -46,6 +49,15 @@ wrong:
       That taint keeps applications from slowing down the control plane. Add it again with `kubectl taint node
       control-plane node-role.kubernetes.io/control-plane:NoSchedule`, and delete your Pods on that node.
     zh: 这个污点用来防止应用拖慢控制平面。请用 `kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule` 把它加回去，并删除你在该节点上的 Pod。
+  only-the-pods:
+    run:
+      - >-
+        for pod in $(kubectl get pods -l app=web -o name); do kubectl patch $pod --type=json
+        -p '[{"op": "add", "path": "/spec/tolerations/-", "value": {"key": "team", "value": "blue"}}]'; done
+    misses: [scheduled]
+    when: '!tolerates(deploy["web"], "team=blue:NoSchedule") && podsOf(deploy["web"]).exists(p, tolerates(p, "team=blue:NoSchedule"))'
+    en: Only these Pods have the toleration. A new Pod comes from the Deployment's template, so add it there.
+    zh: 只有这几个 Pod 有容忍度。新的 Pod 来自 Deployment 的模板，请把容忍度加到模板里。
 title:
   en: Empty nodes, Pending Pods
   zh: 节点空着，Pod 却 Pending

@@ -37,6 +37,17 @@ wrong:
     when: 'svc["api"].spec.ports.all(p, string(p.targetPort) != "8080") && deploy["api"].spec.template.spec.containers[0].args.exists(a, a.contains(":8080"))'
     en: The `targetPort` 8080 was right. A program listens on a port and on an address. Check both.
     zh: '`targetPort` 原来的 8080 是对的。程序监听的不只是端口，还有地址，两者都要检查。'
+  another-pod:
+    run:
+      - >-
+        kubectl run api-fixed --image=hashicorp/http-echo:1.0 -l app=api --port=5678 --dry-run=client -o yaml -- -text=ok
+        | sed 's/containerPort: 5678/{name: http, &}/' | kubectl create -f -
+      - >-
+        kubectl patch service api -p '{"spec": {"ports": [{"port": 80, "targetPort": "http"}]}}'
+    misses: [same-client-and-server]
+    when: 'podsSelectedBy(svc["api"]).exists(p, size(p.metadata.ownerReferences) == 0)'
+    en: The Service also selects your own Pod. Fix the Deployment, and delete that Pod.
+    zh: Service 也选中了你自己创建的 Pod。请修复 Deployment，并删除那个 Pod。
 wait: 25s
 title:
   en: It works only with port-forward

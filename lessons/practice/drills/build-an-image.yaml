@@ -19,8 +19,15 @@ text:
   zh: 用 Docker 从目录 `~/__app__` 构建镜像 `learner/__app__:__tag__`。
 wait: 15s
 goals:
+  - id: page
+    points: 0
+    run: docker run --rm learner/__app__:__tag__ cat /usr/share/nginx/html/index.html
+    prints: ^Welcome to the __app__$
+    en: The image contains the page from `~/__app__`
+    zh: 镜像中包含 `~/__app__` 里的网页
   - id: image
     points: 1
+    needs: [page]
     run: docker history learner/__app__:__tag__
     prints: COPY index\.html
     en: Docker has the image `learner/__app__:__tag__`, built from that Dockerfile
@@ -39,5 +46,10 @@ wrong:
     points: 0
     run:
       - docker build -t learner/__app__ __app__
+  other-context:
+    points: 0
+    run:
+      - echo test > index.html
+      - docker build -t learner/__app__:__tag__ -f __app__/Dockerfile .
 undo:
   - docker rmi learner/__app__:__tag__

@@ -8,8 +8,8 @@ title:
   en: Create a CronJob
   zh: 创建 CronJob
 text:
-  en: Create a CronJob `__name__` that runs the command `date` in the image `busybox:1.36`, every day at 0__hour__:__minute__.
-  zh: 创建名为 `__name__` 的 CronJob，每天 0__hour__:__minute__ 用镜像 `busybox:1.36` 运行命令 `date`。
+  en: Create a CronJob `__name__` that runs the command `date` in the image `busybox:1.36`, every day at 0__hour__:__minute__. Use the cluster's time zone, UTC.
+  zh: 创建名为 `__name__` 的 CronJob，每天 0__hour__:__minute__ 用镜像 `busybox:1.36` 运行命令 `date`。请使用集群的时区 UTC。
 wait: 15s
 goals:
   - id: job
@@ -20,8 +20,14 @@ goals:
       commandOf(cj["__name__"]).join(" ").matches("^((/bin/)?a?sh (-[a-z]+ )+([\\s\\S]*[;&|(\\n])? *)?(exec |(/bin/)?(busybox|env) )?(/bin/)?date($|[\\s;&|)])")
     en: The CronJob `__name__` runs `date` in `busybox:1.36`
     zh: CronJob `__name__` 用 `busybox:1.36` 运行 `date`
+  - id: time-zone
+    points: 0
+    cel: '[cj["__name__"].spec].all(s, !has(s.timeZone) || s.timeZone.matches("^(Etc/)?(UTC|UCT|GMT|Universal|Zulu)$"))'
+    en: The CronJob uses the time zone UTC
+    zh: CronJob 使用 UTC 时区
   - id: schedule
     points: 1
+    needs: [time-zone]
     assert:
       kind: CronJob
       metadata: {name: __name__}
@@ -45,6 +51,11 @@ wrong:
     points: 1
     run:
       - kubectl create cronjob __name__ --image=busybox:1.36 --schedule='__minute__ __hour__ * * 0-6' -- sh -c 'echo date'
+  other-time-zone:
+    points: 1
+    run:
+      - kubectl create cronjob __name__ --image=busybox:1.36 --schedule='__minute__ __hour__ * * *' -- date
+      - kubectl patch cronjob __name__ -p '{"spec":{"timeZone":"Asia/Shanghai"}}'
 undo:
   - kubectl delete cronjob __name__
 earlierGoals:

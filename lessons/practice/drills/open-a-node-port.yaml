@@ -19,12 +19,18 @@ text:
   zh: 修改 Service `__app__`，使笔记本电脑可以通过任一节点的 `__port__` 端口访问它。
 wait: 15s
 goals:
+  - id: answers
+    points: 0
+    request: {to: 'http://control-plane:__port__', from: machine/laptop}
+    en: A request through the Service `__app__` succeeds
+    zh: 通过 Service `__app__` 发送的请求能够成功
   - id: port
     points: 1
+    needs: [answers]
     cel: >-
       svc["__app__"].spec.ports.exists(p, p.nodePort == __port__ && p.protocol == "TCP" && portOf(deploy["__app__"], p.targetPort) == 80) &&
       isReady(deploy["__app__"]) &&
-      podsOf(deploy["__app__"]).all(p, selects(svc["__app__"].spec.selector, p)) &&
+      selects(svc["__app__"].spec.selector, deploy["__app__"].spec.template) &&
       svc["__app__"].spec.externalTrafficPolicy != "Local"
     en: On every node, the Service `__app__` forwards the node port `__port__` to its Pods
     zh: Service `__app__` 在每个节点上都把节点端口 `__port__` 转发到它的 Pod

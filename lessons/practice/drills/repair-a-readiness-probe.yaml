@@ -27,7 +27,9 @@ goals:
     points: 0
     cel: >-
       podSpecOf(deploy["__app__"]).containers.all(c, has(c.readinessProbe) &&
-      (!has(c.readinessProbe.exec) || c.readinessProbe.exec.command.exists(w, w.matches("curl|wget|/dev/tcp/")))) &&
+      (!has(c.readinessProbe.exec) || [c.readinessProbe.exec.command.join(" ")].all(line,
+      line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
+      && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$")))) &&
       podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"] &&
       commandOf(deploy["__app__"]) == [] && containerOf(deploy["__app__"]).volumeMounts == []
     en: The container runs the same server, and still has a readiness probe that connects to it
@@ -36,7 +38,9 @@ goals:
     points: 1
     needs:
       - probe
-    cel: deploy["__app__"].status.updatedReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas > 0
+    cel: >-
+      isReady(deploy["__app__"]) &&
+      [containerOf(deploy["__app__"]).readinessProbe].all(p, !has(p.httpGet) || portOf(deploy["__app__"], p.httpGet.port) == 80)
     en: The new Pod of `__app__` is ready
     zh: '`__app__` 的新 Pod 已就绪'
 explanation:

@@ -17,7 +17,7 @@ goals:
     cel: >-
       allPods.exists(p, p.metadata.name == "__app__-control-plane" &&
       p.metadata.ownerReferences.exists(o, o.kind == "Node" && o.name == "control-plane") &&
-      containerOf(p).image == "__image__" && isReady(p))
+      p.status.containerStatuses.exists(c, c.image == "__image__") && isReady(p))
     en: The static Pod runs `__image__`, and is listed as `__app__-control-plane`
     zh: 静态 Pod 运行 `__image__`，并以 `__app__-control-plane` 的名称列出
 explanation:
@@ -43,6 +43,12 @@ wrong:
     points: 0
     run:
       - kubectl run __app__-control-plane --image=__image__
+  only-the-mirror-pod:
+    points: 0
+    run:
+      - kubectl run __app__ --image=nginx:1.26 --dry-run=client -o yaml > /etc/kubernetes/manifests/__app__.yaml
+      - {wait: 30s}
+      - kubectl set image pod/__app__-control-plane __app__=__image__
 undo:
   - rm /etc/kubernetes/manifests/__app__.yaml
 earlierGoals:

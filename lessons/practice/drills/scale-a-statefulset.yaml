@@ -23,12 +23,9 @@ wait: 15s
 goals:
   - id: replicas
     points: 1
-    assert:
-      kind: StatefulSet
-      metadata: {name: __name__}
-      spec: {replicas: __last.replicas__}
-    en: The StatefulSet `__name__` has __last.replicas__ replicas
-    zh: StatefulSet `__name__` 有 __last.replicas__ 个副本
+    cel: isReady(sts["__name__"], __last.replicas__) && "__name__-0" in po
+    en: The StatefulSet `__name__` has __last.replicas__ ready Pods, numbered from 0
+    zh: StatefulSet `__name__` 有 __last.replicas__ 个就绪的 Pod，序号从 0 开始
 explanation:
   en: '`kubectl scale statefulset NAME --replicas=N` adds or removes Pods in order. Their numbers start at 0, so the last one is N minus 1.'
   zh: '`kubectl scale statefulset NAME --replicas=N` 按顺序增加或删除 Pod。序号从 0 开始，所以最后一个 Pod 的序号是 N 减 1。'

@@ -33,10 +33,16 @@ goals:
       isReady(po["__app__-__version.new__"]) && po["__app__-__version.new__"].metadata.labels.version == "__version.new__"
     en: Both versions are still running, each with its own label `version`
     zh: 两个版本都仍在运行，且各自的 `version` 标签不变
+  - id: answers
+    points: 0
+    request: {to: svc/__app__, port: 80, from: machine/control-plane}
+    en: A request through the Service `__app__` succeeds
+    zh: 通过 Service `__app__` 发送的请求能够成功
   - id: selector
     points: 1
     needs:
       - kept
+      - answers
     cel: >-
       selects(svc["__app__"].spec.selector, po["__app__-__version.new__"]) &&
       !selects(svc["__app__"].spec.selector, po["__app__-__version.old__"]) &&
@@ -58,6 +64,10 @@ wrong:
     run:
       - kubectl set selector service __app__ app=__app__
       - kubectl delete pod __app__-__version.old__
+  only-on-its-node:
+    points: 0
+    run:
+      - kubectl patch service __app__ -p '{"spec":{"selector":{"version":"__version.new__"},"internalTrafficPolicy":"Local"}}'
 undo:
   - kubectl set selector service __app__ app=__app__,version=__version.old__
 earlierGoals:
