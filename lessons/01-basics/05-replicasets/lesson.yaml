@@ -164,6 +164,7 @@ steps:
         cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && podsOf(deploy["blog"]).all(p, p.metadata.labels["team"] == "news")'
       - id: in-the-manifest
         cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && podSpecOf(d).containers.exists(c, c.image == "nginx:1.28") && (!("blog" in deploy) || !has(d.spec.selector.matchLabels) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
+      - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
       - {id: generate-it}
       - {id: which-labels}
@@ -175,6 +176,8 @@ steps:
         when: 'pods.exists(p, "team" in p.metadata.labels) && !("team" in deploy["blog"].spec.template.metadata.labels)'
       - id: no-manifest
         when: '"blog" in deploy && !("blog.yaml" in files && size(fromYaml(files["blog.yaml"])) > 0)'
+      - id: command-replaced
+        when: 'size(commandOf(deploy["blog"])) > 0 && !commandOf(deploy["blog"]).exists(w, w.contains("nginx"))'
     wait: 30s
     earlierGoals:
       1:
@@ -308,3 +311,10 @@ rejects:
       run: ['kubectl create deployment blog --image=nginx:1.28 --replicas=4']
       fails: [every-pod-labelled, in-the-manifest]
       hint: no-manifest
+  command-replaced:
+    your-turn:
+      run:
+        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml -- sleep infinity > blog.yaml'
+        - "sed -i 's/app: blog/team: news/' blog.yaml; kubectl apply -f blog.yaml"
+      fails: [blog-answers]
+      hint: command-replaced

@@ -140,6 +140,7 @@ steps:
         cel: 'isReady(deploy["web"]) && deploy["web"].spec.replicas >= 4'
       - id: never-stranded
         never: 'podsOf(deploy["web"]).exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
+      - {id: report-answers, request: {to: deploy/report, port: 80}}
     hints:
       - {id: look-first}
       - {id: in-this-order}
@@ -149,6 +150,8 @@ steps:
         when: '"report" in po && no["worker-2"].spec.unschedulable && typed.exists(t, t.contains(" drain ") && t.contains("--ignore-daemonsets")) && !typed.exists(t, t.contains("--force"))'
       - id: nothing-replaces-it
         when: '!("report" in po) && !("report" in deploy)'
+      - id: command-replaced
+        when: 'size(commandOf(deploy["report"])) > 0 && !commandOf(deploy["report"]).exists(w, w.contains("nginx"))'
     wait: 60s
     earlierGoals:
       1:
@@ -265,3 +268,12 @@ rejects:
       run: ['kubectl uncordon worker-1', 'kubectl drain worker-2 --ignore-daemonsets --force']
       fails: [report-is-managed]
       hint: nothing-replaces-it
+  command-replaced:
+    your-turn:
+      run:
+        - 'kubectl uncordon worker-1'
+        - 'kubectl create deployment report --image=nginx:1.27 --dry-run=client -o yaml -- sleep infinity > report.yaml'
+        - 'kubectl drain worker-2 --ignore-daemonsets --force'
+        - 'kubectl apply -f report.yaml'
+      fails: [report-answers]
+      hint: command-replaced

@@ -121,11 +121,14 @@ steps:
           && changes(start.deployments.filter(d, d.metadata.name == "web")) == []
         holdFor: 10s
       - {id: no-gap, always: 'shopTasks > 0 || deploy["shop"].status.readyReplicas > 0'}
+      - {id: shop-answers, request: {to: deploy/shop, port: 80}}
     hints:
       - {id: read-the-service}
       - {id: new-before-old}
       - {id: swarm-replaces-them, when: 'typed.exists(t, t.matches("docker (container )?(rm|stop|kill)"))'}
       - {id: removed-too-early, when: 'shopTasks == 0 && !deployments.exists(d, d.metadata.name == "shop" && d.status.readyReplicas > 0)'}
+      - id: command-replaced
+        when: 'size(commandOf(deploy["shop"])) > 0 && !commandOf(deploy["shop"]).exists(w, w.contains("nginx"))'
     wait: 20s
     earlierGoals:
       1:
@@ -210,6 +213,14 @@ rejects:
       run: ['ssh control-plane docker service rm shop']
       fails: [same-in-kubernetes, no-gap]
       hint: removed-too-early
+  command-replaced:
+    move-the-shop:
+      run:
+        - 'kubectl create deployment shop --image=nginx:1.28 --replicas=2 -- sleep infinity'
+        - 'kubectl rollout status deployment shop'
+        - 'ssh control-plane docker service rm shop'
+      fails: [shop-answers]
+      hint: command-replaced
 waive:
   G4 run-with-swarm/one-more: The service has three tasks after it is scaled, whatever it started with.
   G4 run-with-swarm/one-less: The service has three tasks after it is scaled, whatever it started with.

@@ -87,7 +87,10 @@ steps:
       - {id: which-command}
       - {id: which-type}
       - {id: still-the-old-cluster, when: '"demo" in deploy && no["minikube"].metadata.uid == start.no["minikube"].metadata.uid'}
-      - {id: no-node-port, when: 'svc["demo"].spec.type == "ClusterIP"'}
+      - id: no-node-port
+        when: >-
+          svc["demo"].spec.type == "ClusterIP" && typed.exists(t, t.matches("^(curl|wget) .*(minikube ip|192.168.49.2)"))
+          && !typed.exists(t, t.matches("minikube +(service|tunnel)|port-forward"))
     wait: 10s
     earlierGoals:
       1:
@@ -127,9 +130,9 @@ solutions:
     a-clean-cluster:
       - 'minikube delete && minikube start'
       - 'kubectl create deployment demo --image=httpd:2.4'
-      - 'kubectl expose deployment demo --port=80 --type=NodePort'
+      - 'kubectl expose deployment demo --port=80'
       - {wait: 10s}
-      - 'minikube service demo'
+      - 'minikube service demo &'
 rejects:
   not-on-the-laptop:
     open-the-service: {run: ['curl localhost'], fails: [page-loaded], hint: not-on-the-laptop}
@@ -142,6 +145,6 @@ rejects:
       hint: still-the-old-cluster
   no-node-port:
     a-clean-cluster:
-      run: ['kubectl create service clusterip demo --tcp=80']
+      run: ['kubectl create service clusterip demo --tcp=80', 'curl -m 2 $(minikube ip)']
       fails: [new-cluster, demo-runs, demo-answers]
       hint: no-node-port

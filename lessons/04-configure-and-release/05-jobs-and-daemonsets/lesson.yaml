@@ -74,18 +74,20 @@ steps:
         cel: >-
           cron(cj["backup"].spec.schedule) == cron("30 2 * * *") && !cj["backup"].spec.suspend
           && cj["backup"].spec.concurrencyPolicy in ["Forbid", "Replace"] && cj["backup"].spec.jobTemplate.spec.backoffLimit == 1
-          && containerOf(cj["backup"]).image == "busybox:1.36" && commandOf(cj["backup"]).join(" ").matches("(^|[ /])echo \\W?saved\\W*$")
+          && containerOf(cj["backup"]).image == "busybox:1.36" && commandOf(cj["backup"]).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$")
+          && !commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo,")
       - id: backup-tested
         # A Job that was written by hand must be a copy of the template.
         cel: >-
           jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0
           && (j.metadata.ownerReferences.exists(o, o.name == "backup") || j.spec.backoffLimit == 1)
-          && containerOf(j).image == "busybox:1.36" && commandOf(j).join(" ").matches("(^|[ /])echo \\W?saved\\W*$"))
+          && containerOf(j).image == "busybox:1.36" && commandOf(j).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$")
+          && !commandOf(j).join(",").matches(",-[a-z]*c,[a-z/]*echo,"))
       - id: monitor-everywhere
         cel: >-
           isReady(ds["monitor"], 3) && !("monitor" in deploy) && changes(start.nodes, ["metadata"]) == []
           && !podsSelectedBy(start.deploy["monitor"]).exists(p, p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet"))
-          && containerOf(ds["monitor"]).image == "busybox:1.36" && commandOf(ds["monitor"]).join(" ").endsWith("sleep infinity")
+          && containerOf(ds["monitor"]).image == "busybox:1.36" && commandOf(ds["monitor"]).join(" ").trim().endsWith("sleep infinity")
     hints:
       - {id: backup-fields}
       - {id: monitor-fields}
@@ -93,6 +95,8 @@ steps:
         when: 'cron(cj["backup"].spec.schedule) != cron("30 2 * * *")'
       - {id: deployment-remains, when: '"monitor" in ds && "monitor" in deploy'}
       - {id: taint-removed, when: 'size(no["control-plane"].spec.taints) == 0'}
+      - id: split-script
+        when: 'commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo,")'
     wait: 15s
     earlierGoals:
       1:
@@ -163,3 +167,11 @@ rejects:
       run: ['kubectl taint node control-plane node-role.kubernetes.io/control-plane-']
       fails: [backup-scheduled, backup-tested, monitor-everywhere]
       hint: taint-removed
+  split-script:
+    your-turn:
+      run:
+        - {write: backup.yaml, from: solutions/backup.yaml}
+        - "sed 's/echo,/sh, -c, echo,/' backup.yaml | kubectl apply -f -"
+        - 'kubectl create job backup-test --from=cronjob/backup'
+      fails: [backup-scheduled, backup-tested, monitor-everywhere]
+      hint: split-script

@@ -91,15 +91,20 @@ steps:
           && !lines(files["production/kustomization.yaml"]).exists(l, l.matches("^[^#]*GREETING"))
       - id: base-unchanged
         cel: >-
-          files["base/deployment.yaml"] == start.files["base/deployment.yaml"] && files["base/kustomization.yaml"] == start.files["base/kustomization.yaml"]
-          && files["base/service.yaml"] == start.files["base/service.yaml"]
+          fromYaml(files["base/deployment.yaml"]) == fromYaml(start.files["base/deployment.yaml"])
+          && fromYaml(files["base/kustomization.yaml"]) == fromYaml(start.files["base/kustomization.yaml"])
+          && fromYaml(files["base/service.yaml"]) == fromYaml(start.files["base/service.yaml"])
     hints:
       - {id: start-from-staging}
       - {id: a-patch-for-replicas}
       - {id: no-namespace, when: 'configmaps.exists(c, c.data["CURRENCY"] == "USD") && production == null'}
       - id: settings-replaced
         when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].contains("replace")'
-      - {id: base-edited, when: 'files["base/deployment.yaml"] != start.files["base/deployment.yaml"] || files["base/kustomization.yaml"] != start.files["base/kustomization.yaml"]'}
+      - id: base-edited
+        when: >-
+          fromYaml(files["base/deployment.yaml"]) != fromYaml(start.files["base/deployment.yaml"])
+          || fromYaml(files["base/kustomization.yaml"]) != fromYaml(start.files["base/kustomization.yaml"])
+          || fromYaml(files["base/service.yaml"]) != fromYaml(start.files["base/service.yaml"])
     wait: 20s
     earlierGoals:
       1:
@@ -133,7 +138,7 @@ solutions:
     add-a-patch: *fourth
     your-turn:
       - {write: production/kustomization.yaml, from: solutions/without-patch.yaml}
-      - 'kubectl kustomize production | kubectl apply -f -'
+      - 'echo >> base/deployment.yaml; kubectl kustomize production | kubectl apply -f -'
 rejects:
   f-instead-of-k:
     apply-a-folder: {run: ['kubectl apply -f base'], fails: [shop-runs, generated-name], hint: f-instead-of-k}

@@ -76,22 +76,23 @@ steps:
     diagram: {show: request-path}
     goals:
       - id: payments-answers
-        # A request alone may come from `kubectl exec`.
+        # A request may come from `kubectl exec`, so the file must have its host. That may be an alias, or in a variable.
         cel: >-
           isReady(deploy["checkout"]) && fromYaml(files["checkout.yaml"]).exists(f, f.kind == "Deployment"
-          && commandOf(f) == commandOf(deploy["checkout"]) && (commandOf(f) + envOf(f).map(k, envOf(f)[k])).exists(w,
-          w.matches("payments[.]finance([.]svc([.]cluster[.]local[.]?)?)?:8000\\b")))
-          && requests.exists(r, podsOf(deploy["checkout"]).exists(p, p.metadata.name == r.from)
-          && r.host.startsWith("payments") && r.namespace == "finance" && r.status == 200)
+          && commandOf(f) == commandOf(deploy["checkout"]) && envOf(f) == envOf(deploy["checkout"])
+          && [commandOf(f) + envOf(f).map(k, envOf(f)[k])].all(texts, texts.exists(w, w.contains("8000"))
+          && requests.exists(r, r.namespace == "finance" && r.status == 200 && r.host.matches("^[a-zA-Z]")
+          && podsOf(deploy["checkout"]).exists(p, p.metadata.name == r.from)
+          && texts.exists(w, w.matches("(?i)(^|[^\\w.-])" + r.host.split(":")[0] + "[.]?(:8000\\b|:[$]|$)")))))
       - id: cache-is-headless
         cel: >-
-          svc["cache"].spec.clusterIP == "None" && svc["cache"].spec.ports.exists(p, p.port == 6379)
+          svc["cache"].spec.clusterIP == "None" && (size(svc["cache"].spec.ports) == 0 || svc["cache"].spec.ports.exists(p, p.port == 6379))
           && svc["cache"].spec.selector == {"app": "cache"} && isReady(deploy["cache"])
     hints:
       - {id: find-the-service}
       - {id: copy-a-service}
       - id: wrong-port
-        when: 'deploy["checkout"].spec.template.spec.containers[0].command.exists(c, c.contains("payments.finance") && !c.contains(":8000"))'
+        when: 'deploy["checkout"].spec.template.spec.containers[0].command.exists(c, c.contains("payments.finance") && !c.matches(":(8000|[$])"))'
       - id: svc-is-missing
         when: 'deploy["checkout"].spec.template.spec.containers[0].command.exists(c, c.contains("payments.finance.cluster"))'
       - id: uses-an-address
@@ -126,13 +127,22 @@ solutions:
     look-up-a-name:
       - {answer: full-name, type: web.default.svc.cluster.local.}
     another-namespace: *three-names
-    headless-service:
+    headless-service: &expose
       - 'kubectl expose deployment web --name=web-pods --port=80 --cluster-ip=None'
       - {wait: 2s}
       - {answer: one-address, type: '{address}'}
     your-turn:
       - "sed -i 's/payments:80/payments.finance.svc.cluster.local:8000/' checkout.yaml; kubectl apply -f checkout.yaml"
       - 'kubectl expose deployment cache --port=6379 --cluster-ip=None'
+  with-an-alias:
+    look-up-a-name:
+      - {answer: full-name, type: web.default.svc.cluster.local}
+    another-namespace: *three-names
+    headless-service: *expose
+    your-turn:
+      - 'kubectl create service externalname payments --external-name payments.finance.svc.cluster.local'
+      - "sed -i 's/payments:80/payments:8000/' checkout.yaml; kubectl apply -f checkout.yaml"
+      - 'kubectl create service clusterip cache --clusterip=None'
 rejects:
   on-the-laptop:
     look-up-a-name: {run: ['nslookup web'], fails: [full-name], hint: on-the-laptop}
@@ -147,13 +157,15 @@ rejects:
   svc-is-missing:
     your-turn:
       run:
-        - "sed 's/payments:80/payments.finance.cluster.local:8000/' checkout.yaml | kubectl apply -f -"
+        - "sed -i 's/payments:80/payments.finance.cluster.local:8000/' checkout.yaml; kubectl apply -f checkout.yaml"
+        - {wait: 10s}
+        - 'kubectl exec deploy/checkout -- curl -s payments.finance:8000'
       fails: [payments-answers, cache-is-headless]
       hint: svc-is-missing
   by-address:
     your-turn:
       run:
-        - 'sed "s/payments:80/$(kubectl get service payments -n finance -o jsonpath={.spec.clusterIP}):8000/" checkout.yaml | kubectl apply -f -'
+        - 'sed -i "s/payments:80/$(kubectl get service payments -n finance -o jsonpath={.spec.clusterIP}):8000/" checkout.yaml; kubectl apply -f checkout.yaml'
       fails: [payments-answers, cache-is-headless]
       hint: uses-an-address
   ordinary-service:

@@ -74,7 +74,11 @@ steps:
         holdFor: 3s
       - id: web-read-only
         cel: 'podSpecOf(web).containers.all(c, securityContextOf(web, c.name).readOnlyRootFilesystem)'
-      - {id: still-restricted, always: 'enforced'}
+      - id: still-restricted
+        # Before v1.23, `restricted` had fewer rules.
+        always: >-
+          enforced && !ns["shop"].metadata.labels.exists(k, k.endsWith("/enforce-version") && ns["shop"].metadata.labels[k].matches("^v1[.](1?[0-9]|2[0-2])$")
+          && !selects({k: ns["shop"].metadata.labels[k]}, start.ns["shop"]))
       - id: site-answers
         request: {to: deploy/web, namespace: shop, port: 8080}
     hints:
@@ -85,6 +89,8 @@ steps:
       - {id: label-removed, when: '!("pod-security.kubernetes.io/enforce" in ns["shop"].metadata.labels) || ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] != "restricted"'}
       - id: command-replaced
         when: 'podSpecOf(web).containers.all(c, size(c.command) > 0 && !commandOf(web, c.name).exists(a, a.contains("nginx")))'
+      - id: old-version
+        when: 'ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce-version"].matches("^v1[.](1?[0-9]|2[0-2])$") && changes(start.ns["shop"]) != []'
     wait: 20s
     earlierGoals:
       1:
@@ -140,3 +146,8 @@ rejects:
         - 'sed "s/volumeMounts:/command: [sleep, infinity]/; /name: tmp/d; /volumes:/d" mine.yaml | kubectl apply -f -'
       fails: [site-answers]
       hint: command-replaced
+  old-version:
+    your-turn:
+      run: ['kubectl label namespace shop pod-security.kubernetes.io/enforce-version=v1.7']
+      fails: [web-runs, web-read-only, still-restricted]
+      hint: old-version
