@@ -98,7 +98,7 @@ steps:
           cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.27") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
           holdFor: 3s
         - {id: web-read-only, cel: 'web.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem'}
-        - still-restricted
+        - {id: still-restricted, always: 'enforced'}
 solutions:
   in-the-container:
     choose-a-user: [{write: tools.yaml, from: solutions/tools.yaml}, 'kubectl apply -f tools.yaml']

@@ -53,3 +53,11 @@ wrong:
       - docker build -t learner/__app__:__tag__ -f __app__/Dockerfile .
 undo:
   - docker rmi learner/__app__:__tag__
+earlierGoals:
+  1:
+    - id: image
+      points: 1
+      run: docker history learner/__app__:__tag__
+      prints: COPY index\.html
+      en: Docker has the image `learner/__app__:__tag__`, built from that Dockerfile
+      zh: Docker 中有根据该 Dockerfile 构建的镜像 `learner/__app__:__tag__`

@@ -70,4 +70,10 @@ earlierGoals:
       cel: deploy["__app__"].spec.template.spec.containers.all(c, has(c.readinessProbe))
       en: The container still has a readiness probe
       zh: 容器仍然有就绪探针
-    - ready
+    - id: ready
+      points: 1
+      needs:
+        - probe
+      cel: deploy["__app__"].status.updatedReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas > 0
+      en: The new Pod of `__app__` is ready
+      zh: '`__app__` 的新 Pod 已就绪'
