@@ -28,8 +28,8 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expect(page.locator('.monaco-editor.focused')).toBeVisible();
   await page.keyboard.press('Alt+m');
   await expect(page.locator('.console-pane')).toBeHidden();
-  await page.keyboard.insertText(`${app} is served by ${app}-1`);
-  await waitUntilStored(page, `served by ${app}-1`);
+  await page.keyboard.insertText(`${app} is served by ${app}-5d8f7c9b6-x2k4q`);
+  await waitUntilStored(page, `served by ${app}-5d8f7c9b6-x2k4q`);
   await button('Flag').click();
 
   // The second task has a console of its own. A step back and undo do nothing.
