@@ -97,13 +97,6 @@
           {i18n.current.exportFile}
         </button>
       {:else}
-        <h3>{i18n.current.newWorld}</h3>
-        {#each WORLDS as [name, word, purpose] (name)}
-          <button class="item" onclick={() => void world.sessions.openFresh(name)}>
-            <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
-          </button>
-        {/each}
-        <hr />
         <button class="item" onclick={() => void world.exportSession()}>
           {i18n.current.exportFile}
         </button>
@@ -117,6 +110,13 @@
         >
           {i18n.current.makeAssignment}
         </button>
+        <hr />
+        <h3>{i18n.current.newWorld}</h3>
+        {#each WORLDS as [name, word, purpose] (name)}
+          <button class="item" onclick={() => void world.sessions.openFresh(name)}>
+            <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
+          </button>
+        {/each}
       {/if}
       <hr />
       <h3>{i18n.current.homeFolder}</h3>
