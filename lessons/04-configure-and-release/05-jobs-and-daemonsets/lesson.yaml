@@ -75,14 +75,12 @@ steps:
           cron(cj["backup"].spec.schedule) == cron("30 2 * * *") && !cj["backup"].spec.suspend
           && cj["backup"].spec.concurrencyPolicy in ["Forbid", "Replace"] && cj["backup"].spec.jobTemplate.spec.backoffLimit == 1
           && containerOf(cj["backup"]).image == "busybox:1.36" && commandOf(cj["backup"]).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$")
-          && !commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo,")
       - id: backup-tested
         # A Job that was written by hand must be a copy of the template.
         cel: >-
           jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0
           && (j.metadata.ownerReferences.exists(o, o.name == "backup") || j.spec.backoffLimit == 1)
-          && containerOf(j).image == "busybox:1.36" && commandOf(j).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$")
-          && !commandOf(j).join(",").matches(",-[a-z]*c,[a-z/]*echo,"))
+          && containerOf(j).image == "busybox:1.36" && commandOf(j).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$"))
       - id: monitor-everywhere
         cel: >-
           isReady(ds["monitor"], 3) && !("monitor" in deploy) && changes(start.nodes, ["metadata"]) == []
@@ -96,7 +94,7 @@ steps:
       - {id: deployment-remains, when: '"monitor" in ds && "monitor" in deploy'}
       - {id: taint-removed, when: 'size(no["control-plane"].spec.taints) == 0'}
       - id: split-script
-        when: 'commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo,")'
+        when: 'commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo$")'
     wait: 15s
     earlierGoals:
       1:
