@@ -154,13 +154,11 @@ test.describe('stored by 63f09cf5', () => {
     await other.goto('./#lessons');
     await holdClock(other);
     const importFile = (json: object) =>
-      other
-        .getByLabel('Import progress')
-        .setInputFiles({
-          name: 'a.json',
-          mimeType: 'application/json',
-          buffer: Buffer.from(JSON.stringify(json)),
-        });
+      other.getByLabel('Import progress').setInputFiles({
+        name: 'a.json',
+        mimeType: 'application/json',
+        buffer: Buffer.from(JSON.stringify(json)),
+      });
     await importFile(file);
     await expect(other.locator('.notice')).toContainText('was added to yours.');
     await importFile({ ...file, exams: [{ ...exams[0], scores: 1 }] });

@@ -88,7 +88,10 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   expect((await leave(page)).core.score.raw).toBe('0');
 
   // Another course starts empty. A new attempt in the first course continues.
-  for (const [folder, step, raw] of [['course-2/', 'Step 1', '0'], ['', 'Step 2', '25']]) {
+  for (const [folder, step, raw] of [
+    ['course-2/', 'Step 1', '0'],
+    ['', 'Step 2', '25'],
+  ]) {
     const again = await launchItem(page, folder + launchPage, 'ada');
     await expect(again.locator('.reader li.here')).toContainText(step);
     await expect.poll(async () => (await cmiOf(page)).core.score.raw).toBe(raw);

@@ -16,7 +16,9 @@ const workerOf = (version: string): string =>
     .replace('__VERSION__', JSON.stringify(version))
     .replace('__FILES__', '["./"]');
 
-test('an update leaves other copies of the site cached, and an emptied cache refills', async ({ page }) => {
+test('an update leaves other copies of the site cached, and an emptied cache refills', async ({
+  page,
+}) => {
   const versions = { a: 'one', b: 'one' };
   let isUnreachable = false;
   server = createServer(({ url = '' }, out) => {
@@ -29,7 +31,10 @@ test('an update leaves other copies of the site cached, and an emptied cache ref
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const isCached = (url: string, cacheName?: string) =>
-    page.evaluate(async (asked) => (await caches.match(asked.url, asked)) !== undefined, { url, cacheName });
+    page.evaluate(async (asked) => (await caches.match(asked.url, asked)) !== undefined, {
+      url,
+      cacheName,
+    });
   async function expectOffline(folder: string): Promise<void> {
     isUnreachable = true;
     await page.goto(`${origin}/${folder}/`);
@@ -47,14 +52,18 @@ test('an update leaves other copies of the site cached, and an emptied cache ref
   versions.a = 'two';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
   await expect(async () => {
-    await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.postMessage('take over'));
+    await page.evaluate(async () =>
+      (await navigator.serviceWorker.ready).waiting?.postMessage('take over'),
+    );
     expect(await isCached('/a/', 'kubarium-old')).toBe(false);
   }).toPass();
   expect(await isCached('/a/c/')).toBe(true);
   await expectOffline('a');
   await expectOffline('b');
 
-  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  await page.evaluate(async () =>
+    Promise.all((await caches.keys()).map((name) => caches.delete(name))),
+  );
   await page.reload();
   await expect.poll(() => isCached('/b/')).toBe(true);
   await expectOffline('b');

@@ -164,9 +164,7 @@ describe('what was released', () => {
     edit(folder, 'questions/K1.1.yaml', (old) => old.replace(retired, 'renamed'));
     const [own, builtIn] = [readerOf(folder), readerOf('lessons')];
     const read = (path) => (path.startsWith('practice/') ? own : builtIn)(path);
-    expect(
-      ['kcna', 'ckad-1'].flatMap((id) => checkExam(read, id).problems),
-    ).toMatchObject([
+    expect(['kcna', 'ckad-1'].flatMap((id) => checkExam(read, id).problems)).toMatchObject([
       { cause: expect.stringContaining(`question "${retired}" is missing`) },
       { cause: expect.stringContaining('task "build-and-save-image" must keep its file') },
     ]);

@@ -12,7 +12,12 @@
   );
 </script>
 
-<button class="button" title={label} aria-label={label} onclick={() => (attendance.isDialogOpen = true)}>
+<button
+  class="button"
+  title={label}
+  aria-label={label}
+  onclick={() => (attendance.isDialogOpen = true)}
+>
   <i class:on={name !== undefined} class:off={isOffline}></i><span>{label}</span>
 </button>
 

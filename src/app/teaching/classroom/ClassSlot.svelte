@@ -4,5 +4,6 @@
 </script>
 
 {#if isInClass()}
-  {#await import('./start.ts').then(({ loadButton }) => loadButton()) then ClassButton}<ClassButton />{/await}
+  {#await import('./start.ts').then(({ loadButton }) => loadButton()) then ClassButton}<ClassButton
+    />{/await}
 {/if}

@@ -64,9 +64,15 @@
   <p class="quiet">{words.earlierWorkAbout(name)}</p>
   {@render alert()}
   <footer>
-    <button class="button first" disabled={isBusy} onclick={() => (earlier = undefined)}>{words.goBack}</button>
-    <button class="button outlined" disabled={isBusy} onclick={() => join(name)}>{words.startEmpty}</button>
-    <button class="button outlined" disabled={isBusy} onclick={() => join(name, own)}>{words.bringWork}</button>
+    <button class="button first" disabled={isBusy} onclick={() => (earlier = undefined)}>
+      {words.goBack}
+    </button>
+    <button class="button outlined" disabled={isBusy} onclick={() => join(name)}>
+      {words.startEmpty}
+    </button>
+    <button class="button outlined" disabled={isBusy} onclick={() => join(name, own)}>
+      {words.bringWork}
+    </button>
   </footer>
 {:else}
   {#if attendance.refusal}
@@ -76,7 +82,11 @@
   {#await classmates then known}
     <div class="returning">
       {#each known?.filter(({ name }) => name && name !== attendance.name) ?? [] as one (one.profile)}
-        <button class="button outlined" disabled={isBusy} onclick={() => join(one.name, one.profile)}>
+        <button
+          class="button outlined"
+          disabled={isBusy}
+          onclick={() => join(one.name, one.profile)}
+        >
           {one.is === 'member' ? words.continueAs(one.name) : words.rejoinAs(one.name)}
         </button>
       {/each}
@@ -90,9 +100,16 @@
     {@render alert()}
     <footer>
       {#if onback}
-        <button type="button" class="button first" disabled={isBusy} onclick={onback}>{words.goBack}</button>
+        <button type="button" class="button first" disabled={isBusy} onclick={onback}>
+          {words.goBack}
+        </button>
       {/if}
-      <button type="button" class="button" disabled={isBusy} onclick={() => run(() => attendance.decline())}>
+      <button
+        type="button"
+        class="button"
+        disabled={isBusy}
+        onclick={() => run(() => attendance.decline())}
+      >
         {words.decline}
       </button>
       <button class="button strong" disabled={isBusy}>{words.join}</button>

@@ -94,7 +94,8 @@ class Attendance {
 
   /** Stops sending. The work stays in this browser, and unless `deletesWork`, with the teacher. */
   leave(deletesWork: boolean): void {
-    if (this.membership) writeMembership({ ...this.membership, is: deletesWork ? 'leaving' : 'left' });
+    if (this.membership)
+      writeMembership({ ...this.membership, is: deletesWork ? 'leaving' : 'left' });
     this.refusal = undefined;
     this.isDialogOpen = false;
     this.refresh();

@@ -54,7 +54,9 @@ export const localLearners = (): readonly LocalLearner[] =>
 function storedProfiles(): readonly string[] {
   const prefix = `${MEMBERSHIP_KEY}/`;
   try {
-    return Object.keys(localStorage).flatMap((key) => key.startsWith(prefix) ? key.slice(prefix.length) : []);
+    return Object.keys(localStorage).flatMap((key) =>
+      key.startsWith(prefix) ? key.slice(prefix.length) : [],
+    );
   } catch {
     return [];
   }

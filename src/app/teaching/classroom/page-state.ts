@@ -40,7 +40,14 @@ export function currentReport(): Report {
   const { tracking, tooLarge } = readReportState();
   const { position, waitedMs, answers } = tracking;
   const isForeign = world.sessions.isForeign && route.page === undefined;
-  return { position, waitedMs, answers, exam: runningExam(), isForeign, tooLarge: Object.keys(tooLarge) };
+  return {
+    position,
+    waitedMs,
+    answers,
+    exam: runningExam(),
+    isForeign,
+    tooLarge: Object.keys(tooLarge),
+  };
 }
 
 /** Returns the exam that the page shows, or else one whose clock runs on without it. */

@@ -12,4 +12,5 @@ export default async function startClassroom(target: HTMLElement): Promise<void>
 }
 
 /** Loads the class button. Imported from here, the list of its files stays out of the first load. */
-export const loadButton = async (): Promise<Component> => (await import('./ClassButton.svelte')).default;
+export const loadButton = async (): Promise<Component> =>
+  (await import('./ClassButton.svelte')).default;

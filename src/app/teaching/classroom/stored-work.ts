@@ -31,7 +31,8 @@ export async function openSessionFile(key: string, name: string): Promise<WorkFi
 /** Returns the handed-in exams, and each started lesson's best result or else its latest session. */
 export async function storedFiles(name: string): Promise<readonly WorkFile[]> {
   const lessons = new Map<string, WorkFile>();
-  for (const best of await bestResults()) lessons.set(best.lesson, sessionFile(best.lesson, name, best));
+  for (const best of await bestResults())
+    lessons.set(best.lesson, sessionFile(best.lesson, name, best));
   for (const [key, stored] of await loadSessions(LESSON_KEY_PREFIX)) {
     const lesson = lessonOfKey(key) ?? '';
     if (isLessonKey(lesson) && !lessons.has(lesson) && hasWork(stored.session))
@@ -54,7 +55,11 @@ export async function hasStoredWork(): Promise<boolean> {
   );
 }
 
-function sessionFile(key: string, name: string, work: CountedSession & { readonly savedAt: number }): WorkFile {
+function sessionFile(
+  key: string,
+  name: string,
+  work: CountedSession & { readonly savedAt: number },
+): WorkFile {
   if (!isLessonKey(key))
     return { kind: 'sessions', key, progress: 0, text: () => JSON.stringify(work.session) };
   const text = async (): Promise<string | undefined> =>
