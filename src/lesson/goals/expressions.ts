@@ -20,12 +20,13 @@ export const faultExpressions = ({ when }: ScriptedFault): Expression[] => defin
 export const stepExpressions = ({
   predict,
   goals,
+  earlierGoals = [],
   hints,
   camera = [],
   faults = [],
 }: Step): Expression[] => [
   ...(predict === undefined ? [] : [predict.done, ...Object.values(predict.options)]),
-  ...goals.flatMap(goalExpressions),
+  ...goals.concat(...earlierGoals).flatMap(goalExpressions),
   ...defined(hints.map(({ when }) => when)),
   ...camera.flatMap(cueExpressions),
   ...faults.flatMap(faultExpressions),
