@@ -36,6 +36,7 @@ export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
+export type * from '../views/diagnosis/diagnosis.ts';
 export type * from '../lesson/exams-data.ts';
 
 export type {

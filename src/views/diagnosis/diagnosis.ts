@@ -1,0 +1,70 @@
+/** The result of a diagnosis, as the page receives it. */
+import type { ClusterCauses } from './cluster/causes.ts';
+import type { NetworkCauses } from './network/causes.ts';
+import type { WorkloadCauses } from './workloads/causes.ts';
+
+export type { ClusterCauses, NetworkCauses, WorkloadCauses };
+
+/** The causes that objects of any kind can have. */
+export interface GeneralCauses {
+  /** The object does not work, and no rule knows why. `message` is Kubernetes' own, or empty. */
+  unknown: { readonly message: string };
+}
+
+/** The values that each cause's text needs, by the cause's name. */
+export type Causes = GeneralCauses & WorkloadCauses & NetworkCauses & ClusterCauses;
+
+export type Cause = { [Is in keyof Causes]: { readonly is: Is } & Causes[Is] }[keyof Causes];
+
+/** An object in a chain of references. A machine has the kind `machine`. */
+export interface ChainLink {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace?: string | undefined;
+  /** Absent for a machine, and for an object that does not exist. */
+  readonly uid?: string;
+}
+
+/** A broken reference with the values of both sides, short enough for the application view. */
+export interface BrokenReference {
+  readonly type:
+    | 'selector'
+    | 'missing'
+    | 'key'
+    | 'servicePort'
+    | 'targetPort'
+    | 'portName'
+    | 'refused';
+  /** The other side. For a selector, the workload or Pod that it probably means. */
+  readonly to?: ChainLink | undefined;
+  readonly wanted: string;
+  /** Empty if the other side has nothing to compare. */
+  readonly found: string;
+}
+
+/** What a rule reports about one object. */
+export interface Finding {
+  readonly cause: Cause;
+  /** A read-only command that reveals the cause on a real cluster, without `--context`. */
+  readonly command: string;
+  readonly reference?: BrokenReference | undefined;
+  /** Set for a fact that may be on purpose, such as zero replicas. It is shown only on request. */
+  readonly mayBeIntended?: boolean;
+  /** A command that gets past a limit of the simulation, such as `standin`. For the sandbox. */
+  readonly workaround?: string | undefined;
+}
+
+export interface Diagnosis extends Finding {
+  /** From the object that shows the symptom to the one that has the cause. Never empty. */
+  readonly chain: readonly ChainLink[];
+  /** Set in a world with several clusters. */
+  readonly cluster?: string | undefined;
+}
+
+/** One cause, with the longest chain that leads to it. */
+export interface RootCause extends Diagnosis {
+  /** The uids of all objects that it affects, and the names of such machines. */
+  readonly affects: readonly string[];
+  /** Whether the object with the cause is only seconds old, so its counterpart may still come. */
+  readonly isNew: boolean;
+}
