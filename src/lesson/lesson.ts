@@ -108,6 +108,8 @@ export interface Step extends Permissions {
   readonly pane?: LessonPane;
   /** The names of system workloads that the views draw like the learner's own. */
   readonly reveal?: readonly string[];
+  /** When the page names the cause of a problem, if the step overrides the default. */
+  readonly diagnosis?: 'automatic' | 'on-request';
 }
 
 /** The main panes that a step can open. */

@@ -18,7 +18,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   restartStep: true,
   switchBranch: true,
   preview: true,
-  stuck: true,
+  diagnose: true,
   inspect: true,
   diagram: true,
   complete: true,

@@ -12,7 +12,7 @@ import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
 import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/console-queries.ts';
 import { editorSchema } from '../views/queries/editor-schema.ts';
 import { inspect } from '../views/queries/inspect.ts';
-import { findStuckObject } from '../views/queries/stuck.ts';
+import { diagnose } from '../views/diagnosis/diagnose.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
 import { diffIn } from './manifest-diff.ts';
@@ -44,7 +44,7 @@ import type {
   Completion,
   Inspection,
   InspectorSubject,
-  StuckObject,
+  RootCause,
   OpenRequest,
   Pace,
   Playback,
@@ -232,11 +232,9 @@ export class SessionDirector implements Director {
     return engine && queryDiagram(engine, request);
   }
 
-  async stuck(): Promise<StuckObject | undefined> {
+  async diagnose(): Promise<readonly RootCause[] | undefined> {
     const engine = await this.loadedEngine();
-    if (engine === undefined) return undefined;
-    const { observer, epoch, now } = engine;
-    return findStuckObject(observer.cluster, epoch + now, observer.definition.clusters);
+    return engine && diagnose(engine);
   }
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {

@@ -14,7 +14,8 @@ import type {
   StateHit,
 } from '../views/diagrams/types.ts';
 import type { Inspection, InspectorSubject } from '../views/inspection.ts';
-import type { ClusterPreview, StuckObject, ViewUpdate } from '../views/views.ts';
+import type { RootCause } from '../views/diagnosis/diagnosis.ts';
+import type { ClusterPreview, ViewUpdate } from '../views/views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
 
 /** Re-exported so that the page's texts use the controller's real value. */
@@ -187,8 +188,8 @@ export interface Director {
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;
   diagram(request: DiagramRequest): Promise<DiagramView | undefined>;
-  /** Returns one of the user's objects that is stuck, if any. */
-  stuck(): Promise<StuckObject | undefined>;
+  /** Returns the causes of what does not work now, the most important first. */
+  diagnose(): Promise<readonly RootCause[] | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;

@@ -3,7 +3,7 @@
  * world, at its speed. Each page has its own past, which a private director replays from the
  * history.
  */
-import { findStuckObject } from '../../views/queries/stuck.ts';
+import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
@@ -37,7 +37,7 @@ import type {
   Playback,
   SessionProblem,
   SessionFile,
-  StuckObject,
+  RootCause,
   ViewUpdate,
   InspectorSubject,
   ReplayProgress,
@@ -151,11 +151,9 @@ export class LiveDirector implements Director {
     return past?.director.diagram(request) ?? queryDiagram(live.world.engine, request);
   }
 
-  async stuck(): Promise<StuckObject | undefined> {
+  async diagnose(): Promise<readonly RootCause[] | undefined> {
     const { past, live } = this;
-    if (past !== undefined) return past.director.stuck();
-    const { observer, epoch, now } = live.world.engine;
-    return findStuckObject(observer.cluster, epoch + now, observer.definition.clusters);
+    return past?.director.diagnose() ?? diagnose(live.world.engine);
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {

@@ -36,6 +36,7 @@ export function readStep(
       'diagram',
       'pane',
       'reveal',
+      'diagnosis',
       'wait',
     ],
   );
@@ -88,6 +89,9 @@ export function readStep(
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),
     ...(fields.diagram && { diagram: readDiagram(fields.diagram) }),
+    ...(fields.diagnosis && {
+      diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),
+    }),
     ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),

@@ -3,6 +3,7 @@ import type { ObservedWorld } from '../observed-world.ts';
 import { clusterRules } from './cluster/rules.ts';
 import type { ChainLink, Diagnosis, RootCause } from './diagnosis.ts';
 import { Examination } from './examination.ts';
+import { withTarget } from './kubectl-target.ts';
 import { networkRules } from './network/rules.ts';
 import { workloadRules } from './workloads/rules.ts';
 
@@ -40,19 +41,27 @@ async function diagnoseCluster(examination: Examination): Promise<RootCause[]> {
     const metadata = cluster.objects.get(root.uid ?? '')?.metadata;
     // The replicas of a workload have one cause.
     const owner = root.kind === 'Pod' ? metadata?.ownerReferences?.[0]?.uid : undefined;
-    const key = JSON.stringify([owner ?? idOf(root), cause.is, reference?.wanted]);
+    const key = JSON.stringify([
+      observer.clusterName,
+      owner ?? idOf(root),
+      cause.is,
+      reference?.to?.kind,
+      reference?.wanted,
+    ]);
     const group = groups.get(key) ?? { longest: diagnosis, affects: new Set(), isNew: true };
     groups.set(key, group);
     if (chain.length > group.longest.chain.length) group.longest = diagnosis;
     for (const link of chain) group.affects.add(idOf(link));
     group.isNew &&= examination.since(metadata?.creationTimestamp) < newMs;
   }
-  return [...groups.values()].map(({ longest, affects, isNew }) => ({
+  return [...groups].map(([id, { longest, affects, isNew }]) => ({
     ...longest,
+    id,
+    command: withTarget(longest.command, examination.world, observer.clusterName),
     cluster: observer.clusterName,
     affects: [...affects],
     isNew,
   }));
 }
 
-const idOf = ({ uid, name }: ChainLink): string => uid ?? name;
+const idOf = ({ kind, uid, name }: ChainLink): string => (kind === 'Node' ? name : (uid ?? name));

@@ -63,7 +63,9 @@ export interface Diagnosis extends Finding {
 
 /** One cause, with the longest chain that leads to it. */
 export interface RootCause extends Diagnosis {
-  /** The uids of all objects that it affects, and the names of such machines. */
+  /** Stays the same while the cause lasts. */
+  readonly id: string;
+  /** The uids of all objects that it affects, and the names of such nodes and machines. */
   readonly affects: readonly string[];
   /** Whether the object with the cause is only seconds old, so its counterpart may still come. */
   readonly isNew: boolean;

@@ -25,12 +25,10 @@ export function contextOf(
 ): CurrentContext | undefined {
   const { definition } = observer;
   if (definition.clusters === undefined) return undefined;
-  const text = machines.get('laptop')?.files.read('/home/learner/.kube/config') ?? '';
-  if (last?.text !== text) last = { text, config: parseIfValid(text), servers: new Map() };
-  const { config, servers } = last;
+  const { config, servers } = readKubeconfig(machines);
   const name = named ?? config?.currentContext;
   if (config === undefined || typeof name !== 'string' || name === '') return undefined;
-  if (!servers.has(name)) servers.set(name, serverOf(config, name));
+  if (!servers.has(name)) servers.set(name, clientIfValid(config, name)?.server.ip);
   return { name, cluster: definition.machines.find(({ ip }) => ip === servers.get(name))?.cluster };
 }
 
@@ -45,6 +43,18 @@ export function followContext(source: ContextSource): void {
   if (source.observer.definition.clusters) source.observer.setContext(contextOf(source));
 }
 
+/** Returns the namespace of a context of the laptop, by default of the current one. */
+export function namespaceOfContext({ machines }: ContextSource, named?: string): string {
+  const { config } = readKubeconfig(machines);
+  return (config && clientIfValid(config, named)?.namespace) || 'default';
+}
+
+function readKubeconfig(machines: ContextSource['machines']): NonNullable<typeof last> {
+  const text = machines.get('laptop')?.files.read('/home/learner/.kube/config') ?? '';
+  if (last?.text !== text) last = { text, config: parseIfValid(text), servers: new Map() };
+  return last;
+}
+
 function parseIfValid(text: string): Kubeconfig | undefined {
   try {
     return parseKubeconfig(text);
@@ -54,9 +64,9 @@ function parseIfValid(text: string): Kubeconfig | undefined {
   }
 }
 
-function serverOf(config: Kubeconfig, name: string): string | undefined {
+function clientIfValid(config: Kubeconfig, name?: string): ReturnType<typeof clientConfig> {
   try {
-    return clientConfig(config, name)?.server.ip;
+    return clientConfig(config, name);
   } catch {
     return undefined;
   }

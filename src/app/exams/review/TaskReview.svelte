@@ -11,6 +11,8 @@
     taskStep,
   } from '../../../worker/for-lessons.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
+  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
+  import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import Command from '../../learning/lesson/Command.svelte';
   import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
@@ -170,6 +172,7 @@
           <div>{@render explanation()}</div>
         </details>
       {/if}
+      {#if hasBegun}<DiagnosisNote /><AskForDiagnosis />{/if}
       {#if result}<p class="quiet">{words.noEffect}</p>{/if}
     {/if}
   </ScrollingText>

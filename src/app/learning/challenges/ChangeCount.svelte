@@ -1,6 +1,8 @@
 <script lang="ts">
-  /** For a step without buttons: how many changes the learner made, and the minimum needed. */
+  /** For a step without buttons: the learner's changes and the minimum needed, and the hints used. */
   import type { StepWords } from '../../../worker/protocol.ts';
+  import { help } from '../diagnosis/help.svelte.ts';
+  import { diagnosisMessages } from '../diagnosis/messages.ts';
   import { isButton } from '../lesson/is-button.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
@@ -9,6 +11,7 @@
 
   const isGuided = $derived(words.task.some(isButton));
   const actions = $derived(lesson.actions ?? 0);
+  const hints = $derived(lesson.hints.length + lesson.diagnoses.length);
 </script>
 
 {#if lesson.par > 0 && actions > 0 && !isGuided}
@@ -18,6 +21,9 @@
       : messages.current.costLeast(actions)}
   </p>
 {/if}
+{#if hints > 0 && help.level === 'on-request'}<p>
+    {diagnosisMessages.current.hintsUsed(hints)}
+  </p>{/if}
 
 <style>
   p {

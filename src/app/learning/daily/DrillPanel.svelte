@@ -20,6 +20,8 @@
   import { courses } from '../../state/lessons.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
+  import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import { OpenDrill } from './drill.svelte.ts';
   import { openAttempts } from './drills.ts';
   import { dailyMessages } from './messages.ts';
@@ -56,6 +58,10 @@
   onMount(() => void drill.load());
   $effect(() => {
     if (isReady) untrack(focusConsole);
+  });
+
+  $effect(() => {
+    if (lesson.diagnoses.length > 0) untrack(() => drill.record('hinted'));
   });
 
   // The editor starts with the drill's file, once the learner opens it.
@@ -128,6 +134,7 @@
         </p>
       {/if}
     </div>
+    {#if isReady && !isRight}<DiagnosisNote /><AskForDiagnosis />{/if}
   </ScrollingText>
   <div class="foot drill">
     {#if isRight}<NextButton {scroller} text={nextText} onclick={openNext} />

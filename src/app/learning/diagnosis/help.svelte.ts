@@ -1,18 +1,84 @@
-/** Decides how much help the page gives, so that help does not spoil a task. */
+/** Decides which causes the page may show, so that help does not spoil a task. */
 import { parseTaskName } from '../../../worker/for-lessons.ts';
+import type { RootCause } from '../../../worker/protocol.ts';
 import { readAttempt } from '../../exams/sitting/running.ts';
+import { isAudience } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
+import { route } from '../lesson/route.svelte.ts';
+import { type HelpLevel, helpLevelIn } from './help-level.ts';
+import { rootCauses } from './root-causes.svelte.ts';
+
+/** The subject of a request about the whole cluster. Other subjects are a uid or a machine's name. */
+const CLUSTER = '';
+
+const about = (causes: readonly RootCause[], subject: string): readonly RootCause[] =>
+  subject === CLUSTER ? causes : causes.filter(({ affects }) => affects.includes(subject));
+
+/** Identifies what a request reveals: the first cause, or that the subject has none. */
+const answerId = (causes: readonly RootCause[], subject: string): string =>
+  about(causes, subject)[0]?.id ?? `none/${subject}`;
+
+function timeOfLastInput(): number | undefined {
+  void world.version;
+  return world.model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= world.now)?.at;
+}
 
 class Help {
+  #inputBeforeRequest = $state<number>();
+  /** In an audience window: the causes that the presenter's page shows. */
+  relayed = $state.raw<readonly RootCause[]>([]);
+
   /** `none` in an exam, `on-request` in a last task, a challenge, a drill or an exam's review. */
-  get level(): 'automatic' | 'on-request' | 'none' {
-    const id = world.lessonId ?? world.lesson?.id;
+  readonly level = $derived.by((): HelpLevel => {
+    const view = world.lesson;
+    const id = world.lessonId ?? view?.id;
     if (id === undefined) return 'automatic';
     const task = parseTaskName(id);
+    // An attempt starts and ends with a change of the route.
+    void route.page;
     if (task) return readAttempt(task.set)?.seed === task.seed ? 'none' : 'on-request';
-    const isLast = lesson.stepIndex === lesson.steps.length - 1;
-    return lesson.isChallenge || isLast ? 'on-request' : 'automatic';
+    const open = lesson.module?.lesson;
+    // The next step's setup plants its faults before that step begins.
+    if (open?.id !== id || view?.id !== id || lesson.isPreparing) return 'on-request';
+    return helpLevelIn(open, view);
+  });
+
+  /** The causes that may be shown. A request reveals one, so a task's second problem stays hidden. */
+  readonly causes = $derived.by((): readonly RootCause[] => {
+    if (isAudience()) return this.relayed;
+    const isAutomatic = this.level === 'automatic';
+    if (this.level === 'none' || (!isAutomatic && lesson.diagnoses.length === 0)) return [];
+    return (rootCauses.current ?? []).filter(
+      ({ id, mayBeIntended }) => lesson.diagnoses.includes(id) || (isAutomatic && !mayBeIntended),
+    );
+  });
+
+  /** Whether other help may reveal the cluster's state, such as why a page does not load. */
+  get showsCauses(): boolean {
+    return this.level === 'automatic' || this.isAnswered();
+  }
+
+  /** Whether the learner has done nothing since the last request. */
+  get hasJustAsked(): boolean {
+    return this.#inputBeforeRequest === timeOfLastInput();
+  }
+
+  causesOf(subject = CLUSTER): readonly RootCause[] {
+    return about(this.causes, subject);
+  }
+
+  /** Whether the learner has asked about a subject, and would get the same answer now. */
+  isAnswered(subject = CLUSTER): boolean {
+    if (this.level === 'none' || lesson.diagnoses.length === 0) return false;
+    const causes = rootCauses.current;
+    return causes !== undefined && lesson.diagnoses.includes(answerId(causes, subject));
+  }
+
+  async requestDiagnosis(subject = CLUSTER): Promise<void> {
+    const causes = this.level === 'none' ? undefined : await rootCauses.refresh();
+    this.#inputBeforeRequest = timeOfLastInput();
+    if (causes !== undefined) lesson.addDiagnosis(answerId(causes, subject));
   }
 }
 

@@ -7,8 +7,9 @@
   import { world } from '../../state/world.svelte.ts';
   import PanelNarration from '../../workspace/narration/PanelNarration.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
-  import { watchStuck } from './stuck-watch.svelte.ts';
-  import { suggestionsWithStandIn } from './stuck.ts';
+  import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
+  import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
+  import { help } from '../diagnosis/help.svelte.ts';
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
   import Command from '../lesson/Command.svelte';
@@ -38,19 +39,15 @@
   });
   $effect(() => () => clearTimeout(timer));
 
-  const stuck = watchStuck();
-  /** A suggested rollback takes priority over the hint about the stuck rollout. */
-  const isRollback = $derived(suggestion?.command?.includes('rollout undo') === true);
-  const isStopped = $derived(suggestion?.command === 'minikube start');
-  const [shown, second] = $derived(
-    stuck.current === undefined || isInPast || isRollback || isStopped
-      ? [suggestion]
-      : suggestionsWithStandIn(
-          stuck.current,
-          messages.current,
-          world.model.machines.has('minikube'),
-        ),
+  const cause = $derived(help.causes.find(({ isNew }) => !isNew));
+  /** A diagnosis replaces the suggestion, unless that may be its repair: a rollback, or work on machines. */
+  const isReplaced = $derived(
+    cause !== undefined &&
+      !isInPast &&
+      !/^(Node|machine)$/.test(cause.chain.at(-1)?.kind ?? '') &&
+      suggestion?.command?.includes('rollout undo') !== true,
   );
+  const shown = $derived(isReplaced ? undefined : suggestion);
 </script>
 
 <header class="head">
@@ -74,16 +71,14 @@
         {messages.current.toNow}
       </button>
     {/if}
-    {#if second?.command}
-      <p>{second.text}</p>
-      {#key second.command}<Command command={second.command} look="ready" {onact} />{/key}
-    {/if}
-  {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
+  {:else if world.version > 0 && !isReplaced}<p>{messages.current.tryWatch}</p>
   {/if}
+  <DiagnosisNote />
 </div>
 <PanelNarration />
 <div class="foot">
   <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
+  <AskForDiagnosis isInFoot />
 </div>
 
 <style>
@@ -91,6 +86,6 @@
   .try.short {
     flex: none;
     min-height: 190px;
-    max-height: 50%;
+    max-height: 66%;
   }
 </style>

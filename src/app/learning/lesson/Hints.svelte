@@ -4,20 +4,17 @@
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import Blocks from './Blocks.svelte';
-  import Command from './Command.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Note from './Note.svelte';
-  import { watchStuck } from '../free-play/stuck-watch.svelte.ts';
-  import { suggestionForStuck } from '../free-play/stuck.ts';
+  import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import { messages } from './messages.ts';
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 
   const advice = $derived(world.lesson?.advice.at(-1));
   const count = $derived(world.lesson?.hints.length ?? 0);
-  const stuck = watchStuck();
-  /** Whether explaining a stuck object would give away a challenge or a prediction. */
-  const wouldSpoil = $derived(lesson.isChallenge || lesson.isAsking || lesson.awaitsOutcome);
+  /** A cause could give away a prediction, and a note written for the mistake says it better. */
+  const isQuiet = $derived(lesson.isAsking || lesson.awaitsOutcome || advice !== undefined);
 </script>
 
 <div class="hints" aria-live="polite">
@@ -32,13 +29,8 @@
         <Blocks blocks={words[advice] ?? []} {onact} />
       </Note>
     {/key}
-  {:else if stuck.current !== undefined && !wouldSpoil}
-    {@const { text, command = '' } = suggestionForStuck(stuck.current, messages.current)}
-    <Note kind="stuck" title={messages.current.advice}>
-      <p>{text}</p>
-      {#key command}<Command {command} look="over" {onact} />{/key}
-    </Note>
   {/if}
+  <DiagnosisNote {isQuiet} />
 </div>
 
 <style>

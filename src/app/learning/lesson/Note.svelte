@@ -1,18 +1,20 @@
 <script lang="ts">
-  /** A hint, a warning or a caption below the task. It never moves the task. */
+  /** A hint, a warning or a caption below the task. By itself, it never moves the task. */
   import type { Snippet } from 'svelte';
-  import { announce } from './reveal.ts';
+  import { announce, reveal } from './reveal.ts';
 
   interface Props {
-    kind: 'hint' | 'advice' | 'stuck' | 'trouble' | 'caption';
+    kind: 'hint' | 'advice' | 'cause' | 'trouble' | 'caption';
     title?: string;
+    /** Whether the learner asked for it, so that it scrolls into view. */
+    isRevealed?: boolean;
     children: Snippet;
   }
 
-  let { kind, title, children }: Props = $props();
+  let { kind, title, isRevealed = false, children }: Props = $props();
 </script>
 
-<div class="lesson-note {kind}" {@attach announce}>
+<div class="lesson-note {kind}" {@attach isRevealed ? reveal : announce}>
   {#if title}<h3>{title}</h3>{/if}
   {@render children()}
 </div>
@@ -31,7 +33,7 @@
     animation: come 320ms var(--ease);
   }
   .advice,
-  .stuck {
+  .cause {
     --tint: var(--warning);
   }
   .trouble {

@@ -8,6 +8,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Blocks, { type ButtonState } from './Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';
+  import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Cue from './Cue.svelte';
   import Goals from './Goals.svelte';
   import Guess from './Guess.svelte';
@@ -154,6 +155,7 @@
     <button class="button" onclick={() => void restartLesson()}>
       {messages.current.sandboxAnew}
     </button>
+    <AskForDiagnosis isInFoot />
   {:else if question?.isRight && !lesson.isInPast}
     {#key question.id}<NextButton
         {scroller}
@@ -174,6 +176,7 @@
     {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
     <button class="button help" onclick={help}>{helpLabel}</button>
+    {#if !isAsking && lesson.goals.length > 0}<AskForDiagnosis isInFoot />{/if}
     <span class="space"></span>
     <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}>
       {messages.current.again}

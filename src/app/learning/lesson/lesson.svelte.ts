@@ -47,6 +47,9 @@ class OpenLesson {
   #skipped = $state.raw<ReadonlySet<string>>(new Set());
   /** The number of requested hints, by step. */
   #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
+  /** The ids of the requested diagnoses, by lesson and step. */
+  #diagnoses = $state.raw<Readonly<Record<string, readonly string[]>>>({});
+  readonly #stepKey = $derived(`${world.lessonId}/${world.lesson?.step}`);
   #names: Record<string, string> = {};
 
   /** Loads the session's lesson. */
@@ -76,6 +79,7 @@ class OpenLesson {
     this.#reopened = undefined;
     this.#skipped = new Set();
     this.#hintCounts = {};
+    this.#diagnoses = {};
     this.#names = {};
   }
 
@@ -230,6 +234,16 @@ class OpenLesson {
   askForHint(): void {
     const { step = '' } = world.lesson ?? {};
     this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
+  }
+
+  /** The ids of the diagnoses that were requested in this step. */
+  get diagnoses(): readonly string[] {
+    return this.#diagnoses[this.#stepKey] ?? [];
+  }
+
+  addDiagnosis(id: string): void {
+    if (this.diagnoses.includes(id)) return;
+    this.#diagnoses = { ...this.#diagnoses, [this.#stepKey]: [...this.diagnoses, id] };
   }
 
   skip(): void {

@@ -26,7 +26,7 @@ export const messages = {
   comingNext: 'Coming next',
   outcomes: {
     right: 'Right at the first check',
-    corrected: 'Right at a later check',
+    corrected: 'Right at a later check, or with a hint',
     shown: 'Solution shown',
     skipped: 'Skipped',
   },

@@ -1,5 +1,4 @@
 /** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
-import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
 import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
@@ -229,37 +228,6 @@ export const messages = {
   notSimulated: (count: number) =>
     `Kubarium does not simulate ${count} ${count === 1 ? 'setting' : 'settings'}`,
   notSimulatedEffect: 'Valid in a real cluster, but without effect here:',
-
-  // An object is stuck
-  stuckImage: (name: string) =>
-    `${name} cannot start: its image cannot be pulled. Check the image name.`,
-  stuckImageLacking: (name: string) => `${name} cannot start: Kubarium does not have its image.`,
-  stuckStandIn: (problem: string) =>
-    `${problem} A stand-in can take its place: it passes the probes and serves a test page, but does not run the application.`,
-  stuckStandInIfRight: 'If the name is right, a stand-in can take the place of the image.',
-  stuckCrash: (name: string) => `${name} keeps crashing. Read its logs.`,
-  stuckConfig: (name: string, why: string) =>
-    `${name} needs something that does not exist: ${why}.`,
-  stuckNode: (name: string, why: string) =>
-    `${name} cannot be scheduled: ${whyUnschedulable(why, 'en') ?? why}.`,
-  stuckClaim: (name: string) =>
-    `The PersistentVolumeClaim ${name} is not bound to a volume. Its events say why.`,
-  stuckService: (name: string, labels: string) =>
-    `Service ${name} has no endpoints: no Pod has the labels ${labels}. Check the Pods’ labels.`,
-  stuckVolume: (name: string, why: string) => `${name} is waiting for a volume: ${why}.`,
-  stuckProbe: (name: string) =>
-    `${name} is running but fails its probe, so it gets no traffic. Check what the probe tests.`,
-  stuckRefused: (name: string) =>
-    `${name} cannot create Pods: the API server rejects them. Its events say why.`,
-  stuckDeleted: (name: string, finalizers: string) =>
-    `${name} was deleted but still exists, because it has the finalizer ${finalizers}.`,
-  stuckIngress: (name: string) =>
-    `No controller serves the Ingress ${name}. Check that one is installed, and that the class matches.`,
-  stuckTunnel: (name: string) =>
-    `Service ${name} has no external IP unless minikube tunnel runs. You can open its node port:`,
-  stuckBalancer: (name: string) =>
-    `Service ${name} is waiting for an address from a load balancer, such as MetalLB. Its node port works.`,
-  stuckOther: (name: string, why: string) => `${name} is stuck: ${why}`,
 };
 
 export type LessonMessages = typeof messages;

@@ -22,7 +22,7 @@ export const messages: typeof english = {
   comingNext: '下次的练习',
   outcomes: {
     right: '一次通过',
-    corrected: '修改后通过',
+    corrected: '修改后通过，或用了提示',
     shown: '看了演示',
     skipped: '已跳过',
   },

@@ -1,5 +1,4 @@
 /** The Chinese text of the lesson panel. */
-import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
 import type { LessonMessages } from '../en/lesson.ts';
 import { requestOutcomes } from './request-goal.ts';
 
@@ -201,27 +200,4 @@ export const messages: LessonMessages = {
   tryFree: '右键点击或长按任意对象，看看能对它做什么。课程目录里还有课程和挑战。',
   notSimulated: (count) => `Kubarium 没有模拟这 ${count} 项设置`,
   notSimulatedEffect: '以下设置在真实集群中有效，但在这里不起作用：',
-  stuckImage: (name) => `${name} 无法启动：镜像拉取失败。请检查镜像名。`,
-  stuckImageLacking: (name) => `${name} 无法启动：Kubarium 没有它的镜像。`,
-  stuckStandIn: (problem) =>
-    `${problem}可以改用替身镜像：它能通过探针检查并提供一个测试页面，但不会运行真正的应用。`,
-  stuckStandInIfRight: '如果镜像名没有写错，可以改用替身镜像。',
-  stuckCrash: (name) => `${name} 反复崩溃。请查看它的日志。`,
-  stuckConfig: (name, why) => `${name} 依赖的对象不存在：${why}。`,
-  stuckNode: (name, why) => `${name} 无法调度：${whyUnschedulable(why, 'zh') ?? why}。`,
-  stuckClaim: (name) => `PersistentVolumeClaim ${name} 还没有绑定到卷，它的事件里有原因。`,
-  stuckService: (name, labels) =>
-    `Service ${name} 没有端点：没有 Pod 带有标签 ${labels}。请检查 Pod 的标签。`,
-  stuckVolume: (name, why) => `${name} 正在等待一个卷：${why}。`,
-  stuckProbe: (name) => `${name} 在运行，但探针检查失败，所以收不到流量。请看看探针检查的是什么。`,
-  stuckRefused: (name) => `${name} 无法创建 Pod：API 服务器拒绝了请求，它的事件里有原因。`,
-  stuckDeleted: (name, finalizers) =>
-    `${name} 已被删除却仍然存在，因为它带有 Finalizer ${finalizers}。`,
-  stuckIngress: (name) =>
-    `没有控制器处理 Ingress ${name}。请检查是否安装了控制器，以及 IngressClass 是否匹配。`,
-  stuckTunnel: (name) =>
-    `只有运行 minikube tunnel 时，Service ${name} 才有外部 IP。你可以打开它的节点端口：`,
-  stuckBalancer: (name) =>
-    `Service ${name} 在等待 MetalLB 之类的负载均衡器分配地址。它的节点端口可以使用。`,
-  stuckOther: (name, why) => `${name} 卡住了：${why}`,
 };

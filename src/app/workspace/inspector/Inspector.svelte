@@ -13,6 +13,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
+  import ObjectDiagnosis from './ObjectDiagnosis.svelte';
   import Card from './Card.svelte';
   import Summary from './Summary.svelte';
   import Causes from './Causes.svelte';
@@ -191,6 +192,7 @@
     {/each}
   </div>
   <div class="body" role="tabpanel" aria-labelledby="inspect-{shown}" tabindex="-1">
+    {#if shown === 'summary' && !isGone}<ObjectDiagnosis {key} />{/if}
     {#if shown === 'summary' && card}
       <Card {card} tables={found?.tables ?? []} />
     {:else if shown === 'summary'}

@@ -1,0 +1,38 @@
+<script lang="ts">
+  /** The button that requests a diagnosis, of one object or of the cluster. An exam has none. */
+  import { tick } from 'svelte';
+  import { reveal } from '../lesson/reveal.ts';
+  import { help } from './help.svelte.ts';
+  import { diagnosisMessages } from './messages.ts';
+
+  /** In the panel's foot, the button has a short label and scrolls to the answer. */
+  let { subject, isInFoot = false }: { subject?: string; isInFoot?: boolean } = $props();
+
+  const words = $derived(diagnosisMessages.current);
+  const isHint = $derived(help.level === 'on-request');
+
+  async function ask(): Promise<void> {
+    await help.requestDiagnosis(subject);
+    await tick();
+    if (isInFoot) reveal(document.querySelector('.lesson-note.cause'));
+  }
+</script>
+
+{#if help.level !== 'none'}
+  <button
+    class="button diagnose"
+    class:framed={!isInFoot}
+    title={isHint && isInFoot ? words.diagnoseAsHint : words.diagnoseAbout}
+    onclick={() => void ask()}
+  >
+    {isHint && !isInFoot ? words.diagnoseAsHint : words.diagnose}
+  </button>
+{/if}
+
+<style>
+  .framed {
+    width: fit-content;
+    border: 1px solid var(--rim);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,20 @@
+/** The texts around a diagnosis. Those of the causes are in the files `causes-*.ts`. */
+export const messages = {
+  title: 'Diagnosis',
+  titleAsHint: 'Hint: diagnosis',
+  diagnose: 'Diagnose',
+  diagnoseAbout: 'Looks for what is broken in the cluster',
+  diagnoseAsHint: 'Diagnose (counts as a hint)',
+  mayBeIntended: 'This may be on purpose.',
+  chain: 'From the symptom to the cause',
+  onRealCluster: 'To see it on a real cluster:',
+  nothingFound:
+    'Kubarium finds nothing broken right now. If something does not work, it does not know the cause.',
+  unknown: (object: string, message: string): string =>
+    `${object} does not work, and Kubarium does not know the cause.${message && ` Kubernetes reports: ${message}`}`,
+  others: (count: number): string => `${count} more ${count === 1 ? 'problem' : 'problems'}`,
+  standIn:
+    'If the name is right, a stand-in can take the place of the image. It passes the probes and serves a test page, but does not run the application.',
+  workaround: 'You can use this instead:',
+  hintsUsed: (count: number): string => `You used ${count} ${count === 1 ? 'hint' : 'hints'}.`,
+};

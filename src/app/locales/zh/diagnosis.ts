@@ -1,0 +1,20 @@
+import type { messages as english } from '../en/diagnosis.ts';
+
+export const messages: typeof english = {
+  title: '诊断',
+  titleAsHint: '提示：诊断',
+  diagnose: '诊断',
+  diagnoseAbout: '查找集群里的故障',
+  diagnoseAsHint: '诊断（算一次提示）',
+  mayBeIntended: '这也可能是有意为之。',
+  chain: '从现象到原因',
+  onRealCluster: '在真实集群里这样查看：',
+  nothingFound: 'Kubarium 目前没有发现故障。如果仍有问题，它还不知道原因。',
+  unknown: (object, message) =>
+    `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
+  others: (count) => `还有 ${count} 个问题`,
+  standIn:
+    '如果镜像名没有写错，可以改用替身镜像。它能通过探针检查并提供一个测试页面，但不会运行真正的应用。',
+  workaround: '可以改用这条命令：',
+  hintsUsed: (count) => `你用了 ${count} 次提示。`,
+};
