@@ -50,7 +50,8 @@ const domains =
 const missing =
   /(^|\.)(?!www\.)[^.]+\.example\.(com|org|net)$|no-?such|non-?exist|not-?exist|invalid/;
 
-function addressOf(name: string): string | undefined {
+/** Returns the address that the public DNS has for a name. */
+export function publicAddressOf(name: string): string | undefined {
   if (Object.hasOwn(known, name)) return known[name];
   if (!domains.test(name) || missing.test(name)) return undefined;
   let hash = 7;
@@ -61,7 +62,7 @@ function addressOf(name: string): string | undefined {
 
 /** Answers a query to the router's name server or a public one. */
 function dnsAnswer({ id, name, recordType }: DnsQuery): DnsAnswer {
-  const address = addressOf(name.toLowerCase().replace(/\.$/, ''));
+  const address = publicAddressOf(name.toLowerCase().replace(/\.$/, ''));
   return {
     type: 'dns-answer',
     id,
@@ -159,7 +160,7 @@ export function replyFromInternet(
 
 /** Returns whether a machine reaches an internet host, given its /etc/hosts and iptables rules. */
 export function reachFrom(machine: Machine, host: string): Reachability {
-  const real = addressOf(host);
+  const real = publicAddressOf(host);
   const ip = readHosts(machine.files).find(({ names }) => names.includes(host))?.ip ?? real;
   if (ip === undefined) return {};
   if (ip !== real) return { ip, problem: isPublic(ip) ? 'timeout' : 'refused' };

@@ -19,6 +19,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   switchBranch: true,
   preview: true,
   diagnose: true,
+  diagnoseAddress: true,
   inspect: true,
   diagram: true,
   complete: true,

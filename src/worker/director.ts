@@ -13,6 +13,7 @@ import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/c
 import { editorSchema } from '../views/queries/editor-schema.ts';
 import { inspect } from '../views/queries/inspect.ts';
 import { diagnose } from '../views/diagnosis/diagnose.ts';
+import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
 import { diffIn } from './manifest-diff.ts';
@@ -45,6 +46,8 @@ import type {
   Inspection,
   InspectorSubject,
   RootCause,
+  AddressDiagnosis,
+  RequestOrigin,
   OpenRequest,
   Pace,
   Playback,
@@ -235,6 +238,11 @@ export class SessionDirector implements Director {
   async diagnose(): Promise<readonly RootCause[] | undefined> {
     const engine = await this.loadedEngine();
     return engine && diagnose(engine);
+  }
+
+  async diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined> {
+    const engine = await this.loadedEngine();
+    return engine && diagnoseAddress(engine, url, from);
   }
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {

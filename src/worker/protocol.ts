@@ -14,7 +14,7 @@ import type {
   StateHit,
 } from '../views/diagrams/types.ts';
 import type { Inspection, InspectorSubject } from '../views/inspection.ts';
-import type { RootCause } from '../views/diagnosis/diagnosis.ts';
+import type { AddressDiagnosis, RequestOrigin, RootCause } from '../views/diagnosis/diagnosis.ts';
 import type { ClusterPreview, ViewUpdate } from '../views/views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
 
@@ -190,6 +190,8 @@ export interface Director {
   diagram(request: DiagramRequest): Promise<DiagramView | undefined>;
   /** Returns the causes of what does not work now, the most important first. */
   diagnose(): Promise<readonly RootCause[] | undefined>;
+  /** Returns why a request to an address would fail now. */
+  diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;

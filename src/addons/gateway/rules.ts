@@ -159,7 +159,7 @@ function headerErrors(modifier: HeaderModifier | undefined, at: string): string[
 
 /** Returns the Service and port that a reference names, or the condition that says why it is invalid. */
 // oxlint-disable-next-line max-params -- a reference, with its object and its path there
-function resolveBackend(
+export function resolveBackend(
   cluster: ClusterObjects,
   route: Route,
   ref: BackendReference,

@@ -9,6 +9,7 @@ import type {
   Ingress,
   IngressServiceBackend,
   Service,
+  ServicePort,
 } from '../../api/types.gen.ts';
 import type { UpstreamServer } from '../../images/nginx/configuration.ts';
 import type { ParsedIngress } from './annotations.ts';
@@ -76,6 +77,17 @@ export const pathsOf = ({ ingress }: ParsedIngress) =>
         ? []
         : { host: host || '_', path: path || '/', isExact: pathType === 'Exact', service },
     ),
+  );
+
+/** Returns the Service port that a backend names. The real controller also accepts its target port. */
+export const findBackendPort = (
+  { ports }: Service['spec'],
+  port: IngressServiceBackend['port'],
+): ServicePort | undefined =>
+  ports?.find((one) =>
+    port?.name === undefined
+      ? port === undefined || one.port === port.number || one.targetPort === port.number
+      : one.name === port.name,
   );
 
 export class RouteBuilder {
@@ -211,12 +223,7 @@ export class RouteBuilder {
     }
     if (spec.type === 'ExternalName')
       return [{ host: spec.externalName ?? '', port: port?.number ?? spec.ports?.[0]?.port ?? 80 }];
-    // The real controller also accepts the number of the target port.
-    const wanted = spec.ports?.find((one) =>
-      port?.name === undefined
-        ? port === undefined || one.port === port.number || one.targetPort === port.number
-        : one.name === port.name,
-    );
+    const wanted = findBackendPort(spec, port);
     if (wanted === undefined) return [];
     if (usesClusterIp) return [{ host: spec.clusterIP ?? '', port: wanted.port }];
     const found = cluster.slices(key).flatMap(({ endpoints, ports = [] }) => {

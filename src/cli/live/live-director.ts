@@ -4,6 +4,7 @@
  * history.
  */
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
+import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
@@ -38,6 +39,8 @@ import type {
   SessionProblem,
   SessionFile,
   RootCause,
+  AddressDiagnosis,
+  RequestOrigin,
   ViewUpdate,
   InspectorSubject,
   ReplayProgress,
@@ -154,6 +157,13 @@ export class LiveDirector implements Director {
   async diagnose(): Promise<readonly RootCause[] | undefined> {
     const { past, live } = this;
     return past?.director.diagnose() ?? diagnose(live.world.engine);
+  }
+
+  async diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined> {
+    const { past, live } = this;
+    return (
+      past?.director.diagnoseAddress(url, from) ?? diagnoseAddress(live.world.engine, url, from)
+    );
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {

@@ -52,6 +52,8 @@ export type ListeningReport = {
   readonly type: 'listening';
   readonly sandbox: string;
   readonly ports: readonly number[];
+  /** Those that are open only on a loopback address. */
+  readonly loopbackPorts: readonly number[];
 };
 
 const firstEphemeral = 32_768;
@@ -160,7 +162,10 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   private reportListening(): void {
     if (this.isHost) return;
     const ports = [...this.listeners.keys()];
-    const report: ListeningReport = { type: 'listening', sandbox: this.name, ports };
+    const loopbackPorts = ports.filter((port) =>
+      this.listeners.get(port)?.every(({ ip }) => ip?.startsWith('127.')),
+    );
+    const report: ListeningReport = { type: 'listening', sandbox: this.name, ports, loopbackPorts };
     this.stack.site.report(report);
   }
 

@@ -22,7 +22,7 @@ export interface ResolverConfig {
 }
 
 /** Reads a process's /etc/resolv.conf. As in libc, the default name server is the local machine. */
-export function resolverConfig(process: Process): ResolverConfig {
+export function resolverConfig(process: Pick<Process, 'files'>): ResolverConfig {
   const text = process.files.read('/etc/resolv.conf') ?? '';
   const servers: string[] = [];
   let search: string[] = [];
@@ -74,7 +74,7 @@ export function* resolve(
 /** Returns the names to try, in order. */
 export function searchCandidates(
   name: string,
-  { search, ndots }: ResolverConfig,
+  { search, ndots }: Pick<ResolverConfig, 'search' | 'ndots'>,
 ): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const searched = search.map((domain) => `${name}.${domain.replace(/\.$/, '')}`);

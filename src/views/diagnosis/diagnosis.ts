@@ -70,3 +70,24 @@ export interface RootCause extends Diagnosis {
   /** Whether the object with the cause is only seconds old, so its counterpart may still come. */
   readonly isNew: boolean;
 }
+
+/** The client of a request: a Pod, a machine, or by default the laptop. */
+export interface RequestOrigin {
+  readonly machine?: string | undefined;
+  /** The Pod may be gone, as after `kubectl run --rm`. */
+  readonly pod?: { readonly name: string; readonly namespace: string } | undefined;
+  /** The Pod's cluster, in a world with several. */
+  readonly cluster?: string | undefined;
+  /** The Host header, if it differs from the address. */
+  readonly hostHeader?: string | undefined;
+}
+
+/** Why a request to an address would fail now. */
+export interface AddressDiagnosis {
+  /** Absent if no broken link is found. */
+  readonly diagnosis?: Diagnosis | undefined;
+  /** The address that was probably meant. */
+  readonly instead?: string | undefined;
+  /** Whether the request reaches an Ingress controller or a Gateway. */
+  readonly isProxied?: boolean;
+}

@@ -75,37 +75,10 @@ test('Back and Forward move through the visited pages', () => {
   expect(open('192.168.56.11:1', 'back')).toMatchObject({ forward: '192.168.56.11:3' });
 });
 
-test('explains from the cluster state why an address does not respond', () => {
-  const { open, type } = laptop();
-  const why = (url: string) => {
-    const { loading, page } = open(url) ?? {};
-    return loading === undefined ? page?.why : loading.doubt;
-  };
-  expect(why('192.168.56.11:30080')?.because).toBe('closed-port');
-  expect(why('localhost:8080')?.because).toBe('not-forwarded');
-  expect(why('192.168.56.99')?.because).toBe('no-machine');
-  type('kubectl create service nodeport web --tcp=80:8080 --node-port=30080');
-  expect(why('192.168.56.11:30080')).toMatchObject({
-    because: 'none-chosen',
-    names: { name: 'web', labels: 'app=web' },
-  });
-  type('kubectl create deployment web --image=nginx');
-  expect(why('192.168.56.11:30080')?.because).toBe('none-ready');
-  type('kubectl rollout status deployment web');
-  expect(why('192.168.56.11:30080')?.because).toBe('nothing-listens');
-  const instead = '192.168.56.11:30080';
-  expect(why('192.168.56.11:80')).toMatchObject({ because: 'inner-port', instead });
-  const ip = type(`kubectl get service web -o jsonpath='{.spec.clusterIP}'`);
-  expect(why(ip)).toMatchObject({ because: 'cluster-ip', names: { name: 'web' }, instead });
-  expect(why(type(`kubectl get pods -o jsonpath='{.items[0].status.podIP}'`))?.because).toBe(
-    'pod-ip',
-  );
-  expect(why('web.default.svc.cluster.local')).toMatchObject({ because: 'service-name', instead });
-  type('kubectl create ingress web --rule="shop.local/*=web:80"');
-  expect(why('shop.local')?.names).toMatchObject({ host: 'shop.local', node: '192.168.56.11' });
+test('shows a page of the simulated internet', () => {
+  const { open } = laptop();
   expect(open('nginx.org')?.page?.content).toMatchObject({
     form: 'text',
     text: expect.stringMatching(/^This is nginx\.org, as far/),
   });
-  expect(why('shop.locla')?.because).toBe('unknown-name');
 });

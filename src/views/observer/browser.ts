@@ -1,16 +1,9 @@
 /** Derives the state of the laptop's web browser from the trace. */
 import type { TraceEntry } from '../../kernel/index.ts';
 import { visitOf, type VisitRecord } from '../../programs/browser/record.ts';
-import type {
-  RequestHop,
-  BrowserView,
-  PageProblem,
-  PageView,
-  LoadFailureCause,
-} from '../queries/browser-view.ts';
+import type { RequestHop, BrowserView, PageProblem, PageView } from '../queries/browser-view.ts';
 import { contentOf, partViews } from './page-content.ts';
 import { type PodLookup, RequestRoute } from './request-route.ts';
-import { type ObservedCluster, explainLoadFailure } from './load-failure.ts';
 
 /** The browser's history, for Back and Forward. */
 class BrowserHistory {
@@ -42,30 +35,16 @@ class BrowserHistory {
   }
 }
 
-/** Causes for which a request gets neither a response nor a refusal, and so times out. */
-const timeoutCauses: ReadonlySet<LoadFailureCause['because']> = new Set([
-  'cable-cut',
-  'cluster-ip',
-  'no-machine',
-  'pod-ip',
-  'powered-off',
-]);
-
-/** Errors caused by the address. The other errors are between the browser and the server. */
-const addressErrors = /REFUSED|TIMED_OUT|UNREACHABLE|NOT_RESOLVED/;
-
 export class BrowserObserver {
   private readonly route: RequestRoute;
-  private readonly environment: ObservedCluster;
   private readonly history = new BrowserHistory();
   private loading: BrowserView['loading'];
   private page: PageView | undefined;
   private openedAt: number | undefined;
   private isChanged = false;
 
-  constructor(podIn: PodLookup, environment: ObservedCluster) {
+  constructor(podIn: PodLookup) {
     this.route = new RequestRoute(podIn);
-    this.environment = environment;
   }
 
   /** The machines and Pods that the current request has reached so far. */
@@ -103,7 +82,7 @@ export class BrowserObserver {
       case 'begun':
         this.history.go(url, record.way);
         if (record.isFromProgram) this.openedAt = at;
-        this.loading = { url, since: at, ...this.predictTimeout(url) };
+        this.loading = { url, since: at };
         return this.route.reset();
       case 'asked':
         return this.route.follow(record);
@@ -116,11 +95,6 @@ export class BrowserObserver {
     }
   }
 
-  private predictTimeout(url: string): { readonly doubt?: LoadFailureCause } {
-    const doubt = explainLoadFailure(url, this.environment);
-    return doubt !== undefined && timeoutCauses.has(doubt.because) ? { doubt } : {};
-  }
-
   private finishLoading(at: number, record: VisitRecord & { state: 'loaded' }): void {
     const { url, status, page, parts } = record;
     const by = this.route.hops;
@@ -128,9 +102,7 @@ export class BrowserObserver {
   }
 
   private fail(url: string, at: number, problem: PageProblem): void {
-    const why = addressErrors.test(problem) ? explainLoadFailure(url, this.environment) : undefined;
-    const by = this.route.hops;
-    this.show({ url, at, problem, by, ...(why === undefined ? {} : { why }) });
+    this.show({ url, at, problem, by: this.route.hops });
   }
 
   private show(page: PageView): void {

@@ -296,7 +296,7 @@ export class Observer {
   }
 
   private visit(entry: TraceEntry): void {
-    this.browser ??= new BrowserObserver((sandbox) => this.podIn(sandbox), this);
+    this.browser ??= new BrowserObserver((sandbox) => this.podIn(sandbox));
     this.browser.take(entry);
   }
 

@@ -16,6 +16,7 @@ export interface RuntimeFacts {
   ip: string;
   /** The sandbox's open TCP ports. */
   listening?: readonly number[];
+  loopbackPorts?: readonly number[];
   readonly containers: Map<string, ContainerFacts>;
 }
 

@@ -7,7 +7,7 @@ import { completeAt } from '../queries/console-queries.ts';
 import { followContext } from '../queries/current-context.ts';
 import { inspect } from '../queries/inspect.ts';
 import { findStuckObject } from '../queries/stuck.ts';
-import { explainLoadFailure } from './load-failure.ts';
+import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
 
 let world: DiagramHarness;
 let update: ViewUpdate;
@@ -96,10 +96,10 @@ it('follows a request to the Service of the node that it was sent to', async () 
   expect(await pathsOf('member1')).toBeUndefined();
 });
 
-it('offers a node of the cluster whose ClusterIP was visited', () => {
+it('offers a node of the cluster whose ClusterIP was visited', async () => {
   const { clusterIP } = update.services.findLast(({ name }) => name === 'web')!;
-  const cause = explainLoadFailure(`http://${clusterIP}`, world.engine.observer);
-  expect(cause?.instead).toBe('192.168.56.21:30080');
+  const cause = await diagnoseAddress(world.engine, `http://${clusterIP}`);
+  expect(cause.instead).toBe('192.168.56.21:30080');
 });
 
 it('names the cluster of a stuck object', () => {

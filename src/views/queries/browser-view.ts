@@ -8,8 +8,6 @@ export interface BrowserView {
   readonly loading?: {
     readonly url: string;
     readonly since: number;
-    /** A reason why the request will probably time out. */
-    readonly doubt?: LoadFailureCause;
   };
   readonly page?: PageView;
   /** When a program, such as `minikube service`, last opened an address. */
@@ -27,7 +25,6 @@ export interface PageView {
   readonly content?: PageContent;
   readonly parts?: readonly PartView[];
   readonly problem?: PageProblem;
-  readonly why?: LoadFailureCause;
   /** The machines and Pods that received the request, in order. The last one responded. */
   readonly by: readonly RequestHop[];
 }
@@ -49,28 +46,4 @@ export type PartView = Pick<Subresource, 'kind' | 'reference'> & { readonly text
 export interface RequestHop {
   readonly machine: string;
   readonly pod?: { readonly uid: string; readonly namespace: string; readonly name: string };
-}
-
-/** The reason, according to the cluster's state, why an address does not respond. */
-export interface LoadFailureCause {
-  readonly because:
-    | 'cable-cut'
-    | 'closed-port'
-    | 'cluster-ip'
-    | 'nothing-listens'
-    | 'ingress-name'
-    | 'inner-port'
-    | 'no-machine'
-    | 'none-chosen'
-    | 'none-ready'
-    | 'not-forwarded'
-    | 'only-local'
-    | 'pod-ip'
-    | 'powered-off'
-    | 'service-name'
-    | 'unknown-name';
-  /** The values that the explanation's text uses. */
-  readonly names: Readonly<Record<string, string>>;
-  /** Another address that does reach the target. */
-  readonly instead?: string;
 }

@@ -19,6 +19,7 @@ import {
   readImageStore,
   type StoreContents,
 } from '../diagrams/image-store-reader.ts';
+import { type NetworkSettings, readNetwork } from '../diagnosis/network/network-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -40,6 +41,7 @@ export type MachineQuery =
   | { readonly type: 'layers' }
   | { readonly type: 'chart'; readonly scope: ChartScope; readonly instance: string | undefined }
   | { readonly type: 'queues'; readonly since: number }
+  | { readonly type: 'network'; readonly uid?: string | undefined }
   | { readonly type: 'image-store'; readonly engine?: EngineName }
   /** Tab completion. `objects` are the objects that a command may name. */
   | {
@@ -56,6 +58,7 @@ export interface MachineDetails {
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
   readonly layers?: MachineData;
+  readonly network?: NetworkSettings | undefined;
   readonly chart?: ChartReading;
   readonly queues?: ReturnType<typeof readQueueActivity>;
   readonly imageStore?: StoreContents;
@@ -84,6 +87,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, layers: readLayers(machine) };
     case 'chart':
       return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
+    case 'network':
+      return { ...noDetails, network: readNetwork(machine, request.uid) };
     case 'queues':
       return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
     case 'image-store':

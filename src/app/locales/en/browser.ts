@@ -1,5 +1,5 @@
 /** The strings of the laptop's browser in English, loaded with it. Error pages use Chromium's wording. */
-import type { PageProblem, LoadFailureCause } from '../../../worker/protocol.ts';
+import type { PageProblem } from '../../../worker/protocol.ts';
 
 const unreachable = 'This site can’t be reached';
 const broken = 'This page isn’t working';
@@ -31,38 +31,6 @@ const problems: Readonly<Record<PageProblem, ErrorPageText>> = {
   ERR_UNKNOWN_URL_SCHEME: [unreachable, moved],
 };
 
-/** Explains why a page did not load. Text in backticks is shown as code. */
-const whys: Readonly<
-  Record<LoadFailureCause['because'], (names: LoadFailureCause['names']) => string>
-> = {
-  'cable-cut': ({ machine }) => `The network cable of \`${machine}\` is cut.`,
-  'closed-port': ({ machine, port }) =>
-    `No program is listening on port ${port} of \`${machine}\`.`,
-  'cluster-ip': ({ ip, name }) =>
-    `\`${ip}\` is the ClusterIP of the Service \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
-  'nothing-listens': ({ name, port }) =>
-    `The Service \`${name}\` forwards to port ${port} of its Pods, but no program is listening on that port.`,
-  'ingress-name': ({ host, name, node }) =>
-    `The Ingress \`${name}\` has a rule for \`${host}\`, but your laptop cannot resolve that name. Add it: \`echo "${node} ${host}" >> /etc/hosts\``,
-  'inner-port': ({ machine, port, name }) =>
-    `${port} is the port of the Service \`${name}\` inside the cluster. On \`${machine}\`, use the Service’s node port.`,
-  'no-machine': ({ ip }) => `No machine has the address \`${ip}\`.`,
-  'none-chosen': ({ name, labels }) =>
-    `The Service \`${name}\` selects Pods with \`${labels}\`, but no Pod matches.`,
-  'none-ready': ({ name }) => `No Pod behind the Service \`${name}\` is ready.`,
-  'not-forwarded': ({ port }) =>
-    `No program on your laptop is listening on port ${port}. \`kubectl port-forward\` can forward it to a Pod.`,
-  'only-local': ({ name }) =>
-    `The Service \`${name}\` answers only on nodes that have one of its Pods (\`externalTrafficPolicy: Local\`).`,
-  'pod-ip': ({ ip, name }) =>
-    `\`${ip}\` is the IP address of the Pod \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
-  'powered-off': ({ machine }) => `\`${machine}\` is powered off.`,
-  'service-name': ({ host }) =>
-    `\`${host}\` is a name in the cluster’s DNS. Pods can resolve it, but your laptop cannot.`,
-  'unknown-name': ({ host }) =>
-    `\`${host}\` cannot be resolved. The simulation has no internet, only your laptop and the cluster.`,
-};
-
 export const messages = {
   address: 'Address',
   addressHint: 'Address: 192.168.56.11:30080, localhost:8080…',
@@ -87,10 +55,12 @@ export const messages = {
   on: (machine: string) => `on ${machine}`,
   through: (pod: string) => `through ${pod}`,
   problems,
-  whys,
   proceed: (host: string) => `Proceed to ${host} (unsafe)`,
   why: 'Why?',
-  instead: (address: string) => `Open ${address}`,
+  causeGone: 'The cause is gone. This page still shows the earlier request, so reload it.',
+  tryAgain: 'Try again',
+  applicationNotFound:
+    'Kubarium finds nothing broken on the way to the application now. If a reload gives 404 again, the application may have no page for this path.',
   serverError: [
     broken,
     (host: string) => `${host} is currently unable to handle this request.`,

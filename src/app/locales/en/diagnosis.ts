@@ -10,6 +10,10 @@ export const messages = {
   onRealCluster: 'To see it on a real cluster:',
   nothingFound:
     'Kubarium finds nothing broken right now. If something does not work, it does not know the cause.',
+  noBrokenLink:
+    'Kubarium finds nothing broken on the way to this address now, and does not know why the request failed. Try again.',
+  openAddress: (address: string): string => `Open ${address}`,
+  tryAddress: (address: string): string => `Try \`${address}\`.`,
   unknown: (object: string, message: string): string =>
     `${object} does not work, and Kubarium does not know the cause.${message && ` Kubernetes reports: ${message}`}`,
   others: (count: number): string => `${count} more ${count === 1 ? 'problem' : 'problems'}`,

@@ -44,35 +44,11 @@ export const messages: BrowserMessages = {
     ERR_UNKNOWN_URL_SCHEME: [unreachable, moved],
   },
   proceed: (host) => `继续前往 ${host}（不安全）`,
-  whys: {
-    'cable-cut': ({ machine }) => `\`${machine}\` 的网线断了。`,
-    'closed-port': ({ machine, port }) => `\`${machine}\` 的 ${port} 端口上没有程序在监听。`,
-    'cluster-ip': ({ ip, name }) =>
-      `\`${ip}\` 是 Service \`${name}\` 的 ClusterIP，只能在集群内部使用，而你的笔记本电脑在集群外面。`,
-    'nothing-listens': ({ name, port }) =>
-      `Service \`${name}\` 把请求转到 Pod 的 ${port} 端口，那里没有程序在监听。`,
-    'ingress-name': ({ host, name, node }) =>
-      `Ingress \`${name}\` 有 \`${host}\` 的规则，但你的笔记本电脑无法解析这个域名。添加一条记录：\`echo "${node} ${host}" >> /etc/hosts\``,
-    'inner-port': ({ machine, port, name }) =>
-      `${port} 是 Service \`${name}\` 在集群内部的端口；在 \`${machine}\` 上要用它的节点端口。`,
-    'no-machine': ({ ip }) => `没有哪台机器的地址是 \`${ip}\`。`,
-    'none-chosen': ({ name, labels }) =>
-      `Service \`${name}\` 选择带 \`${labels}\` 的 Pod，但没有 Pod 匹配。`,
-    'none-ready': ({ name }) => `Service \`${name}\` 后面没有就绪的 Pod。`,
-    'not-forwarded': ({ port }) =>
-      `笔记本电脑的 ${port} 端口上没有程序在监听。用 \`kubectl port-forward\` 可以把它转发到 Pod。`,
-    'only-local': ({ name }) =>
-      `Service \`${name}\` 只在运行着它的 Pod 的节点上应答（\`externalTrafficPolicy: Local\`）。`,
-    'pod-ip': ({ ip, name }) =>
-      `\`${ip}\` 是 Pod \`${name}\` 的 IP 地址，只能在集群内部使用，而你的笔记本电脑在集群外面。`,
-    'powered-off': ({ machine }) => `\`${machine}\` 关机了。`,
-    'service-name': ({ host }) =>
-      `\`${host}\` 是集群 DNS 中的名称。Pod 能解析它，你的笔记本电脑不能。`,
-    'unknown-name': ({ host }) =>
-      `无法解析 \`${host}\`：模拟环境没有互联网，只有你的笔记本电脑和集群。`,
-  },
   why: '为什么？',
-  instead: (address) => `打开 ${address}`,
+  causeGone: '故障原因已经消除。这里显示的还是上一次请求的结果，请重新加载。',
+  tryAgain: '重试',
+  applicationNotFound:
+    'Kubarium 目前没有在通往应用的路径上发现故障。如果重新加载后仍是 404，可能是应用本身没有这个页面。',
   serverError: [broken, (host) => `${host} 目前无法处理此请求。`],
   startTitle: '笔记本电脑上的浏览器',
   startAbout: '输入网址，请求会从笔记本电脑发往模拟的集群。',

@@ -10,6 +10,10 @@ export const messages: typeof english = {
   chain: '从现象到原因',
   onRealCluster: '在真实集群里这样查看：',
   nothingFound: 'Kubarium 目前没有发现故障。如果仍有问题，它还不知道原因。',
+  noBrokenLink:
+    'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
+  openAddress: (address) => `打开 ${address}`,
+  tryAddress: (address) => `可以试试 \`${address}\`。`,
   unknown: (object, message) =>
     `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
   others: (count) => `还有 ${count} 个问题`,

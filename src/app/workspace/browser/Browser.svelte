@@ -110,10 +110,11 @@
     {#if isSlow}
       <div class="waiting">
         <h2>{messages.current.loading(hostOf(loading?.url ?? ''))}</h2>
-        {#if loading?.doubt !== undefined}<FailureExplanation
-            why={loading.doubt}
+        {#key loading?.since}<FailureExplanation
+            url={loading?.url ?? ''}
+            outcome="waiting"
             onvisit={visit}
-          />{/if}
+          />{/key}
       </div>
     {:else if page !== undefined}
       {#key page.at}<VisitResult

@@ -1,7 +1,6 @@
 <script lang="ts">
-  /** The browser's error page, with one sentence that explains the cause. */
+  /** The browser's error page, with a diagnosis of the address. */
   import type { Snippet } from 'svelte';
-  import type { LoadFailureCause as Reason } from '../../../worker/protocol.ts';
   import Scroller from '../diagrams/Scroller.svelte';
   import FailureExplanation from './FailureExplanation.svelte';
   import type { ErrorPageText } from '../../locales/en/browser.ts';
@@ -10,14 +9,15 @@
     host,
     told,
     code,
-    why,
+    url,
     onvisit,
     children,
   }: {
     host: string;
     told: ErrorPageText;
     code: string;
-    why: Reason | undefined;
+    /** The address to diagnose, if the error may come from the way to the server. */
+    url: string | undefined;
     onvisit: (url: string) => void;
     /** Additional actions. */
     children?: Snippet;
@@ -37,7 +37,7 @@
       <p class="code">{code}</p>
       {@render children?.()}
     </div>
-    {#if why !== undefined}<FailureExplanation {why} {onvisit} />{/if}
+    {#if url !== undefined}<FailureExplanation {url} outcome="failed" {onvisit} />{/if}
   </div>
 </Scroller>
 
@@ -52,7 +52,7 @@
   }
   .told {
     flex: 1 1 280px;
-    max-width: 4clamp (16px, 3cqw, 20px);
+    max-width: 420px;
   }
   h2 {
     margin: 0 0 4px;

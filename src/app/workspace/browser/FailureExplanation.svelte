@@ -1,35 +1,85 @@
 <script lang="ts">
-  /** Explains in one sentence why an address does not respond, and offers an alternative. */
-  import type { LoadFailureCause } from '../../../worker/protocol.ts';
+  /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. */
+  import { onDestroy } from 'svelte';
+  import type { AddressDiagnosis } from '../../../worker/protocol.ts';
+  import AddressDiagnosisText from '../../learning/diagnosis/AddressDiagnosisText.svelte';
+  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
 
-  let { why, onvisit }: { why: LoadFailureCause; onvisit: (url: string) => void } = $props();
+  let {
+    url,
+    outcome,
+    onvisit,
+  }: {
+    url: string;
+    /** A number is the status of a response. */
+    outcome: 'failed' | 'waiting' | number;
+    onvisit: (url: string) => void;
+  } = $props();
 
-  const pieces = $derived(messages.current.whys[why.because](why.names).split('`'));
+  /** Real ms between two queries. */
+  const POLL_MS = 500;
+
+  let result = $state.raw<AddressDiagnosis>();
+  let hadCause = $state(false);
+  /** An application's own error page, or a slow response without a known cause, gets no comment. */
+  let isRelevant = $state(false);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let delay = 0;
+
+  async function refresh(): Promise<void> {
+    timer = undefined;
+    delay = POLL_MS;
+    const found = await world.director?.diagnoseAddress(url).catch(() => undefined);
+    if (JSON.stringify(found) !== JSON.stringify(result)) result = found;
+    hadCause ||= found?.diagnosis !== undefined;
+    isRelevant ||=
+      typeof outcome === 'number' ? found?.isProxied === true : hadCause || outcome === 'failed';
+  }
+
+  $effect(() => {
+    void [world.now, world.version, world.resets];
+    if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
+  });
+  onDestroy(() => clearTimeout(timer));
 </script>
 
-<div class="why">
-  <h3>{messages.current.why}</h3>
-  <p>
-    {#each pieces as piece, index (index)}{#if index % 2 === 1}<code>
-          {piece}
-        </code>{:else}{piece}{/if}{/each}
-  </p>
-  {#if why.instead !== undefined}
-    {@const { instead } = why}
-    <button class="button strong" onclick={() => onvisit(instead)}>
-      {messages.current.instead(instead)}
-    </button>
-  {/if}
-</div>
+{#if result && isRelevant && help.level !== 'none'}
+  <div class="why" class:below={typeof outcome === 'number'}>
+    <h3>{messages.current.why}</h3>
+    {#if hadCause && !result.diagnosis}
+      <p>{messages.current.causeGone}</p>
+      <button class="button strong" onclick={() => onvisit(url)}>
+        {messages.current.tryAgain}
+      </button>
+    {:else if !help.showsCauses}
+      <AskForDiagnosis />
+    {:else if outcome === 404 && !result.diagnosis}
+      <p>{messages.current.applicationNotFound}</p>
+    {:else}
+      <AddressDiagnosisText {result} {onvisit} />
+    {/if}
+  </div>
+{/if}
 
 <style>
   .why {
-    flex: 1 1 280px;
-    max-width: 60ch;
+    flex: 2 1 280px;
+    min-width: 0;
+    max-width: 70ch;
     padding-left: 16px;
     border-left: 2px solid var(--accent);
     user-select: text;
+  }
+  .below {
+    flex: none;
+    max-width: none;
+    max-height: 75%;
+    padding: 8px 16px;
+    overflow: auto;
+    border-top: 1px solid var(--hairline);
   }
   h3 {
     margin: 0 0 4px;
@@ -39,12 +89,8 @@
   }
   p {
     margin: 0;
-    font-size: clamp(var(--type), 2.4cqw, var(--type-large));
-  }
-  code {
-    overflow-wrap: anywhere;
   }
   .button {
-    margin-top: 12px;
+    margin-top: 8px;
   }
 </style>

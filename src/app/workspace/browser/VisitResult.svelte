@@ -4,6 +4,7 @@
   import type { PageView } from '../../../worker/protocol.ts';
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
+  import FailureExplanation from './FailureExplanation.svelte';
   import PageFrame from './PageFrame.svelte';
   import { messages } from './messages.ts';
 
@@ -20,6 +21,11 @@
     onsubmit: (request: FormRequest) => void;
   } = $props();
 
+  /** The other errors are between the browser and the server, such as an untrusted certificate. */
+  const NETWORK_ERRORS = /CONNECTION|UNREACHABLE|NOT_RESOLVED|EMPTY/;
+  /** The statuses with which an Ingress controller or a Gateway reports a broken link. */
+  const PROXY_ERRORS = new Set([404, 500, 502, 503, 504]);
+
   const host = $derived(hostOf(page.url));
   const { status = 0, content, problem } = $derived(page);
 
@@ -32,7 +38,7 @@
     {host}
     told={messages.current.problems[problem]}
     code={problem.replace(/^ERR_CERT/, 'NET::ERR_CERT')}
-    why={page.why}
+    url={NETWORK_ERRORS.test(problem) ? page.url : undefined}
     {onvisit}
   >
     {#if problem === 'ERR_CERT_AUTHORITY_INVALID'}
@@ -43,7 +49,7 @@
   </ErrorPage>
 {:else if content?.bytes === 0 && status >= 400}
   {@const told = status === 404 ? messages.current.notFound : messages.current.serverError}
-  <ErrorPage {host} {told} code="HTTP ERROR {status}" why={undefined} {onvisit} />
+  <ErrorPage {host} {told} code="HTTP ERROR {status}" url={undefined} {onvisit} />
 {:else if content?.text === undefined}
   <div class="file" role="status">
     <h2>{content?.form === 'too-large' ? messages.current.tooLarge : messages.current.file}</h2>
@@ -53,6 +59,7 @@
 {:else}
   <PageFrame {page} {onvisit} {onsubmit} />
 {/if}
+{#if PROXY_ERRORS.has(status)}<FailureExplanation url={page.url} outcome={status} {onvisit} />{/if}
 
 <style>
   .proceed {

@@ -75,7 +75,7 @@ function portsOf({ spec }: Service, pod: Pod): readonly ResolvedPort[] {
 }
 
 /** A named targetPort is resolved per Pod, so it may differ between Pods. */
-function findPort(
+export function findPort(
   { spec }: Pod,
   { targetPort, port, protocol = 'TCP' }: ServicePort,
 ): number | undefined {

@@ -1,0 +1,52 @@
+/** Finds why a request to an address fails, from the present state of a world. */
+import type { Pod } from '../../api/types.gen.ts';
+import { parseUrl } from '../../shell/commands/net/url.ts';
+import type { ObservedWorld } from '../observed-world.ts';
+import { examine } from './diagnose.ts';
+import type { AddressDiagnosis, RequestOrigin } from './diagnosis.ts';
+import { withTarget } from './kubectl-target.ts';
+import { followRequest } from './network/address/follow-request.ts';
+
+/** No DNS name is longer. */
+const maxHostLength = 253;
+
+export async function diagnoseAddress(
+  world: ObservedWorld,
+  url: string,
+  from: RequestOrigin = {},
+): Promise<AddressDiagnosis> {
+  const { definition, observer } = world;
+  const address = parseUrl(url);
+  const clusters = (definition.clusters?.map(({ name }) => name) ?? [undefined]).map((name) =>
+    examine(world, name),
+  );
+  const own = from.cluster ?? observer.clusterOf(from.machine ?? '');
+  const examination = clusters.find((one) => one.observer.clusterName === own) ?? clusters[0];
+  if (!address || !examination || address.host.length > maxHostLength) return {};
+  const namespace = from.pod?.namespace;
+  const pod = from.pod && examination.cluster.find<Pod>('Pod', from.pod.name, namespace);
+  const laptop = definition.machines.find(({ role }) => role === 'workstation')?.name;
+  const machine = (from.pod ? pod && observer.machineOf(pod) : (from.machine ?? laptop)) ?? '';
+  const details = machine
+    ? await world.queryMachine(machine, { type: 'network', uid: pod?.metadata.uid })
+    : undefined;
+  const host = (from.hostHeader ?? address.host).replace(/:\d+$/, '').toLowerCase();
+  const result = await followRequest({
+    address,
+    host,
+    machine,
+    namespace,
+    pod,
+    network: details?.network,
+    examination,
+    clusters,
+  });
+  const { diagnosis } = result;
+  if (diagnosis === undefined) return result;
+  const cluster =
+    diagnosis.chain.map(({ uid, name }) => observer.clusterOf(uid ?? name)).find(Boolean) ?? own;
+  return {
+    ...result,
+    diagnosis: { ...diagnosis, cluster, command: withTarget(diagnosis.command, world, cluster) },
+  };
+}

@@ -1,0 +1,89 @@
+/** A request that is followed through the present state, without sending it. */
+import type { ApiObject } from '../../../../api/object.ts';
+import type { Pod, Service } from '../../../../api/types.gen.ts';
+import type { WebAddress } from '../../../../shell/commands/net/url.ts';
+import type { AddressDiagnosis, Cause } from '../../diagnosis.ts';
+import { describeCommand, type Examination, type Findings, isCertain } from '../../examination.ts';
+import { via } from '../findings.ts';
+import type { NetworkSettings } from '../network-reader.ts';
+
+export interface Request {
+  readonly address: WebAddress;
+  /** The name in the Host header, in lower case. */
+  readonly host: string;
+  /** The client's machine; empty for a Pod that is gone. */
+  readonly machine: string;
+  /** Set if the client is or was a Pod. */
+  readonly namespace?: string | undefined;
+  readonly pod?: Pod | undefined;
+  /** The client's settings, if they can be read. */
+  readonly network: NetworkSettings | undefined;
+  /** The cluster that the request is in. */
+  readonly examination: Examination;
+  readonly clusters: readonly Examination[];
+  /** Whether an Ingress controller or a Gateway has already forwarded it. */
+  readonly isProxied?: boolean;
+}
+
+/** Returns the most certain of an object's findings. */
+export function firstOf(object: ApiObject, findings: Findings): AddressDiagnosis {
+  const all = via(object, findings);
+  return { diagnosis: all.find(isCertain) ?? all[0] };
+}
+
+export const failsAt = (
+  object: ApiObject,
+  cause: Cause,
+  command = describeCommand(object),
+): AddressDiagnosis => firstOf(object, [{ cause, command }]);
+
+export const failsOn = (machine: string, cause: Cause, command: string): AddressDiagnosis => ({
+  diagnosis: { cause, command, chain: [{ kind: 'machine', name: machine }] },
+});
+
+/** Puts an object at the start of a result's chain. */
+export const through = (object: ApiObject, result: AddressDiagnosis): AddressDiagnosis =>
+  result.diagnosis ? { ...result, ...firstOf(object, [result.diagnosis]) } : result;
+
+/** Returns a request's address with another host and port. */
+export const addressAt = (
+  { address: { scheme, path } }: Request,
+  host: string,
+  port: number,
+): string => `${scheme === 'http' ? '' : `${scheme}://`}${host}:${port}${path === '/' ? '' : path}`;
+
+/** Returns the IP address of a reachable node: a given Pod's, or else preferably a worker's. */
+export function nodeIp({ observer }: Examination, pod?: Pod): string {
+  const nodes = [...observer.machines.values()]
+    .filter(
+      ({ description, isOn, isCableCut }) =>
+        isOn && !isCableCut && observer.nodeOn(description.name),
+    )
+    .map(({ description }) => description);
+  const own = pod && nodes.find(({ name }) => name === observer.machineOf(pod));
+  return (own ?? nodes.find(({ role }) => role === 'worker') ?? nodes[0])?.ip ?? '';
+}
+
+/** Returns an address of a Service for clients outside the cluster, if it has a node port. */
+export function nodePortAddress(
+  request: Request,
+  { spec: { ports = [] } }: Service,
+): string | undefined {
+  const { nodePort } = ports.find(({ port }) => port === request.address.port) ?? ports[0] ?? {};
+  const ip = nodeIp(request.examination);
+  return nodePort && ip ? addressAt(request, ip, nodePort) : undefined;
+}
+
+/** Reports a machine that is off or has no network. */
+export function checkHardware(
+  { examination }: Request,
+  name: string,
+): AddressDiagnosis | undefined {
+  const machine = examination.world.observer.machines.get(name);
+  if (machine === undefined || (machine.isOn && !machine.isCableCut)) return undefined;
+  return failsOn(
+    name,
+    { is: machine.isOn ? 'targetCableCut' : 'targetPoweredOff' },
+    `ping -c 1 ${machine.description.ip}`,
+  );
+}

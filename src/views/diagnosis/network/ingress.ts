@@ -1,0 +1,119 @@
+/** The rule for Ingresses. */
+import { findBackendPort } from '../../../addons/ingress-nginx/routes.ts';
+import { isPodReady } from '../../../api/kinds/pod/queries.ts';
+import type {
+  Ingress,
+  IngressServiceBackend,
+  Service,
+  ServicePort,
+} from '../../../api/types.gen.ts';
+import { isServedBy } from '../../../trace/ingress-controller.ts';
+import type { Finding } from '../diagnosis.ts';
+import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
+import { followFirst, listOf, missingTarget, via } from './findings.ts';
+import {
+  activePods,
+  findService,
+  hasImage,
+  isMinikube,
+  listAll,
+  nameOf,
+  sourcesWithImage,
+} from './objects.ts';
+import { checkBackends, unknownBackendPort } from './service.ts';
+
+export const ingressImage = /ingress-nginx[/-]controller|nginx-ingress-controller/;
+
+/** Where a rule sends its requests. */
+export interface Backend {
+  readonly service: Service;
+  readonly port: ServicePort;
+}
+
+export async function examineIngress(
+  ingress: Ingress,
+  examination: Examination,
+): Promise<Findings> {
+  const { rules = [], tls = [], defaultBackend } = ingress.spec;
+  const { namespace } = ingress.metadata;
+  const found = [...(await checkIngressClass(ingress, examination))];
+  const backends = rules.flatMap(({ http }) => http?.paths ?? []).map(({ backend }) => backend);
+  for (const reference of [...backends, defaultBackend].flatMap((one) => one?.service ?? []))
+    found.push(
+      ...(await checkBackend(resolveIngressBackend(ingress, reference, examination), examination)),
+    );
+  for (const { secretName: name } of tls)
+    if (name && !examination.cluster.find('Secret', name, namespace))
+      found.push(missingTarget({ kind: 'Secret', name, namespace }, examination));
+  return found;
+}
+
+/** Follows a resolved reference to its Pods, or returns why it could not be resolved. */
+export async function checkBackend(
+  backend: Backend | Finding,
+  examination: Examination,
+): Promise<Findings> {
+  if ('cause' in backend) return [backend];
+  return via(backend.service, await checkBackends(backend.service, examination, [backend.port]));
+}
+
+export function resolveIngressBackend(
+  { metadata: { namespace } }: Ingress,
+  { name, port }: IngressServiceBackend,
+  examination: Examination,
+): Backend | Finding {
+  const service = findService(examination, name, namespace);
+  if (service === undefined)
+    return missingTarget({ kind: 'Service', name, namespace }, examination);
+  const found =
+    service.spec.type === 'ExternalName'
+      ? { port: port?.number ?? 80 }
+      : findBackendPort(service.spec, port);
+  return found
+    ? { service, port: found }
+    : unknownBackendPort(service, port?.name ?? port?.number ?? '');
+}
+
+/** Compares an Ingress with the controllers. Its address proves nothing, because it comes late. */
+export async function checkIngressClass(
+  ingress: Ingress,
+  examination: Examination,
+): Promise<Findings> {
+  const { cluster } = examination;
+  const { metadata, spec } = ingress;
+  const running = examination
+    .once(activePods)
+    .filter((pod) => hasImage(pod, ingressImage) && isPodReady(pod));
+  if (running.some((pod) => isServedBy(pod, ingress, cluster))) return [];
+  const controllers = sourcesWithImage(examination, ingressImage);
+  if (controllers.length === 0)
+    return [
+      {
+        cause: { is: 'noIngressController', isMinikube: isMinikube(examination) },
+        command: 'kubectl get ingressclasses,deployments -A',
+      },
+    ];
+  const own = controllers.filter(({ pod }) => isServedBy(pod, ingress, cluster));
+  if (own.length > 0)
+    return followFirst(
+      own.map(({ owner }) => owner),
+      examination,
+    );
+  const served = listAll(examination, 'IngressClass')
+    .map(nameOf)
+    .filter((ingressClassName) =>
+      controllers.some(({ pod }) =>
+        isServedBy(pod, { ...ingress, spec: { ingressClassName } }, cluster),
+      ),
+    );
+  // A controller's manifest creates its IngressClass last.
+  if (served.length === 0 && running.length === 0) return [];
+  const wanted =
+    spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
+  return [
+    {
+      cause: { is: 'ingressClassNotServed', wanted, found: listOf(served) },
+      command: `kubectl get ingresses,ingressclasses${namespaceFlag(metadata.namespace)}`,
+    },
+  ];
+}

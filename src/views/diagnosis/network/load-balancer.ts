@@ -1,0 +1,51 @@
+/** Examines the external address of a Service of type LoadBalancer. */
+import type { Service } from '../../../api/types.gen.ts';
+import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
+import { followFirst } from './findings.ts';
+import { isMinikube, sourcesWithImage } from './objects.ts';
+
+export async function checkLoadBalancer(
+  service: Service,
+  examination: Examination,
+): Promise<Findings> {
+  const { spec, status } = service;
+  if (spec.type !== 'LoadBalancer' || spec.externalIPs?.length) return [];
+  const { cluster } = examination;
+  const [address] = status?.loadBalancer?.ingress ?? [];
+  const providers = sourcesWithImage(examination, /metallb\/(controller|speaker)/).map(
+    ({ owner }) => owner,
+  );
+  if (providers.length === 0) return address ? [] : explainNoProvider(service, examination);
+  if (address !== undefined) {
+    const { ip = '' } = address;
+    if (ip === spec.clusterIP || cluster.of('L2Advertisement').size > 0) return [];
+    return [
+      { cause: { is: 'addressNotAdvertised', ip }, command: 'kubectl get l2advertisements -A' },
+    ];
+  }
+  const pools = [...cluster.of('IPAddressPool').values()];
+  if (!pools.some(({ metadata }) => metadata.namespace === providers[0]?.metadata.namespace))
+    return [{ cause: { is: 'noAddressPool' }, command: 'kubectl get ipaddresspools -A' }];
+  const found = await followFirst(providers, examination);
+  const { reason, message = '' } = examination.eventsOf(service).at(-1) ?? {};
+  if (found.length > 0 || reason !== 'AllocationFailed') return found;
+  return [{ cause: { is: 'unknown', message }, command: describeCommand(service) }];
+}
+
+function explainNoProvider({ metadata }: Service, examination: Examination): Findings {
+  const cause = { is: 'noLoadBalancer', isMinikube: isMinikube(examination) } as const;
+  if (cause.isMinikube && examination.once(hasTunnel)) return [];
+  const target = `service ${metadata.name}${namespaceFlag(metadata.namespace)}`;
+  return [
+    {
+      cause,
+      command: `kubectl get ${target}`,
+      workaround: cause.isMinikube ? `minikube ${target}` : undefined,
+    },
+  ];
+}
+
+const hasTunnel = ({ world }: Examination): boolean =>
+  [...world.machines.values()]
+    .flatMap(({ processes }) => [...processes.values()])
+    .some(({ program, args }) => program.name === 'minikube' && args.includes('tunnel'));
