@@ -24,7 +24,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   listensOnLoopback: ({ port }, at) =>
     `The program in the Pod \`${at.name}\` listens only on \`127.0.0.1:${port}\`, so it refuses connections from outside the Pod. It must listen on \`0.0.0.0:${port}\`.`,
   noLoadBalancer: ({ isMinikube }, at) =>
-    `${the(at)} gets no external IP ${isMinikube ? 'unless \`minikube tunnel\` runs' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.`,
+    `${the(at)} gets no external IP ${isMinikube ? 'unless `minikube tunnel` runs' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.`,
   noAddressPool: (_, at) =>
     `${the(at)} gets no external IP, because MetalLB has no addresses. Create an IPAddressPool in MetalLB’s namespace.`,
   addressNotAdvertised: ({ ip }, at) =>
@@ -33,7 +33,7 @@ export const messages: CauseTexts<NetworkCauses> = {
     `kube-proxy is not running on \`${node}\`, so this node has no forwarding rules for new Services.`,
 
   noIngressController: ({ isMinikube }, at) =>
-    `${the(at)} has no effect, because no Ingress controller is running. ${isMinikube ? 'Install one with \`minikube addons enable ingress\`' : 'Install one, such as ingress-nginx'}.`,
+    `${the(at)} has no effect, because no Ingress controller is running. ${isMinikube ? 'Install one with `minikube addons enable ingress`' : 'Install one, such as ingress-nginx'}.`,
   ingressClassNotServed: ({ wanted, found }, at) =>
     `${the(at)} ${wanted ? `has the class \`${wanted}\`, which no controller serves` : 'has no class, so the controller ignores it'}. ${found ? `Set \`ingressClassName\` to a class that is served: \`${found}\`` : 'The controller’s IngressClass is missing'}.`,
   routeTargetMissing: ({ kind, wanted, found, namespace, elsewhere }, at) =>
@@ -67,7 +67,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   dnsPolicySkipsCluster: ({ host, setting, fix }, at) =>
     `${the(at)} cannot resolve \`${host}\`: with \`${setting}\`, it does not use the cluster DNS. Set \`dnsPolicy: ${fix}\` in its Pod template, or in a new Pod.`,
   policyBlocksDns: ({ pod, allowsTcp }, at) =>
-    `${the(at)} blocks the DNS queries of the Pod \`${pod}\`. ${allowsTcp ? 'Port 53 is allowed only for TCP, but the queries need \`protocol: UDP\`' : 'No egress rule allows UDP port 53 to CoreDNS in \`kube-system\`'}.`,
+    `${the(at)} blocks the DNS queries of the Pod \`${pod}\`. ${allowsTcp ? 'Port 53 is allowed only for TCP, but the queries need `protocol: UDP`' : 'No egress rule allows UDP port 53 to CoreDNS in `kube-system`'}.`,
   policyBlocksRequest: ({ side, from, to, port }, at) =>
     `${the(at)} selects the Pod \`${side === 'egress' ? from : to}\`, and no ${side} rule allows connections ${side === 'egress' ? `to \`${to}\`` : `from \`${from}\``} on port ${port}.`,
   policySelectsNothing: ({ selector }, at) =>

@@ -24,7 +24,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   listensOnLoopback: ({ port }, at) =>
     `${the(at)} 中的程序只监听 \`127.0.0.1:${port}\`，来自 Pod 外部的连接都会被拒绝。要让它监听 \`0.0.0.0:${port}\`。`,
   noLoadBalancer: ({ isMinikube }, at) =>
-    `${isMinikube ? '\`minikube tunnel\` 没有运行' : '集群中没有 MetalLB 之类的负载均衡器'}，所以 ${the(at)} 得不到外部 IP。可以改用它的节点端口。`,
+    `${isMinikube ? '`minikube tunnel` 没有运行' : '集群中没有 MetalLB 之类的负载均衡器'}，所以 ${the(at)} 得不到外部 IP。可以改用它的节点端口。`,
   noAddressPool: (_, at) =>
     `MetalLB 没有可分配的地址，所以 ${the(at)} 得不到外部 IP。请在 MetalLB 的命名空间中创建 IPAddressPool。`,
   addressNotAdvertised: ({ ip }, at) =>
@@ -33,7 +33,7 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${node}\` 上没有运行 kube-proxy，所以这个节点没有新 Service 的转发规则。`,
 
   noIngressController: ({ isMinikube }, at) =>
-    `集群中没有运行 Ingress 控制器，所以 ${the(at)} 不起作用。${isMinikube ? '可以用 \`minikube addons enable ingress\` 安装' : '请先安装一个，例如 ingress-nginx'}。`,
+    `集群中没有运行 Ingress 控制器，所以 ${the(at)} 不起作用。${isMinikube ? '可以用 `minikube addons enable ingress` 安装' : '请先安装一个，例如 ingress-nginx'}。`,
   ingressClassNotServed: ({ wanted, found }, at) =>
     `${the(at)} ${wanted ? `指定的类是 \`${wanted}\`，但没有控制器处理这个类` : '没有指定类，所以控制器忽略了它'}。${found ? `请把 \`ingressClassName\` 设为可用的类：\`${found}\`` : '控制器的 IngressClass 不存在'}。`,
   routeTargetMissing: ({ kind, wanted, found, namespace, elsewhere }, at) =>
@@ -66,7 +66,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   dnsPolicySkipsCluster: ({ host, setting, fix }, at) =>
     `${the(at)} 设置了 \`${setting}\`，不使用集群 DNS，所以无法解析 \`${host}\`。请在 Pod 模板或新建的 Pod 中设置 \`dnsPolicy: ${fix}\`。`,
   policyBlocksDns: ({ pod, allowsTcp }, at) =>
-    `${the(at)} 拦截了 Pod \`${pod}\` 的 DNS 查询。${allowsTcp ? '53 端口只放行了 TCP，而查询需要 \`protocol: UDP\`' : '没有出站规则允许访问 \`kube-system\` 中 CoreDNS 的 UDP 53 端口'}。`,
+    `${the(at)} 拦截了 Pod \`${pod}\` 的 DNS 查询。${allowsTcp ? '53 端口只放行了 TCP，而查询需要 `protocol: UDP`' : '没有出站规则允许访问 `kube-system` 中 CoreDNS 的 UDP 53 端口'}。`,
   policyBlocksRequest: ({ side, from, to, port }, at) =>
     `${the(at)} 选中了 Pod ${side === 'egress' ? `\`${from}\`，但没有出站规则允许它连接 \`${to}\` ` : `\`${to}\`，但没有入站规则允许 \`${from}\` 连接它`}的 ${port} 端口。`,
   policySelectsNothing: ({ selector }, at) =>

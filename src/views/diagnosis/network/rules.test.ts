@@ -83,7 +83,7 @@ beforeAll(() => {
   run('kubectl rollout status deployment web');
 });
 
-describe('Services', () =>
+describe('Services', () => {
   check([
     [
       'selectorMismatch',
@@ -155,9 +155,10 @@ describe('Services', () =>
       /No resources/,
       'kubectl create -f proxy.yaml',
     ],
-  ]));
+  ]);
+});
 
-describe('DNS', () =>
+describe('DNS', () => {
   check([
     [
       'dnsPolicySkipsCluster',
@@ -180,9 +181,10 @@ describe('DNS', () =>
       /coredns +0\/0/,
       'kubectl scale deployment coredns -n kube-system --replicas=2',
     ],
-  ]));
+  ]);
+});
 
-describe('NetworkPolicies', () =>
+describe('NetworkPolicies', () => {
   check([
     [
       'policyNotEnforced',
@@ -206,9 +208,10 @@ describe('NetworkPolicies', () =>
       /app=web/,
       'kubectl delete networkpolicy web',
     ],
-  ]));
+  ]);
+});
 
-describe('Ingresses', () =>
+describe('Ingresses', () => {
   check([
     [
       'noIngressController',
@@ -252,7 +255,8 @@ describe('Ingresses', () =>
       /other +tls/,
       ingress(),
     ],
-  ]));
+  ]);
+});
 
 describe('Gateways', () => {
   const fabric = `${github}/nginx/nginx-gateway-fabric/v2.2.2/deploy`;
@@ -313,7 +317,7 @@ describe('Gateways', () => {
   ]);
 });
 
-describe('MetalLB', () =>
+describe('MetalLB', () => {
   check([
     [
       'noAddressPool',
@@ -329,4 +333,5 @@ describe('MetalLB', () =>
       /No resources/,
       metallb('L2Advertisement', ''),
     ],
-  ]));
+  ]);
+});
