@@ -61,7 +61,7 @@ export interface StepWords {
   readonly predict?: QuestionWords;
   readonly goals: Readonly<Record<string, readonly Span[]>>;
   /**
-   * The author's message for each unmet goal. `{actual}` and `{want}` come from its `UnmetReason`.
+   * The author's message for each unmet goal. `{actual}` and `{want}` come from `valuesOf`.
    */
   readonly fails: Readonly<Record<string, readonly Span[]>>;
   readonly hints: Readonly<Record<string, readonly Block[]>>;

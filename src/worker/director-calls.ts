@@ -24,6 +24,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   diagram: true,
   complete: true,
   refusedIn: true,
+  explainGoals: true,
   files: true,
   homeFiles: true,
   readFile: true,

@@ -2,6 +2,7 @@
  * The page's interface to a session. It turns commands (play, seek, undo, fork) into work for the
  * player and the replayer, answers queries, and publishes updates.
  */
+import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import { timeResolution } from '../kernel/index.ts';
 import { editionOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
@@ -251,6 +252,11 @@ export class SessionDirector implements Director {
 
   async refusedIn(line: string): Promise<string | undefined> {
     return (await this.loadedEngine())?.lesson?.forbiddenCommandIn(line);
+  }
+
+  async explainGoals(): Promise<GoalFindings> {
+    const engine = await this.loadedEngine();
+    return engine?.lesson?.explainGoals(() => homeFilesOf(engine).map(({ path }) => path)) ?? {};
   }
 
   async files(): Promise<readonly string[]> {

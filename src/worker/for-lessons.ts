@@ -36,7 +36,8 @@ export {
   unjudgedTasks,
   withTotal,
 } from '../lesson/exam/exam-mark.ts';
-export type { Finding, Relation, Subject } from '../lesson/exam/finding/finding.ts';
+export type * from '../lesson/goals/finding/finding.ts';
+export { valuesOf } from '../lesson/goals/finding/finding-values.ts';
 export { isPaper, type Paper, paperOf, rulesOf, type StoredPaper } from '../lesson/exam/paper.ts';
 export type { SourceFiles } from '../lesson/exam/read/read-exam.ts';
 export {

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/tab-completion.ts';
 import type { Lesson, LessonMove } from '../lesson/lesson.ts';
@@ -167,6 +168,8 @@ export interface Director {
   act(input: Input): Promise<void>;
   /** Returns the command in a line that the lesson's step does not allow, if any. */
   refusedIn(line: string): Promise<string | undefined>;
+  /** Returns what the missed goals of the lesson's step have found. */
+  explainGoals(): Promise<GoalFindings>;
   play(): Promise<void>;
   pause(): Promise<void>;
   /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */

@@ -63,7 +63,7 @@ describe('judgeSession', () => {
     const [first, , last] = undone.inputs.slice(-4);
     expect(points).toBe(0);
     expect(goals[0]).toMatchObject({
-      why: { is: 'missing', kind: 'ConfigMap', name: 'app' },
+      finding: { is: 'absent', subject: { kind: 'ConfigMap', name: 'app' } },
       moment: { is: 'lost', line: { at: first.at, text: 'k delete -f - <<EOF …' } },
     });
     expect(goals[0].moment.at).toBeGreaterThan(last.at);

@@ -15,7 +15,6 @@ import { registerNetwork } from './library-network.ts';
 import { registerQuantities } from './library-quantity.ts';
 import { matchAsGo, registerTexts } from './library-text.ts';
 import { registerPresence, renamePresenceTests } from './presence.ts';
-import { type CelOperation, operationOf } from './operation.ts';
 
 /** The name of a CEL type, such as `int`, `list<string>`, `dyn` or a registered object type. */
 export type CelType = string;
@@ -28,8 +27,6 @@ export interface CelProgram {
   readonly type: string;
   /** Whether the expression uses this variable. */
   readonly uses: (variable: string) => boolean;
-  /** Returns the top-level operator. Undefined for a call, a field or a value. */
-  readonly operation: () => CelOperation | undefined;
   readonly run: (variables: Readonly<Record<string, unknown>>) => CelResult;
 }
 
@@ -89,7 +86,7 @@ export class CelScope {
   compile(expression: string): CelCompileResult {
     try {
       checkOperatorDepth(expression, () => this.dynamic.parse(expression).ast);
-      // Rewrite a copy, so that explanations quote the expression as it was written.
+      // Rewrite a copy, so that `uses` sees the expression as it was written.
       const parsed = this.dynamic.parse(expression);
       const rewritten = renamePresenceTests(expression, parsed.ast);
       const check = this.checked.check(rewritten);
@@ -114,7 +111,6 @@ function limited(running: ParseResult): Evaluate {
 const programOf = (parsed: ParseResult, running: Evaluate, type: string): CelProgram => ({
   type,
   uses: (variable) => mentions(parsed.ast, variable),
-  operation: () => operationOf(parsed.ast),
   run: (variables) => {
     try {
       return { value: running({ ...variables }) };

@@ -1,3 +1,2 @@
-export type { CelOperation } from './operation.ts';
 export { CelScope, type CelCompileResult, type CelResult, type CelProgram } from './environment.ts';
 export { asResource, declareSchema, escapeName, toCel } from './schema-types.ts';

@@ -7,10 +7,9 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import type { TimedInput, World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
-import { LessonScope } from '../goals/scope.ts';
-import { type CommandTest, type Task, type TaskGoal, taskInEdition, taskStep } from './exam.ts';
-import { examine } from './finding/examine.ts';
-import type { Finding } from './finding/finding.ts';
+import { type CommandTest, type Task, taskInEdition, taskStep } from './exam.ts';
+import type { Finding } from '../goals/finding/finding.ts';
+import { valuesOf } from '../goals/finding/finding-values.ts';
 import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
 import { RequestJudge } from './request-judge.ts';
@@ -32,6 +31,8 @@ const maxOutputLength = 400;
 /** The latest changes of a goal. */
 interface GoalHistory {
   readonly view: GoalView;
+  /** The wrong value, while it is not met. */
+  readonly actual: string | undefined;
   /** Since when it has been met, or has been wrong in this way. */
   readonly since: Ms;
   readonly lostAt: Ms | undefined;
@@ -58,7 +59,6 @@ export class TaskJudge {
   private readonly requests = new RequestJudge(this.cluster);
   private readonly histories = new Map<string, GoalHistory>();
   private lastView: LessonView | undefined;
-  private scope: LessonScope | undefined;
   private begunAt: Ms = 0;
   private running = { run: firstRun, output: '', code: undefined as number | undefined };
 
@@ -157,7 +157,10 @@ export class TaskJudge {
   private score(world: World, handedInAt: Ms, met: readonly string[]): TaskScore {
     // Read the state first: the commands may change it.
     const { goals: all } = this.task;
-    const states = all.map((goal) => this.scoreState(goal, handedInAt, met.includes(goal.id)));
+    const findings = this.progress.explainGoals();
+    const states = all.map(({ id }) =>
+      this.scoreState(id, handedInAt, met.includes(id), findings[id]),
+    );
     const goals: GoalScore[] = [];
     for (const [i, goal] of all.entries()) {
       const { id, test, needs, points } = goal;
@@ -186,7 +189,8 @@ export class TaskJudge {
     this.lastView = view;
     for (const goal of view.goals) {
       const before = this.histories.get(goal.id);
-      if (before?.view.isMet === goal.isMet && before.view.why?.actual === goal.why?.actual) {
+      const actual = goal.why && valuesOf(goal.why, this.progress.findingOf(goal.id)).actual;
+      if (before?.view.isMet === goal.isMet && before.actual === actual) {
         this.histories.set(goal.id, { ...before, view: goal });
         continue;
       }
@@ -194,14 +198,20 @@ export class TaskJudge {
       const isLost =
         before?.view.isMet === true &&
         (before.since === this.begunAt || at - before.since >= stableMs / 5);
-      this.histories.set(goal.id, { view: goal, since: at, lostAt: isLost ? at : before?.lostAt });
+      this.histories.set(goal.id, {
+        view: goal,
+        actual,
+        since: at,
+        lostAt: isLost ? at : before?.lostAt,
+      });
     }
   }
 
   private scoreState(
-    { id, test }: TaskGoal,
+    id: string,
     handedInAt: Ms,
     isMet: boolean,
+    finding: Finding | undefined,
   ): GoalScore | undefined {
     const history = this.histories.get(id);
     if (history === undefined) return undefined;
@@ -217,7 +227,6 @@ export class TaskJudge {
       ? { ...changed, at: Math.min(changed.at, handedInAt) }
       : { is: 'end', at: handedInAt };
     const { why } = view;
-    const finding = why && 'state' in test && this.examine(test.state.cel);
     return {
       id,
       points: 0,
@@ -226,13 +235,6 @@ export class TaskJudge {
       ...(why && { why }),
       ...(finding && { finding }),
     };
-  }
-
-  private examine(expression: string | undefined): Finding | undefined {
-    const lookUp = this.progress.stepLookUp;
-    if (expression === undefined || lookUp === undefined) return undefined;
-    const scope = (this.scope ??= new LessonScope([]));
-    return examine(expression, (part) => scope.compile(part).value(lookUp));
   }
 
   private scoreCommand(id: string, test: CommandTest, world: World, handedInAt: Ms): GoalScore {

@@ -2,7 +2,7 @@
 import { type ExamDomain, type ExamName, exams } from '../exams-data.ts';
 import type { UnmetReason } from '../lesson.ts';
 import { type Exam, rightOption } from './exam.ts';
-import type { Finding } from './finding/finding.ts';
+import type { Finding } from '../goals/finding/finding.ts';
 
 export interface GoalScore {
   readonly id: string;
@@ -10,14 +10,24 @@ export interface GoalScore {
   readonly isMet: boolean;
   /** Set if it is met, but earns nothing because this other goal is not. */
   readonly blockedBy?: string;
-  /** The wanted and the actual state. Absent if it became true only in the last seconds. */
-  readonly why?: UnmetReason;
-  /** For a goal with an expression: the fact that makes it false. */
+  /** The reason why it is missed. Absent if it became true only in the last seconds. */
+  readonly why?: UnmetReason | StoredReason;
+  /** For a goal on the cluster's state: the fact that makes it false. */
   readonly finding?: Finding;
   /** For a goal that a command tests: that command and its result. */
   readonly ran?: { readonly command: string; readonly output: string; readonly code: number };
   /** For a goal that is not met: the time to rewind to. */
   readonly moment?: Moment;
+}
+
+/** The reasons that stored scores of earlier releases have in place of a finding. */
+export interface StoredReason {
+  readonly is: 'missing' | 'different' | 'present' | 'changed';
+  readonly kind?: string;
+  readonly name?: string;
+  readonly field?: string;
+  readonly actual: string;
+  readonly want: string;
 }
 
 export interface Moment {

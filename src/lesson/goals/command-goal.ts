@@ -1,8 +1,9 @@
 /** Checks the commands used in a step against the rule of a `history` goal. */
 import { type CommandMeaning, normalizeCommand } from './command-meaning.ts';
 import type { CommandRule, Permissions, UnmetReason } from '../lesson.ts';
+import type { Finding } from './finding/finding.ts';
 import type { GoalContext } from './goal-context.ts';
-import { noValue } from './format-value.ts';
+import { noValue } from './no-value.ts';
 import { UsedCommands, splitArguments } from './used-commands.ts';
 
 export interface CompiledRule {
@@ -61,6 +62,19 @@ export function findForbiddenCommand(line: string, step: Permissions): string | 
 
 const forbiddenAmong = (commands: UsedCommands, { notUsed, only }: CompiledRule) =>
   notUsed.find(({ meaning }) => commands.wasTried(meaning))?.text ?? commands.findUnlisted(only);
+
+/** Returns the command that came closest to the first required one that has not succeeded. */
+export function findNearestCommand(
+  { used }: CompiledRule,
+  { commands }: GoalContext,
+): Finding | undefined {
+  const meanings = used.map(({ meaning }) => meaning);
+  const missing = meanings.find((meaning) => !commands.hasWorked(meaning));
+  const nearest = missing && commands.findNearest(missing, meanings);
+  return (
+    nearest && { is: 'command', actual: nearest.args.join(' '), hasFailed: !nearest.hasWorked }
+  );
+}
 
 /** Returns why the used commands do not satisfy the rule, or undefined if they do. */
 export function explainCommandRule(

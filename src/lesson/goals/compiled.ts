@@ -3,6 +3,7 @@ import type { Watch } from '../../trace/watch-records.ts';
 import { clusterNamesOf, worldByName } from '../../world/definition.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
+import { PartCompiler } from './finding/frame.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from '../lesson.ts';
 import { callKind, containerKind, lineKind, machineKind } from './pseudo-kinds.ts';
 import { type CompiledExpression, LessonScope } from './scope.ts';
@@ -15,6 +16,8 @@ export interface CompiledLesson {
   /** The lesson's names, in order: a later one may use earlier ones. */
   readonly names: readonly { readonly name: string; readonly expr: CompiledExpression }[];
   readonly steps: readonly CompiledStep[];
+  /** Compiles the parts of an expression when a missed goal is examined. */
+  readonly parts: PartCompiler;
   /** The kinds that the lesson depends on. Changes to other kinds are ignored. */
   readonly kinds: ReadonlySet<string>;
   /** Kinds that its expressions read through `custom`. */
@@ -77,6 +80,7 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
   const result = {
     clusters: world === undefined ? [] : clusterNamesOf(world),
     ...{ lesson, names, until, steps, kinds },
+    parts: new PartCompiler(lesson.names),
     customKinds: [...scope.customKinds],
     watch: isWatched ? watch : undefined,
   };

@@ -2,6 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { EffortMeter } from '../progress/effort-meter.ts';
+import type { PartCompiler } from './finding/frame.ts';
 import type { RequestLog } from './requests.ts';
 import type { LookUp } from './scope.ts';
 import type { UsedCommands } from './used-commands.ts';
@@ -16,6 +17,7 @@ export interface GoalContext {
   readonly defaultCluster: string | undefined;
   /** The lesson's names for objects. */
   readonly names: readonly string[];
+  readonly parts: PartCompiler;
   /** Whether release 0.1.0 began the step. Its goals then compare values as that release did. */
   readonly isLegacy: boolean;
   readonly effort: EffortMeter;

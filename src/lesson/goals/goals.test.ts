@@ -5,6 +5,7 @@ import { Player } from '../../session/player.ts';
 import type { ClickedObject } from '../../session/session-file.ts';
 import type { Goal, GoalView, Lesson, Quiz, Step } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
+import { valuesOf } from './finding/finding-values.ts';
 
 const setup = { apply: [] };
 const world = { name: 'nodes-1', seed: 1 };
@@ -80,28 +81,26 @@ describe('goals', () => {
     const met = () => Object.keys(all).filter((name) => goal(all[name as keyof typeof all]).isMet);
     expect(met()).toEqual(['never', 'owned']);
     expect(goal(all.needed).why).toMatchObject({ is: 'waiting', goal: 'first' });
-    expect(goal(all.until).why).toMatchObject({ actual: '2', want: '1' });
+    expect(all.until.findingOf('it')).toMatchObject({ actual: '2', want: '1' });
     const named = { kind: 'Deployment', name: 'web' };
-    const field = { field: 'status.readyReplicas', actual: '2', want: '1' };
-    expect(goal(all.assert).why).toEqual({ is: 'different', ...named, ...field });
-    expect(goal(all.none).why).toEqual({ is: 'present', ...named, actual: 'web', want: '–' });
-    // The reason names the Pods at fault.
-    expect(goal(all.free).why).toMatchObject({ want: '–' });
-    expect(goal(all.free).why?.actual).toMatch(/^web-\w+-\w+, web-\w+-\w+$/);
-    expect(goal(all.cel).why).toEqual({
-      is: 'untrue',
-      expression: 'deploy["web"].status.readyReplicas <= 1',
-      values: {},
-      actual: '2',
-      want: '<= 1',
+    const field = { subject: { ...named, field: 'status.readyReplicas' }, actual: '2', want: '1' };
+    expect(all.assert.findingOf('it')).toMatchObject({ ...field, relation: '==' });
+    expect(all.none.findingOf('it')).toMatchObject({ is: 'present', subject: named });
+    expect(all.free.findingOf('it')).toMatchObject({
+      subject: {
+        kind: 'Pod',
+        name: expect.stringMatching(/^web-\w+-\w+$/),
+        field: 'metadata.ownerReferences',
+      },
     });
+    expect(all.cel.findingOf('it')).toMatchObject({ ...field, relation: '<=' });
 
     const before = watched.player.world.now;
     watched.run('kubectl scale deployment web --replicas=1', 3_000);
     expect(met()).toEqual(['eventually', 'until', 'assert', 'cel', 'owned']);
     const broken = goal(all.never);
     expect(broken.brokenAt).toBeGreaterThan(before);
-    expect(broken.why).toMatchObject({ is: 'untrue', actual: '1', want: '>= 2' });
+    expect(valuesOf(broken.why!, all.never.findingOf('it'))).toEqual({ actual: '1', want: '>= 2' });
     const { heldUntil = 0 } = goal(all.held);
     watched.wait(5_000);
     expect(goal(all.held).isMet).toBe(true);

@@ -29,7 +29,7 @@ const describeResponse = (status: RequestTest['status'], body: string): string =
   status === 'none' ? status : `HTTP ${status}${body === '' ? '' : ` "${body}"`}`;
 
 /** Returns the title of a page, or else the start of its text. */
-function excerptOf(body: string): string {
+export function excerptOf(body: string): string {
   const text = (/<title>([^<]+)/.exec(body)?.[1] ?? body).replaceAll(/\s+/g, ' ').trim();
   return text.length > maxExcerptLength ? `${text.slice(0, maxExcerptLength)}…` : text;
 }

@@ -39,6 +39,16 @@ export const resolveKindName = (word: string): string | undefined =>
 /** Returns the kind of a variable's objects. */
 export const kindOfVariable = (name: string): string | undefined => variables.get(name)?.kind.kind;
 
+/** Returns the namespace to which a variable is limited, if any. */
+export function namespaceOfVariable(name: string): string | undefined {
+  const variable = variables.get(name);
+  return variable?.kind.namespaced && !variable.isEverywhere ? namespace : undefined;
+}
+
+/** Returns the namespace of a goal's object that names none; undefined for a kind that has none. */
+export const defaultNamespaceOf = (kind: string): string | undefined =>
+  kinds.find((each) => each.kind === kind)?.namespaced === false ? undefined : namespace;
+
 /** Returns all objects of a kind, in any order. */
 export type ObjectsOf = (kind: string) => Iterable<ApiObject>;
 

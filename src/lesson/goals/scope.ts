@@ -1,7 +1,6 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
-import { serialize } from '../../api/cel/serialize.ts';
 import { CelScope } from '../../api/cel/index.ts';
-import { addLessonFunctions, callsIn, type FunctionCall } from './functions/index.ts';
+import { addLessonFunctions, callsIn } from './functions/index.ts';
 import type { FunctionContext } from './functions/lesson-function.ts';
 import { shortenComparedImages } from './image-names.ts';
 import type { Expression } from '../lesson.ts';
@@ -51,18 +50,8 @@ export interface CompiledExpression {
   readonly variables: readonly string[];
   /** The kinds whose changes can affect its value. */
   readonly kinds: ReadonlySet<string>;
-  /** The call of a lesson function, if that is the whole expression. */
-  readonly call: FunctionCall | undefined;
-  /** Returns the arguments of `call`. */
-  readonly callArguments: () => readonly CompiledExpression[];
   /** Evaluates it. Returns undefined on an error, such as a missing key or a null. */
   readonly value: (lookUp: LookUp) => unknown;
-  /**
-   * Returns the top-level operator and its operands; undefined for a call, a field or a literal.
-   */
-  readonly split: () =>
-    | { readonly operator: string; readonly sides: readonly CompiledExpression[] }
-    | undefined;
 }
 
 /** Returns the paths in `files["PATH"]` and `"PATH" in x.files`. Only these files are watched. */
@@ -135,11 +124,8 @@ export class LessonScope {
     }
     for (const kind of kinds) this.kinds.add(kind);
     for (const path of pathsIn(expression)) this.paths.add(path);
-    const call = calls.find(({ isWhole }) => isWhole);
     return {
       expression,
-      call,
-      callArguments: once(() => call?.args.map((each) => this.compile(serialize(each))) ?? []),
       type: program.type,
       variables,
       kinds,
@@ -150,12 +136,6 @@ export class LessonScope {
         this.lookUp = undefined;
         return value;
       },
-      split: once(() => {
-        const operation = program.operation();
-        if (operation === undefined) return undefined;
-        const { operator, sides } = operation;
-        return { operator, sides: sides.map((side) => this.compile(side)) };
-      }),
     };
   }
 
@@ -173,10 +153,4 @@ export class LessonScope {
     const kind = kindOfVariable(variable);
     return kind === undefined ? [] : [kind];
   }
-}
-
-/** Caches the result of `make`. Compiling subexpressions is expensive. */
-function once<Value>(make: () => Value): () => Value {
-  let made: { readonly value: Value } | undefined;
-  return () => (made ??= { value: make() }).value;
 }

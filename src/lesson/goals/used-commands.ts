@@ -6,9 +6,15 @@ import { isReadOnlyCommand } from './read-only-commands.ts';
 /** Exit code 130 counts as success: Ctrl-C is the normal end of commands such as `watch`. */
 const isSuccess = (code: number): boolean => code === 0 || code === 130;
 
+interface EndedCommand {
+  readonly args: readonly string[];
+  readonly meaning: CommandMeaning;
+  readonly hasWorked: boolean;
+}
+
 export class UsedCommands {
   /** The finished commands, and whether each succeeded. */
-  private readonly ended: { readonly meaning: CommandMeaning; readonly hasWorked: boolean }[] = [];
+  private readonly ended: EndedCommand[] = [];
   /** The commands of the running line. Aliases and scripts are resolved only when it ends. */
   private typed: readonly CommandMeaning[] = [];
 
@@ -19,7 +25,7 @@ export class UsedCommands {
   /** Records a finished program, on the laptop or over ssh. */
   end({ args, code }: EndedProgram): void {
     const meaning = normalizeCommand(args);
-    if (typeof meaning !== 'string') this.ended.push({ meaning, hasWorked: isSuccess(code) });
+    if (typeof meaning !== 'string') this.ended.push({ args, meaning, hasWorked: isSuccess(code) });
   }
 
   handleRecord(record: HistoryRecord): void {
@@ -34,6 +40,16 @@ export class UsedCommands {
     return this.ended.some(
       ({ meaning, hasWorked }) =>
         hasWorked && meaning.words[0] === wanted.words[0] && matchesCommand(meaning, wanted),
+    );
+  }
+
+  /** Returns the last finished command with the same program and verb, apart from `others`. */
+  findNearest(wanted: CommandMeaning, others: readonly CommandMeaning[]): EndedCommand | undefined {
+    return this.ended.findLast(
+      ({ meaning }) =>
+        wanted.words.slice(0, 2).every((word, i) => meaning.words[i] === word) &&
+        (matchesCommand(meaning, wanted) ||
+          !others.some((other) => matchesCommand(meaning, other))),
     );
   }
 

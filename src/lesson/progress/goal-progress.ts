@@ -1,14 +1,17 @@
 /** Tracks one goal of a step, from the time when it becomes active. */
 import type { Ms } from '../../kernel/index.ts';
-import { explainCommandRule } from '../goals/command-goal.ts';
+import { explainCommandRule, findNearestCommand } from '../goals/command-goal.ts';
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
-import { explain } from '../goals/explain.ts';
+import { examine } from '../goals/finding/examine.ts';
+import type { Finding } from '../goals/finding/finding.ts';
+import { subjectOfObject } from '../goals/finding/near-names.ts';
+import { examinePartialObject } from '../goals/finding/partial-object.ts';
 import type { GoalView, PartialObject, UnmetReason } from '../lesson.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import { matches, findClosest } from '../goals/match.ts';
+import { matches } from '../goals/match.ts';
 import { objectsIn, type ObjectsOf } from '../goals/resources.ts';
 import type { CompiledExpression, LookUp } from '../goals/scope.ts';
-import { noValue, formatValue } from '../goals/format-value.ts';
+import { noValue } from '../goals/no-value.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { isAnswer, type Answer, answerValue } from '../goals/answer.ts';
 import { TrafficCount } from '../goals/traffic-count.ts';
@@ -16,6 +19,8 @@ import { explainOutcome, targetIn } from '../goals/request-goal.ts';
 import type { RequestOutcome, RequestTarget } from '../../trace/goal-request.ts';
 
 const unsent: UnmetReason = { is: 'unsent', actual: noValue, want: noValue };
+const untrue: UnmetReason = { is: 'untrue', actual: noValue, want: noValue };
+const maxAnswerLength = 60;
 
 export class GoalProgress {
   readonly goal: CompiledGoal;
@@ -30,7 +35,9 @@ export class GoalProgress {
   /** The time since which the goal has been met; undefined while it is not. */
   private metAt: Ms | undefined;
   /** When and why the goal failed permanently. */
-  private broken: { readonly at: Ms; readonly why: UnmetReason } | undefined;
+  private broken: { readonly at: Ms; readonly finding: Finding | undefined } | undefined;
+  /** The finding, if it has been asked for since the last evaluation. */
+  private examined: { readonly finding: Finding | undefined } | undefined;
   /** The time since which its condition has been true without interruption. */
   private heldSince: Ms | undefined;
   /** Whether `until` has become true, which ends an `always` or `never` goal. */
@@ -66,6 +73,7 @@ export class GoalProgress {
   evaluate(now: Ms): void {
     // An `eventually` goal stays met.
     if (this.goal.test.type === 'eventually' && this.isMet) return;
+    this.examined = undefined;
     const holds = this.holds(now);
     this.heldSince = holds ? (this.heldSince ?? now) : undefined;
     if (!holds) this.metAt = undefined;
@@ -142,22 +150,14 @@ export class GoalProgress {
     this.isOver ||= until !== undefined && this.isTrue(until);
     if (this.isOver) return true;
     if (this.isTrue(expr) === wanted) return until === undefined;
-    this.broken = { at: now, why: this.explain(expr, wanted) };
+    this.broken = { at: now, finding: this.examine(expr, wanted) };
     return false;
   }
 
   private get why(): UnmetReason {
-    const { goal, context, count, broken } = this;
-    const { test, until } = goal;
-    if (broken !== undefined) return broken.why;
+    const { goal, context, count } = this;
+    const { test } = goal;
     switch (test.type) {
-      case 'assert':
-        return explainMismatch(test.part, this.objectsOf, this.meaningIn);
-      case 'error': {
-        const { kind, metadata } = this.findMatch(test.part) ?? { kind: test.part.kind };
-        const name = metadata?.name ?? noValue;
-        return { is: 'present', kind, name, actual: name, want: noValue };
-      }
       case 'request':
         return this.requestMiss ?? unsent;
       case 'traffic': {
@@ -172,16 +172,48 @@ export class GoalProgress {
         );
       case 'answer': {
         const { answer } = this;
-        const actual = typeof answer === 'object' ? answer.name : formatValue(answer);
+        const actual =
+          typeof answer === 'object' ? answer.name : answer?.slice(0, maxAnswerLength) || noValue;
         return { is: answer === undefined ? 'unanswered' : 'wrong', actual, want: noValue };
       }
       default:
-        return this.explain(until ?? test.expr, true);
+        return untrue;
     }
   }
 
-  private explain(expr: CompiledExpression, wanted: boolean): UnmetReason {
-    return explain(expr, wanted, this.lookUp, this.context.names);
+  /** The fact because of which the goal is missed. An `answer` goal has none: it would be the answer. */
+  get finding(): Finding | undefined {
+    if (this.heldSince !== undefined) return undefined;
+    return (this.broken ?? (this.examined ??= { finding: this.findFact() })).finding;
+  }
+
+  private findFact(): Finding | undefined {
+    const { test, until, cluster } = this.goal;
+    switch (test.type) {
+      case 'assert':
+        return examinePartialObject(
+          test.part,
+          this.objectsOf(test.part.kind),
+          cluster,
+          this.meaningIn,
+        );
+      case 'error': {
+        const object = this.findMatch(test.part);
+        return object && { is: 'present', subject: subjectOfObject(object, cluster) };
+      }
+      case 'history':
+        return this.why.is === 'unused' ? findNearestCommand(test.rule, this.context) : undefined;
+      case 'answer':
+      case 'request':
+      case 'traffic':
+        return undefined;
+      default:
+        return this.examine(until ?? test.expr, true);
+    }
+  }
+
+  private examine({ expression }: CompiledExpression, wanted: boolean): Finding | undefined {
+    return examine(expression, this.context.parts, this.lookUp, wanted);
   }
 
   private readonly lookUp: LookUp = (name) => {
@@ -207,29 +239,3 @@ export class GoalProgress {
 }
 
 const percent = (share: number): string => `${Math.round(share * 1000) / 10}%`;
-
-/** Explains how the closest object differs from the expected one. */
-function explainMismatch(
-  part: PartialObject,
-  objectsOf: ObjectsOf,
-  cluster?: ClusterState,
-): UnmetReason {
-  const { kind } = part;
-  const nearest = findClosest(part, objectsOf(kind), cluster);
-  const [first] = nearest?.differences ?? [];
-  if (nearest === undefined || first === undefined) {
-    const { name } = (part['metadata'] ?? {}) as { readonly name?: string };
-    const want = name ?? kind;
-    return { is: 'missing', kind, ...(name === undefined ? {} : { name }), actual: noValue, want };
-  }
-  const { field, actual, want } = first;
-  const { name } = nearest.object.metadata;
-  return {
-    is: 'different',
-    kind,
-    name,
-    field,
-    actual: formatValue(actual),
-    want: formatValue(want),
-  };
-}

@@ -54,10 +54,7 @@ export interface GoalView {
   /** The type of answer that the goal asks for. `answer` is the last one given. */
   readonly asks?: 'text' | 'number' | 'object';
   readonly answer?: string | ObjectName;
-  /**
-   * Why the goal is not met; for a violated goal, the reason at that time. Absent if the goal only
-   * has to keep holding.
-   */
+  /** Why the goal is not met. Absent if the goal only has to keep holding. */
   readonly why?: UnmetReason;
 }
 
@@ -65,47 +62,23 @@ export interface GoalView {
  * The reason why a goal is not met. `actual` and `want` are always set, and are not translated.
  * They replace `{actual}` and `{want}` in the author's own message (`### fail ID`).
  */
-export type UnmetReason = { readonly actual: string; readonly want: string } & (
-  | {
-      /** No object of this kind (and name) exists. */
-      readonly is: 'missing';
-      readonly kind: string;
-      readonly name?: string;
-    }
-  | {
-      /** The closest object differs in a field, such as `status.readyReplicas`. */
-      readonly is: 'different';
-      readonly kind: string;
-      readonly name: string;
-      readonly field: string;
-    }
-  | {
-      /** This object exists but must not. */
-      readonly is: 'present';
-      readonly kind: string;
-      readonly name: string;
-    }
-  | {
-      /** This subexpression is false. `values` has the values of the names in it. */
-      readonly is: 'untrue';
-      readonly expression: string;
-      readonly values: Readonly<Record<string, string>>;
-    }
-  /** `actual` lists the fields and objects that had to stay as they were. */
-  | { readonly is: 'changed' }
-  /** The number of finished requests, and how many of them failed. */
-  | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
-  /** Kubarium's own request got another response, or none because of `problem`. */
-  | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
-  /** Kubarium's own request has no outcome yet. It waits for the other goals. */
-  | { readonly is: 'unsent' }
-  /** A required command was not used, a forbidden one was, or there were too many. */
-  | { readonly is: 'unused' | 'used' | 'too-many' }
-  /** There is no answer yet, or the answer is wrong. */
-  | { readonly is: 'unanswered' | 'wrong' }
-  /** Another goal must be met first. */
-  | { readonly is: 'waiting'; readonly goal: string }
-);
+export type UnmetReason = { readonly actual: string; readonly want: string } &
+  /** The condition on the cluster is false. The goal's `Finding` has the values. */
+  (
+    | { readonly is: 'untrue' }
+    /** The number of finished requests, and how many of them failed. */
+    | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
+    /** Kubarium's own request got another response, or none because of `problem`. */
+    | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
+    /** Kubarium's own request has no outcome yet. It waits for the other goals. */
+    | { readonly is: 'unsent' }
+    /** A required command was not used, a forbidden one was, or there were too many. */
+    | { readonly is: 'unused' | 'used' | 'too-many' }
+    /** There is no answer yet, or the answer is wrong. */
+    | { readonly is: 'unanswered' | 'wrong' }
+    /** Another goal must be met first. */
+    | { readonly is: 'waiting'; readonly goal: string }
+  );
 
 export interface PredictionView {
   readonly id: string;

@@ -10,6 +10,8 @@ import { type HistoryRecord, recordOf } from '../../trace/records.ts';
 import { type Watch, watchRecordOf } from '../../trace/watch-records.ts';
 import { findForbiddenCommand } from '../goals/command-goal.ts';
 import { type CompiledLesson, compileLesson } from '../goals/compiled.ts';
+import type { Finding, GoalFindings } from '../goals/finding/finding.ts';
+import { Surroundings } from '../goals/finding/surroundings.ts';
 import { EffortMeter } from './effort-meter.ts';
 import type { Lesson, LessonMove, LessonView, Permissions } from '../lesson.ts';
 import { namesIn, withNames } from '../read/names.ts';
@@ -38,7 +40,7 @@ export class Progress {
   /** Whether the lesson's setup is complete, so that its first step can start. */
   isReady: boolean;
   /** The variables as the goals of the current step see them, with `start`. */
-  stepLookUp: LookUp | undefined;
+  private stepLookUp: LookUp | undefined;
   private readonly compiled: CompiledLesson;
   private readonly variables: Variables;
   private readonly cluster: ClusterState;
@@ -200,6 +202,7 @@ export class Progress {
       state: cluster,
       defaultCluster,
       names: this.compiled.names.map(({ name }) => name),
+      parts: this.compiled.parts,
       isLegacy: edition === undefined,
       effort: new EffortMeter(at, cluster),
       commands: new UsedCommands(),
@@ -229,6 +232,27 @@ export class Progress {
   dueRequests(now: Ms): readonly GoalRequestInput[] {
     const targets = this.preparing ? [] : (this.steps.at(-1)?.dueTargets(now) ?? []);
     return targets.map((target) => requestInput(target, this.cluster));
+  }
+
+  /** Returns the fact because of which a goal of the current step is missed. */
+  findingOf(goal: string): Finding | undefined {
+    return this.steps.at(-1)?.findingOf(goal);
+  }
+
+  /**
+   * Returns the findings of the current step, completed from the rest of the cluster.
+   * @param listFiles returns the paths in the laptop's home directory.
+   */
+  explainGoals(listFiles: () => readonly string[] = () => []): GoalFindings {
+    if (this.stepLookUp === undefined) return {};
+    const { lesson, clusters } = this.compiled;
+    const surroundings = new Surroundings(lesson, clusters, this.stepLookUp, listFiles);
+    return Object.fromEntries(
+      this.view.goals.map(({ id }) => {
+        const finding = this.findingOf(id);
+        return [id, finding && surroundings.complete(finding)];
+      }),
+    );
   }
 
   /** Returns the command in a line that the console must refuse now, if any. */

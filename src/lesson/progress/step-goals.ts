@@ -4,7 +4,8 @@ import type { CompiledGoal } from '../goals/compiled-goal.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { GoalProgress } from './goal-progress.ts';
 import type { GoalView } from '../lesson.ts';
-import { noValue } from '../goals/format-value.ts';
+import { noValue } from '../goals/no-value.ts';
+import type { Finding } from '../goals/finding/finding.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import type { Answer } from '../goals/answer.ts';
 import { StepRequests } from './step-requests.ts';
@@ -30,6 +31,10 @@ export class StepGoals {
         ? progress.view
         : this.waiting(progress.goal),
     );
+  }
+
+  findingOf(id: string): Finding | undefined {
+    return [...this.active].find(({ goal }) => goal.id === id)?.finding;
   }
 
   private waiting({ id, needs }: CompiledGoal): GoalView {

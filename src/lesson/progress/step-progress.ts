@@ -7,6 +7,7 @@ import type { GoalView, StepCost, PredictionView, QuizView } from '../lesson.ts'
 import { QuizProgress } from './quiz-progress.ts';
 import { callKind, clockKind, dependsOn } from '../goals/pseudo-kinds.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
+import type { Finding } from '../goals/finding/finding.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
@@ -198,6 +199,10 @@ export class StepProgress {
 
   get goals(): readonly GoalView[] {
     return this.stepGoals.views;
+  }
+
+  findingOf(goal: string): Finding | undefined {
+    return this.stepGoals.findingOf(goal);
   }
 
   get quiz(): QuizView | undefined {

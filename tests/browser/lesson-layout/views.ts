@@ -40,7 +40,7 @@ export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Scree
       isMet: isSolved,
       ...(answer && { asks: answer.type }),
       ...(!isSolved && {
-        why: { is: 'untrue', expression: '', values: {}, actual: '1', want: '3' },
+        why: { is: 'untrue', actual: '1', want: '3' },
       }),
     })),
     hints: step.hints.filter(({ when }) => when === undefined).map(({ id }) => id),

@@ -1,8 +1,14 @@
 /** Describes a missed goal: what was examined, what was wanted, and what was there. */
 import type { Finding, GoalScore, Subject, TaskGoal } from '../../../worker/for-lessons.ts';
-import type { Span, UnmetReason } from '../../../worker/protocol.ts';
+import type { Span } from '../../../worker/protocol.ts';
 import type { GoalMessages } from './goal-messages.ts';
-import { exampleOf } from './pattern-example.ts';
+import {
+  describeFinding,
+  describeOwner,
+  describeWanted,
+  toSpans,
+} from '../../learning/findings/describe-finding.ts';
+import { exampleOf } from '../../learning/findings/pattern-example.ts';
 import { describeRequest } from '../../learning/lesson/describe-request.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
@@ -37,33 +43,41 @@ export function describeMiss({ test }: TaskGoal, score: GoalScore, words: GoalMe
     };
   }
   if ('request' in test) return { found: sentence(words.notTrue) };
-  switch (why?.is) {
-    case undefined:
-      return { found: sentence(words.unstable) };
+  if (why === undefined) return { found: sentence(words.unstable) };
+  const { cel, always, never, eventually } = test.state;
+  const detail = cel ?? always ?? never ?? eventually;
+  const fact = finding ?? findingOfStored(why);
+  const rows = fact ? describeInRows(fact, words) : { found: sentence(words.notTrue) };
+  const wasBroken = (always ?? never) !== undefined;
+  const then = finding
+    ? words.findings.gap + words.findings.atThatTime(describeFinding(finding, words.findings))
+    : '';
+  return {
+    ...(wasBroken ? { found: sentence(words.notAlways + then) } : rows),
+    ...(detail !== undefined && { detail }),
+  };
+}
+
+/** Converts the reason in a score that an earlier release stored without a finding. */
+function findingOfStored(why: NonNullable<GoalScore['why']>): Finding | undefined {
+  const [actual, want] = [known(why.actual), known(why.want)];
+  const values = { is: 'value', relation: '==', isNegated: false, actual, want } as const;
+  switch (why.is) {
     case 'missing':
-      return { found: sentence(words.missing(why.kind, why.name)) };
+      return { is: 'absent', subject: why };
     case 'present':
-      return { found: sentence(words.present(why.kind, why.name)) };
-    case 'different':
-      return {
-        checked: describeSubject(why, words),
-        wanted: value('', known(why.want), words.notSet),
-        // A status leaves out a count of zero.
-        found: value(
-          '',
-          known(why.actual) || (/^status\..*eplicas$/.test(why.field) ? '0' : ''),
-          words.notSet,
-        ),
-      };
+      return { is: 'present', subject: why };
     case 'changed':
-      return { found: value(words.changedOrDeleted, why.actual, words.nothing) };
-    case 'untrue':
+      return { is: 'changed', actual };
+    case 'different':
+      // A status leaves out a count of zero.
       return {
-        ...(finding ? describeFinding(finding, words) : describeUntrue(why, test.state, words)),
-        detail: why.expression,
+        ...values,
+        subject: why,
+        actual: actual || (/^status\..*eplicas$/.test(why.field ?? '') ? '0' : ''),
       };
     default:
-      return { found: sentence(words.notTrue) };
+      return /^(!= )?(true|false|–)$/.test(why.want) ? undefined : { ...values, subject: {} };
   }
 }
 
@@ -95,48 +109,42 @@ function describeCommand(
   };
 }
 
-function describeFinding(finding: Finding, words: GoalMessages): Miss {
-  if (finding.is === 'absent')
-    return { found: sentence(words.noMatch(finding.subject.kind ?? '', finding.subject.name)) };
+function describeInRows(finding: Finding, words: GoalMessages): Miss {
+  if (finding.is === 'changed')
+    return { found: value(words.changedOrDeleted, finding.actual, words.nothing) };
   if (finding.is === 'permission') {
     const { user, verb, resource, namespace, isWanted } = finding;
     return {
       checked: sentence(words.permission(user, `${verb} ${resource}`, namespace)),
       wanted: sentence(isWanted ? words.allowed : words.denied),
-      found: sentence(isWanted ? words.denied : words.allowed),
+      found: sentence(
+        finding.binding
+          ? describeFinding(finding, words.findings)
+          : isWanted
+            ? words.denied
+            : words.allowed,
+      ),
     };
   }
-  const { subject, relation, isNegated, want, actual } = finding;
-  const prefix = words.relations[relation][isNegated ? 1 : 0];
+  if (finding.is !== 'value' || finding.nearest)
+    return { found: sentence(describeFinding(finding, words.findings)) };
+  const { subject, actual } = finding;
+  const [prefix, want] = describeWanted(finding, words.findings);
   const isWholeFile = subject.file !== undefined && subject.field === undefined;
   const checked = describeSubject(subject, words);
-  const ifEmpty = relation === '==' ? (isNegated ? words.relations.any[0] : words.nothing) : prefix;
   return {
     ...(checked.spans.length > 0 && { checked }),
-    wanted: value(prefix, relation === 'matches' ? exampleOf(want) : want, ifEmpty),
+    wanted: value(prefix, want, prefix),
     found: value('', actual, isWholeFile ? words.noFile : words.nothing),
   };
 }
 
-/** Describes an expression without a finding, such as one that had to hold all the time. */
-function describeUntrue(
-  { actual, want }: UnmetReason,
-  { always, never }: Extract<TaskGoal['test'], { state: unknown }>['state'],
-  words: GoalMessages,
-): Miss {
-  if ((always ?? never) !== undefined) return { found: sentence(words.notAlways) };
-  if (/^(!= )?(true|false|–)$/.test(want)) return { found: sentence(words.notTrue) };
-  return { wanted: value('', want, words.nothing), found: value('', known(actual), words.nothing) };
-}
-
 function describeSubject(subject: Subject, words: GoalMessages): Text {
-  const { comparison, kind, name, file, machine, field, isCount } = subject;
+  const { comparison, name, field, isCount } = subject;
   const parts = [
-    kind && (name === undefined ? words.objects(kind) : `${kind} \`${name}\``),
+    describeOwner(subject, words.findings),
     comparison && name && `\`${name}\``,
-    comparison && words.comparisons[comparison],
-    file && words.file(file),
-    machine && words.machine(machine),
+    comparison && words.findings.comparisons[comparison],
     field && `\`${field}\``,
     isCount && words.count,
   ].filter((part) => part);
@@ -152,6 +160,4 @@ function value(prefix: string, text: string, ifEmpty: string): Text {
   return isShort ? { spans: [prefix, { code: text }] } : { spans: [prefix], listing: text };
 }
 
-const sentence = (text: string): Text => ({
-  spans: text.split('`').map((part, i) => (i % 2 === 0 ? part : { code: part })),
-});
+const sentence = (text: string): Text => ({ spans: toSpans(text) });

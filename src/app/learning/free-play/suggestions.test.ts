@@ -2,11 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { justOpened, midRollout, nodeLost } from '../../../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../../../scene/model.ts';
 import { hueOf } from '../../../scene/text.ts';
-import type { GoalView, UnmetReason, ViewUpdate, Tick } from '../../../worker/protocol.ts';
+import type { ViewUpdate, Tick } from '../../../worker/protocol.ts';
 import { messages as page } from '../../locales/en/page.ts';
 import { splitAtLabels, splitIntoWords } from '../lesson/command-labels.ts';
 import { suggestionFor } from './suggestions.ts';
-import { explainGoal } from '../lesson/explain-goal.ts';
 import { messages as en } from '../../locales/en/lesson.ts';
 import { messages as zh } from '../../locales/zh/lesson.ts';
 
@@ -111,40 +110,6 @@ describe('suggestions', () => {
 describe('messages', () => {
   it('have the same keys in both languages', () => {
     expect(Object.keys(zh)).toEqual(Object.keys(en));
-  });
-});
-
-describe('why a goal is not met', () => {
-  const view = (why: UnmetReason): GoalView => ({ id: 'three', isMet: false, why });
-  const different = {
-    ...{ is: 'different', kind: 'Deployment', name: 'web', field: 'status.readyReplicas' },
-    ...{ actual: '–', want: '3' },
-  } as const;
-
-  it("uses the lesson's own text, or else a generic sentence", () => {
-    expect(explainGoal(view(different), { fails: {} }, en)).toEqual([
-      'Deployment web: readyReplicas is 0, not 3.',
-    ]);
-    const fails = { three: ['There are ', { strong: '{actual}' }, ' of {want}.'] };
-    expect(explainGoal(view({ ...different, actual: '2' }), { fails }, en)).toEqual([
-      ...['There are ', { strong: '2' }, ' of 3.'],
-    ]);
-  });
-
-  it('is not shown before an answer was given', () => {
-    const unanswered = view({ is: 'unanswered', actual: '–', want: '–' });
-    expect(explainGoal(unanswered, { fails: { three: ['Not {actual}.'] } }, en)).toBeUndefined();
-  });
-
-  it('never shows expression syntax or true and false', () => {
-    const untrue = { is: 'untrue', expression: 'size(pods) > 2', values: {} } as const;
-    expect(explainGoal(view({ ...untrue, actual: '1', want: '> 2' }), { fails: {} }, en)).toEqual([
-      'Now: 1. Expected: > 2.',
-    ]);
-    const vague = view({ ...untrue, actual: 'false', want: 'true' });
-    expect(explainGoal(vague, { fails: {} }, en)).toBeUndefined();
-    const negated = view({ ...untrue, actual: 'false', want: '!= false' });
-    expect(explainGoal(negated, { fails: {} }, en)).toBeUndefined();
   });
 });
 

@@ -10,17 +10,19 @@
   import AnswerInput from './AnswerInput.svelte';
   import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
-  import { explainGoal } from './explain-goal.ts';
+  import type { GoalExplanation } from './explain-goal.ts';
   import { messages } from './messages.ts';
 
   let {
     goal,
     words,
+    reason,
     isExplained,
     isHidden,
   }: {
     goal: GoalView;
-    words: Pick<StepWords, 'goals' | 'fails'>;
+    words: Pick<StepWords, 'goals'>;
+    reason: GoalExplanation | undefined;
     /** Whether it says why it is not met without being asked. */
     isExplained: boolean;
     isHidden: boolean;
@@ -30,13 +32,17 @@
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
-  const reason = $derived(isMet ? undefined : explainGoal(goal, words, messages.current));
   /** The learner's own choice to show or hide the reason. */
   let isWanted = $state<boolean>();
   const why = $derived(brokenAt !== undefined || (isWanted ?? isExplained) ? reason : undefined);
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
+
+{#snippet explanation({ found, advice }: GoalExplanation)}
+  {#if found.length > 0}<span class="found"><RichText spans={found} /></span>{/if}
+  <RichText spans={advice} />
+{/snippet}
 
 <li
   hidden={isHidden}
@@ -55,7 +61,7 @@
     {#if brokenAt !== undefined}
       <small>
         {messages.current.broken(formatClock(brokenAt))}
-        {#if why}<RichText spans={why} />{/if}
+        {#if why}{@render explanation(why)}{/if}
         {#if !isThere && world.lesson?.isShown !== true}
           <button class="there" onclick={() => world.seek(brokenAt)}>
             {messages.current.goThere}
@@ -64,7 +70,7 @@
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
       <small aria-live="off">{messages.current.held(secondsLeft)}</small>
-    {:else if why}<small><RichText spans={why} /></small>{/if}
+    {:else if why}<small>{@render explanation(why)}</small>{/if}
     {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
   {#if reason && brokenAt === undefined}
@@ -126,6 +132,9 @@
     font-size: var(--type);
     line-height: 1.4;
     overflow-wrap: anywhere;
+  }
+  li:not(.broken) .found {
+    color: var(--ink);
   }
   .broken small {
     color: var(--failed);

@@ -5,12 +5,16 @@
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { help } from '../diagnosis/help.svelte.ts';
+  import { goalFindings } from '../findings/goal-findings.svelte.ts';
+  import type { Disclosure } from '../findings/spoilers.ts';
   import { hasAttempted } from './attempts.ts';
+  import { explainGoal } from './explain-goal.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 
-  let { words }: { words: Pick<StepWords, 'goals' | 'fails'> } = $props();
+  let { words }: { words: Pick<StepWords, 'task' | 'goals' | 'fails'> } = $props();
 
   let list: HTMLElement;
   let isFolded = $derived(isNarrow());
@@ -35,14 +39,33 @@
     return current !== undefined && hasAttempted(current, actions, since);
   });
 
+  goalFindings.watch();
+  const disclosure = $derived.by((): Disclosure => {
+    const { prediction, goals } = lesson;
+    if (lesson.isChallenge && !help.showsCauses) return 'none';
+    const isPredicting = prediction !== undefined && prediction.outcome === undefined;
+    if (isPredicting || goals.some(({ asks, isMet }) => asks && !isMet)) return 'settings';
+    return help.showsCauses ? 'all' : 'slips';
+  });
+  const isRequested = $derived(help.isAnswered());
+  const reasons = $derived(
+    lesson.goals.map((goal) =>
+      explainGoal(goal, goalFindings.current[goal.id], disclosure, words, messages.current),
+    ),
+  );
+  /** The first goal that the learner got wrong. Later ones often follow from it. */
+  const mistakeIndex = $derived(reasons.findIndex((reason) => reason?.isMistake));
+
   const hasFailed = ({ why, brokenAt }: GoalView): boolean =>
     why?.is === 'wrong' || brokenAt !== undefined;
 
   // A list that is too long scrolls to the goal that needs attention.
   const failedIndex = $derived(lesson.goals.findIndex(hasFailed));
+  const shownIndex = $derived([failedIndex, mistakeIndex].find((i) => i !== -1) ?? currentIndex);
+  const hasFound = $derived(Boolean(reasons[shownIndex]?.found.length));
   $effect(() => {
-    void [isAttempted, isFolded];
-    const item = list.children[failedIndex === -1 ? currentIndex : failedIndex];
+    void [isAttempted, isFolded, hasFound, mistakeIndex];
+    const item = list.children[shownIndex];
     if (!(item instanceof HTMLElement)) return;
     list.scrollTop = item.offsetTop + Math.min(0, item.offsetHeight + 8 - list.clientHeight);
   });
@@ -58,13 +81,15 @@
   </h3>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul class="goals" tabindex="0" aria-live="polite" aria-relevant="text additions" bind:this={list}>
-    {#each lesson.goals as goal (goal.id)}
+    {#each lesson.goals as goal, index (goal.id)}
       <Goal
         {goal}
         {words}
+        reason={reasons[index]}
         isExplained={hasFailed(goal) ||
-          (goal === current && (isAttempted || goal.why?.is === 'request'))}
-        isHidden={isFolded && goal !== current && !hasFailed(goal)}
+          index === mistakeIndex ||
+          (goal === current && (isAttempted || isRequested || goal.why?.is === 'request'))}
+        isHidden={isFolded && goal !== current && index !== mistakeIndex && !hasFailed(goal)}
       />
     {/each}
   </ul>

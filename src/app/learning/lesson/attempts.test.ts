@@ -3,7 +3,7 @@ import type { GoalView } from '../../../worker/protocol.ts';
 import { hasAttempted } from './attempts.ts';
 
 const values = { actual: '', want: '' };
-const pod: GoalView = { id: 'pod', isMet: false, why: { is: 'missing', kind: 'Pod', ...values } };
+const pod: GoalView = { id: 'pod', isMet: false, why: { is: 'untrue', ...values } };
 const listed: GoalView = { id: 'listed', isMet: false, why: { is: 'unused', ...values } };
 
 it.each([

@@ -1,50 +1,81 @@
-/** Explains why a goal is not met, with the author's sentence or a generic one. */
+/** Explains why a goal is not met: first what was found, then the author's advice. */
+import { type Finding, plainText, valuesOf } from '../../../worker/for-lessons.ts';
 import type { GoalView, UnmetReason, Span, StepWords } from '../../../worker/protocol.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
+import { describeFinding, toSpans } from '../findings/describe-finding.ts';
+import { type Disclosure, statedText, withoutSpoilers } from '../findings/spoilers.ts';
 import { describeRequest } from './describe-request.ts';
 
-/** Returns the explanation, or undefined if there is nothing helpful to say. */
-export function explainGoal(
-  { id, why, brokenAt }: GoalView,
-  { fails = {} }: Pick<StepWords, 'fails'>,
-  words: LessonMessages,
-): readonly Span[] | undefined {
-  // An unanswered goal shows its input instead, and a waiting one comes after another goal.
-  if (why === undefined || why.is === 'unanswered' || why.is === 'waiting') return undefined;
-  if (why.is === 'unsent') return [words.whyUnsent];
-  const own = fails[id];
-  if (why.is === 'request') {
-    const { actual, want } = describeRequest(why, words.requestOutcomes);
-    const advice = (own ?? []).map((span) => fillValues(span, { ...why, actual, want }));
-    return [words.whyRequest(why.request, actual, want), ' ', ...advice];
-  }
-  if (own !== undefined) return own.map((span) => fillValues(span, why));
-  const text = sentence(why, words, brokenAt !== undefined);
-  return text === undefined ? undefined : [text];
+export interface GoalExplanation {
+  readonly found: readonly Span[];
+  readonly advice: readonly Span[];
+  /** Whether it names something that the learner did in this step, and got wrong. */
+  readonly isMistake: boolean;
 }
 
-function sentence(why: UnmetReason, words: LessonMessages, isPast: boolean): string | undefined {
+/** Returns undefined if there is nothing helpful to say. */
+export function explainGoal(
+  { id, why, brokenAt }: GoalView,
+  finding: Finding | undefined,
+  disclosure: Disclosure,
+  step: Pick<StepWords, 'task' | 'goals' | 'fails'>,
+  words: LessonMessages,
+): GoalExplanation | undefined {
+  // An unanswered goal shows its input instead, and a waiting one comes after another goal.
+  if (why === undefined || why.is === 'unanswered' || why.is === 'waiting') return undefined;
+  if (why.is === 'unsent') return { found: [], advice: [words.whyUnsent], isMistake: false };
+  const own = step.fails?.[id];
+  const shown =
+    finding && withoutSpoilers(finding, disclosure, statedText(step, words.findings.numbers));
+  const values =
+    why.is === 'request' ? describeRequest(why, words.requestOutcomes) : valuesOf(why, finding);
+  const isRepeated =
+    own?.length &&
+    (plainText(own).includes('{actual}')
+      ? shown?.is !== 'absent'
+      : shown && onlyNegatesGoal(shown));
+  const fact = shown && !isRepeated && describeFinding(shown, words.findings);
+  const reason =
+    own === undefined ||
+    why.is === 'request' ||
+    (why.is === 'traffic' && !isRepeated && disclosure === 'all')
+      ? describeReason({ ...why, ...values }, words)
+      : undefined;
+  const found = [
+    ...(fact ? toSpans(brokenAt === undefined ? fact : words.findings.atThatTime(fact)) : []),
+    ...(reason ? [(fact ? words.findings.gap : '') + reason] : []),
+  ];
+  const advice = (own ?? []).map((span, i) =>
+    fillValues(
+      i === 0 && fact && typeof span === 'string' ? span.replace(words.findings.notYet, '') : span,
+      values,
+    ),
+  );
+  if (found.length + advice.length === 0) return undefined;
+  return {
+    found,
+    advice,
+    isMistake: shown?.isOwn === true && (shown.is !== 'value' || shown.actual !== ''),
+  };
+}
+
+/** Whether a finding adds nothing to an author's text about the goal. */
+const onlyNegatesGoal = (finding: Finding): boolean =>
+  (finding.is === 'present' && !finding.isDeleting) ||
+  (finding.is === 'response' && !finding.last) ||
+  (finding.is === 'value' &&
+    !(
+      finding.subject.kind ??
+      finding.subject.file ??
+      finding.subject.machine ??
+      finding.subject.comparison
+    ));
+
+function describeReason(why: UnmetReason, words: LessonMessages): string | undefined {
   const { actual, want } = why;
   switch (why.is) {
-    case 'missing':
-      return words.whyMissing([why.kind, why.name].join(' ').trim());
-    case 'different':
-      return words.whyDifferent(
-        `${why.kind} ${why.name}`,
-        lastOf(why.field),
-        // An omitted number is zero.
-        actual === '–' && /^\d/.test(want) ? '0' : actual,
-        want,
-      );
-    case 'present':
-      return words.whyPresent(`${why.kind} ${why.name}`);
-    case 'changed':
-      return words.whyChanged(actual);
-    case 'untrue':
-      // True and false describe the expression, not the cluster, so they would not help.
-      return /^(!= )?(true|false|–)$/.test(want) || actual === '–'
-        ? undefined
-        : (isPast ? words.whyBroken : words.whyUntrue)(actual, withSymbols(want));
+    case 'request':
+      return words.whyRequest(why.request, actual, want);
     case 'traffic':
       return why.requests === 0 ? words.whyNoTraffic : words.whyTraffic(why.requests, why.failed);
     case 'unused':
@@ -60,16 +91,9 @@ function sentence(why: UnmetReason, words: LessonMessages, isPast: boolean): str
   }
 }
 
-/** Replaces comparison operators with mathematical symbols. */
-const withSymbols = (want: string): string =>
-  want.replace('>=', '≥').replace('<=', '≤').replace('!=', '≠');
-
-/** `status.readyReplicas` → `readyReplicas`. */
-const lastOf = (field: string): string => field.split('.').at(-1) ?? field;
-
-function fillValues(span: Span, { actual, want }: UnmetReason): Span {
+function fillValues(span: Span, { actual, want }: Pick<UnmetReason, 'actual' | 'want'>): Span {
   const put = (text: string): string =>
-    text.replaceAll('{actual}', actual).replaceAll('{want}', want);
+    text.replaceAll(/\{(actual|want)\}/g, (_, name) => (name === 'actual' ? actual : want));
   if (typeof span === 'string') return put(span);
   if ('strong' in span) return { ...span, strong: put(span.strong) };
   if ('code' in span) return { code: put(span.code) };

@@ -1,5 +1,5 @@
 /** The sentences about a task's goals. Text between backticks is shown as code. */
-import type { Relation } from '../../../worker/for-lessons.ts';
+import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
@@ -18,47 +18,11 @@ export const messages = {
   changedOrDeleted: 'Changed or deleted: ',
   notAlways: 'This had to be true during the whole task, and at one moment it was not.',
   // Objects, files and fields
-  missing: (kind: string, name: string | undefined) =>
-    name === undefined ? `There was no ${kind}.` : `There was no ${kind} named \`${name}\`.`,
-  noMatch: (kind: string, name: string | undefined) =>
-    `There was no matching ${kind}${name === undefined ? '' : ` named \`${name}\``}.`,
-  present: (kind: string, name: string) => `The ${kind} \`${name}\` still existed.`,
-  objects: (kind: string) => `the matching ${kind} objects`,
-  file: (path: string) => `the file \`${path}\``,
-  machine: (name: string) => `on \`${name}\``,
+  findings,
   count: 'how many',
   requestOutcomes,
-  notSet: 'not set',
   nothing: 'nothing',
   noFile: 'The file was missing or empty.',
-  /** The words before a wanted value, if the relation must hold and if it must not. */
-  relations: {
-    '==': ['', 'anything but '],
-    '<': ['less than ', 'at least '],
-    '<=': ['at most ', 'more than '],
-    '>': ['more than ', 'at most '],
-    '>=': ['at least ', 'less than '],
-    in: ['one of ', 'none of '],
-    contains: ['includes ', 'does not include '],
-    startsWith: ['starts with ', 'does not start with '],
-    endsWith: ['ends with ', 'does not end with '],
-    matches: ['text like ', 'no text like '],
-    same: ['as at the start: ', 'not as at the start: '],
-    set: ['set', 'not set'],
-    any: ['not empty', 'empty'],
-  } as Readonly<Record<Relation, readonly [string, string]>>,
-  comparisons: {
-    extraPermissions: 'extra permissions',
-    missingPermissions: 'missing permissions',
-    forbiddenPermissions: 'permissions that it must not have',
-    gainedPermissionsExcept: 'permissions that others gained',
-    lostPermissionsExcept: 'permissions that others lost',
-    extraTraffic: 'traffic that is allowed, but must be blocked',
-    missingTraffic: 'traffic that is blocked, but must be allowed',
-    extraSelectedPods: 'other Pods that it selects',
-    extraRoutes: 'routes that the task did not ask for',
-    missingRoutes: 'requests that do not reach the right Service',
-  },
   permission: (user: string, action: string, namespace: string) =>
     `whether \`${user}\` may \`${action}\` ${namespace ? `in \`${namespace}\`` : 'in the whole cluster'}`,
   allowed: 'allowed',

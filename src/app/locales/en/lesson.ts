@@ -1,4 +1,5 @@
 /** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
+import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
@@ -72,13 +73,7 @@ export const messages = {
   held: (seconds: number) => `True now. It must stay true for ${seconds} s more.`,
   pick: 'Click it in the cluster view.',
   answer: 'Answer',
-  whyMissing: (what: string) => `There is no ${what} yet.`,
-  whyDifferent: (what: string, field: string, actual: string, want: string) =>
-    `${what}: ${field} is ${actual}, not ${want}.`,
-  whyPresent: (what: string) => `${what} still exists.`,
-  whyChanged: (what: string) => `Changed or deleted: ${what}.`,
-  whyUntrue: (actual: string, want: string) => `Now: ${actual}. Expected: ${want}.`,
-  whyBroken: (actual: string, want: string) => `It was ${actual}. Expected: ${want}.`,
+  findings,
   whyNoTraffic: 'No request has been sent yet.',
   whyTraffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
   whyUnsent: 'Kubarium tests this with a request once the other goals are met.',

@@ -1,4 +1,5 @@
 import type { messages as english } from '../en/exam-goals.ts';
+import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
 
 export const messages: typeof english = {
@@ -16,45 +17,11 @@ export const messages: typeof english = {
   notTrue: '实际情况并非如此。',
   changedOrDeleted: '已被修改或删除：',
   notAlways: '这一项要求在做题过程中始终成立，但它曾在某一刻不成立。',
-  missing: (kind, name) =>
-    name === undefined ? `没有任何 ${kind}。` : `没有名为 \`${name}\` 的 ${kind}。`,
-  noMatch: (kind, name) => `没有符合条件的 ${kind}${name === undefined ? '' : ` \`${name}\``}。`,
-  present: (kind, name) => `${kind} \`${name}\` 仍然存在。`,
-  objects: (kind) => `符合条件的 ${kind}`,
-  file: (path) => `文件 \`${path}\``,
-  machine: (name) => `位于 \`${name}\``,
+  findings,
   count: '数量',
   requestOutcomes,
-  notSet: '未设置',
   nothing: '无',
   noFile: '文件不存在，或者内容为空。',
-  relations: {
-    '==': ['', '不是 '],
-    '<': ['小于 ', '至少 '],
-    '<=': ['至多 ', '大于 '],
-    '>': ['大于 ', '至多 '],
-    '>=': ['至少 ', '小于 '],
-    in: ['是其中之一：', '不是其中任何一个：'],
-    contains: ['包含 ', '不包含 '],
-    startsWith: ['开头是 ', '开头不是 '],
-    endsWith: ['结尾是 ', '结尾不是 '],
-    matches: ['有类似的文本：', '没有类似的文本：'],
-    same: ['与开始时相同：', '与开始时不同：'],
-    set: ['已设置', '未设置'],
-    any: ['不为空', '为空'],
-  },
-  comparisons: {
-    extraPermissions: '多余的权限',
-    missingPermissions: '缺少的权限',
-    forbiddenPermissions: '不应拥有的权限',
-    gainedPermissionsExcept: '其他主体新增的权限',
-    lostPermissionsExcept: '其他主体失去的权限',
-    extraTraffic: '应阻止却被放行的流量',
-    missingTraffic: '应放行却被阻止的流量',
-    extraSelectedPods: '多选中的 Pod',
-    extraRoutes: '题目未要求的路由',
-    missingRoutes: '未到达正确 Service 的请求',
-  },
   permission: (user, action, namespace) =>
     `\`${user}\` 能否在${namespace ? `命名空间 \`${namespace}\` 中` : '整个集群中'}执行 \`${action}\``,
   allowed: '允许',

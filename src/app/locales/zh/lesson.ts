@@ -1,5 +1,6 @@
 /** The Chinese text of the lesson panel. */
 import type { LessonMessages } from '../en/lesson.ts';
+import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
 
 export const messages: LessonMessages = {
@@ -67,12 +68,7 @@ export const messages: LessonMessages = {
   held: (seconds) => `现在已满足，还需保持 ${seconds} 秒。`,
   pick: '在集群视图中点击它。',
   answer: '回答',
-  whyMissing: (what) => `还没有 ${what}。`,
-  whyDifferent: (what, field, actual, want) => `${what}：${field} 是 ${actual}，应为 ${want}。`,
-  whyPresent: (what) => `${what} 仍然存在。`,
-  whyChanged: (what) => `已被修改或删除：${what}。`,
-  whyUntrue: (actual, want) => `当前：${actual}；期望：${want}。`,
-  whyBroken: (actual, want) => `当时：${actual}；期望：${want}。`,
+  findings,
   whyNoTraffic: '还没有发出任何请求。',
   whyTraffic: (requests, failed) => `${requests} 个请求中有 ${failed} 个失败。`,
   whyUnsent: '其他目标达成后，Kubarium 会发送请求来检验这一项。',

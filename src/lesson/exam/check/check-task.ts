@@ -1,4 +1,5 @@
 /** Proves the scoring of a task, by playing its solutions and wrong attempts. */
+import { valuesOf } from '../../goals/finding/finding-values.ts';
 import type { Verdict } from '../../check/check.ts';
 import { Findings, type Gate } from '../../check/findings.ts';
 import { checkHabits, type Habit, type MissedGoal } from '../../check/gates/habits.ts';
@@ -148,11 +149,13 @@ class TaskProver {
 export const describeScore = ({ goals }: TaskScore, separator = '; '): string =>
   goals.map((goal) => `${goal.id} ${describeGoal(goal)}`).join(separator);
 
-function describeGoal({ isMet, points, blockedBy, why, ran }: GoalScore): string {
+function describeGoal({ isMet, points, blockedBy, why, finding, ran }: GoalScore): string {
   if (blockedBy !== undefined) return `needs ${blockedBy}`;
   if (isMet) return `earns ${points}`;
   if (ran !== undefined) return `is missed (exit code ${ran.code}, ${JSON.stringify(ran.output)})`;
   if (why === undefined) return 'is met only in the last seconds';
-  const subject = 'field' in why ? why.field : 'expression' in why ? why.expression : why.is;
-  return `is missed (${subject}: ${why.actual}, wanted ${why.want})`;
+  const { actual, want } = valuesOf(why, finding);
+  const { field, file, comparison } = finding?.is === 'value' ? finding.subject : {};
+  const subject = field ?? file ?? comparison ?? finding?.is ?? why.is;
+  return `is missed (${subject}: ${actual}, wanted ${want})`;
 }

@@ -4,8 +4,8 @@ import { derivePublicKey, encodePrivateKey } from '../../../lib/x509/keys.ts';
 import { readYaml } from '../../../lib/yaml/index.ts';
 import { ClusterState } from '../../../trace/cluster-state.ts';
 import { FieldChecker } from '../../check/fields.ts';
-import { examine } from '../../exam/finding/examine.ts';
-import { explain } from '../explain.ts';
+import { examine } from '../finding/examine.ts';
+import { PartCompiler } from '../finding/frame.ts';
 import { matches } from '../match.ts';
 import { LessonScope } from '../scope.ts';
 import { Variables } from '../variables.ts';
@@ -175,14 +175,11 @@ describe('a missed goal', () => {
   test.each([
     [`changes(${web}) == []`, { is: 'changed', actual: image }],
     [`changes(start.allDeployments, ["spec.replicas"]) == []`, { is: 'changed', actual: image }],
-    [
-      `true && isReady(${web}, 2)`,
-      { is: 'different', field: 'spec.replicas', actual: '1', want: '2' },
-    ],
+    [`true && isReady(${web}, 2)`, { subject: { field: 'spec.replicas' }, actual: '1', want: '2' }],
   ])('explains %s', (expression, why) => {
-    expect(
-      explain(scope.compile(expression), true, begin('nginx', 'httpd').lookUp, []),
-    ).toMatchObject(why);
+    expect(examine(expression, new PartCompiler(), begin('nginx', 'httpd').lookUp)).toMatchObject(
+      why,
+    );
   });
 
   const absent = { is: 'absent', subject: { kind: 'Pod', name: 'db' } };
@@ -199,7 +196,7 @@ describe('a missed goal', () => {
       { subject: { field: 'tolerations' }, want: 'a:NoSchedule' },
     ],
   ])('has a finding for %s', (expression, finding) => {
-    expect(examine(expression, begin().evaluate)).toMatchObject(finding);
+    expect(examine(expression, new PartCompiler(), begin().lookUp)).toMatchObject(finding);
   });
 });
 

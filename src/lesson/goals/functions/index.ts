@@ -44,17 +44,16 @@ export const findFunction = (called: string): LessonFunction | undefined =>
 
 const parser = new Environment({ enableOptionalTypes: true });
 
+export const parseExpression = (expression: string): ASTNode => parser.parse(expression).ast;
+
 export interface FunctionCall {
   readonly callee: LessonFunction;
   readonly args: readonly ASTNode[];
-  /** Whether the call is the whole expression. */
-  readonly isWhole: boolean;
 }
 
 /** Returns the calls of lesson functions in a valid expression, without those of methods. */
 export function callsIn(expression: string): FunctionCall[] {
   if (!lessonFunctions.some(({ name }) => expression.includes(name))) return [];
-  const { ast } = parser.parse(expression);
   const visit = (value: unknown): FunctionCall[] => {
     if (Array.isArray(value)) return value.flatMap(visit);
     if (typeof value !== 'object' || value === null) return [];
@@ -62,9 +61,9 @@ export function callsIn(expression: string): FunctionCall[] {
     const inner = visit(node.args);
     if (node.op !== 'call') return inner;
     const callee = findFunction(node.args[0]);
-    return callee ? [{ callee, args: node.args[1], isWhole: node === ast }, ...inner] : inner;
+    return callee ? [{ callee, args: node.args[1] }, ...inner] : inner;
   };
-  return visit(ast);
+  return visit(parseExpression(expression));
 }
 
 /** Returns the field because of which a call is false, if its function can name one. */

@@ -13,11 +13,11 @@ export interface FunctionContext {
   readonly containersOf: (pod: ApiObject) => readonly unknown[];
 }
 
-/** A field of an object that has the wrong value. */
+/** A field of a function's first argument that has the wrong value. */
 export interface FieldMismatch {
-  readonly kind: string;
-  readonly name: string;
   readonly field: string;
+  /** Defaults to equality. */
+  readonly relation?: 'contains';
   readonly actual: unknown;
   readonly want: unknown;
 }

@@ -38,18 +38,27 @@ interface PermissionQuery {
   readonly namespace: string;
 }
 
-function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
-  const { subject, verb, namespace } = query;
+/** Returns a permission in the form that RBAC rules are matched against. */
+export function attributesOf(
+  query: Omit<PermissionQuery, 'subject'>,
+): Parameters<typeof isAllowedByRule>[1] {
+  const { verb, namespace } = query;
   const [, resource = '', written, subresource = '', name = ''] =
     /^([^./:]*)(?:\.([^/:]+))?(?:\/([^:]+))?(?::(.+))?$/.exec(query.resource) ?? [];
   const group = written ?? kinds.find(({ plural }) => plural === resource)?.group ?? '';
-  const attempted = { verb, group, resource, subresource, namespace, name, path: undefined };
+  return { verb, group, resource, subresource, namespace, name, path: undefined };
+}
+
+export const bindingsOf = (cluster: ClusterState): RoleBinding[] => [
+  ...cluster.of<RoleBinding>('ClusterRoleBinding').values(),
+  ...cluster.of<RoleBinding>('RoleBinding').values(),
+];
+
+function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
+  const { subject, namespace } = query;
+  const attempted = attributesOf(query);
   const user = userOf(subject);
-  const bindings = [
-    ...cluster.of<RoleBinding>('ClusterRoleBinding').values(),
-    ...cluster.of<RoleBinding>('RoleBinding').values(),
-  ];
-  return bindings.some((binding) => {
+  return bindingsOf(cluster).some((binding) => {
     const { namespace: own } = binding.metadata;
     if ((own ?? namespace) !== namespace || !isBound(binding, user, own ?? '')) return false;
     const { kind, name: role } = binding.roleRef;

@@ -93,6 +93,14 @@ export const podSpecFunctions: readonly LessonFunction[] = [
   {
     name: 'tolerates',
     signatures: ['(dyn, string): bool'],
+    explain: (of: Workload, want: string) => ({
+      field: 'tolerations',
+      relation: 'contains',
+      actual: podSpecOf(of).tolerations?.map(
+        ({ key, value, effect }) => `${key || '*'}${value ? `=${value}` : ''}:${effect || '*'}`,
+      ),
+      want,
+    }),
     call: (_, of: Workload, text: string) => {
       const [, key, value = '', effect] = /^([^=:]+)(?:=([^:]*))?:(\w+)$/.exec(text) ?? [];
       if (key === undefined) throw new Error(`invalid taint: ${text}`);

@@ -29,9 +29,8 @@ export const readinessFunctions: readonly LessonFunction[] = [
 
 function findMismatch(value: unknown, count?: bigint): FieldMismatch | undefined {
   const object: Workload = toApiObject(value);
-  const { kind, metadata } = object;
   const found = requirementsOf(object, count).find(([, actual, want]) => actual !== want);
-  return found && { kind, name: metadata.name, field: found[0], actual: found[1], want: found[2] };
+  return found && { field: found[0], actual: found[1], want: found[2] };
 }
 
 type Requirement = readonly [field: string, actual: unknown, want: unknown];

@@ -10,7 +10,7 @@ import { readYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { splitDocuments } from '../../../programs/kubectl/manifest/documents.ts';
 
 /** Returns the documents that are not empty; none if the text is not valid YAML. */
-function yamlDocuments(text: string): Json[] {
+export function yamlDocuments(text: string): Json[] {
   try {
     return [...splitDocuments(text)].map((each) => readYaml(each)).filter((each) => each !== null);
   } catch (error) {

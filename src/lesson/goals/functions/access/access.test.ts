@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { ClusterState } from '../../../../trace/cluster-state.ts';
 import { checkExpressions } from '../../../check/expressions.ts';
 import { Learner } from '../../../check/learner.ts';
-import { examine } from '../../../exam/finding/examine.ts';
 import type { Lesson } from '../../../lesson.ts';
 import { Problems } from '../../../read/index.ts';
-import { explain } from '../../explain.ts';
+import { examine } from '../../finding/examine.ts';
+import { PartCompiler } from '../../finding/frame.ts';
 import { LessonScope } from '../../scope.ts';
 
 const lessonOf = (calls: Readonly<Record<string, string>>): Lesson => ({
@@ -62,8 +62,7 @@ test('goals follow the changes in a cluster', () => {
 test('a missed goal names the differences', () => {
   const goal = 'missingPermissions("jane", ["get pods in shop"]) == []';
   const actual = 'get pods in shop';
-  expect(explain(scope.compile(goal), true, inEmptyCluster, [])).toMatchObject({ actual });
-  expect(examine(goal, (part) => scope.compile(part).value(inEmptyCluster))).toMatchObject({
+  expect(examine(goal, new PartCompiler(), inEmptyCluster)).toMatchObject({
     subject: { comparison: 'missingPermissions', name: 'jane' },
     actual,
   });

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { LessonScope } from '../../goals/scope.ts';
 import { examine } from './examine.ts';
+import { PartCompiler } from './frame.ts';
 
 const pod = (name, image, paths) => ({
+  kind: 'Pod',
   metadata: { name },
   spec: { containers: [{ image, volumeMounts: paths.map((mountPath) => ({ mountPath })) }] },
 });
@@ -11,7 +12,6 @@ const variables = {
   start: { pods: [pod('db', 'redis', []), pod('web', 'nginx:1.27', ['/a', '/b'])] },
   machines: { one: { files: { '/answer': 'no\n' } } },
 };
-const scope = new LessonScope([]);
 const image = { kind: 'Pod', name: 'web', field: 'spec.containers[].image' };
 
 it.each([
@@ -45,6 +45,5 @@ it.each([
   ],
   ['size(pods) > 2', { subject: { kind: 'Pod', isCount: true }, want: '2', actual: '2' }],
 ])('finds why %s is false', (expression, finding) => {
-  const evaluate = (part) => scope.compile(part).value((name) => variables[name]);
-  expect(examine(expression, evaluate)).toMatchObject(finding);
+  expect(examine(expression, new PartCompiler(), (name) => variables[name])).toMatchObject(finding);
 });

@@ -1,10 +1,11 @@
 /** Compares and prints the values in a finding. */
+import type { ApiObject } from '../../../api/object.ts';
 
 const maxLength = 400;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isMap = (value: unknown): value is Fields =>
+export const isMap = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Date);
 
 /** Returns a text as it is, and anything else as YAML on one line, without empty fields. */
@@ -50,3 +51,7 @@ export function firstDifference(actual: unknown, want: unknown): Difference {
   const inner = firstDifference(one[key], other[key]);
   return Array.isArray(actual) ? inner : { ...inner, path: [key, ...inner.path] };
 }
+
+/** Returns a value if it is an API object or a manifest. */
+export const objectIn = (value: unknown): ApiObject | undefined =>
+  isMap(value) && isMap(value['metadata']) ? (value as unknown as ApiObject) : undefined;

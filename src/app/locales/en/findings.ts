@@ -1,0 +1,155 @@
+/** The sentences for what a missed goal has found. Names and values arrive in backquotes. */
+import type { Relation } from '../../../worker/for-lessons.ts';
+
+const plural = (kind: string): string =>
+  kind === 'Endpoints' ? kind : `${kind.replace(/s$/, 'se').replace(/cy$/, 'cie')}s`;
+
+export const findings = {
+  /** Stands between two sentences. */
+  gap: ' ',
+  /** Matches the opening of an author's text that a finding makes unnecessary. */
+  notYet: /^Not yet\.\s*/,
+  /** The patterns for 1 to 10 in the text of a task. */
+  numbers: 'one two three four five six seven eight nine ten'.split(' '),
+  nothing: 'nothing',
+  otherKinds: {
+    builds: 'built image',
+    dockerContainers: 'Docker container',
+    requests: 'requests',
+  } as Readonly<Record<string, string>>,
+  /** The state of a machine if a field is true, and if it is false. */
+  machineStates: {
+    isOn: ['is on', 'is off'],
+    isCableCut: ['is disconnected from the network', 'is connected to the network'],
+    hasSwap: ['has swap on', 'has swap off'],
+    isForwarding: ['has IP forwarding on', 'has IP forwarding off'],
+    hasCri: ['has CRI enabled in containerd', 'does not have CRI enabled in containerd'],
+    'atBoot.hasSwap': ['last booted with swap on', 'last booted with swap off'],
+    'atBoot.isForwarding': [
+      'last booted with IP forwarding on',
+      'last booted with IP forwarding off',
+    ],
+  } as Readonly<Record<string, readonly [string, string]>>,
+  /** The words before a wanted value, if the relation must hold and if it must not. */
+  relations: {
+    '==': ['', 'anything but '],
+    '<': ['less than ', 'at least '],
+    '<=': ['at most ', 'more than '],
+    '>': ['more than ', 'at most '],
+    '>=': ['at least ', 'less than '],
+    in: ['one of ', 'none of '],
+    contains: ['a value with ', 'a value without '],
+    startsWith: ['a value that starts with ', 'a value that does not start with '],
+    endsWith: ['a value that ends with ', 'a value that does not end with '],
+    matches: ['text like ', 'no text like '],
+    same: ['the original ', 'anything but the original '],
+    selects: ['matches the labels ', 'does not match the labels '],
+    set: ['a value', 'no value'],
+    any: ['at least one entry', 'no entry'],
+  } as Readonly<Record<Relation, readonly [string, string]>>,
+  comparisons: {
+    extraPermissions: 'extra permissions',
+    missingPermissions: 'missing permissions',
+    forbiddenPermissions: 'permissions that it must not have',
+    gainedPermissionsExcept: 'permissions that others gained',
+    lostPermissionsExcept: 'permissions that others lost',
+    extraTraffic: 'traffic that is allowed, but must be blocked',
+    missingTraffic: 'traffic that is blocked, but must be allowed',
+    extraSelectedPods: 'other Pods that it selects',
+    extraRoutes: 'routes that the task did not ask for',
+    missingRoutes: 'requests that do not reach the right Service',
+  },
+  // Objects and files
+  matching: (what: string) => `matching ${what}`,
+  inside: (what: string, place: string) => `${what} in ${place}`,
+  on: (what: string, machine: string) => `${what} on ${machine}`,
+  absent: (what: string, namespace: string) =>
+    `There is no ${what}${namespace && ` in the namespace ${namespace}`}.`,
+  notMatching: (what: string) => `${what} exists, but does not meet the goal.`,
+  noFile: (file: string) => `There is no file ${file}.`,
+  noManifest: (file: string, what: string) =>
+    `The saved file ${file} has no ${what || 'matching manifest'}, or is not valid YAML.`,
+  noContainer: 'No matching container is running.',
+  otherName: (what: string, near: string) => `There is no ${what}, but there is one named ${near}.`,
+  otherKind: (name: string, found: string, wanted: string) =>
+    `${name} is a ${found}, not a ${wanted}.`,
+  otherNamespace: (what: string, found: string, wanted: string) =>
+    `${what} exists, but in the namespace ${found}, not in ${wanted}.`,
+  otherCluster: (what: string, found: string, wanted: string) =>
+    `${what} exists, but in the cluster ${found}, not in ${wanted}.`,
+  otherMachine: (file: string, found: string, wanted: string) =>
+    `${file} exists, but on ${found}, not on ${wanted}.`,
+  present: (what: string) => `${what} still exists.`,
+  deleting: (what: string) => `${what} is being deleted.`,
+  changed: (what: string) => `Changed or deleted: ${what}.`,
+  // Values
+  fieldOf: (owner: string, field: string) => `${owner}, ${field}`,
+  numberOf: (items: string) => `number of ${items.replace(/Pod$/, 'Pods')}`,
+  countOf: (kind: string) => `Number of ${kind.replace(/\b(?!Docker)[A-Z]\w+|container/, plural)}`,
+  wantedFound: (what: string, wanted: string, found: string) =>
+    `${what ? `${what}: wanted` : 'Wanted'} ${wanted}, found ${found}.`,
+  atTheMoment: (what: string, wanted: string, found: string) =>
+    `${what || 'Found'}: ${found} at the moment. The goal needs ${wanted}.`,
+  atThatTime: (fact: string) => `At that time: ${fact.replace(/ at the moment\b/, '')}`,
+  lacks: (what: string, wanted: string, found: string) =>
+    `${what}: ${wanted} is missing${found && `; found ${found}`}.`,
+  includes: (what: string, value: string) => `${what}: must not include ${value}.`,
+  empty: (what: string) => `${what}: it is empty.`,
+  otherContent: (what: string) => `${what}: the content is not what the goal needs.`,
+  unchanged: (what: string) => `${what}: unchanged since the step began.`,
+  notOriginal: (what: string) => `${what}: changed, but it must stay as it was.`,
+  notAccepted: (what: string, found: string) =>
+    `${what}: found ${found}, which does not meet the goal.`,
+  onlyAtTheMoment: (what: string, found: string) => `${what}: ${found} at the moment.`,
+  selects: (what: string, selector: string, labels: string, isMatch: boolean) =>
+    `${what}: ${selector} ${isMatch ? 'must not' : 'does not'} match the labels ${labels}.`,
+  listed: (title: string, items: string) =>
+    `${title.charAt(0).toUpperCase()}${title.slice(1)}: ${items}.`,
+  // States
+  machineIs: (machine: string, state: string) => `${machine} ${state}.`,
+  runs: (program: string, machine: string, isRunning: boolean) =>
+    `${program} is ${isRunning ? '' : 'not '}running on ${machine} at the moment.`,
+  phase: (phase: string, machine: string, isDone: boolean) =>
+    `kubeadm has ${isDone ? 'already' : 'not'} finished the phase ${phase} on ${machine}.`,
+  noOwner: (what: string) => `${what} has no owner.`,
+  hasOwner: (what: string) => `${what} has an owner.`,
+  noBuild: 'No such image has been built in this step.',
+  replaced: (what: string) => `${what} was deleted and created again.`,
+  notReplaced: (what: string) => `${what} has not been replaced.`,
+  notReady: (what: string) => `${what} is not ready at the moment.`,
+  noneReady: (what: string) => `${what} has no ready Pod at the moment.`,
+  notRunning: (what: string) => `${what} has no running container at the moment.`,
+  readyPods: (what: string, count: string, wanted: string) =>
+    `${what} has ${count} ready ${count === '1' ? 'Pod' : 'Pods'} at the moment. The goal needs ${wanted}.`,
+  rollingOut: (what: string) => `The rollout of ${what} has not finished.`,
+  // Permissions
+  action: (action: string, namespace: string) => `${action} in ${namespace || 'the whole cluster'}`,
+  unbound: (who: string, action: string) => `No binding allows the ${who} to ${action}.`,
+  permitted: (who: string, action: string) => `The ${who} may ${action}.`,
+  notClusterWide: (binding: string, namespace: string) =>
+    `${binding} applies only in the namespace ${namespace}, not in the whole cluster.`,
+  otherGrantee: (binding: string, found: string, wanted: string) =>
+    `${binding} names the ${found}, not the ${wanted}.`,
+  noRole: (binding: string, role: string, namespace: string) =>
+    `${binding} refers to the ${role}, which does not exist${namespace && ` in ${namespace}`}.`,
+  roleLacks: (binding: string, role: string, action: string) =>
+    `${binding} grants the ${role}, which does not allow ${action}.`,
+  roleAllows: (binding: string, role: string, action: string) =>
+    `${binding} grants the ${role}, which allows ${action}.`,
+  // Requests and commands
+  noRequest: 'No such request has been sent in this step.',
+  noPage: 'The browser has not opened a page in this step.',
+  noResponse: (address: string) =>
+    `The last request${address && ` to ${address}`} got no response.`,
+  otherSender: (address: string, sender: string) =>
+    `The last request${address && ` to ${address}`} came from ${sender}. The goal needs another client.`,
+  otherAddress: (address: string) =>
+    `The last request went to ${address}. This goal is about another address.`,
+  lastResponse: (address: string, status: number, text: string) =>
+    `The last request to ${address} got HTTP ${status}${text && `: ${text}`}.`,
+  lastPage: (title: string) => `The browser last loaded the page ${title}.`,
+  commandFailed: (command: string) => `${command} failed.`,
+  otherCommand: (command: string) => `You ran ${command}. This goal needs other arguments.`,
+};
+
+export type FindingMessages = typeof findings;

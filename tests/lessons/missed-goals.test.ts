@@ -1,0 +1,192 @@
+/** The sentences that a learner reads below a missed goal. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { describeMiss } from '../../src/app/exams/review/describe-miss.ts';
+import { explainGoal } from '../../src/app/learning/lesson/explain-goal.ts';
+import { messages as review } from '../../src/app/locales/en/exam-goals.ts';
+import { messages } from '../../src/app/locales/en/lesson.ts';
+import { readerOf } from '../../src/cli/lesson/folder.ts';
+import { Learner } from '../../src/lesson/check/learner.ts';
+import { playAlone } from '../../src/lesson/check/play-attempts.ts';
+import { plainText } from '../../src/lesson/plain-text.ts';
+import { readLesson } from '../../src/lesson/read/index.ts';
+
+function explanationsOf(learner, words, disclosure) {
+  const findings = learner.evaluator.progress.explainGoals(() => ['web.yml']);
+  return learner.view.goals.map((goal) => {
+    const { found = [], advice = [] } =
+      explainGoal(goal, findings[goal.id], disclosure, words, messages) ?? {};
+    return { found: plainText(found), advice: plainText(advice) };
+  });
+}
+
+describe('the rejects of built-in lessons', () => {
+  const read = readerOf('lessons');
+  it.each([
+    [
+      'namespaces',
+      'created-in-default',
+      true,
+      'Deployment web exists, but in the namespace default, not in test.',
+    ],
+    [
+      'rbac',
+      'bound-a-user',
+      true,
+      'RoleBinding reporter names the User reporter, not the ServiceAccount reporter.',
+    ],
+    [
+      'rbac',
+      'wrong-namespace',
+      true,
+      'RoleBinding monitor exists, but in the namespace default, not in shop.',
+    ],
+    [
+      'your-first-manifest',
+      'node-port-taken',
+      true,
+      'Service blog in blog.yaml, ports.nodePort: wanted 30081, found 30080.',
+    ],
+    [
+      'your-first-pod',
+      'only-the-image',
+      false,
+      'Pod orders in orders.yaml, env.MYSQL_ROOT_PASSWORD: wanted practice, found nothing.',
+    ],
+  ])(
+    '%s, %s (shown at once in a last task: %s)',
+    (id, name, isSlip, sentence) => {
+      const source = readLesson(read, id).value;
+      const { step, run } = source.proofs.rejects[name];
+      const learner = new Learner(source.lesson);
+      learner.setUp();
+      playAlone(source, { step, actions: run, clicks: [], isExpected: () => true }, learner);
+      const found = (disclosure) =>
+        explanationsOf(learner, source.words.en.steps[step], disclosure).map((each) => each.found);
+      expect(found('all')).toContain(sentence);
+      expect(found('slips').includes(sentence)).toBe(isSlip);
+      expect(found('none').join('')).toBe('');
+    },
+    60_000,
+  );
+});
+
+describe('a lesson without texts for its goals', () => {
+  const wrongAnswer = 'answer.txt: the content is not what the goal needs.';
+  const web = { kind: 'Deployment', metadata: { name: 'web' } };
+  const cases = [
+    [{ assert: { ...web, spec: { replicas: 3 } } }, 'Deployment web, replicas: wanted 3, found 1.'],
+    [
+      { assert: { ...web, status: { readyReplicas: 1 } } },
+      'Deployment web has 0 ready Pods at the moment. The goal needs 1.',
+    ],
+    [{ answer: { type: 'text', cel: 'answer == "42"' } }, ''],
+    [{ error: web }, 'Deployment web still exists.'],
+    [{ cel: 'false' }, ''],
+    [{ cel: 'isReady(po["web"])' }, 'web is a Deployment, not a Pod.'],
+    [
+      { cel: '"settings" in cm' },
+      'There is no ConfigMap settings, but there is one named setings.',
+    ],
+    [
+      { cel: 'envOf(deploy["web"])["MODE"] == "a"' },
+      'Deployment web, env: MODE is missing; found mode.',
+    ],
+    [
+      { cel: 'deploy["web"].?spec.?replicas.orValue(0) > 1' },
+      'Deployment web, replicas: wanted more than 1, found 1.',
+    ],
+    [
+      { cel: 'size(fromYaml(files["web.yaml"])) > 0' },
+      'There is no web.yaml, but there is one named web.yml.',
+    ],
+    [{ cel: 'files["answer.txt"].trim() == "42"' }, wrongAnswer],
+    [{ cel: 'int(files["answer.txt"].trim()) + 1 == size(nodes)' }, wrongAnswer],
+    [{ cel: 'nodes[0].metadata.name in lines(files["answer.txt"])' }, wrongAnswer],
+    [{ cel: 'nodes.exists(n, n.status.nodeInfo.osImage == files["answer.txt"])' }, wrongAnswer],
+    [
+      { cel: 'fromBase64(secrets.byName("db").data["key"]) == "other"' },
+      'Secret db, data.key: the content is not what the goal needs.',
+    ],
+    [
+      { cel: 'envOf(deploy["web"])["KEY"] == "other"' },
+      'Deployment web, env.KEY: the content is not what the goal needs.',
+    ],
+    [
+      { never: 'deploy["web"].spec.replicas < 2' },
+      'At that time: Deployment web, replicas: wanted at least 2, found 1.',
+    ],
+    [
+      { history: { used: ['kubectl logs'], notUsed: [] } },
+      'kubectl logs wbe failed. Not used yet: kubectl logs',
+    ],
+  ];
+  const goals = cases.map(([goal], i) => ({ id: `${i}`, ...goal }));
+  let learner;
+  const explain = (disclosure, task = '', fails = {}) =>
+    explanationsOf(learner, { task: [{ text: [task] }], goals: {}, fails }, disclosure);
+
+  beforeAll(() => {
+    const steps = [{ id: 'step', goals, hints: [] }];
+    learner = new Learner({
+      id: 'x',
+      world: { name: 'nodes-1', seed: 1 },
+      setup: { apply: [] },
+      names: {},
+      steps,
+    });
+    learner.begin('step');
+    const commands = [
+      'kubectl create deployment web --image=ngnix',
+      'kubectl create configmap setings',
+      'kubectl create secret generic db --from-literal=key=hunter22',
+      'kubectl set env deployment/web mode=a KEY=hunter22',
+      'echo 7 > answer.txt; kubectl logs wbe; true',
+    ];
+    learner.act(commands.map((command) => ({ command })));
+    learner.wait(2_000);
+  });
+
+  it('says what each goal found, without answers and the values of Secrets', () => {
+    expect(explain('all').map(({ found }) => found)).toEqual(cases.map(([, sentence]) => sentence));
+  });
+
+  it('names a wanted value in a last task only if the task states it', () => {
+    expect(explain('slips', 'Run three replicas.')[0].found).toContain('wanted 3');
+    expect(explain('slips', 'Run one for every 30 users.')[0].found).toBe('');
+  });
+
+  it('leaves out the status while a prediction is open', () => {
+    expect(explain('slips', 'Create web.')[1].found).toContain('0 ready');
+    expect(explain('settings', 'Create web.')[1].found).toBe('');
+  });
+
+  it("adds the author's text, which may quote the values itself", () => {
+    const fails = {
+      0: ['Not yet. Scale it.'],
+      1: [{ strong: '{actual}' }, ' of {want}.'],
+      2: ['Not {actual}.'],
+    };
+    expect(explain('all', '', fails).slice(0, 3)).toEqual([
+      { found: cases[0][1], advice: 'Scale it.' },
+      { found: '', advice: '0 of 1.' },
+      { found: '', advice: '' },
+    ]);
+  });
+});
+
+it.each([
+  [{ is: 'missing' }, 'There is no Deployment web.'],
+  [
+    { is: 'different', field: 'status.readyReplicas', want: '3' },
+    'Deployment web · status.readyReplicas|3|0',
+  ],
+  [{ is: 'untrue', actual: '1', want: '> 2' }, '> 2|1'],
+])('the review shows the stored reason %j', (reason, rows) => {
+  const why = { kind: 'Deployment', name: 'web', actual: '–', want: '–', ...reason };
+  const miss = describeMiss({ test: { state: {} } }, { why }, review);
+  expect(
+    Object.values(miss)
+      .map(({ spans }) => plainText(spans))
+      .join('|'),
+  ).toBe(rows);
+});
