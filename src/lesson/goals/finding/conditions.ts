@@ -45,7 +45,8 @@ export const findMissing = (node: ASTNode, frame: Frame): Finding | undefined =>
     ? sourcesIn(node, frame).find(({ missing }) => missing)?.missing
     : undefined;
 
-const isFileText = ({ file, isParsed, isAtStart }: Source): boolean =>
+/** Whether a source is the text of a file, which may be an answer. */
+export const isFileText = ({ file, isParsed, isAtStart }: Source): boolean =>
   file !== undefined && !isParsed && !isAtStart;
 
 const isSecretValue = ({ kind, field = '' }: Source): boolean =>

@@ -10,6 +10,7 @@ import {
   findInCall,
   findInMembership,
   findMissing,
+  isFileText,
   present,
 } from './conditions.ts';
 import type { Finding } from './finding.ts';
@@ -25,8 +26,9 @@ import {
   type Source,
   sourceOf,
   sourceOfItem,
+  sourcesIn,
 } from './subject.ts';
-import { callOf, conditionsOn, conjunctsOf, type Loop, loopOf } from './syntax.ts';
+import { alternativesOf, callOf, conditionsOn, conjunctsOf, type Loop, loopOf } from './syntax.ts';
 import { isMap, objectIn, printValue } from './values.ts';
 
 /** The fields that say which item a condition is about. */
@@ -58,10 +60,12 @@ function find(node: ASTNode, frame: Frame, wanted: boolean): Finding | undefined
     case '!_':
       return find(node.args, frame, !wanted);
     case '&&':
+      // In `!(a && b)`, the left side says when the right one applies.
+      return wanted ? findInBoth(node.args, frame, true) : find(node.args[1], frame, false);
     case '||':
-      return (node.op === '&&') === wanted
-        ? findInBoth(node.args, frame, wanted)
-        : findInEither(node.args, frame, wanted);
+      return wanted
+        ? findInEither(alternativesOf(node), frame)
+        : findInBoth(node.args, frame, false);
     case '?:':
       return find(node.args[frame.holds(node.args[0]) ? 1 : 2], frame, wanted);
     case '!=':
@@ -114,21 +118,24 @@ function findInBoth(
 }
 
 /** Follows the alternative that is closest to being met. */
-function findInEither(
-  [left, right]: [ASTNode, ASTNode],
-  frame: Frame,
-  wanted: boolean,
-): Finding | undefined {
+function findInEither(alternatives: readonly ASTNode[], frame: Frame): Finding | undefined {
+  const candidates = alternatives
+    .filter((each) => each === alternatives.at(-1) || !isGuard(each, frame))
+    .sort((a, b) => closeness(b, frame) - closeness(a, frame));
+  for (const candidate of candidates) {
+    const found = find(candidate, frame, true);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Whether an alternative only says when the later ones apply: `!a`, `a == null`, `p.name != "a"`. */
+function isGuard(node: ASTNode, frame: Frame): boolean {
   const loop = frame.bindings.at(-1)?.loop;
-  // In `!a || b`, `!(a && b)` and `p.name != "a" || b`, the left side says when the right one applies.
-  const isGuard =
-    !wanted ||
-    left.op === '!_' ||
-    (left.op === '!=' && loop && conditionsOn({ ...loop, body: left }, identityFields).length > 0);
-  if (isGuard && wanted) return find(right, frame, wanted);
-  const isRightFirst = isGuard || closeness(right, frame) > closeness(left, frame);
-  const [first, second] = isRightFirst ? [right, left] : [left, right];
-  return find(first, frame, wanted) ?? find(second, frame, wanted);
+  if (node.op === '==') return frame.valueOf(node.args[1]) === null;
+  if (node.op === '!=' && loop)
+    return conditionsOn({ ...loop, body: node }, identityFields).length > 0;
+  return node.op === '!_';
 }
 
 function findInLoop(loop: Loop, frame: Frame, wanted: boolean): Finding | undefined {
@@ -161,6 +168,8 @@ function findNearest(loop: Loop, frame: Frame, items: readonly Frame[]): Finding
   if (list.variable === 'requests' || list.variable === 'pages')
     return findLastResponse(loop, items, list.variable === 'pages');
   if (list.kind === 'Event') return undefined;
+  const answer = isCollection(list) && items.find((item) => failsOnlyOnFile(loop, item));
+  if (answer) return find(loop.body, answer, true);
   const isInFile = list.isParsed && isCollection(list);
   const identity = conditionsOn(loop, isInFile ? /^(kind|metadata\.name)$/ : identityFields);
   const named = items.filter(
@@ -182,6 +191,10 @@ function findNearest(loop: Loop, frame: Frame, items: readonly Frame[]): Finding
   if (list.variable === 'machines' && nearest.length > 1) return undefined;
   return merge(nearest.map((item) => find(loop.body, item, true)));
 }
+
+/** Whether an object meets a condition but for the text of a file, which probably has to name it. */
+const failsOnlyOnFile = ({ body }: Loop, item: Frame): boolean =>
+  conjunctsOf(body).every((each) => item.holds(each) || sourcesIn(each, item).some(isFileText));
 
 const isSystemContainer = ({ item }: Frame): boolean =>
   isMap(item) && 'env' in item && printValue(item['namespace']).startsWith('kube-');

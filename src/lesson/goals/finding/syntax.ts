@@ -27,6 +27,9 @@ export function callOf(node: ASTNode): readonly [name: string, ...args: ASTNode[
 export const conjunctsOf = (node: ASTNode): ASTNode[] =>
   node.op === '&&' ? node.args.flatMap(conjunctsOf) : [node];
 
+export const alternativesOf = (node: ASTNode): ASTNode[] =>
+  node.op === '||' ? node.args.flatMap(alternativesOf) : [node];
+
 /** Returns the nodes directly below a node. */
 export const childrenOf = ({ args }: ASTNode): ASTNode[] =>
   ([args] as unknown[])
@@ -47,9 +50,14 @@ function pathsOf(node: ASTNode, variable: string): string[] {
   return path === undefined ? childrenOf(node).flatMap((each) => pathsOf(each, variable)) : [path];
 }
 
-/** Returns the parts of a loop's condition that read only these fields of the item. */
+const callsFunction = (node: ASTNode): boolean =>
+  node.op === 'call' || childrenOf(node).some(callsFunction);
+
+/** Returns the parts of a loop's condition that only compare these fields of the item. */
 export const conditionsOn = ({ body, variable }: Loop, fields: RegExp): ASTNode[] =>
   conjunctsOf(body).filter((condition) => {
     const paths = pathsOf(condition, variable);
-    return paths.length > 0 && paths.every((path) => fields.test(path));
+    return (
+      paths.length > 0 && !callsFunction(condition) && paths.every((path) => fields.test(path))
+    );
   });
