@@ -15,14 +15,15 @@
 {#if diagnosis === undefined}
   <p>{words.noBrokenLink}</p>
 {:else}
-  <DiagnosisText {diagnosis} />
-{/if}
-{#if instead !== undefined && onvisit}
-  <button class="button strong instead" onclick={() => onvisit(instead)}>
-    {words.openAddress(instead)}
-  </button>
-{:else if instead !== undefined}
-  <p class="instead"><CodeText text={words.tryAddress(instead)} /></p>
+  <DiagnosisText {diagnosis}>
+    {#if instead !== undefined && onvisit}
+      <button class="button strong instead" onclick={() => onvisit(instead)}>
+        {words.openAddress(instead)}
+      </button>
+    {:else if instead !== undefined}
+      <p class="instead"><CodeText text={words.tryAddress(instead)} /></p>
+    {/if}
+  </DiagnosisText>
 {/if}
 
 <style>
@@ -31,7 +32,7 @@
   }
   .instead {
     max-width: 100%;
-    margin-top: 8px;
+    justify-self: start;
     overflow-wrap: anywhere;
     white-space: normal;
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A diagnosis: its cause, the chain that leads to it, and the command that reveals it. */
+  import type { Snippet } from 'svelte';
   import type { Diagnosis } from '../../../worker/protocol.ts';
   import type { Action } from '../../state/actions.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -11,7 +12,8 @@
   import { describeCause } from './describe-cause.ts';
   import { diagnosisMessages } from './messages.ts';
 
-  let { diagnosis }: { diagnosis: Diagnosis } = $props();
+  /** `children` follow the sentence. */
+  let { diagnosis, children }: { diagnosis: Diagnosis; children?: Snippet } = $props();
 
   const words = $derived(diagnosisMessages.current);
   const { chain, cluster, command, mayBeIntended, workaround } = $derived(diagnosis);
@@ -28,6 +30,7 @@
     <CodeText text={describeCause(diagnosis)} />
     {#if mayBeIntended}{words.mayBeIntended}{/if}
   </p>
+  {@render children?.()}
   {#if chain.length > 1}
     <ol aria-label={words.chain}>
       {#each chain as { kind, name }, index (index)}

@@ -5,6 +5,7 @@
   import AddressDiagnosisText from '../../learning/diagnosis/AddressDiagnosisText.svelte';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
 
@@ -32,7 +33,9 @@
   async function refresh(): Promise<void> {
     timer = undefined;
     delay = POLL_MS;
-    const found = await world.director?.diagnoseAddress(url).catch(() => undefined);
+    const found = isAudience()
+      ? help.address
+      : await world.director?.diagnoseAddress(url).catch(() => undefined);
     if (JSON.stringify(found) !== JSON.stringify(result)) result = found;
     hadCause ||= found?.diagnosis !== undefined;
     isRelevant ||=
@@ -40,8 +43,13 @@
   }
 
   $effect(() => {
-    void [world.now, world.version, world.resets];
+    void [world.now, world.version, world.resets, isAudience() && help.address];
     if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
+  });
+  $effect(() => {
+    if (isAudience()) return undefined;
+    help.address = result;
+    return () => (help.address = undefined);
   });
   onDestroy(() => clearTimeout(timer));
 </script>
