@@ -35,11 +35,16 @@ export async function checkLoadBalancer(
 function explainNoProvider({ metadata }: Service, examination: Examination): Findings {
   const cause = { is: 'noLoadBalancer', isMinikube: isMinikube(examination) } as const;
   if (cause.isMinikube && examination.once(hasTunnel)) return [];
+  // Many charts ask for a load balancer by default, and a lesson that installs one may not need it.
+  const mayBeIntended =
+    examination.world.lesson !== undefined &&
+    metadata.labels?.['app.kubernetes.io/managed-by'] === 'Helm';
   const target = `service ${metadata.name}${namespaceFlag(metadata.namespace)}`;
   return [
     {
       cause,
       command: `kubectl get ${target}`,
+      mayBeIntended,
       workaround: cause.isMinikube ? `minikube ${target}` : undefined,
     },
   ];

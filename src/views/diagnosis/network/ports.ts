@@ -1,5 +1,5 @@
 /** Compares ports with the sockets that Pods really have open. A `containerPort` proves nothing. */
-import { isPodReady, podCondition } from '../../../api/kinds/pod/queries.ts';
+import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { Pod, Service, ServicePort } from '../../../api/types.gen.ts';
 import { findPort } from '../../../k8s/controllers/endpoints/backends.ts';
 import type { Diagnosis } from '../diagnosis.ts';
@@ -106,6 +106,13 @@ export function checkTargetPort(
   ];
 }
 
-const hasStarted = (pod: Pod, examination: Examination): boolean =>
-  (openPorts(pod, examination) ?? []).length >= pod.spec.containers.length ||
-  examination.since(podCondition(pod, 'Ready')?.lastTransitionTime) >= startMs;
+/** Whether a Pod has had time to open its ports. After a reboot, its status is still Ready. */
+function hasStarted(pod: Pod, examination: Examination): boolean {
+  const { observer, world } = examination;
+  const { containers, listening = [] } = observer.runtime.get(pod.metadata.uid) ?? {};
+  const minMs = listening.length >= pod.spec.containers.length ? 0 : startMs;
+  return pod.spec.containers.every(({ name }) => {
+    const container = containers?.get(name);
+    return container?.state === 'running' && world.now - container.since >= minMs;
+  });
+}
