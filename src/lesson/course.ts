@@ -68,6 +68,8 @@ export interface LessonModule {
   readonly words: Bilingual<LessonWords>;
   /** The fewest actions that solve each step. */
   readonly par: Readonly<Record<string, number>>;
+  /** The simulated ms that each step's goals may take after a solution's last action. */
+  readonly waits?: Readonly<Record<string, number>> | undefined;
 }
 
 export type Bilingual<Text = string> = Readonly<Record<LessonLanguage, Text>>;

@@ -2,10 +2,11 @@
 import type { LessonModule, Solutions } from './course.ts';
 import type { LessonSource } from './read/index.ts';
 
-export const moduleOf = ({ lesson, words, par }: LessonSource): LessonModule => ({
+export const moduleOf = ({ lesson, words, par, proofs }: LessonSource): LessonModule => ({
   lesson,
   words,
   par,
+  waits: proofs.waits,
 });
 
 export const solutionsOf = ({ proofs }: LessonSource): Solutions =>

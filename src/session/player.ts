@@ -6,11 +6,9 @@ import { type PageResponse, visitOf, type VisitRecord } from '../programs/browse
 import type { TraceSink } from '../kernel/index.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
 import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
-import { parseInterruption } from './interruption.ts';
+import { commandTimeoutMs, parseInterruption, stayingCommand } from './interruption.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
 
-/** The simulated time after which a command is reported as still running. */
-const commandTimeoutMs = 20 * 60_000;
 /** Appended to the output of a command that did not return to the prompt. */
 export const stillRunning = '(still running)\n';
 
@@ -79,7 +77,7 @@ export class Player {
    */
   command(terminal: string, typed: string, timeoutMs = commandTimeoutMs): string {
     const { world } = this;
-    const staying = /^(.*?)\s+# stays$/.exec(typed)?.[1];
+    const staying = stayingCommand(typed);
     const { text, afterMs } = parseInterruption(staying ?? typed);
     // Output of background jobs in the meantime comes before the command's.
     this.advance(1000);

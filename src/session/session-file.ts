@@ -24,6 +24,7 @@ export type LessonMove =
   | { readonly do: 'setup'; readonly step: string }
   /** From here on "Show me" solves the step, which earns no credit. */
   | { readonly do: 'show' }
+  | RestoreMove
   | { readonly do: 'answer'; readonly prediction: string; readonly option: string }
   /** The chosen options, in the same form as the quiz's answer. */
   | { readonly do: 'quiz'; readonly quiz: string; readonly answer: readonly string[] }
@@ -31,6 +32,15 @@ export type LessonMove =
   | { readonly do: 'tell'; readonly goal: string; readonly answer: string | ClickedObject }
   /** Marks the accompanying input as the step's scripted fault with this index. */
   | { readonly do: 'fault'; readonly step: string; readonly fault: number };
+
+/** Everything before this move built a working cluster. It is not the learner's work, and earns nothing. */
+export interface RestoreMove {
+  readonly do: 'restore';
+  /** The learner's histories on earlier clusters. The steps that their replays solve still count. */
+  readonly attempts?: readonly SessionFile[];
+  /** The learner's `begin`, `answer` and `quiz` moves on earlier clusters. */
+  readonly moves?: readonly LessonMove[];
+}
 
 /**
  * A clicked object, by name, since uids differ between releases. A machine has the kind `machine`.
@@ -214,9 +224,24 @@ function movesProblem(moves: unknown): string | undefined {
     const { edition = 1 } = timed['move'] as { readonly edition?: number };
     if (!Number.isInteger(edition) || edition < 1)
       return `move ${i} of the lesson has no valid edition`;
+    const problem = restoreProblem(timed['move'] as Record<string, unknown>);
+    if (problem !== undefined) return `move ${i} of the lesson ${problem}`;
     last = timed['at'] as number;
   }
   return undefined;
+}
+
+/** Each attempt has solved another step, so no lesson needs as many. */
+const maxAttempts = 200;
+
+function restoreProblem(move: Record<string, unknown>): string | undefined {
+  if (move['do'] !== 'restore') return undefined;
+  const { attempts = [], moves = [] } = move;
+  if (!Array.isArray(moves) || !moves.every(isObject)) return 'has no valid list of earlier moves';
+  if (!Array.isArray(attempts) || attempts.length > maxAttempts)
+    return 'has no valid list of earlier attempts';
+  const problem = attempts.map(readSession).find(isSessionProblem);
+  return problem && `has an invalid earlier attempt: ${problem.detail}`;
 }
 
 function inputsProblem(inputs: unknown): string | undefined {

@@ -16,6 +16,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   undo: true,
   move: true,
   restartStep: true,
+  restoreStep: true,
   switchBranch: true,
   preview: true,
   diagnose: true,

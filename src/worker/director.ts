@@ -56,6 +56,8 @@ import type {
   SessionFile,
   UndoneInput,
   ReplayProgress,
+  RestoreOutcome,
+  RestoreRequest,
 } from './protocol.ts';
 import { updateRecord } from './sessions/update-record.ts';
 import { EngineHost } from './shards/engine-host.ts';
@@ -69,6 +71,7 @@ export class SessionDirector implements Director {
   private readonly publisher = new UpdatePublisher();
   private readonly seeking = new Seek();
   private opening: Promise<unknown> | undefined;
+  private restoring: Promise<RestoreOutcome> | undefined;
   private lastReal = 0;
   private crashed: ((crash: CrashReport) => void) | undefined;
   private isCrashed = false;
@@ -205,6 +208,32 @@ export class SessionDirector implements Director {
     if (typeof at !== 'number') return;
     await this.goTo(at);
     this.play();
+  }
+
+  restoreStep(request: RestoreRequest): Promise<RestoreOutcome> {
+    this.restoring ??= this.restore(request).finally(() => (this.restoring = undefined));
+    return this.restoring;
+  }
+
+  private async restore(request: RestoreRequest): Promise<RestoreOutcome> {
+    const engine = await this.loadedEngine();
+    let outcome: RestoreOutcome = { is: 'cancelled' };
+    if (engine === undefined) return outcome;
+    await this.runSeek(async (isWanted) => {
+      await this.host.advancing;
+      if (!isWanted()) return;
+      await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
+      const built = await this.replayer.branchToWorkingCluster(engine, request, {
+        isWanted,
+        onProgress: (progress) => this.seeking.reportProgress(progress),
+      });
+      if (built !== undefined) {
+        outcome = { is: 'ready', branch: this.timeline.current.id, copies: built.copies };
+        await this.goTo(this.timeline.current.until);
+        this.play();
+      } else if (isWanted()) outcome = { is: 'failed' };
+    });
+    return outcome;
   }
 
   async switchBranch(id: string, at = Infinity): Promise<void> {

@@ -70,3 +70,5 @@ export { parseInterruption } from '../session/interruption.ts';
 export { parseFault } from '../world/inputs/parse-fault.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
+export { commandTimeoutMs, goalTimeoutMs, marginMs } from '../lesson/solution-limits.ts';
+export { missingObjects } from '../lesson/missing-objects.ts';

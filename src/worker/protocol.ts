@@ -7,6 +7,8 @@ import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/tab-completion.ts';
 import type { Lesson, LessonMove } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
+import type { LessonModule, Solutions } from '../lesson/course.ts';
+import type { FileCopy } from './restore/kept-files.ts';
 import type { Input } from '../world/inputs/input.ts';
 import type {
   DiagramRequest,
@@ -32,7 +34,7 @@ export type {
   LessonModule,
   Solutions,
 } from '../lesson/course.ts';
-export type { SessionDifference };
+export type { FileCopy, SessionDifference };
 export * from '../views/views.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../lesson/lesson.ts';
@@ -155,7 +157,22 @@ export interface UpdateMessage {
 export interface ReplayProgress {
   readonly now: number;
   readonly until: number;
+  /** While a working cluster is built, its times are unknown. This many steps have been played. */
+  readonly steps?: number;
 }
+
+export interface RestoreRequest {
+  /** The solutions to try for the earlier steps, in order. */
+  readonly solutions: Solutions;
+  readonly waits: LessonModule['waits'];
+  /** Starts a demonstration, which has only the lesson's files. */
+  readonly isShown?: boolean;
+}
+
+export type RestoreOutcome =
+  | { readonly is: 'ready'; readonly branch: string; readonly copies: readonly FileCopy[] }
+  /** No solution reaches the step, or a seek came first. The session is unchanged. */
+  | { readonly is: 'failed' | 'cancelled' };
 
 export interface Director {
   /** Opens a world or a session. Resumes playing, unless it was saved while showing the past. */
@@ -185,6 +202,8 @@ export interface Director {
   move(move: LessonMove): Promise<void>;
   /** Restarts the current lesson step, without the inputs made since it started. */
   restartStep(): Promise<void>;
+  /** Starts the current lesson step from a working cluster, on a new branch. */
+  restoreStep(request: RestoreRequest): Promise<RestoreOutcome>;
   /** @param at the time to show. Defaults to the end of the branch. */
   switchBranch(id: string, at?: number): Promise<void>;
   /** Returns a preview of another time, or undefined if a newer request replaced this one. */

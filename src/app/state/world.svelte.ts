@@ -13,6 +13,8 @@ import type {
   OpenFile,
   Pace,
   Playback,
+  RestoreOutcome,
+  RestoreRequest,
   UpdateMessage,
   SessionFile,
   ViewUpdate,
@@ -48,6 +50,8 @@ class World {
   version = $state(0);
   /** Increases with each reset, after which nothing is animated from the earlier state. */
   resets = $state(0);
+  /** Increases when a working cluster is requested, which decides where the saved files go. */
+  restores = $state(0);
   selected = $state<string | undefined>();
   hovered = $state<string | undefined>();
   focused = $state<string | undefined>();
@@ -191,6 +195,14 @@ class World {
   async restartStep(): Promise<void> {
     await this.director?.restartStep();
     this.sessions.saveSoon();
+  }
+
+  async restoreStep(request: RestoreRequest): Promise<RestoreOutcome> {
+    if (!request.isShown) this.restores += 1;
+    const outcome = await this.director?.restoreStep(request);
+    showInAddress(this.lessonId);
+    void this.sessions.saveNow();
+    return outcome ?? { is: 'cancelled' };
   }
 
   #onUpdate(update: ViewUpdate, playback: Playback): void {

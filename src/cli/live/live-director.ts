@@ -136,8 +136,12 @@ export class LiveDirector implements Director {
     throw new Error('branches are not available in a served cluster');
   }
 
-  async move(): Promise<void> {
+  async move(): Promise<never> {
     throw new Error('lessons are not available in a served cluster');
+  }
+
+  restoreStep(): Promise<never> {
+    return this.move();
   }
 
   async restartStep(): Promise<void> {

@@ -1,13 +1,10 @@
 /** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { homeOf } from '../../host/home.ts';
-import { normalizePath } from '../../host/index.ts';
-import { pressButton } from '../../lib/html-form.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
-import type { ClickedObject, SessionFile } from '../../session/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
 import { beginMove } from '../results/editions.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
@@ -20,6 +17,13 @@ import { busyUntil, isHeartbeat, quietMs } from './settled.ts';
 import { isForLessons, startRecording, type StepResult, type Recording } from './recording.ts';
 import { type Leftovers, leftoverStartMs } from './leftovers.ts';
 import { LessonEvaluator } from './lesson-evaluator.ts';
+import {
+  answerMove,
+  formRequest,
+  pageLoadMs,
+  type VisitAction,
+  visitRequest,
+} from '../action-inputs.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;
@@ -28,9 +32,6 @@ const settlePollMs = 500;
 const longestSetupMs = 15 * 60_000;
 /** How long a command that never ends is left running. */
 const watchesMs = 60_000;
-
-/** Simulated ms for the laptop's browser to load a page. */
-const pageLoadMs = 1_000;
 
 /** The records besides writes that count as a change in the cluster. */
 const changes: ReadonlySet<string> = new Set([
@@ -202,27 +203,18 @@ export class Learner {
       this.printed = player.command(terminal, withNames(action.command, names));
     else if ('fault' in action) player.fault(withNames(action.fault, names));
     else if ('write' in action) player.write(action.write, withNames(action.text, names));
-    else if ('tell' in action) this.submitAnswer(action.tell, action.answer);
-    else if ('quiz' in action) this.move({ do: 'quiz', quiz: action.quiz, answer: action.choice });
+    else if ('tell' in action || 'quiz' in action) this.move(answerMove(action, names));
     else if ('visit' in action) this.visit(action);
     else this.wait(action.waitMs);
     this.catchUp();
   }
 
-  private visit(action: Extract<PlacedAction, { readonly visit: string }>): void {
-    const { visit, isTrusted, submit, fields = {} } = action;
+  private visit(action: VisitAction): void {
+    const { submit } = action;
     const { names } = this.view;
-    this.load({ url: withNames(visit, names), ...(isTrusted && { isTrusted }) });
+    this.load(visitRequest(action, names));
     if (submit === undefined) return;
-    const files = this.world.machines.get('laptop')?.files;
-    const typed = Object.entries(fields).map(([name, value]): [string, string] => [
-      name,
-      typeof value === 'string'
-        ? withNames(value, names)
-        : (files?.read(normalizePath(value.from, homeOf('workstation'))) ?? '').trim(),
-    ]);
-    const { page } = this.player;
-    const request = page && pressButton(page, submit, Object.fromEntries(typed));
+    const request = formRequest(action, names, this.player.page, this.world);
     if (request !== undefined) this.load(request);
     else this.printed = `the page has no form with the button "${submit}" and these fields`;
   }
@@ -230,15 +222,6 @@ export class Learner {
   private load(request: VisitRequest): void {
     this.player.plan({ at: this.now, input: { type: 'visit', ...request } });
     this.wait(pageLoadMs);
-  }
-
-  private submitAnswer(goal: string, answer: string | ClickedObject): void {
-    const { names } = this.view;
-    const details =
-      typeof answer === 'string'
-        ? withNames(answer, names)
-        : { ...answer, name: withNames(answer.name, names) };
-    this.move({ do: 'tell', goal, answer: details });
   }
 
   /** Clicks a command button. A command that does not finish is interrupted after a while. */

@@ -10,6 +10,10 @@ export interface LessonView {
   readonly step?: string;
   /** Set if "Show me" solves the step instead of the learner. */
   readonly isShown?: true;
+  /** Set on a working cluster: the steps that the learner had solved before starting from it. */
+  readonly earned?: readonly string[];
+  /** The objects of a setup or a solved step that the learner has deleted, and that are still gone. */
+  readonly deleted?: readonly DeletedObject[];
   /** Set if the step forbids some commands, so the console must check each line first. */
   readonly isRestricted?: true;
   /** The goals of the current step. */
@@ -34,6 +38,13 @@ export interface LessonView {
   readonly troubleAt?: readonly number[];
   /** The current value of each name used in commands: `{stray}` → `web-7f8c-x2k9p`. */
   readonly names: Readonly<Record<string, string>>;
+}
+
+export interface DeletedObject {
+  readonly kind: string;
+  readonly name: string;
+  /** The step in which it was deleted. */
+  readonly step: string;
 }
 
 export interface StepView {

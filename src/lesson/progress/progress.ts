@@ -6,7 +6,7 @@ import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { MachineFacts } from '../../trace/machine-facts.ts';
-import { type HistoryRecord, recordOf } from '../../trace/records.ts';
+import { type HistoryRecord, recordOf, type WriteRecord } from '../../trace/records.ts';
 import { type Watch, watchRecordOf } from '../../trace/watch-records.ts';
 import { findForbiddenCommand } from '../goals/command-goal.ts';
 import { type CompiledLesson, compileLesson } from '../goals/compiled.ts';
@@ -32,6 +32,7 @@ import { UsedCommands } from '../goals/used-commands.ts';
 import { Variables } from '../goals/variables.ts';
 import type { GoalRequestInput } from '../../trace/goal-request.ts';
 import { requestInput } from '../../trace/goal-route.ts';
+import { DeletedObjects } from './deleted-objects.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -50,6 +51,12 @@ export class Progress {
   /** The facts of each machine at the last evaluation. */
   private readonly lastFacts = new Map<string, MachineFacts | undefined>();
   private cachedView: LessonView | undefined;
+  private readonly deleted = new DeletedObjects();
+  /** On a working cluster: the steps that a solution played, and the learner's earlier moves. */
+  private restored:
+    | { readonly played: readonly StepProgress[]; readonly moves: readonly LessonMove[] }
+    | undefined;
+  private earned: readonly string[] = [];
   /** The step whose setup has started and which has not begun. */
   private preparing: { readonly step: string; hasScriptEnded: boolean } | undefined;
 
@@ -73,6 +80,12 @@ export class Progress {
 
   get isTask(): boolean {
     return this.compiled.lesson.kind === 'task';
+  }
+
+  /** Sets the steps that the attempts of the `restore` move solve. The caller has verified them. */
+  setEarned(steps: readonly string[]): void {
+    this.earned = steps;
+    this.cachedView = undefined;
   }
 
   /** Returns whether the setup of a step has started. */
@@ -123,11 +136,18 @@ export class Progress {
     const kind = hasCalled
       ? callKind
       : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
+    if (record?.type === 'write') this.trackDeletion(record);
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
     // The objects of an erased machine disappear without writes.
     if (record?.type === 'power' && record.isErased)
       for (const each of this.compiled.kinds) this.change(entry.at, each);
+  }
+
+  private trackDeletion(record: WriteRecord): void {
+    const current = this.preparing ? undefined : this.steps.at(-1);
+    if (this.deleted.handleWrite(record, current?.step.id, current?.solvedAt !== undefined))
+      this.cachedView = undefined;
   }
 
   private addToHistory(entry: TraceEntry): void {
@@ -168,6 +188,9 @@ export class Progress {
       case 'setup':
         this.preparing = { step: move.step, hasScriptEnded: false };
         return;
+      case 'restore':
+        this.restored = { played: this.steps, moves: move.moves ?? [] };
+        return this.deleted.clear();
       case 'show':
         if (current !== undefined) current.isShown = true;
         return;
@@ -210,6 +233,12 @@ export class Progress {
     };
     this.stepLookUp = context.lookUp;
     this.steps = [...this.steps.slice(0, number), new StepProgress(step, at, context)];
+    this.deleted.beginStep();
+    // The guess and the quiz of an earlier cluster stay answered.
+    for (const move of this.restored?.moves ?? []) {
+      if (move.do === 'answer' && move.prediction === step.prediction?.id) this.move(at, move);
+      if (move.do === 'quiz' && move.quiz === step.quiz?.id) this.move(at, move);
+    }
   }
 
   /** The scripted faults that are due now, in the syntax of `parseFault`. */
@@ -288,7 +317,8 @@ export class Progress {
   }
 
   private buildView(): LessonView {
-    const { steps } = this;
+    const { steps, restored, earned } = this;
+    const deleted = this.deleted.all;
     const current = steps.at(-1);
     const prediction = current?.prediction;
     const quiz = current?.quiz;
@@ -301,7 +331,9 @@ export class Progress {
       id: this.compiled.lesson.id,
       steps: this.compiled.steps.map(({ id }) => {
         const step = steps.find((one) => one.step.id === id);
-        const { solvedAt, effort } = step ?? {};
+        const isPlayed = step !== undefined && restored?.played.includes(step) === true;
+        const solvedAt = isPlayed && !earned.includes(id) ? undefined : step?.solvedAt;
+        const effort = isPlayed ? undefined : step?.effort;
         return {
           id,
           ...(step === undefined ? {} : { begunAt: step.begunAt }),
@@ -312,6 +344,8 @@ export class Progress {
       ...(current === undefined ? {} : { step: current.step.id, pane: current.step.scene.pane }),
       ...(current?.step.scene.reveal && { reveal: current.step.scene.reveal }),
       ...(current?.isShown === true ? { isShown: true } : {}),
+      ...(restored && { earned }),
+      ...(deleted.length > 0 && { deleted }),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
       goals: current?.goals ?? [],
       ...(prediction === undefined ? {} : { prediction }),

@@ -3,6 +3,7 @@
  * at the same times.
  */
 import type { SessionFile } from '../../session/session-file.ts';
+import { ownInputs } from '../../session/own-work.ts';
 
 /** The times at which a learner entered each command line. */
 export type TypedLines = ReadonlyMap<string, readonly number[]>;
@@ -10,9 +11,9 @@ export type TypedLines = ReadonlyMap<string, readonly number[]>;
 /** Only so many lines are compared, to limit the time that a huge file takes. */
 const maxLines = 500;
 
-export function typedLinesOf({ inputs }: SessionFile): TypedLines {
+export function typedLinesOf(session: SessionFile): TypedLines {
   const lines = new Map<string, number[]>();
-  const typed = inputs.flatMap(({ at, input }) =>
+  const typed = ownInputs(session).flatMap(({ at, input }) =>
     input.type === 'line' ? [{ at, text: input.text.trim() }] : [],
   );
   for (const { at, text } of typed.slice(0, maxLines)) {

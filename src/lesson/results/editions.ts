@@ -4,6 +4,7 @@
  */
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson, LessonMove, Step } from '../lesson.ts';
+import { ownMoves } from '../../session/own-work.ts';
 
 export const editionOf = ({ steps }: Lesson): number =>
   Math.max(1, ...steps.map(({ edition = 1 }) => edition));
@@ -21,9 +22,9 @@ export function beginMove(lesson: Lesson | undefined, id: string): LessonMove {
 }
 
 /** Returns the edition of the goals with which each step of a session was begun, by step. */
-export const goalEditionsOf = ({ lesson }: SessionFile): Readonly<Record<string, number>> =>
+export const goalEditionsOf = (session: SessionFile): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    (lesson?.moves ?? []).flatMap(({ move }) =>
+    ownMoves(session).flatMap((move) =>
       move.do === 'begin' ? [[move.step, move.edition ?? 1]] : [],
     ),
   );

@@ -6,6 +6,7 @@ import { editionOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
 import { resultOf } from './result.ts';
+import { ownMoves } from '../../session/own-work.ts';
 
 export interface Mark {
   /** The number of solved steps. */
@@ -49,7 +50,7 @@ function gradeFirstAnswers(session: SessionFile, { steps }: Lesson): Mark['quest
   const quizzes = steps.flatMap(({ quiz, questions = [] }) => (quiz ? [quiz] : questions));
   const grades = quizzes.flatMap((quiz) => {
     const progress = new QuizProgress(quiz);
-    for (const { move } of session.lesson?.moves ?? []) {
+    for (const move of ownMoves(session)) {
       if (move.do === 'quiz' && move.quiz === quiz.id) progress.submit(move.answer);
       if (progress.view.tries > 0) return [progress.isRight];
     }
@@ -60,7 +61,7 @@ function gradeFirstAnswers(session: SessionFile, { steps }: Lesson): Mark['quest
 
 function firstGuesses(session: SessionFile): ReadonlyMap<string, string> {
   const guesses = new Map<string, string>();
-  for (const { move } of session.lesson?.moves ?? []) {
+  for (const move of ownMoves(session)) {
     if (move.do === 'answer' && !guesses.has(move.prediction))
       guesses.set(move.prediction, move.option);
   }

@@ -41,11 +41,14 @@ export const resultVersions = (
 export function solvedStepsOf(view: {
   readonly isShown?: true;
   readonly step?: string;
+  readonly earned?: readonly string[];
   readonly steps: readonly { readonly id: string; readonly solvedAt?: number }[];
 }): readonly string[] {
   const shown = view.isShown === true ? view.step : undefined;
   return view.steps
-    .filter(({ id, solvedAt }) => solvedAt !== undefined && id !== shown)
+    .filter(
+      ({ id, solvedAt }) => (solvedAt !== undefined && id !== shown) || view.earned?.includes(id),
+    )
     .map(({ id }) => id);
 }
 

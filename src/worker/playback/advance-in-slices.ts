@@ -22,3 +22,16 @@ export async function advanceInSlices(
   }
   return true;
 }
+
+/** Runs work that yields after each slice. Returns undefined if it was cancelled. */
+export async function runInSlices<Result>(
+  work: Generator<unknown, Result>,
+  { yieldToEvents, isWanted }: AdvanceOptions,
+): Promise<Result | undefined> {
+  while (isWanted()) {
+    const { done, value } = work.next();
+    if (done === true) return value;
+    await yieldToEvents();
+  }
+  return undefined;
+}

@@ -2,6 +2,7 @@
 import { type TimelineEntry, inputsOf, isSameEntry } from '../../session/timeline-entry.ts';
 import type { Branch } from '../protocol.ts';
 import { describeInput } from '../../world/inputs/input.ts';
+import { isRestore } from '../../session/own-work.ts';
 
 /** One branch: its inputs, and how far it has been played. */
 export interface BranchHistory {
@@ -56,7 +57,8 @@ function viewOf(branch: BranchHistory, from: BranchHistory | undefined): Branch 
 }
 
 function describeInputs(inputs: readonly TimelineEntry[], first: number): Branch['done'] {
-  return inputsOf(inputs.slice(first, first + 4 * maxListedInputs))
+  const start = Math.max(first, inputs.findLastIndex(isRestore));
+  return inputsOf(inputs.slice(start, start + 4 * maxListedInputs))
     .map(({ at, input }) => ({ at, what: describeInput(input) }))
     .filter(({ what }) => what !== '')
     .slice(0, maxListedInputs);

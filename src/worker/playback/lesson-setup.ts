@@ -3,15 +3,15 @@ import { type Ms, minute } from '../../kernel/index.ts';
 import type { Engine } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
 import { isMove, mergeEntries, type TimelineEntry } from '../../session/timeline-entry.ts';
-import type { Lesson, LessonMove } from '../protocol.ts';
+import type { Lesson, LessonMove, Setup } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
 import { beginMove } from '../../lesson/results/editions.ts';
 import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
-const lessonSetupLimit: Ms = 15 * minute;
+export const lessonSetupLimit: Ms = 15 * minute;
 /** The interval for checking whether setup has finished. */
-const pollInterval: Ms = 100;
+export const pollInterval: Ms = 100;
 
 /** Whether the learner has started a step that still exists in this version of the lesson. */
 export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Lesson): boolean =>
@@ -55,17 +55,7 @@ async function setUpStep(
   if (setup === undefined || lesson === undefined) return true;
   // A second click on Next must not run it again.
   if (lesson.view.step === step) return false;
-  if (!lesson.isPreparing(step)) {
-    const move = { do: 'setup', step } as const;
-    const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
-    // Use the order of a merged saved session: at equal times, inputs come before moves.
-    timeline.current.inputs.splice(
-      -1,
-      1,
-      ...mergeEntries(stepSetupInputs(setup, at), [{ at, move }]),
-    );
-    engine.setInputs(timeline.current.inputs);
-  }
+  if (!lesson.isPreparing(step)) recordStepSetup(engine, timeline, step, setup);
   const end = engine.now + stepSetupLimit;
   do {
     const hasArrived = await advanceInSlices(engine, engine.now + pollInterval, options);
@@ -73,4 +63,22 @@ async function setUpStep(
     timeline.reach(engine.now);
   } while (!lesson.isPrepared && engine.now < end);
   return true;
+}
+
+/** Records the inputs and the move that start a step's setup. */
+export function recordStepSetup(
+  engine: Engine,
+  timeline: Timeline,
+  step: string,
+  setup: Setup,
+): void {
+  const move = { do: 'setup', step } as const;
+  const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
+  // Use the order of a merged saved session: at equal times, inputs come before moves.
+  timeline.current.inputs.splice(
+    -1,
+    1,
+    ...mergeEntries(stepSetupInputs(setup, at), [{ at, move }]),
+  );
+  engine.setInputs(timeline.current.inputs);
 }

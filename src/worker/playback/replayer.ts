@@ -3,15 +3,23 @@ import { type Ms, timeResolution } from '../../kernel/index.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import { defaultWorld } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
-import type { InlineEngine } from '../engine.ts';
-import type { ClusterPreview, Lesson, ReplayProgress, SessionDifference } from '../protocol.ts';
+import type { Engine, InlineEngine } from '../engine.ts';
+import type {
+  ClusterPreview,
+  Lesson,
+  ReplayProgress,
+  RestoreRequest,
+  SessionDifference,
+} from '../protocol.ts';
 import { BranchMigration } from '../sessions/branch-migration.ts';
-import { advanceInSlices } from './advance-in-slices.ts';
+import { advanceInSlices, runInSlices } from './advance-in-slices.ts';
 import { previewAt } from './preview-at.ts';
 import { ReplayCheckpoints } from './replay-checkpoints.ts';
 import { spareMs } from './time-budgets.ts';
 import { seekSlices, sliceLimits } from './time-slices.ts';
 import { Timeline } from './timeline.ts';
+import { EarnedSteps } from '../restore/earned-steps.ts';
+import { buildWorkingCluster, type WorkingCluster } from '../restore/working-cluster.ts';
 
 interface ReplayOptions {
   readonly isWanted: () => boolean;
@@ -33,6 +41,7 @@ export class Replayer {
   /** The real ms that the last complete replay took. */
   lastDuration = 0;
   private readonly migration = new BranchMigration();
+  private earned = new EarnedSteps();
   private previews = 0;
 
   constructor(environment: DirectorEnvironment) {
@@ -52,6 +61,7 @@ export class Replayer {
   ): void {
     const isReusable = timeline.hasSameWorld(this.timeline) && !isCrashed;
     this.timeline = timeline;
+    this.earned = new EarnedSteps();
     if (isReusable) this.checkpoints.resetForSession(lesson);
     else this.checkpoints = new ReplayCheckpoints(maxCheckpoints, this.engineOptions);
   }
@@ -64,8 +74,19 @@ export class Replayer {
     const { inputs } = timeline.current;
     const slices = seekSlices(environment, isWanted);
     const context = { timeline, checkpoints: this.checkpoints, environment, onProgress };
-    const until = await this.migration.migrate(context, wanted, slices);
+    const until = await this.migration.migrate(
+      context,
+      Math.max(wanted, timeline.earliest),
+      slices,
+    );
     if (until === undefined) return;
+    const { lesson } = timeline;
+    const { descriptions } = environment;
+    const earned =
+      lesson && timeline.earliest > 0
+        ? await runInSlices(this.earned.verify(inputs, { ...slices, lesson, descriptions }), slices)
+        : [];
+    if (earned === undefined) return;
     const engine = this.checkpoints.take(until, inputs);
     try {
       while (!engine.replay(until, slices.limits())) {
@@ -80,8 +101,33 @@ export class Replayer {
       onError(Math.max(0, engine.now - timeResolution));
       throw error;
     }
+    engine.lesson?.setEarned(earned);
     onArrival(engine);
     this.lastDuration = environment.now() - began;
+  }
+
+  /** Builds a working cluster and makes it the current branch. Nothing changes if that fails or is cancelled. */
+  async branchToWorkingCluster(
+    engine: Engine,
+    request: RestoreRequest,
+    { isWanted, onProgress }: Pick<ReplayOptions, 'isWanted' | 'onProgress'>,
+  ): Promise<WorkingCluster | undefined> {
+    const { timeline, earned, environment } = this;
+    const { lesson } = timeline;
+    if (lesson === undefined) return undefined;
+    const slices = seekSlices(environment, isWanted);
+    const work = buildWorkingCluster({ timeline, engine, earned }, request, {
+      lesson,
+      descriptions: environment.descriptions,
+      limits: slices.limits,
+      onProgress: (steps) => onProgress({ now: 0, until: 0, steps }),
+    });
+    const built = await runInSlices(work, slices);
+    if (built === undefined || !isWanted()) return undefined;
+    const { inputs, until } = built.player.timeline.current;
+    timeline.startBranch(inputs, until);
+    this.checkpoints.keep(built.player.engine);
+    return built;
   }
 
   /** Returns an engine for an experiment. It is not used again afterwards. */

@@ -26,6 +26,7 @@ import type {
   SessionRecord,
   UndoneInput,
 } from '../protocol.ts';
+import { isRestore, restoreOf } from '../../session/own-work.ts';
 
 /** The start time of a new session. It is fixed so that the same seed gives the same world. */
 const defaultEpoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -131,10 +132,15 @@ export class Timeline {
     this.current.until = Math.max(this.current.until, now);
   }
 
+  /** The earliest time that can be shown. The building of a working cluster stays hidden. */
+  get earliest(): number {
+    return restoreOf(this.current.inputs)?.at ?? 0;
+  }
+
   /** Returns the timeline's part of the playback state at `now`. */
   playbackAt(now: number): Pick<Playback, 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo'> {
     const { until, id } = this.current;
-    const openAt = worldByName(this.world)?.openAt ?? 0;
+    const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
     return { openAt, until, branch: id, branches: this.views, canUndo: this.canUndo(now) };
   }
 
@@ -174,11 +180,19 @@ export class Timeline {
     const at = past?.at(-1)?.at;
     if (past === undefined || at === undefined) return undefined;
     if (isShown) {
-      this.current = this.add([...past, { at, move: { do: 'show' } }], at);
+      this.startBranch([...past, { at, move: { do: 'show' } }], at);
       this.current.book = left.book;
     } else this.fork(at, past);
     this.dropDemonstration(left);
     return at;
+  }
+
+  /** Switches to a new branch. The one that is left becomes the last of the others, also when saved. */
+  startBranch(inputs: TimelineEntry[], until: number): void {
+    const { current: left } = this;
+    this.branches.delete(left.id);
+    this.branches.set(left.id, left);
+    this.switchTo(this.add(inputs, until));
   }
 
   switchTo(branch: BranchState): void {
@@ -248,7 +262,7 @@ export class Timeline {
    */
   private lastUndoableIndex(now: number): number {
     const { inputs } = this.current;
-    const begun = inputs.findIndex(isMove);
+    const begun = Math.max(inputs.findIndex(isMove), inputs.findLastIndex(isRestore));
     const scripted = scriptedTimes(inputs);
     const done = inputs
       .slice(0, this.entryCountAt(now))

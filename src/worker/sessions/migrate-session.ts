@@ -89,7 +89,8 @@ function driverFor<Engine extends SynchronousEngine>(
   };
 }
 
-function finish<Result>(steps: Generator<unknown, Result>): Result {
+/** Runs sliced work to its end without a pause. */
+export function finish<Result>(steps: Generator<unknown, Result>): Result {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;

@@ -8,7 +8,8 @@ import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
-import { migrateSession } from './migrate-session.ts';
+import { finish, migrateSession } from './migrate-session.ts';
+import { EarnedSteps } from '../restore/earned-steps.ts';
 
 /** Replays a session. It solves no step if it is from another world. */
 export function replayResult(
@@ -26,6 +27,8 @@ export function replayResult(
   } = migrateSession(session, (history) => new InlineEngine({ ...history, descriptions, lesson }));
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
+  const context = { lesson, descriptions, limits: () => unlimited };
+  engine.lesson?.setEarned(finish(new EarnedSteps().verify(session.lesson?.moves ?? [], context)));
   const solved = engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
   const lost = new Set(resultOf(session)?.reached.filter((step) => !solved.includes(step)));
   const unmetGoals = new Map<string, string[]>();

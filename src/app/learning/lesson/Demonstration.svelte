@@ -15,12 +15,14 @@
   import ScrollingText from './ScrollingText.svelte';
   import { reveal } from './reveal.ts';
   import { messages } from './messages.ts';
+  import Note from './Note.svelte';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 
   const isTask = $derived(parseTaskName(world.lessonId ?? '') !== undefined);
+  const hasFailed = $derived(demonstration.hasFailed && !lesson.isOver);
   /** A task has no goals to wait for. */
-  const isWaiting = $derived(demonstration.isDone && !lesson.isOver && !isTask);
+  const isWaiting = $derived(demonstration.isDone && !lesson.isOver && !isTask && !hasFailed);
   /** Also true after a reload, which does not resume a demonstration. */
   const isOver = $derived(!demonstration.isRunning && !isWaiting);
 </script>
@@ -69,6 +71,9 @@
         {messages.current.showWaits}
       </li>{/if}
   </ol>
+  {#if hasFailed}
+    <Note kind="trouble"><p role="alert" {@attach reveal}>{messages.current.showFailed}</p></Note>
+  {/if}
 </ScrollingText>
 {#if lesson.goals.length > 0}<Goals {words} />{/if}
 <div class="foot">
@@ -80,6 +85,9 @@
     {/if}
     <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
+    {#if !world.playback.isPlaying && !world.playback.isSeeking}
+      <button class="button" onclick={world.play}>{messages.current.showResume}</button>
+    {/if}
     <button class="button enough" onclick={() => void demonstration.end()}>
       {messages.current.showEnough}
     </button>

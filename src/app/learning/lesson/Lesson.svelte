@@ -24,6 +24,8 @@
   import Step from './Step.svelte';
   import StepProgress from './StepProgress.svelte';
   import { messages } from './messages.ts';
+  import { restore } from '../restore/restore.svelte.ts';
+  import RestorePanel from '../restore/RestorePanel.svelte';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -52,6 +54,10 @@
   $effect(() => {
     void [stepId, isSolved];
     lesson.rereadIndex = undefined;
+  });
+  $effect(() => {
+    void [id, stepId, world.isOpening];
+    restore.reset();
   });
   const isRereading = $derived(lesson.rereadIndex !== undefined);
   const position = $derived(
@@ -102,8 +108,9 @@
 {#if !isGuest() && !isReview()}<SessionBanner {id} />{/if}
 
 <div class="layers">
-  {#if lesson.rereadIndex !== undefined}<EarlierStep index={lesson.rereadIndex} {onact} />{/if}
-  <div class="layer" class:covered={isRereading}>
+  {#if lesson.rereadIndex !== undefined}<EarlierStep index={lesson.rereadIndex} {onact} />
+  {:else if restore.phase}<RestorePanel />{/if}
+  <div class="layer" class:covered={isRereading || restore.phase !== undefined}>
     {#if lesson.hasFailed}
       <div class="body">
         <p role="alert">{messages.current.fetchFailed}</p>

@@ -29,6 +29,9 @@
   import ScrollingText from './ScrollingText.svelte';
   import { canTakeFocus, isFocusLost, offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
+  import { restore } from '../restore/restore.svelte.ts';
+  import RestoreButton from '../restore/RestoreButton.svelte';
+  import RestoreNotes from '../restore/RestoreNotes.svelte';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -108,7 +111,7 @@
   // Each of these changes removes or disables a control.
   const isAnswered = $derived((question ?? quiz)?.isRight);
   $effect(() => {
-    void [isAsking, isAnswered, hasOutcome, lesson.rereadIndex];
+    void [isAsking, isAnswered, hasOutcome, lesson.rereadIndex, restore.phase];
     void tick().then(restoreFocus);
   });
 </script>
@@ -121,6 +124,7 @@
       <OpenFile path={lesson.file} {onact} />
     {/if}
   </div>
+  {#if !isSolved}<RestoreNotes />{/if}
   {#if step.predict && isAsking}<Prediction question={step.predict} />
   {:else if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
   {#if question}
@@ -185,6 +189,7 @@
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
 </div>
+{#if !lesson.isSandbox}<RestoreButton />{/if}
 
 <style>
   .space {

@@ -3,14 +3,15 @@
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
+  import { solvedStepsOf } from '../../../worker/for-lessons.ts';
 
   let { canReread = false }: { canReread?: boolean } = $props();
 </script>
 
 <ol>
-  {#each lesson.steps as { id, solvedAt }, index (id)}
+  {#each lesson.steps as { id }, index (id)}
     {@const isHere = index === lesson.stepIndex && !lesson.isAtEnd}
-    {@const isSolved = solvedAt !== undefined && !(isHere && world.lesson?.isShown)}
+    {@const isSolved = world.lesson !== undefined && solvedStepsOf(world.lesson).includes(id)}
     {@const position = messages.current.stepOf(index + 1, lesson.steps.length)}
     {@const name = isSolved ? `${position}, ${messages.current.solved}` : position}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>

@@ -2,7 +2,13 @@
  * "Show me": demonstrates the current step on a separate branch, then returns to where the learner
  * was. It does not solve the step, because the session records it as a demonstration.
  */
-import { parseTaskName } from '../../../worker/for-lessons.ts';
+import {
+  actionText,
+  commandTimeoutMs,
+  goalTimeoutMs,
+  marginMs,
+  parseTaskName,
+} from '../../../worker/for-lessons.ts';
 import type { LearnerAction, Pace, Solutions } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
@@ -10,9 +16,13 @@ import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { sleep, performAction, typeLines, waitUntil } from './perform.ts';
+import { fetchSolutions, restore } from '../restore/restore.svelte.ts';
+import { withTimeLimit } from './time-limit.ts';
 
 /** Real ms to read each action before it runs. */
 const READ_MS = 1_400;
+/** Real ms to wait for the first update of the demonstration's branch. */
+const UPDATE_MS = 10_000;
 
 interface ReturnPoint {
   readonly branch: string;
@@ -29,58 +39,98 @@ class Demonstration {
   isRunning = $state(false);
   /** Whether all actions have run, and only their effects are awaited. */
   isDone = $state(false);
+  /** Whether the solution ran out of time. */
+  hasFailed = $state(false);
   /** Whether the step has another solution. */
   hasAnother = $state(false);
   #returnPoint: ReturnPoint | undefined;
   /** The number of solutions shown so far, by lesson and step. */
   readonly #shown: Record<string, number> = {};
   #number = 0;
+  #isStarting = false;
 
   /**
    * Starts a demonstration.
    * @param act runs an action as if its button were clicked.
    */
   async start(act: (action: Action) => void): Promise<void> {
-    const { lessonId = '', lesson: view, playback, now } = world;
-    const { step = '', isShown } = view ?? {};
-    const { loadSolutions } = await import('../../state/lessons.ts');
-    const variants = stepSolutions(await loadSolutions(lessonId), step);
-    const isTask = parseTaskName(lessonId) !== undefined;
-    const login = isTask ? await loginOf(lessonId) : [];
-    const { branch, isPlaying, pace } = playback;
-    if (isShown !== true) {
-      this.#returnPoint = { branch, at: lesson.isInPast ? now : undefined, isPlaying, pace };
-    }
-    const shown = this.#shown[`${lessonId}/${step}`] ?? 0;
-    this.#shown[`${lessonId}/${step}`] = shown + 1;
-    this.hasAnother = variants.length > 1;
-    this.actions = [];
-    this.isDone = false;
-    this.isRunning = true;
+    if (this.#isStarting) return;
+    this.#isStarting = true;
     const number = (this.#number += 1);
+    const { lessonId = '' } = world;
+    const actions = await this.#begin(lessonId).finally(() => (this.#isStarting = false));
     const isCurrent = (): boolean =>
       number === this.#number && world.lessonId === lessonId && world.lesson?.isShown === true;
+    const isFinished = actions === undefined || (await this.#play(actions, act, isCurrent));
+    if (number !== this.#number) return;
+    this.isRunning = false;
+    this.hasFailed = isCurrent() && !isFinished;
+  }
+
+  /** Switches to a branch for the step's next solution. Returns its actions, unless that was cancelled. */
+  async #begin(lessonId: string): Promise<readonly LearnerAction[] | undefined> {
+    const { step = '', isShown, earned } = world.lesson ?? {};
+    const solutions = await fetchSolutions();
+    if (solutions === undefined) return undefined;
+    const variants = distinctSolutions(solutions, step);
+    const login = parseTaskName(lessonId) === undefined ? [] : await loginOf(lessonId);
+    const { branch, isPlaying, pace } = world.playback;
+    if (isShown !== true) {
+      this.#returnPoint = { branch, at: lesson.isInPast ? world.now : undefined, isPlaying, pace };
+    }
+    const shown = this.#shown[`${lessonId}/${step}`] ?? 0;
+    const solution = variants[shown % variants.length] ?? {};
+    this.hasAnother = variants.length > 1;
+    this.actions = [];
+    this.isDone = this.hasFailed = false;
+    this.isRunning = true;
+    // Only a first step begins with nothing of the learner's. A later one follows its own solution.
+    const isUntouched = lesson.stepIndex <= 0 && earned === undefined;
+    const outcome = isUntouched ? undefined : await restore.build([solution], true);
+    if (outcome?.is === 'cancelled') return undefined;
+    if (outcome?.is !== 'ready') await world.move({ do: 'show' });
+    const hasBegun = (): boolean =>
+      world.lesson?.isShown === true &&
+      world.playback.branch !== branch &&
+      !world.playback.isSeeking;
+    const end = performance.now() + UPDATE_MS;
+    await waitUntil(() => hasBegun() || (performance.now() > end && !document.hidden));
+    if (!hasBegun()) return undefined;
+    this.#shown[`${lessonId}/${step}`] = shown + 1;
     // Use explain speed so that it can be followed. The learner's speed is restored afterwards.
     if (pace !== 'explain') world.setPace('explain');
-    await world.move({ do: 'show' });
-    await waitUntil(() => world.lesson?.isShown === true);
-    for (const action of [...login, ...(variants[shown % variants.length] ?? [])]) {
+    return [...login, ...(solution[step] ?? [])];
+  }
+
+  /** Plays the actions and waits for the goals. Returns whether both ended in time. */
+  async #play(
+    actions: readonly LearnerAction[],
+    act: (action: Action) => void,
+    isCurrent: () => boolean,
+  ): Promise<boolean> {
+    const isTask = parseTaskName(world.lessonId ?? '') !== undefined;
+    const waitFor = (condition: () => boolean, ms: number): Promise<boolean> =>
+      withTimeLimit(ms, isCurrent, (isInTime) => waitUntil(() => condition() || !isInTime()));
+    for (const action of actions) {
       this.actions = [...this.actions, action];
       await sleep(READ_MS);
-      if (isTask && 'command' in action) await typeLines(action.command, act, isCurrent);
-      else {
-        // The step may have begun inside `ssh` or a command that never ends.
-        while ('command' in action && isCurrent() && !shell.isIdle) {
+      if (!(await waitFor(() => !lesson.isMissing(actionText(action)), marginMs))) return false;
+      const limit = commandTimeoutMs + ('waitMs' in action ? action.waitMs : 0);
+      const hasEnded = await withTimeLimit(limit, isCurrent, async (isInTime) => {
+        if (isTask && 'command' in action) return typeLines(action.command, act, isInTime);
+        // The learner may have typed `ssh`, or a command that never ends.
+        while ('command' in action && isInTime() && !shell.isIdle) {
           await clearPromptBlocker();
           await sleep(READ_MS);
         }
-        await performAction(action, act, isCurrent);
-      }
-      if (!isCurrent()) return;
+        await performAction(action, act, isInTime);
+      });
+      if (!hasEnded || !isCurrent()) return false;
     }
-    if (!isCurrent()) return;
     this.isRunning = false;
     this.isDone = true;
+    const timeoutMs = goalTimeoutMs(lesson.module?.waits, world.lesson?.step ?? '');
+    return isTask || waitFor(() => lesson.isOver, timeoutMs);
   }
 
   /** Ends the demonstration and returns to where the learner was. */
@@ -90,8 +140,9 @@ class Demonstration {
     shell.cancelWaiting();
     const { playback } = world;
     const [, ...others] = playback.branches;
-    // After a reload, return to the branch with the latest fork.
-    const latest = others.toSorted((a, b) => b.forkedAt - a.forkedAt)[0];
+    // After a reload, return to the branch that was left last. Earlier releases kept no such order.
+    const isOrdered = world.lesson?.earned !== undefined;
+    const latest = (isOrdered ? others : others.toSorted((a, b) => a.forkedAt - b.forkedAt)).at(-1);
     const home = others.find(({ id }) => id === this.#returnPoint?.branch) ?? latest;
     const { at, isPlaying = true, pace = playback.pace } = this.#returnPoint ?? {};
     this.#returnPoint = undefined;
@@ -108,10 +159,10 @@ async function loginOf(lessonId: string): Promise<readonly LearnerAction[]> {
   return host === undefined ? [] : [{ command: `ssh ${host}` }];
 }
 
-/** Returns a step's distinct solutions. */
-function stepSolutions(solutions: Solutions, step: string): readonly (readonly LearnerAction[])[] {
-  const variants = solutions.map((solution) => solution[step] ?? []);
-  return [...new Map(variants.map((variant) => [JSON.stringify(variant), variant])).values()];
+/** Returns the solutions that differ in a step. */
+function distinctSolutions(solutions: Solutions, step: string): Solutions {
+  const texts = solutions.map((solution) => JSON.stringify(solution[step] ?? []));
+  return solutions.filter((_, index) => texts.indexOf(texts[index] ?? '') === index);
 }
 
 export const demonstration = new Demonstration();

@@ -128,6 +128,9 @@ export const messages = {
   showAnswers: 'Answers',
   showClicks: 'Clicks',
   showWaits: 'Waits for the cluster.',
+  showFailed:
+    'This solution did not solve the step in time. If it happens again, tell the lesson’s author.',
+  showResume: 'Continue',
   showAnother: 'Another way',
   showEnough: 'Stop and let me try',
   yourTurn: 'Your turn',

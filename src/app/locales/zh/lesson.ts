@@ -117,6 +117,8 @@ export const messages: LessonMessages = {
   showAnswers: '回答',
   showClicks: '点击',
   showWaits: '等待集群完成。',
+  showFailed: '这种解法没能在限定时间内完成这一步。如果再次出现，请告知课程作者。',
+  showResume: '继续演示',
   showAnother: '换一种解法',
   showEnough: '停止演示，我来试试',
   yourTurn: '轮到你了',

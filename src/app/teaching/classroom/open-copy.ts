@@ -17,7 +17,8 @@ export async function startReadOnly(): Promise<void> {
   const { director } = world;
   if (director === undefined) return;
   const refused = { act: refuseChange, move: refuseChange, restartStep: refuseChange };
-  world.director = { ...director, ...refused, undo: refuseChange };
+  const restoreStep = () => refuseChange().then(() => ({ is: 'cancelled' }) as const);
+  world.director = { ...director, ...refused, restoreStep, undo: refuseChange };
 }
 
 /** Returns the key of the session that a learner is in. */

@@ -5,6 +5,7 @@
 import type { LessonView } from '../../../worker/protocol.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import { isLanguage, type Language, languageCodes } from '../../../lib/languages.ts';
+import { solvedStepsOf } from '../../../worker/for-lessons.ts';
 
 export type EmbedCommand =
   | {
@@ -109,9 +110,7 @@ export interface EmbedProgress {
 /** Returns the learner's progress. A demonstrated step does not count. */
 export function progressOf(view: LessonView | undefined): EmbedProgress {
   const steps = view?.steps ?? [];
-  const solved = steps
-    .filter(({ id, solvedAt }) => solvedAt !== undefined && !(view?.isShown && id === view.step))
-    .map(({ id }) => id);
+  const solved = view === undefined ? [] : solvedStepsOf(view);
   const goals = view?.isShown ? [] : (view?.goals ?? []).filter(({ isMet }) => isMet);
   return {
     lesson: view?.id,

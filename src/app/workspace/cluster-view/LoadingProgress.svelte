@@ -33,7 +33,8 @@
     async function poll(): Promise<void> {
       const found = await world.director?.replayProgress().catch(() => undefined);
       if (isOver) return;
-      progress = found;
+      // The lesson panel shows the progress of a working cluster.
+      progress = found?.steps === undefined ? found : undefined;
       timer = setTimeout(poll, POLL_MS);
     }
     return () => {

@@ -108,6 +108,10 @@
     editor?.restyle();
   });
 
+  $effect(() => {
+    if (world.restores > 0) files.forgetSaved();
+  });
+
   // Each session has its own files.
   $effect(() => {
     if (world.isOpening) return files.forgetSaved();

@@ -1,0 +1,30 @@
+<script lang="ts">
+  /** The line below a step's buttons that offers a working cluster. */
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { messages } from './messages.ts';
+  import { restore } from './restore.svelte.ts';
+</script>
+
+<button disabled={lesson.isInPast || lesson.isPreparing} onclick={() => restore.ask()}>
+  {messages.current.title}
+</button>
+
+<style>
+  button {
+    flex: none;
+    min-height: 24px;
+    padding: 0 8px 3px;
+    color: var(--quiet);
+    font-size: var(--type-small);
+    line-height: 1.2;
+    text-decoration: underline;
+    text-underline-offset: 3px;
+    outline-offset: -2px;
+  }
+  button:hover:enabled {
+    color: var(--accent);
+  }
+  button:disabled {
+    opacity: 0.5;
+  }
+</style>

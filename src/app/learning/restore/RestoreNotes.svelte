@@ -1,0 +1,41 @@
+<script lang="ts">
+  /** Notes below a task: a deleted object that the step needs, and where a working cluster put files. */
+  import { missingObjects } from '../../../worker/for-lessons.ts';
+  import type { Solutions } from '../../../worker/protocol.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import CodeText from '../diagnosis/CodeText.svelte';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import Note from '../lesson/Note.svelte';
+  import { messages } from './messages.ts';
+  import { fetchSolutions, restore } from './restore.svelte.ts';
+
+  const MAX_LISTED = 3;
+
+  let solutions = $state.raw<Solutions | undefined>();
+  const hasDeleted = $derived(world.lesson?.deleted !== undefined);
+  $effect(() => {
+    if (hasDeleted) void fetchSolutions().then((found) => (solutions = found));
+  });
+
+  const missing = $derived(
+    world.lesson && lesson.module && solutions && !lesson.isInPast
+      ? missingObjects(world.lesson, lesson.module, solutions)[0]
+      : undefined,
+  );
+</script>
+
+{#if restore.copies.length > 0}
+  <Note kind="hint" title={messages.current.files}>
+    {#each restore.copies.slice(0, MAX_LISTED) as { path, copy, of } (copy)}
+      <p><CodeText text={messages.current.copyOf[of](path, copy)} /></p>
+    {/each}
+    {#if restore.copies.length > MAX_LISTED}
+      <p><CodeText text={messages.current.moreCopies(restore.copies.length - MAX_LISTED)} /></p>
+    {/if}
+  </Note>
+{/if}
+{#if missing}
+  <Note kind="advice">
+    <p><CodeText text={messages.current.missing(missing.kind, missing.name)} /></p>
+  </Note>
+{/if}

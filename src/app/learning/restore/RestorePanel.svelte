@@ -1,0 +1,70 @@
+<script lang="ts">
+  /** Lies over the step: what a working cluster gives, then the progress of building it. */
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import ScrollingText from '../lesson/ScrollingText.svelte';
+  import { messages } from './messages.ts';
+  import { restore } from './restore.svelte.ts';
+
+  const words = $derived(messages.current);
+  const earlier = $derived(Math.max(0, lesson.stepIndex));
+  const gives = $derived.by(() => {
+    if (lesson.isChallenge) return words.givesChallenge;
+    return earlier === 0 ? words.givesFirst : words.gives;
+  });
+
+  /** Ignores the second half of a double click, which was meant for the button that was here before. */
+  const single =
+    (run: () => unknown) =>
+    ({ detail }: MouseEvent): void => {
+      if (detail <= 1) run();
+    };
+  const focus = (button: HTMLElement): void => button.focus({ preventScroll: true });
+</script>
+
+<section class="layer" aria-label={words.title}>
+  <ScrollingText>
+    {#if restore.phase === 'building'}
+      <p role="status"><strong>{words.building}</strong></p>
+      <progress aria-label={words.building} max={earlier + 1} value={restore.played + 0.5}
+      ></progress>
+      {#if earlier > 0}<p class="quiet">{words.played(restore.played, earlier)}</p>{/if}
+    {:else if restore.phase === 'failed'}
+      <p role="alert">{words.failed}</p>
+    {:else}
+      <p><strong>{words.title}</strong></p>
+      <p>{gives}</p>
+      <p>{words.keeps}</p>
+      <p class="quiet">{earlier === 0 ? words.differenceFirst : words.difference}</p>
+    {/if}
+  </ScrollingText>
+  <div class="foot">
+    {#if restore.phase === 'asking'}
+      <button class="button" onclick={single(() => restore.cancel())}>{words.cancel}</button>
+      <button
+        class="big"
+        disabled={lesson.isInPast}
+        onclick={single(() => restore.start())}
+        {@attach focus}
+      >
+        {words.start}
+      </button>
+    {:else}
+      <button class="button" onclick={single(() => restore.cancel())} {@attach focus}>
+        {restore.phase === 'failed' ? words.back : words.cancel}
+      </button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  .quiet {
+    color: var(--quiet);
+  }
+  .button {
+    flex: none;
+  }
+  progress {
+    width: 100%;
+    accent-color: var(--accent);
+  }
+</style>

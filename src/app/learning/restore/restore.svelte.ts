@@ -1,0 +1,92 @@
+/** "Start this step from a working cluster": the question before it, its progress, and its outcome. */
+import type { FileCopy, RestoreOutcome, Solutions } from '../../../worker/protocol.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { shell } from '../../workspace/console/console.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
+import { messages as lessonMessages } from '../lesson/messages.ts';
+import { messages } from './messages.ts';
+
+/** Real ms between two questions for the progress. */
+const POLL_MS = 200;
+
+/** Loads the open lesson's solutions. If that fails, it shows a notice and returns undefined. */
+export async function fetchSolutions(): Promise<Solutions | undefined> {
+  const { lessonId = '' } = world;
+  try {
+    const solutions = await (await import('../../state/lessons.ts')).loadSolutions(lessonId);
+    return world.lessonId === lessonId ? solutions : undefined;
+  } catch {
+    world.notify(lessonMessages.current.fetchFailed, 'bad');
+    return undefined;
+  }
+}
+
+class Restore {
+  /** What the panel shows in place of the step. */
+  phase = $state<'asking' | 'building' | 'failed' | undefined>();
+  /** The number of earlier steps that have been played. */
+  played = $state(0);
+  #last = $state.raw<{ readonly branch: string; readonly copies: readonly FileCopy[] }>();
+
+  /** The files with two versions, in the step and on the branch that started from a working cluster. */
+  get copies(): readonly FileCopy[] {
+    return this.#last?.branch === world.playback.branch ? this.#last.copies : [];
+  }
+
+  ask(): void {
+    this.phase ??= 'asking';
+  }
+
+  /** Returns to the step. A seek ends the building. */
+  cancel(): void {
+    if (this.phase === 'building') world.replay(world.now);
+    this.phase = undefined;
+  }
+
+  /** Forgets the last outcome, for another step or session. */
+  reset(): void {
+    this.phase = this.#last = undefined;
+  }
+
+  async start(): Promise<void> {
+    const { branch, isPlaying } = world.playback;
+    const solutions = await fetchSolutions();
+    if (solutions === undefined || this.phase !== 'asking') return;
+    const outcome = await this.build(solutions, false);
+    if (outcome.is === 'failed') this.phase = 'failed';
+    if (outcome.is !== 'ready') return;
+    this.#last = outcome;
+    const undo = async (): Promise<void> => {
+      await world.switchBranch(branch);
+      if (isPlaying) world.play();
+    };
+    world.notice = {
+      text: lesson.isChallenge ? messages.current.challengeReady : messages.current.ready,
+      kind: 'good',
+      action: { text: i18n.current.undo, run: () => void undo() },
+      closesOnInput: true,
+    };
+  }
+
+  /** Builds a working cluster for the learner or for "Show me", and shows the progress. */
+  async build(solutions: Solutions, isShown: boolean): Promise<RestoreOutcome> {
+    this.phase = 'building';
+    this.played = 0;
+    shell.cancelWaiting();
+    const poll = async (): Promise<void> => {
+      this.played = (await world.director?.replayProgress())?.steps ?? this.played;
+    };
+    const timer = setInterval(() => void poll(), POLL_MS);
+    try {
+      await world.sessions.saveNow();
+      if (this.phase !== 'building') return { is: 'cancelled' };
+      return await world.restoreStep({ solutions, waits: lesson.module?.waits, isShown });
+    } finally {
+      clearInterval(timer);
+      this.phase = undefined;
+    }
+  }
+}
+
+export const restore = new Restore();

@@ -1,0 +1,105 @@
+/** Builds a working cluster for a step: a new world, on which a solution solves the earlier steps. */
+import { actionText, type LessonModule, type Solutions } from '../../lesson/course.ts';
+import type { Step } from '../../lesson/lesson.ts';
+import { beginMove } from '../../lesson/results/editions.ts';
+import { goalTimeoutMs } from '../../lesson/solution-limits.ts';
+import { inputsOf } from '../../session/timeline-entry.ts';
+import { homeFilesOf } from '../../views/queries/console-queries.ts';
+import type { Engine } from '../engine.ts';
+import type { Timeline } from '../playback/timeline.ts';
+import type { RestoreRequest } from '../protocol.ts';
+import type { EarnedSteps } from './earned-steps.ts';
+import { type FileCopy, type FileUse, keepFiles, topOf } from './kept-files.ts';
+import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
+
+type Solution = Solutions[number];
+
+/** The branch that the learner leaves. It is only read. */
+interface LeftBranch {
+  readonly timeline: Timeline;
+  readonly engine: Engine;
+  readonly earned: EarnedSteps;
+}
+
+interface BuildContext extends PlayContext {
+  /** Receives the number of steps that have been played. */
+  readonly onProgress?: (steps: number) => void;
+}
+
+export interface WorkingCluster {
+  /** Its engine and timeline, at the beginning of the step. */
+  readonly player: SolutionPlayer;
+  readonly solution: Solution;
+  readonly copies: readonly FileCopy[];
+}
+
+/** Uses the first solution that reaches the current step. Returns undefined if none does. */
+export function* buildWorkingCluster(
+  { timeline, engine, earned }: LeftBranch,
+  { solutions, waits, isShown }: RestoreRequest,
+  context: BuildContext,
+): Sliced<WorkingCluster | undefined> {
+  const { lesson } = context;
+  const view = engine.lesson?.view;
+  const index = lesson.steps.findIndex(({ id }) => id === view?.step);
+  const step = lesson.steps[index];
+  if (view === undefined || step === undefined) return undefined;
+  const moves = [earned.carry(timeline.session(), view), beginMove(lesson, step.id)];
+  if (isShown) moves.push({ do: 'show' });
+  const own = isShown ? [] : homeFilesOf(engine);
+  const resize = inputsOf(timeline.current.inputs).findLast(({ input }) => input.type === 'resize');
+  for (const solution of solutions.length > 0 ? solutions : [{}]) {
+    // If the learner's files alone solve the step, the second round moves them all aside.
+    for (const use of [fileUse(lesson.steps.slice(index), solution), undefined]) {
+      const player = new SolutionPlayer(timeline, context);
+      const played = yield* playSteps(player, index, solution, waits, context);
+      if (played < index || !(yield* player.prepare(step))) break;
+      const { files, copies } = keepFiles(own, homeFilesOf(player.engine), use);
+      if (files.length > 0) yield* player.enter({ type: 'files', files });
+      if (resize !== undefined) yield* player.enter(resize.input);
+      yield* player.wait(reportMs);
+      yield* player.move(...moves);
+      if (!player.isSolved) return { player, solution, copies };
+    }
+  }
+  return undefined;
+}
+
+/** The simulated ms in which goals learn of the copied files. */
+const reportMs = 100;
+
+/** Plays a lesson's first `count` steps. Returns how many were solved, or -1 if its setup failed. */
+export function* playSteps(
+  player: SolutionPlayer,
+  count: number,
+  solution: Solution,
+  waits: LessonModule['waits'],
+  { lesson, onProgress }: BuildContext,
+): Sliced<number> {
+  onProgress?.(0);
+  if (!(yield* player.setUp())) return -1;
+  for (const [index, step] of lesson.steps.slice(0, count).entries()) {
+    if (!(yield* player.prepare(step))) return index;
+    yield* player.move(beginMove(lesson, step.id));
+    const actions = solution[step.id] ?? [];
+    if (!(yield* player.solve(step, actions, goalTimeoutMs(waits, step.id)))) return index;
+    onProgress?.(index + 1);
+  }
+  return count;
+}
+
+/** @param steps the step that starts again, and those after it. */
+function fileUse(steps: readonly Step[], solution: Solution): FileUse {
+  const actions = steps.map(({ id }) => solution[id] ?? []);
+  const text = JSON.stringify([steps, actions]);
+  return {
+    isTask(path) {
+      const first = actions[0]?.find((action) =>
+        'write' in action ? action.write === path : actionText(action).includes(topOf(path)),
+      );
+      return first !== undefined && 'write' in first;
+    },
+    // After `cd`, commands use a folder without naming it.
+    isNeeded: (path) => path.includes('/') || text.includes(path) || / \.\/?[ "]/.test(text),
+  };
+}
