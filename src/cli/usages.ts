@@ -71,7 +71,7 @@ export const usages = {
   },
   lesson: {
     usage: [
-      'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP] [--threads N] [--port P] [--folder lessons]',
+      'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP | --dead-ends] [--threads N] [--port P] [--folder lessons]',
       'lesson play ID [WAY] [--seed N]',
       'lesson par ID',
       'lesson coverage',
@@ -89,6 +89,7 @@ export const usages = {
       folder: 'the folder that contains the lessons',
       watch: true,
       all: true,
+      'dead-ends': true,
       accept: true,
       verify: true,
       csv: true,

@@ -62,6 +62,12 @@ export function actionText(action: LearnerAction): string {
 /** A lesson's solutions, each with its actions by step. Fetched for "Show me". */
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];
 
+/** Returns the solutions that differ in a step. */
+export function distinctSolutions(solutions: Solutions, step: string): Solutions {
+  const texts = solutions.map((solution) => JSON.stringify(solution[step] ?? []));
+  return solutions.filter((_, index) => texts.indexOf(texts[index] ?? '') === index);
+}
+
 /** A lesson with its texts. The page fetches this when the lesson is opened. */
 export interface LessonModule {
   readonly lesson: Lesson;

@@ -9,3 +9,6 @@ export const marginMs = 60_000;
 /** Returns the time for a step's goals after the last action. */
 export const goalTimeoutMs = (waits: LessonModule['waits'], step: string): number =>
   (waits?.[step] ?? 0) + marginMs;
+
+/** The pause before a command, as when the solution is checked. */
+export const betweenCommandsMs = 1_000;

@@ -6,7 +6,7 @@ export { kubernetesVersion } from '../k8s/client/release.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
-export { actionText, byCourseOrder } from '../lesson/course.ts';
+export { actionText, byCourseOrder, distinctSolutions } from '../lesson/course.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
 export { type MarkComparison, marksDiffer, needsAttention } from '../lesson/results/comparison.ts';
 export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';
@@ -70,5 +70,10 @@ export { parseInterruption } from '../session/interruption.ts';
 export { parseFault } from '../world/inputs/parse-fault.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
-export { commandTimeoutMs, goalTimeoutMs, marginMs } from '../lesson/solution-limits.ts';
+export {
+  betweenCommandsMs,
+  commandTimeoutMs,
+  goalTimeoutMs,
+  marginMs,
+} from '../lesson/solution-limits.ts';
 export { missingObjects } from '../lesson/missing-objects.ts';

@@ -139,7 +139,10 @@ async function check(
   folder: string,
   requested: readonly string[],
 ): Promise<number> {
-  const ids = idsToCheck(folder, requested);
+  const isRestoreOnly = args.flags['dead-ends'] === true;
+  if (isRestoreOnly && ['all', 'seeds', 'step'].some((flag) => flag in args.flags))
+    throw new UsageError('--dead-ends cannot be combined with --all, --seeds or --step');
+  const ids = isRestoreOnly ? resolveIds(folder, requested) : idsToCheck(folder, requested);
   const seeds = args.flags['all'] === true ? allSeeds : numberFlag(args, 'seeds', 0);
   const port = numberFlag(args, 'port', previewPort);
   const step = textFlag(args, 'step');
@@ -147,9 +150,17 @@ async function check(
   let isPassing = true;
   const onVerdict = (id: string, verdict: TimedVerdict): void => {
     isPassing &&= verdict.problems.length === 0;
-    printVerdict(folder, id, verdict, port, step);
+    if (isRestoreOnly && verdict.problems.length === 0)
+      console.log(`${id} has no dead end, ${verdict.seconds.toFixed(1)} s`);
+    else printVerdict(folder, id, verdict, port, step);
   };
-  const options = { seeds, step, hasMutants: true, usesCache: true };
+  const options = {
+    seeds,
+    step,
+    isRestoreOnly,
+    hasMutants: !isRestoreOnly,
+    usesCache: !isRestoreOnly,
+  };
   await checkAll(folder, ids, options, onVerdict, numberFlag(args, 'threads', Infinity));
   for (const problem of requested.length === 0 ? checkFolder(folder) : []) {
     printProblem(folder, problem);

@@ -6,9 +6,14 @@ import type { Verdict } from '../../lesson/check/check.ts';
 import { FilePlayCache } from './play-cache.ts';
 import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
+import { checkRestore } from '../../worker/restore/check-restore.ts';
+import { descriptions } from '../descriptions.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
-export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants' | 'step'> {
+export interface FolderCheckOptions extends Pick<
+  CheckOptions,
+  'seeds' | 'hasMutants' | 'step' | 'isRestoreOnly'
+> {
   /** Whether plays are read from the cache on disk and written to it. */
   readonly usesCache: boolean;
 }
@@ -30,6 +35,10 @@ export function timedCheck(
   const verdict =
     problems.length > 0
       ? { problems, solutions: 0, rejects: 0 }
-      : checkById(folder.read, folder.ids('courses'), id, { ...options, cache });
+      : checkById(folder.read, folder.ids('courses'), id, {
+          ...options,
+          cache,
+          checkRestore: (source, findings) => checkRestore(source, findings, descriptions),
+        });
   return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
 }

@@ -6,6 +6,7 @@ import type { ClusterState } from '../../trace/cluster-state.ts';
 import { adminCredentialOf } from '../../world/disks/cluster-kubeconfigs.ts';
 import type { Learner } from './learner.ts';
 
+type Client = Pick<Learner, 'world' | 'state' | 'enter'>;
 type SendRequest = (method: string, object: ApiObject, body: unknown) => void;
 
 const defaultCredential = {
@@ -15,7 +16,7 @@ const defaultCredential = {
 };
 
 /** @param cluster one of the world's clusters; undefined if it has only one. */
-export function adminRequests(learner: Learner, cluster: string | undefined): SendRequest {
+export function adminRequests(learner: Client, cluster: string | undefined): SendRequest {
   const { definition } = learner.world;
   const credential = cluster ? adminCredentialOf(definition, cluster) : defaultCredential;
   return (method, object, body) => {
@@ -46,14 +47,14 @@ function customPlural(state: ClusterState, { apiVersion, kind }: ApiObject): str
   )?.spec.names.plural;
 }
 
-function withVersion(body: ApiObject, { state }: Learner, cluster: string | undefined): unknown {
+function withVersion(body: ApiObject, { state }: Client, cluster: string | undefined): unknown {
   const { kind, metadata } = body;
   const current = state.forCluster(cluster).find(kind, metadata.name, metadata.namespace);
   return { ...body, metadata: { ...metadata, resourceVersion: current?.metadata.resourceVersion } };
 }
 
-const ids = new WeakMap<Learner, number>();
-function nextId(learner: Learner): number {
+const ids = new WeakMap<Client, number>();
+function nextId(learner: Client): number {
   const id = (ids.get(learner) ?? 0) + 1;
   ids.set(learner, id);
   return id;

@@ -1,7 +1,7 @@
 /** Plays a lesson, and reports where the results differ from what it declares. */
 import type { LessonSource } from '../read/index.ts';
 import type { Findings } from './findings.ts';
-import { checkHabits } from './gates/habits.ts';
+import { checkHabits, splitWarnings } from './gates/habits.ts';
 import { attemptOfMutant, checkMutants } from './gates/mutants.ts';
 import { checkClicking, clickOnlyAttempts } from './gates/own-task.ts';
 import { checkPace } from './gates/pace.ts';
@@ -10,10 +10,11 @@ import { checkCues, checkExercised } from './gates/exercised.ts';
 import { checkClicks, checkRejects, namedAttempts } from './gates/rejects.ts';
 import { checkSandbox } from './gates/sandbox.ts';
 import { checkSolutions } from './gates/solutions.ts';
-import { noCache, type PlayCache } from './play-cache.ts';
+import { digest, noCache, type PlayCache } from './play-cache.ts';
 import { lastTaskOf, missedWithHabits } from './play-habits.ts';
 import { mutantsOf } from './mutants.ts';
-import { type PlayResults, playAll } from './play-all.ts';
+import { cacheKeyOf, type PlayResults, playAll } from './play-all.ts';
+import { solutionsOf } from '../page-parts.ts';
 
 /** Options for how thorough a check is. */
 export interface CheckOptions {
@@ -30,6 +31,10 @@ export interface CheckOptions {
   readonly cache?: PlayCache;
   /** Whether the lesson is in a built-in course. */
   readonly isBuiltIn?: boolean;
+  /** Runs gate G17, which needs the director's code. */
+  readonly checkRestore?: (source: LessonSource, findings: Findings) => void;
+  /** Whether G17 is the only gate that plays. */
+  readonly isRestoreOnly?: boolean;
 }
 
 export function playLesson(
@@ -38,6 +43,7 @@ export function playLesson(
   { seeds, cache = noCache, ...options }: CheckOptions,
 ): void {
   if (source.lesson.kind === 'sandbox') return checkSandbox(source, findings);
+  if (options.isRestoreOnly === true) return checkDeadEnds(source, findings, options, noCache);
   // A demo has no learner who could make an error.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
   const lastTask = lastTaskOf(source);
@@ -57,7 +63,32 @@ export function playLesson(
   if (options.isBuiltIn === true) checkClicking(source, plays, findings);
   if (hasMutants && lastTask && isPlayed(lastTask.id) && findings.found.length === 0)
     checkHabits((habits) => missedWithHabits(source, lastTask, habits, cache), findings);
+  if (hasMutants && only === undefined && splitWarnings(findings.all).problems.length === 0)
+    checkDeadEnds(source, findings, options, cache);
   cache.save();
+}
+
+/** Runs G17, unless it has passed with the same steps and solutions. An empty recording notes that. */
+function checkDeadEnds(
+  source: LessonSource,
+  findings: Findings,
+  { checkRestore }: Pick<CheckOptions, 'checkRestore'>,
+  cache: PlayCache,
+): void {
+  const { lesson, proofs } = source;
+  if (checkRestore === undefined || lesson.kind === 'demo') return;
+  const steps = lesson.steps.map(({ goals, predict, questions, open }) => [
+    goals,
+    predict,
+    questions,
+    open,
+  ]);
+  const key = digest('restore', cacheKeyOf(lesson), steps, solutionsOf(source), proofs.waits);
+  if (cache.find(key).length > 0) return;
+  const before = findings.found.length;
+  checkRestore(source, findings);
+  const recording = { objects: [], hardware: [], facts: [], items: [] };
+  if (findings.found.length === before) cache.store(key, [{ lessonHash: key, recording }]);
 }
 
 /**

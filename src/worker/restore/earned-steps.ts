@@ -69,7 +69,8 @@ function attemptOf(session: SessionFile, { id, steps }: LessonView): SessionFile
   };
 }
 
-function* replayAttempt(
+/** Returns the steps that the learner solved in an attempt. One from another world solves none. */
+export function* replayAttempt(
   attempt: SessionFile,
   { lesson, descriptions, limits }: PlayContext,
 ): Sliced<readonly string[]> {

@@ -25,7 +25,7 @@ export interface FileUse {
 
 /** Copies are in folders of their own, where `kubectl apply -f .`, Helm and Docker do not read them. */
 const folders = { learner: 'my-files', lesson: 'lesson-files' } as const;
-const inCopyFolder = /^((my|lesson)-files(-\d+)?|\.replaced)\//;
+export const inCopyFolder = /^((my|lesson)-files(-\d+)?|\.replaced)\//;
 const cache = /^\.(kube\/cache|cache)\//;
 /** Matches a kubeconfig and a ServiceAccount's token. */
 const credential = /certificate-authority-data:|client-certificate-data:|\beyJ[\w-]+\.eyJ/;

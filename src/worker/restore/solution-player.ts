@@ -13,7 +13,7 @@ import type { Lesson, LessonMove, LessonView, Step } from '../../lesson/lesson.t
 import type { Progress } from '../../lesson/progress/progress.ts';
 import { namesIn, withNames } from '../../lesson/read/names.ts';
 import { setupInputs, stepSetupLimit } from '../../lesson/setup-inputs.ts';
-import { commandTimeoutMs, marginMs } from '../../lesson/solution-limits.ts';
+import { betweenCommandsMs, commandTimeoutMs, marginMs } from '../../lesson/solution-limits.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
 import { type Input, mainTerminal } from '../../world/index.ts';
@@ -33,8 +33,6 @@ export interface PlayContext {
   /** Returns the limits of a slice that starts now. */
   readonly limits: () => AdvanceLimits;
 }
-
-const betweenCommandsMs: Ms = 1_000;
 
 export class SolutionPlayer {
   /** A timeline of its own, so that unfinished work never reaches the learner's session. */

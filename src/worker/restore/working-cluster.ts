@@ -11,6 +11,7 @@ import type { RestoreRequest } from '../protocol.ts';
 import type { EarnedSteps } from './earned-steps.ts';
 import { type FileCopy, type FileUse, keepFiles, topOf } from './kept-files.ts';
 import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
+import { readingMs } from '../../lesson/check/play-attempts.ts';
 
 type Solution = Solutions[number];
 
@@ -59,7 +60,10 @@ export function* buildWorkingCluster(
       if (resize !== undefined) yield* player.enter(resize.input);
       yield* player.wait(reportMs);
       yield* player.move(...moves);
-      if (!player.isSolved) return { player, solution, copies };
+      if (player.isSolved) continue;
+      // A demonstration acts at once, but its solution was checked after this pause.
+      if (isShown) yield* player.wait(readingMs);
+      return { player, solution, copies };
     }
   }
   return undefined;

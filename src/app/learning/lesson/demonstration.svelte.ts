@@ -4,12 +4,14 @@
  */
 import {
   actionText,
+  betweenCommandsMs,
   commandTimeoutMs,
+  distinctSolutions,
   goalTimeoutMs,
   marginMs,
   parseTaskName,
 } from '../../../worker/for-lessons.ts';
-import type { LearnerAction, Pace, Solutions } from '../../../worker/protocol.ts';
+import type { LearnerAction, Pace } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
@@ -113,7 +115,9 @@ class Demonstration {
       withTimeLimit(ms, isCurrent, (isInTime) => waitUntil(() => condition() || !isInTime()));
     for (const action of actions) {
       this.actions = [...this.actions, action];
+      const due = world.now + ('command' in action && !isTask ? betweenCommandsMs : 0);
       await sleep(READ_MS);
+      await waitFor(() => world.now >= due, marginMs);
       if (!(await waitFor(() => !lesson.isMissing(actionText(action)), marginMs))) return false;
       const limit = commandTimeoutMs + ('waitMs' in action ? action.waitMs : 0);
       const hasEnded = await withTimeLimit(limit, isCurrent, async (isInTime) => {
@@ -157,12 +161,6 @@ class Demonstration {
 async function loginOf(lessonId: string): Promise<readonly LearnerAction[]> {
   const { host } = await (await import('../../exams/practice/library.ts')).loadTask(lessonId);
   return host === undefined ? [] : [{ command: `ssh ${host}` }];
-}
-
-/** Returns the solutions that differ in a step. */
-function distinctSolutions(solutions: Solutions, step: string): Solutions {
-  const texts = solutions.map((solution) => JSON.stringify(solution[step] ?? []));
-  return solutions.filter((_, index) => texts.indexOf(texts[index] ?? '') === index);
 }
 
 export const demonstration = new Demonstration();

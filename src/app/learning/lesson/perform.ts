@@ -1,5 +1,6 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
 import {
+  betweenCommandsMs,
   endsInPrompt,
   parseFault,
   parseInterruption,
@@ -16,8 +17,6 @@ const TYPED_MS = 900;
 const READ_FILE_MS = 2_500;
 const LOOK_MS = 1_800;
 const POLL_MS = 100;
-/** The simulated ms between two commands of a task's solution, as when it is checked. */
-const BETWEEN_COMMANDS_MS = 1_000;
 
 /**
  * Performs one action.
@@ -93,7 +92,7 @@ export async function typeLines(
     const isDone = (): boolean => world.transcript !== before && endsInPrompt(world.transcript);
     await waitUntil(() => !isCurrent() || (isLive() && isDone()));
   }
-  const end = world.now + BETWEEN_COMMANDS_MS;
+  const end = world.now + betweenCommandsMs;
   await sleep(TYPED_MS);
   await waitUntil(() => !isCurrent() || world.now >= end);
 }
