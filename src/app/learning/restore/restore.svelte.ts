@@ -23,7 +23,7 @@ export async function fetchSolutions(): Promise<Solutions | undefined> {
 }
 
 class Restore {
-  /** What the panel shows in place of the step. */
+  /** The screen that the panel shows in place of the step. */
   phase = $state<'asking' | 'building' | 'failed' | undefined>();
   /** The number of earlier steps that have been played. */
   played = $state(0);
