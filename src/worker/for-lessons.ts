@@ -37,6 +37,7 @@ export {
   withTotal,
 } from '../lesson/exam/exam-mark.ts';
 export type * from '../lesson/goals/finding/finding.ts';
+export { granteeOf } from '../lesson/goals/finding/grantee.ts';
 export { valuesOf } from '../lesson/goals/finding/finding-values.ts';
 export { isPaper, type Paper, paperOf, rulesOf, type StoredPaper } from '../lesson/exam/paper.ts';
 export type { SourceFiles } from '../lesson/exam/read/read-exam.ts';

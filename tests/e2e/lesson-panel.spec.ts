@@ -90,6 +90,8 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await atStep(page, 0);
   await run(page, 'ls');
   await expect(inPanel(page, '.goals small')).toHaveCount(0);
+  await run(page, 'kubectl get nodse');
+  await expect(inPanel(page, '.goals .found')).toHaveText('kubectl get nodse failed.');
   await run(page, 'kubectl get nodes');
   await advanceUntil(page, inPanel(page, '.outcome'));
   const explanation = await inPanel(page, '.outcome > p').first().innerText();

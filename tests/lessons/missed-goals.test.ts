@@ -70,6 +70,27 @@ describe('the rejects of built-in lessons', () => {
   );
 });
 
+it("names an Ingress's wrong port only as long as it is wrong", () => {
+  const source = readLesson(readerOf('lessons'), 'ingress').value;
+  const step = 'class-and-path';
+  const route = (port) => ({
+    command: `kubectl create ingress shop --class=nginx --rule='shop.example.com/api*=api:${port}' --dry-run=client -o yaml | kubectl apply -f -`,
+  });
+  const actions = [
+    route(8080),
+    { waitMs: 4_000 },
+    { command: 'curl shop.example.com:{http}/api/orders' },
+  ];
+  const learner = new Learner(source.lesson);
+  learner.setUp();
+  playAlone(source, { step, actions, clicks: [], isExpected: () => true }, learner);
+  const found = () => explanationsOf(learner, source.words.en.steps[step], 'settings')[1].found;
+  const response = 'The last request to shop.example.com/api/orders got HTTP 503.';
+  expect(found()).toBe(`Ingress shop, port: wanted 80, found 8080. ${response}`);
+  learner.act([route(80)]);
+  expect(found()).toBe(response);
+}, 60_000);
+
 describe('a lesson without texts for its goals', () => {
   const wrongAnswer = 'answer.txt: the content is not what the goal needs.';
   const web = { kind: 'Deployment', metadata: { name: 'web' } };
@@ -82,6 +103,10 @@ describe('a lesson without texts for its goals', () => {
     [{ answer: { type: 'text', cel: 'answer == "42"' } }, ''],
     [{ error: web }, 'Deployment web still exists.'],
     [{ cel: 'false' }, ''],
+    [
+      { cel: 'can("system:serviceaccount:shop:dev", "get", "pods", "shop")' },
+      'ServiceAccount dev exists, but in the namespace default, not in shop.',
+    ],
     [{ cel: 'isReady(po["web"])' }, 'web is a Deployment, not a Pod.'],
     [
       { cel: '"settings" in cm' },
@@ -137,6 +162,7 @@ describe('a lesson without texts for its goals', () => {
     learner.begin('step');
     const commands = [
       'kubectl create deployment web --image=ngnix',
+      'kubectl create serviceaccount dev',
       'kubectl create configmap setings',
       'kubectl create secret generic db --from-literal=key=hunter22',
       'kubectl set env deployment/web mode=a KEY=hunter22',

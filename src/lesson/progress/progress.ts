@@ -279,7 +279,7 @@ export class Progress {
     return Object.fromEntries(
       this.view.goals.map(({ id }) => {
         const finding = this.findingOf(id);
-        return [id, finding && surroundings.complete(finding)];
+        return [id, finding && surroundings.tryToComplete(finding)];
       }),
     );
   }

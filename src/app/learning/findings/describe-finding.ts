@@ -1,11 +1,12 @@
 /** Puts a missed goal's finding into words, for lessons and for the review of a task. */
-import type {
-  AbsentFinding,
-  Finding,
-  PermissionFinding,
-  ResponseFinding,
-  Subject,
-  ValueFinding,
+import {
+  type AbsentFinding,
+  type Finding,
+  granteeOf,
+  type PermissionFinding,
+  type ResponseFinding,
+  type Subject,
+  type ValueFinding,
 } from '../../../worker/for-lessons.ts';
 import type { Span } from '../../../worker/protocol.ts';
 import type { FindingMessages } from '../../locales/en/findings.ts';
@@ -43,11 +44,8 @@ export function describeFinding(finding: Finding, words: FindingMessages): strin
     case 'permission':
       return describePermission(finding, words);
     case 'response': {
-      const { nearest } = finding;
-      return (
-        describeResponse(finding, words) +
-        (nearest ? words.gap + describeFinding(nearest, words) : '')
-      );
+      const cause = finding.nearest ? describeFinding(finding.nearest, words) + words.gap : '';
+      return cause + describeResponse(finding, words);
     }
     case 'value':
       return describeValue(finding, words);
@@ -84,10 +82,7 @@ function shortField(field: string): string {
 function describeAbsent({ subject, near }: AbsentFinding, words: FindingMessages): string {
   const { kind, name, file, namespace, cluster, machine, isInContainer } = subject;
   if (isInContainer && file === undefined) return words.noContainer;
-  const owner = describeOwner(
-    { ...subject, isFiltered: name ? undefined : subject.isFiltered },
-    words,
-  );
+  const owner = describeOwner({ ...subject, isFiltered: name ? undefined : true }, words);
   if (kind === undefined || isInContainer) {
     if (near?.machine)
       return words.otherMachine(code(file), code(near.machine), code(machine ?? 'laptop'));
@@ -208,15 +203,6 @@ function describeState(
   if (/^(pods|status\.containerStatuses)$/.test(field) && relation === 'any')
     return words.notRunning(owner);
   return undefined;
-}
-
-/** Converts the first argument of `can` to the subject of a binding. */
-export function granteeOf(user: string): Subject {
-  const [, namespace, name] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
-  if (name !== undefined) return { kind: 'ServiceAccount', name, namespace };
-  return user.startsWith('group:')
-    ? { kind: 'Group', name: user.slice('group:'.length) }
-    : { kind: 'User', name: user };
 }
 
 function describePermission(finding: PermissionFinding, words: FindingMessages): string {

@@ -1,7 +1,11 @@
 /** Decides how much of a finding may be shown without giving away what the learner has to find out. */
-import { type Finding, plainText, type ValueFinding } from '../../../worker/for-lessons.ts';
+import {
+  type Finding,
+  granteeOf,
+  plainText,
+  type ValueFinding,
+} from '../../../worker/for-lessons.ts';
 import type { Block, StepWords } from '../../../worker/protocol.ts';
-import { granteeOf } from './describe-finding.ts';
 import { exampleOf } from './pattern-example.ts';
 
 /**

@@ -39,8 +39,10 @@
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
 
-{#snippet explanation({ found, advice }: GoalExplanation)}
-  {#if found.length > 0}<span class="found"><RichText spans={found} /></span>{/if}
+{#snippet explanation({ found, advice, isMistake }: GoalExplanation)}
+  {#if found.length > 0}<span class="found" class:mistake={isMistake}>
+      <RichText spans={found} />
+    </span>{/if}
   <RichText spans={advice} />
 {/snippet}
 
@@ -134,7 +136,14 @@
     overflow-wrap: anywhere;
   }
   li:not(.broken) .found {
+    display: block;
+    margin-block: 2px;
+    padding-left: 7px;
+    border-left: 2px solid var(--rim);
     color: var(--ink);
+  }
+  li:not(.broken) .mistake {
+    border-color: var(--warning);
   }
   .broken small {
     color: var(--failed);

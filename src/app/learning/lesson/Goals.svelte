@@ -6,7 +6,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { help } from '../diagnosis/help.svelte.ts';
-  import { goalFindings } from '../findings/goal-findings.svelte.ts';
+  import { watchFindings } from '../findings/goal-findings.svelte.ts';
   import type { Disclosure } from '../findings/spoilers.ts';
   import { hasAttempted } from './attempts.ts';
   import { explainGoal } from './explain-goal.ts';
@@ -39,7 +39,7 @@
     return current !== undefined && hasAttempted(current, actions, since);
   });
 
-  goalFindings.watch();
+  const findings = watchFindings();
   const disclosure = $derived.by((): Disclosure => {
     const { prediction, goals } = lesson;
     if (lesson.isChallenge && !help.showsCauses) return 'none';
@@ -50,7 +50,7 @@
   const isRequested = $derived(help.isAnswered());
   const reasons = $derived(
     lesson.goals.map((goal) =>
-      explainGoal(goal, goalFindings.current[goal.id], disclosure, words, messages.current),
+      explainGoal(goal, findings.current[goal.id], disclosure, words, messages.current),
     ),
   );
   /** The first goal that the learner got wrong. Later ones often follow from it. */
@@ -67,7 +67,11 @@
     void [isAttempted, isFolded, hasFound, mistakeIndex];
     const item = list.children[shownIndex];
     if (!(item instanceof HTMLElement)) return;
-    list.scrollTop = item.offsetTop + Math.min(0, item.offsetHeight + 8 - list.clientHeight);
+    const top = item.offsetTop + Math.min(0, item.offsetHeight + 8 - list.clientHeight);
+    // In a low list, a mistake matters more than the goal's own text.
+    const found = item.querySelector<HTMLElement>('.mistake');
+    const least = found ? found.offsetTop + Math.min(0, found.offsetHeight - list.clientHeight) : 0;
+    list.scrollTop = Math.max(top, least);
   });
 </script>
 

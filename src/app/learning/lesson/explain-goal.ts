@@ -29,16 +29,15 @@ export function explainGoal(
     finding && withoutSpoilers(finding, disclosure, statedText(step, words.findings.numbers));
   const values =
     why.is === 'request' ? describeRequest(why, words.requestOutcomes) : valuesOf(why, finding);
-  const isRepeated =
-    own?.length &&
-    (plainText(own).includes('{actual}')
-      ? shown?.is !== 'absent'
-      : shown && onlyNegatesGoal(shown));
+  const quotesValue = plainText(own ?? []).includes('{actual}');
+  const isRepeated = quotesValue
+    ? shown?.is !== 'absent'
+    : own?.length && shown && onlyNegatesGoal(shown);
   const fact = shown && !isRepeated && describeFinding(shown, words.findings);
   const reason =
     own === undefined ||
     why.is === 'request' ||
-    (why.is === 'traffic' && !isRepeated && disclosure === 'all')
+    (why.is === 'traffic' && !quotesValue && disclosure === 'all')
       ? describeReason({ ...why, ...values }, words)
       : undefined;
   const found = [
@@ -47,7 +46,9 @@ export function explainGoal(
   ];
   const advice = (own ?? []).map((span, i) =>
     fillValues(
-      i === 0 && fact && typeof span === 'string' ? span.replace(words.findings.notYet, '') : span,
+      i === 0 && fact && typeof span === 'string'
+        ? span.replace(new RegExp(words.findings.notYet), '')
+        : span,
       values,
     ),
   );

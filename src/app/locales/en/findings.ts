@@ -7,8 +7,8 @@ const plural = (kind: string): string =>
 export const findings = {
   /** Stands between two sentences. */
   gap: ' ',
-  /** Matches the opening of an author's text that a finding makes unnecessary. */
-  notYet: /^Not yet\.\s*/,
+  /** A pattern for the opening of an author's text that a finding makes unnecessary. */
+  notYet: '^Not yet[.] *',
   /** The patterns for 1 to 10 in the text of a task. */
   numbers: 'one two three four five six seven eight nine ten'.split(' '),
   nothing: 'nothing',

@@ -5,7 +5,7 @@ const spaced = (text: string): string => text.replace(/^[\w`]/, ' $&');
 
 export const findings: FindingMessages = {
   gap: '',
-  notYet: /^(还没有|还不行|还没有?完成)。/,
+  notYet: '^(还没有|还不行|还没有?完成)。',
   numbers: '一 [二两] 三 四 五 六 七 八 九 十'.split(' '),
   nothing: '空',
   otherKinds: { builds: '构建的镜像', dockerContainers: 'Docker 容器', requests: '请求' },

@@ -66,6 +66,7 @@ export function describe(
     return present({ ...source, field: undefined });
   // An object that has the wrong name is another object, and no field of it is at fault.
   if (field === (source.isInContainer ? 'name' : 'metadata.name') && !file) return undefined;
+  if (!wanted && /containers\[.*\]\.name$/.test(field ?? '')) return undefined;
   const isDocker = variable === 'builds' || variable === 'dockerContainers';
   const isNamed = isDocker || (kind ?? file ?? machine ?? comparison) !== undefined;
   const isNumber = typeof actual === 'bigint' && field === undefined;

@@ -157,7 +157,7 @@ function findInLoop(loop: Loop, frame: Frame, wanted: boolean): Finding | undefi
   const binding = culprit?.bindings.at(-1);
   if (!culprit || !binding) return undefined;
   const isByIdentity = conditionsOn(loop, identityFields).length === conjunctsOf(loop.body).length;
-  return isByIdentity && (!wanted || loop.body.op === '!=') && objectIn(culprit.item)
+  return isByIdentity && (!wanted || loop.body.op.startsWith('!')) && objectIn(culprit.item)
     ? present(sourceOfItem(binding))
     : find(loop.body, culprit, wanted);
 }
@@ -204,7 +204,8 @@ function findNearestObject(
   required: Source,
   items: readonly Frame[],
 ): Finding | undefined {
-  const [first = loop.body] = conjunctsOf(loop.body);
+  const places = conditionsOn(loop, /^metadata\.namespace$/);
+  const first = conjunctsOf(loop.body).find((each) => !places.includes(each)) ?? loop.body;
   // An object that has nothing to do with the goal must not be blamed.
   const related = items.filter(
     (item) =>

@@ -11,7 +11,14 @@ import { changedFields } from '../functions/changed-fields.ts';
 import type { FunctionContext } from '../functions/lesson-function.ts';
 import { yamlDocuments } from '../functions/text.ts';
 import { functionContextKey, type LookUp } from '../scope.ts';
-import type { AbsentFinding, Finding, Subject, ValueFinding } from './finding.ts';
+import type {
+  AbsentFinding,
+  Finding,
+  PermissionFinding,
+  Subject,
+  ValueFinding,
+} from './finding.ts';
+import { granteeOf } from './grantee.ts';
 import { findWrongBackend } from './last-response.ts';
 import { findNearObject, findNearPath, subjectOfObject } from './near-names.ts';
 import { withNearestBinding } from './nearest-binding.ts';
@@ -55,7 +62,16 @@ export class Surroundings {
     this.listFiles = listFiles;
   }
 
-  complete(finding: Finding): Finding {
+  /** Returns undefined if the learner's files or objects are too unusual, which must not stop a score. */
+  tryToComplete(finding: Finding): Finding | undefined {
+    try {
+      return this.complete(finding);
+    } catch {
+      return undefined;
+    }
+  }
+
+  private complete(finding: Finding): Finding {
     const { cluster, start } = this.context;
     switch (finding.is) {
       case 'absent':
@@ -68,7 +84,10 @@ export class Surroundings {
           isDeleting: this.find(finding.subject)?.metadata.deletionTimestamp !== undefined,
         };
       case 'permission':
-        return withNearestBinding(finding, cluster(finding.cluster), start(finding.cluster));
+        return (
+          this.findMisplacedAccount(finding) ??
+          withNearestBinding(finding, cluster(finding.cluster), start(finding.cluster))
+        );
       case 'response': {
         const { last } = finding;
         if (last === undefined) return finding;
@@ -86,6 +105,18 @@ export class Surroundings {
       default:
         return finding;
     }
+  }
+
+  /** Returns the finding that a permission's ServiceAccount has another namespace or a typo. */
+  private findMisplacedAccount({
+    user,
+    cluster,
+    isWanted,
+  }: PermissionFinding): Finding | undefined {
+    const subject = { ...granteeOf(user), cluster };
+    if (!isWanted || subject.kind !== 'ServiceAccount') return undefined;
+    const account = this.completeAbsent({ is: 'absent', subject });
+    return account.isOwn ? account : undefined;
   }
 
   private completeAbsent(finding: AbsentFinding): Finding {
