@@ -31,6 +31,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   readFile: true,
   diff: true,
   schema: true,
+  yamlProblems: true,
   export: true,
   exportCounted: true,
   differences: true,

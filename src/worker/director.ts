@@ -12,6 +12,8 @@ import { queryDiagram } from '../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
 import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/console-queries.ts';
 import { editorSchema } from '../views/queries/editor-schema.ts';
+import { findYamlProblems } from '../views/yaml/find-problems.ts';
+import type { YamlProblem } from '../views/yaml/problem.ts';
 import { inspect } from '../views/queries/inspect.ts';
 import { diagnose } from '../views/diagnosis/diagnose.ts';
 import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
@@ -302,6 +304,10 @@ export class SessionDirector implements Director {
 
   async schema(): Promise<unknown> {
     return editorSchema(this.environment.descriptions());
+  }
+
+  async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
+    return findYamlProblems(text, mayBePatch);
   }
 
   async export(isQuick = false): Promise<SessionFile> {

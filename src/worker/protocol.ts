@@ -3,6 +3,7 @@
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
 import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
+import type { YamlProblem } from '../views/yaml/problem.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/tab-completion.ts';
 import type { Lesson, LessonMove } from '../lesson/lesson.ts';
@@ -42,6 +43,7 @@ export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
 export type * from '../views/diagnosis/diagnosis.ts';
 export type * from '../lesson/exams-data.ts';
+export type * from '../views/yaml/problem.ts';
 
 export type {
   HistoryMark,
@@ -222,6 +224,8 @@ export interface Director {
   diff(manifest: string): Promise<DiffView>;
   /** JSON Schema of all kinds of this world, for the editor. */
   schema(): Promise<unknown>;
+  /** The causes of the errors in a YAML text. A patch may leave out required fields. */
+  yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]>;
   /** @param isQuick whether to leave the session's record as it is, and answer at once. */
   export(isQuick?: boolean): Promise<SessionFile>;
   /** Exports the session together with the steps that it has solved at the time that is shown. */

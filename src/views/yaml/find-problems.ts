@@ -1,0 +1,153 @@
+/** Names the causes of the errors in a YAML text. It depends on nothing but the text. */
+import type { Schema } from '../../api/schema.ts';
+import { findCharacterProblems, toAscii } from './characters.ts';
+import {
+  checkManifest,
+  parse,
+  type ParsedDocument,
+  schemaOfKind,
+  type Violation,
+} from './check.ts';
+import { findIndentationProblem, type Rating } from './indentation.ts';
+import { applyEdits } from './lines.ts';
+import { locateProblems } from './locate.ts';
+import type { LineEdit, YamlProblem } from './problem.ts';
+import { findPastedLines, findPunctuationProblems, findTabs } from './punctuation.ts';
+
+const SEPARATOR = /^---[ \t]*(#.*)?$/;
+const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(if|range|with|end|include|define|toYaml)\b)/;
+const MAX_PROBLEMS = 50;
+/** A larger document, or one with a longer line, gets only the checks that take linear time. */
+const MAX_LINES = 3000;
+const MAX_LINE_LENGTH = 10_000;
+/** A syntax error costs more than any number of violations, and less the later it comes. */
+const SYNTAX_COST = 1e6;
+
+/**
+ * Returns the problems of a text, in the order of their lines. For each document it returns only the
+ * most basic kind of problem, since others may be its consequences.
+ * @param mayBePatch whether the text may leave out required fields.
+ */
+export function findYamlProblems(text: string, mayBePatch = false): YamlProblem[] {
+  const lines = text.replace(/^\ufeff/, '').split(/\r?\n/);
+  const problems: YamlProblem[] = [];
+  let start = 0;
+  for (let end = 0; end <= lines.length && problems.length < MAX_PROBLEMS; end++) {
+    if (end < lines.length && !SEPARATOR.test(lines[end] ?? '')) continue;
+    const found = problemsInDocument(lines.slice(start, end), mayBePatch);
+    for (const problem of found.slice(0, MAX_PROBLEMS)) problems.push(movedDown(problem, start));
+    start = end + 1;
+  }
+  return problems;
+}
+
+const movedDown = ({ line, cause, fix }: YamlProblem, by: number): YamlProblem => ({
+  line: line + by,
+  cause: cause.key === 'duplicate' ? { ...cause, firstLine: cause.firstLine + by } : cause,
+  fix: fix?.map((edit) => ({ ...edit, line: edit.line + by })),
+});
+
+const ifAny = <Item>(items: Item[]): Item[] | undefined => (items.length > 0 ? items : undefined);
+const isPresent = ({ cause }: Violation): boolean => cause.key !== 'missingField';
+
+function problemsInDocument(lines: readonly string[], mayBePatch: boolean): YamlProblem[] {
+  const parsed = parse(lines);
+  const { error } = parsed;
+  if (error?.detail.startsWith('control characters')) {
+    const line = lines.findIndex((text) => /(?!\t)\p{Cc}/u.test(text)) + 1;
+    return [{ line: Math.max(1, line), cause: { key: 'controlCharacters' } }];
+  }
+  if (error && lines.some((text) => TEMPLATE_ACTION.test(text))) return [];
+  const symptoms = symptomsOf(lines, parsed, mayBePatch);
+  if (lines.length > MAX_LINES || lines.some(({ length }) => length > MAX_LINE_LENGTH))
+    return symptoms;
+
+  const root = guessSchema(lines);
+  const characters = findCharacterProblems(lines, root);
+  // Without any correct colon, a whole manifest is one valid string.
+  const isText =
+    typeof parsed.value === 'string' && lines.some((text) => /^\W*apiVersion/.test(text));
+  const [first] = symptoms;
+  if (characters.length > 0 || (first === undefined && !isText)) return characters;
+
+  const rate = (fix: readonly LineEdit[]): Rating => rateDocument(applyEdits(lines, fix));
+  const causes =
+    ifAny(findPastedLines(lines)) ??
+    (error && ifAny(findTabs(lines, (fix) => rate(fix).cost))) ??
+    ifAny(findMissingSeparator(lines)) ??
+    ifAny(findPunctuationProblems(lines, root));
+  if (causes !== undefined || first === undefined) return causes ?? [];
+  if (first.fix !== undefined && rate(first.fix).cost < 1) return symptoms;
+  const moved = findIndentationProblem(lines, first.line, root, rate);
+  return moved ? [moved] : symptoms;
+}
+
+/** Returns the errors as a parser and a validator see them. */
+function symptomsOf(
+  lines: readonly string[],
+  { value, error, duplicates }: ParsedDocument,
+  mayBePatch: boolean,
+): YamlProblem[] {
+  const separator = lines.findIndex((text) => text.startsWith('---'));
+  if (separator >= 0) return [{ line: separator + 1, cause: { key: 'badSeparator' } }];
+  if (error) {
+    const line = Math.min(error.line, lines.findLastIndex((text) => text !== '') + 1);
+    return [{ line, cause: { key: 'unreadable', detail: error.detail } }];
+  }
+  const all = checkManifest(value);
+  // A field is often missing only because it is misspelt or misplaced.
+  const violations = ifAny(all.filter(isPresent)) ?? (mayBePatch ? [] : all);
+  if (violations.length + duplicates === 0) return [];
+  return locateProblems(lines, violations.slice(0, MAX_PROBLEMS));
+}
+
+function rateDocument(lines: readonly string[]): Rating {
+  const { value, error, duplicates } = parse(lines);
+  if (error) return { cost: SYNTAX_COST - error.line, meaning: undefined };
+  const meaning = JSON.stringify(value);
+  const violations = checkManifest(value);
+  // A wrong field hides the errors inside it, so it costs as much as all that it holds.
+  const hidden = violations.filter(isPresent).map(({ path, newKey }) => {
+    const inner = path.reduce<unknown>(
+      (each, part) => (each as Record<string, unknown>)[part],
+      value,
+    );
+    return newKey === undefined ? JSON.stringify(inner).split('":').length - 1 : 0;
+  });
+  const emptyFields = meaning.split('":null').length - 1;
+  const cost =
+    violations.length + duplicates + hidden.reduce((a, b) => a + b, 0) + emptyFields / 16;
+  return { cost, meaning };
+}
+
+/** Returns the schema of the kind that a document names, even if it cannot be parsed. */
+function guessSchema(lines: readonly string[]): Schema | undefined {
+  const text = toAscii(lines.join('\n'));
+  const valueOf = (key: string): string | undefined => {
+    const field = `${key}[:= ]+["']?([\\w./-]+)`;
+    return (
+      new RegExp(`^${field}`, 'm').exec(text) ?? new RegExp(`^ +${field}`, 'm').exec(text)
+    )?.[1];
+  };
+  const apiVersion = valueOf('apiVersion');
+  return apiVersion === undefined ? undefined : schemaOfKind(apiVersion, valueOf('kind') ?? '');
+}
+
+/** Finds a second manifest in one document. */
+function findMissingSeparator(lines: readonly string[]): YamlProblem[] {
+  const [version, kind] = ['apiVersion:', 'kind:'].map(
+    (key) => lines.flatMap((text, index) => (text.startsWith(key) ? [index] : []))[1],
+  );
+  if (version === undefined || kind === undefined) return [];
+  const index = Math.min(version, kind);
+  const last = lines.slice(0, index).findLastIndex((text) => !/^\s*(#|$)/.test(text));
+  if (/^\s*--+\s*$/.test(lines[last] ?? ''))
+    return [
+      { line: last + 1, cause: { key: 'badSeparator' }, fix: [{ line: last + 1, text: '---' }] },
+    ];
+  if (lines[last]?.startsWith('---')) return [{ line: last + 1, cause: { key: 'badSeparator' } }];
+  const line = index + 1;
+  return [
+    { line, cause: { key: 'missingSeparator' }, fix: [{ line, text: `---\n${lines[index]}` }] },
+  ];
+}
