@@ -1,5 +1,5 @@
 /** The simulated time that a solution gets, in "Show me" and while it builds a working cluster. */
-import type { LessonModule } from './course.ts';
+import type { LearnerAction, LessonModule } from './course.ts';
 
 export { commandTimeoutMs } from '../session/interruption.ts';
 
@@ -12,3 +12,7 @@ export const goalTimeoutMs = (waits: LessonModule['waits'], step: string): numbe
 
 /** The pause before a command, as when the solution is checked. */
 export const betweenCommandsMs = 1_000;
+
+/** Returns the pause before an action, in which the cluster reacts to the previous one. */
+export const pauseBefore = (action: LearnerAction): number =>
+  'command' in action || 'visit' in action ? betweenCommandsMs : 0;

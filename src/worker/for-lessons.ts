@@ -76,5 +76,6 @@ export {
   commandTimeoutMs,
   goalTimeoutMs,
   marginMs,
+  pauseBefore,
 } from '../lesson/solution-limits.ts';
 export { missingObjects } from '../lesson/missing-objects.ts';

@@ -15,6 +15,7 @@ import {
 import {
   advanceUntil,
   collectErrors,
+  consoleText,
   holdClock,
   openLesson,
   releaseClock,
@@ -65,7 +66,8 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await holdClock(page);
   await button('Your turn').click();
   await atStep(page, 3);
-  expect(await run(page, 'kubectl get pv')).toContain('Released');
+  await run(page, 'kubectl get pv');
+  await expect.poll(() => consoleText(page)).toContain('Released');
   await expect.poll(() => storeText(page)).not.toContain('"do":"restore"');
 
   await editorShows(page, 'notes.yaml');
@@ -79,7 +81,8 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await expect.poll(() => storeText(page)).not.toContain('# unsaved');
   await reloadHeld(page);
   await atStep(page, 3);
-  expect(await run(page, 'cat mine.txt')).toContain('remember');
+  await run(page, 'cat mine.txt');
+  await expect.poll(() => consoleText(page)).toContain('remember');
 
   await applySolution('notes.yaml');
   await advanceUntil(page, inPanel(page, '.outcome'));

@@ -13,7 +13,12 @@ import type { Lesson, LessonMove, LessonView, Step } from '../../lesson/lesson.t
 import type { Progress } from '../../lesson/progress/progress.ts';
 import { namesIn, withNames } from '../../lesson/read/names.ts';
 import { setupInputs, stepSetupLimit } from '../../lesson/setup-inputs.ts';
-import { betweenCommandsMs, commandTimeoutMs, marginMs } from '../../lesson/solution-limits.ts';
+import {
+  betweenCommandsMs,
+  commandTimeoutMs,
+  marginMs,
+  pauseBefore,
+} from '../../lesson/solution-limits.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
 import { type Input, mainTerminal } from '../../world/index.ts';
@@ -113,6 +118,7 @@ export class SolutionPlayer {
 
   /** Returns false if the action names an object that does not appear, or does not finish. */
   private *perform(action: LearnerAction): Sliced<boolean> {
+    yield* this.wait(pauseBefore(action));
     const wanted = namesIn(actionText(action));
     const hasNames = (): boolean => wanted.every((name) => name in this.view.names);
     if (!(yield* this.until(hasNames, marginMs))) return false;
@@ -131,7 +137,6 @@ export class SolutionPlayer {
     const staying = stayingCommand(command);
     const { text, afterMs } = parseInterruption(staying ?? command);
     const hasEnded = (): boolean => this.isAtPrompt;
-    yield* this.wait(betweenCommandsMs);
     this.isAtPrompt = false;
     yield* this.enter({ type: 'line', terminal: mainTerminal, text });
     if (staying !== undefined) yield* this.wait(betweenCommandsMs);

@@ -182,14 +182,20 @@
     <button class="button help" onclick={help}>{helpLabel}</button>
     {#if !isAsking && lesson.goals.length > 0}<AskForDiagnosis isInFoot />{/if}
     <span class="space"></span>
-    <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}>
+    <button
+      class="button"
+      class:small={isNarrow()}
+      disabled={lesson.isInPast}
+      onclick={() => void resetStep()}
+    >
       {messages.current.again}
     </button>
   {:else if !lesson.isInPast}
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
+  {#if !lesson.isSandbox && isNarrow()}<RestoreButton />{/if}
 </div>
-{#if !lesson.isSandbox}<RestoreButton />{/if}
+{#if !lesson.isSandbox && !isNarrow()}<RestoreButton />{/if}
 
 <style>
   .space {
@@ -201,6 +207,13 @@
     border: 1px solid var(--rim);
     color: var(--ink);
     font-weight: 540;
+  }
+  .small {
+    flex: 0 1 auto;
+    padding: 0 4px;
+    font-size: var(--type-small);
+    line-height: 1.2;
+    white-space: normal;
   }
   .busy {
     display: flex;

@@ -4,12 +4,12 @@
  */
 import {
   actionText,
-  betweenCommandsMs,
   commandTimeoutMs,
   distinctSolutions,
   goalTimeoutMs,
   marginMs,
   parseTaskName,
+  pauseBefore,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction, Pace } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
@@ -115,7 +115,7 @@ class Demonstration {
       withTimeLimit(ms, isCurrent, (isInTime) => waitUntil(() => condition() || !isInTime()));
     for (const action of actions) {
       this.actions = [...this.actions, action];
-      const due = world.now + ('command' in action && !isTask ? betweenCommandsMs : 0);
+      const due = world.now + (isTask ? 0 : pauseBefore(action));
       await sleep(READ_MS);
       await waitFor(() => world.now >= due, marginMs);
       if (!(await waitFor(() => !lesson.isMissing(actionText(action)), marginMs))) return false;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The line below a step's buttons that offers a working cluster. */
+  /** Offers a working cluster: below a step's buttons, or among them on a phone. */
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
@@ -20,6 +20,12 @@
     text-decoration: underline;
     text-underline-offset: 3px;
     outline-offset: -2px;
+  }
+  :global(.foot) > button {
+    flex: 0 1 124px;
+    min-width: 104px;
+    padding: 0 2px;
+    text-underline-offset: 1px;
   }
   button:hover:enabled {
     color: var(--accent);
