@@ -5,6 +5,7 @@ const filesOf = (texts: Record<string, string>) =>
   Object.entries(texts).map(([path, text]) => ({ path, text }));
 const working = filesOf({ task: 'given', needed: 'given', unused: 'given', 'chart/a': 'given' });
 const use = {
+  isOutput: (path: string) => path === 'output',
   isTask: (path: string) => path === 'task',
   isNeeded: (path: string) => path !== 'unused',
 };
@@ -21,6 +22,7 @@ it.each<[Record<string, string>, Record<string, string>]>([
     { 'my-files-2/needed': 'x', 'my-files/needed': 'old' },
   ],
   [{ 'chart/b': 'x' }, { 'my-files/chart/b': 'x' }],
+  [{ output: 'x' }, { 'my-files/output': 'x' }],
   [{ chart: 'x' }, { 'my-files/chart': 'x' }],
   [
     { '.kube/config': 'x', token: 'eyJa.eyJb.c' },

@@ -15,12 +15,14 @@ export interface KeptFiles {
   readonly copies: readonly FileCopy[];
 }
 
-/** How a lesson uses a file, from the step that starts again to its end. */
+/** How a lesson uses a file. */
 export interface FileUse {
   /** Whether writing the file is part of the step's task. */
   isTask(path: string): boolean;
   /** Whether the lesson may read the file. */
   isNeeded(path: string): boolean;
+  /** Whether a command of this step or a later one produces the file or its top folder. */
+  isOutput(path: string): boolean;
 }
 
 /** Copies are in folders of their own, where `kubectl apply -f .`, Helm and Docker do not read them. */
@@ -29,8 +31,8 @@ export const inCopyFolder = /^((my|lesson)-files(-\d+)?|\.replaced)\//;
 const cache = /^\.(kube\/cache|cache)\//;
 /** Matches a kubeconfig and a ServiceAccount's token. */
 const credential = /certificate-authority-data:|client-certificate-data:|\beyJ[\w-]+\.eyJ/;
-/** Tools keep their state in hidden folders, such as `.kube` and `.git`. */
-const toolState = /(^|\/)\.[^/]+\//;
+/** Tools keep their state in hidden folders, such as `.kube` and `.docker`. */
+const toolState = /^\.[^/]+\//;
 
 /**
  * @param own the learner's files.
@@ -62,7 +64,7 @@ export function keepFiles(
     if (inCopyFolder.test(path)) return true;
     if (use === undefined || credential.test(text) || toolState.test(path)) return false;
     const isLessons = working.some((file) => topOf(file.path) === topOf(path));
-    return !isLessons || use.isTask(path) || !use.isNeeded(path);
+    return isLessons ? use.isTask(path) || !use.isNeeded(path) : !use.isOutput(path);
   }
 
   for (const file of own) {

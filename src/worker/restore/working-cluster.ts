@@ -1,6 +1,5 @@
 /** Builds a working cluster for a step: a new world, on which a solution solves the earlier steps. */
-import { actionText, type LessonModule, type Solutions } from '../../lesson/course.ts';
-import type { Step } from '../../lesson/lesson.ts';
+import type { LessonModule, Solutions } from '../../lesson/course.ts';
 import { beginMove } from '../../lesson/results/editions.ts';
 import { goalTimeoutMs } from '../../lesson/solution-limits.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
@@ -9,9 +8,10 @@ import type { Engine } from '../engine.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import type { RestoreRequest } from '../protocol.ts';
 import type { EarnedSteps } from './earned-steps.ts';
-import { type FileCopy, type FileUse, keepFiles, topOf } from './kept-files.ts';
+import { type FileCopy, keepFiles } from './kept-files.ts';
 import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
 import { readingMs } from '../../lesson/check/play-attempts.ts';
+import { fileUse } from './file-use.ts';
 
 type Solution = Solutions[number];
 
@@ -51,7 +51,7 @@ export function* buildWorkingCluster(
   const resize = inputsOf(timeline.current.inputs).findLast(({ input }) => input.type === 'resize');
   for (const solution of solutions.length > 0 ? solutions : [{}]) {
     // If the learner's files alone solve the step, the second round moves them all aside.
-    for (const use of [fileUse(lesson.steps.slice(index), solution), undefined]) {
+    for (const use of [fileUse(lesson, index, solution), undefined]) {
       const player = new SolutionPlayer(timeline, context);
       const played = yield* playSteps(player, index, solution, waits, context);
       if (played < index || !(yield* player.prepare(step))) break;
@@ -90,20 +90,4 @@ export function* playSteps(
     onProgress?.(index + 1);
   }
   return count;
-}
-
-/** @param steps the step that starts again, and those after it. */
-function fileUse(steps: readonly Step[], solution: Solution): FileUse {
-  const actions = steps.map(({ id }) => solution[id] ?? []);
-  const text = JSON.stringify([steps, actions]);
-  return {
-    isTask(path) {
-      const first = actions[0]?.find((action) =>
-        'write' in action ? action.write === path : actionText(action).includes(topOf(path)),
-      );
-      return first !== undefined && 'write' in first;
-    },
-    // After `cd`, commands use a folder without naming it.
-    isNeeded: (path) => path.includes('/') || text.includes(path) || / \.\/?[ "]/.test(text),
-  };
 }
