@@ -130,7 +130,8 @@ export const serviceCommand = programWithOptions(
   },
 );
 
-const verbs = [
+/** The verbs that take units. */
+export const verbs = [
   'start',
   'stop',
   'restart',

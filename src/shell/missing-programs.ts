@@ -77,7 +77,10 @@ const alternatives: Readonly<Record<string, string>> = {
 /**
  * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
  */
-export function adviceForMissing({ container, files }: Process, name: string): string | undefined {
+export function adviceForMissing(
+  { container, files }: Pick<Process, 'container' | 'files'>,
+  name: string,
+): string | undefined {
   if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
   if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];

@@ -16,6 +16,7 @@ import { readLine } from './read-line.ts';
 import { expandHistory } from './history.ts';
 import { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
+import { lastPrompts } from './last-prompt.ts';
 import { takeOptions } from './options.ts';
 import { parse } from './parser.ts';
 import { ShellState } from './state.ts';
@@ -111,16 +112,24 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
   };
   yield* sourceStartupFiles(shell);
   let pending = '';
+  let typed = '';
+  let typedAt = '';
   for (;;) {
     if (tty !== undefined) tty.foreground = [process];
     process.printError(state.jobs.reapFinished());
-    process.print(pending === '' ? prompt(process, state) : '> ');
+    const isUnfinished = pending !== '';
+    const text = isUnfinished ? '> ' : prompt(process, state);
+    const at = process.site.clock;
+    lastPrompts.set(process, { prompt: { text, at, typed, typedAt, isUnfinished }, state });
+    process.print(text);
     if (tty !== undefined) {
       tty.status = state.status;
       tty.isAtPrompt = true;
     }
     let line = yield* readLine(shell.streams.stdin);
     if (tty !== undefined) tty.isAtPrompt = false;
+    typed = isUnfinished ? `${typed}\n${line ?? ''}` : (line ?? '');
+    if (!isUnfinished) typedAt = text;
     const event = line === undefined ? undefined : expandHistory(line, state.history);
     if (shell.isBash && event !== undefined) {
       if ('missing' in event) {

@@ -24,6 +24,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   inspect: true,
   diagram: true,
   complete: true,
+  explainCommand: true,
   refusedIn: true,
   explainGoals: true,
   files: true,

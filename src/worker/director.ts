@@ -8,6 +8,7 @@ import { editionOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
 import { setupInputs } from '../lesson/setup-inputs.ts';
 import type { HomeFile } from '../lib/file-import.ts';
+import { explainLastCommand } from '../views/command-help/explain.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
 import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/console-queries.ts';
@@ -45,6 +46,7 @@ import type {
   Lesson,
   LessonMove,
   UpdateListener,
+  CommandExplanation,
   Completion,
   Inspection,
   InspectorSubject,
@@ -279,6 +281,14 @@ export class SessionDirector implements Director {
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {
     return completeAt(await this.loadedEngine(), terminal, line, cursor);
+  }
+
+  async explainCommand(
+    terminal: string,
+    showsCauses: boolean,
+  ): Promise<CommandExplanation | undefined> {
+    const engine = await this.loadedEngine();
+    return engine && explainLastCommand(engine, terminal, showsCauses);
   }
 
   async refusedIn(line: string): Promise<string | undefined> {

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { CommandExplanation } from '../views/command-help/explanation.ts';
 import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import type { HomeFile } from '../lib/file-import.ts';
@@ -41,6 +42,7 @@ export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
+export type * from '../views/command-help/explanation.ts';
 export type * from '../views/diagnosis/diagnosis.ts';
 export type * from '../lesson/exams-data.ts';
 export type * from '../views/yaml/problem.ts';
@@ -217,6 +219,8 @@ export interface Director {
   /** Returns why a request to an address would fail now. */
   diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
+  /** Explains a terminal's last command, if it failed. `showsCauses` allows facts about the cluster. */
+  explainCommand(terminal: string, showsCauses: boolean): Promise<CommandExplanation | undefined>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;
   homeFiles(): Promise<readonly HomeFile[]>;

@@ -7,6 +7,8 @@ import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
+import { explainLastCommand } from '../../views/command-help/explain.ts';
+import type { CommandExplanation } from '../../views/command-help/explanation.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts';
 import { inspect } from '../../views/queries/inspect.ts';
@@ -179,6 +181,17 @@ export class LiveDirector implements Director {
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {
     return await completeAt(this.live.world.engine, terminal, line, cursor);
+  }
+
+  async explainCommand(
+    terminal: string,
+    showsCauses: boolean,
+  ): Promise<CommandExplanation | undefined> {
+    const { past, live } = this;
+    return (
+      past?.director.explainCommand(terminal, showsCauses) ??
+      explainLastCommand(live.world.engine, terminal, showsCauses)
+    );
   }
 
   /** A served world has no lesson. */

@@ -43,7 +43,7 @@ const filters = 'name= namespace= state,s= label= latest,l last,n=int';
 const listing = 'quiet,q no-trunc output,o=';
 const inspecting = 'quiet,q output,o= template=';
 
-const commands: Readonly<Record<string, CrictlCommand>> = {
+export const commands: Readonly<Record<string, CrictlCommand>> = {
   exec: {
     flags: 'interactive,i tty,t sync,s',
     notSimulated: `timeout= transport,r= name= pod,p= image= state= label= latest,l last,n= quiet,q
@@ -98,7 +98,7 @@ const commands: Readonly<Record<string, CrictlCommand>> = {
 const otherCommands =
   /^(attach|checkpoint|completion|create|events?|imagefsinfo|metricdescs|metricsp|port-forward|runp?|runtime-config|start|statsp?|update|update-runtime-config)$/;
 
-const globalSpec: UrfaveSpec = {
+export const globalSpec: UrfaveSpec = {
   // The timeout is for connecting, which takes no time here.
   flags: 'config,c= runtime-endpoint,r= image-endpoint,i= timeout,t=duration version,v',
   notSimulated: `debug,D enable-tracing tracing-sampling-rate-per-million= tracing-endpoint=

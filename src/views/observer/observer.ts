@@ -77,7 +77,7 @@ export class Observer {
   readonly messages = new FlightReader((ip) => this.machineObserver.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
-  private readonly terminals = new Terminals();
+  readonly terminals = new Terminals();
   private readonly notSimulated = new NotSimulatedSettings();
   private panic: string | undefined;
   private readonly openFiles = new OpenFiles();

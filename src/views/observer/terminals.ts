@@ -29,6 +29,10 @@ export class Terminals {
     if (!this.printed.has(terminal)) this.printed.set(terminal, '');
   }
 
+  find(terminal: string): TerminalText | undefined {
+    return this.texts.get(terminal);
+  }
+
   /** Returns the text printed since the last update; with `reset`, all of it. */
   update(reset: boolean): readonly TerminalText[] {
     const changes = [...this.printed].map(([terminal, text]) => {

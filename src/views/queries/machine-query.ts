@@ -20,6 +20,7 @@ import {
   type StoreContents,
 } from '../diagrams/image-store-reader.ts';
 import { type NetworkSettings, readNetwork } from '../diagnosis/network/network-reader.ts';
+import { readShell, type ShellDetails, type ShellQuery } from '../command-help/shell-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -28,6 +29,7 @@ import type { DecisionFacts } from '../observer/observer.ts';
 import type { Completion } from '../../lib/tab-completion.ts';
 
 export type MachineQuery =
+  | ShellQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
   | { readonly type: 'usage' }
@@ -51,7 +53,7 @@ export type MachineQuery =
       readonly objects: readonly ApiObject[];
     };
 
-export interface MachineDetails {
+export interface MachineDetails extends ShellDetails {
   readonly tables: readonly Table[];
   readonly usage?: UsageSample;
   readonly completion?: Completion;
@@ -93,6 +95,10 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
     case 'image-store':
       return { ...noDetails, imageStore: readImageStore(machine, request.engine) };
+    case 'prompts':
+    case 'shell':
+    case 'path':
+      return { ...noDetails, ...readShell(machine, request) };
     case 'complete': {
       const { line, cursor, objects } = request;
       return { ...noDetails, completion: completeOn(machine, objects, line, cursor) };

@@ -56,6 +56,8 @@ class Console {
   /** The line that was entered at the prompt, until the next prompt. */
   #running: { readonly job: ClickedCommand | undefined; output: string } | undefined;
   #prompts: number | undefined;
+  /** The text that an offered line has replaced at the prompt. */
+  #setAside = '';
 
   constructor() {
     // The commands of other tabs go first, so that Up still recalls this tab's last one.
@@ -124,7 +126,22 @@ class Console {
     );
   }
 
+  /** Puts a line at the prompt. What was typed there comes back after Enter or Ctrl+C. */
+  offer(line: string): void {
+    this.#finishTyping();
+    const { text } = this.editor.line;
+    if (!line.startsWith(text) && !this.editor.history.includes(text)) this.#setAside ||= text;
+    this.editor.set(line);
+    this.hasBorrowedFocus = false;
+    this.view?.redraw();
+    this.view?.focus();
+  }
+
   #apply(action: EditorAction): void {
+    if ((action.do === 'send' || action.do === 'interrupt') && this.editor.line.text === '') {
+      this.editor.set(this.#setAside);
+      this.#setAside = '';
+    }
     if (action.do === 'send') return this.#send(action.lines);
     if (action.do === 'redraw') this.view?.redraw();
     if (action.do === 'clear') this.view?.clear();

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { shell } from '../console/console.svelte.ts';
   import TerminalConsole from '../console/TerminalConsole.svelte';
@@ -21,6 +22,8 @@
   } = $props();
 
   let plainButton: HTMLElement;
+  let hasOutput = $state(false);
+  $effect(() => world.onTerminal(({ text }, isWhole) => !isWhole && text && (hasOutput = true)));
 </script>
 
 <section class="console-pane" aria-label={i18n.current.console}>
@@ -51,18 +54,31 @@
       <TerminalConsole {onopen} onleave={() => plainButton.focus()} />
     {/if}
   </div>
+  <div class="note" aria-live="polite">
+    {#if hasOutput}
+      {#await import('../console/CommandNote.svelte') then { default: CommandNote }}<CommandNote
+        />{/await}
+    {/if}
+  </div>
 </section>
 
 <style>
   .console-pane {
     display: grid;
-    grid-template: '. tools' auto 'text tools' minmax(0, 1fr) / minmax(0, 1fr) 34px;
+    grid-template: '. tools' auto 'text tools' minmax(0, 1fr) 'note note' fit-content(45%) / minmax(
+        0,
+        1fr
+      ) 34px;
     height: 100%;
     background: var(--screen);
   }
   #pane-console {
     grid-area: text;
     position: relative;
+  }
+  .note {
+    grid-area: note;
+    overflow: auto;
   }
   .tools {
     grid-area: tools;

@@ -1,0 +1,180 @@
+import type { CommandNoun } from '../../../worker/protocol.ts';
+import type { messages as english } from '../en/command-note.ts';
+
+const nouns: Readonly<Record<CommandNoun, string>> = {
+  program: '命令',
+  subcommand: '子命令',
+  flag: '参数',
+  type: '资源类型',
+  kind: '类别（kind）',
+  value: '可选值',
+  container: '容器',
+  image: '本地镜像',
+  file: '文件或目录',
+  host: '主机',
+  context: '上下文',
+  unit: ' systemd 单元',
+  release: ' release',
+  repository: ' chart 仓库',
+};
+
+const drainFlags = {
+  '--ignore-daemonsets': '`--ignore-daemonsets` 会把 DaemonSet 的 Pod 留在节点上。',
+  '--delete-emptydir-data':
+    '`--delete-emptydir-data` 会驱逐使用 emptyDir 的 Pod，其中的数据将丢失。',
+  '--force': '`--force` 会删除没有控制器的 Pod，它们不会被重建。',
+};
+
+const codes = (texts: readonly string[], separator = '、'): string =>
+  texts.map((text) => `\`${text}\``).join(separator);
+
+const problems: typeof english.problems = {
+  copiedPrompt: ({ prompt }) => `\`${prompt}\` 是提示符，不属于命令，不用输入。`,
+  comment: () => '以 `#` 开头的行是注释，所以什么也没有执行。文档里的 `#` 是提示符，不用输入。',
+  characters: ({ typed, meant, hasRun }) =>
+    `${hasRun ? `命令已执行，但 ${codes(typed, ' ')} 被当成了值的一部分。` : `命令里有中文标点或全角字符：${codes(typed, ' ')}。`}请切换到英文输入法，改用 ${codes(meant, ' ')}。`,
+  invisibleCharacter: ({ code }) =>
+    `命令里有全角空格等特殊空白或不可见字符（${code}），shell 把它当成了单词的一部分。`,
+  unclosedQuote: ({ quote }) => `引号 \`${quote}\` 没有闭合。`,
+  unclosedDocument: ({ marker }) =>
+    `要结束这段文本，请单独输入一行 \`${marker}\`，前后不能有空格。`,
+  backslash: () => '`\\` 只有作为一行的最后一个字符时才表示续行。写成一行时请去掉它。',
+  pastedYaml: () => '这看起来是 YAML，而控制台只接受命令。请在编辑器里把它写进文件，再应用该文件。',
+  placeholder: ({ typed }) =>
+    `\`${typed}\` 是占位符，请换成实际的名称或值${/^\W/.test(typed) ? '，不要带括号' : ''}。`,
+  optionalPart: ({ typed }) => `文档里的 \`${typed}\` 表示可选部分，不用照着输入。`,
+
+  wrongCase: ({ typed, meant }) => `这里区分大小写：应写 \`${meant}\`，而不是 \`${typed}\`。`,
+  misspelt: ({ noun, typed, meant }) =>
+    `这里没有${nouns[noun]} \`${typed}\`。是不是想写 \`${meant}\`？`,
+  unknownWord: ({ noun, typed, known }) =>
+    `这里没有${nouns[noun]} \`${typed}\`${known.length === 0 ? '' : `，只有 ${codes(known)}`}。`,
+  missingWord: ({ word, before }) => `\`${before}\` 前面少了 \`${word}\`。`,
+  extraWord: ({ typed }) => `命令里多了一个 \`${typed}\`。`,
+  missingSpace: ({ meant }) => `少了一个空格，应写成 \`${meant}\`。`,
+  extraSpace: ({ meant }) => `空格会把参数断开。\`${meant}\` 中间不能有空格。`,
+  verbFirst: ({ verb }) => `子命令 \`${verb}\` 要写在前面。`,
+  dashes: ({ typed, meant }) =>
+    `${meant.startsWith('--') ? '长参数以两个短横线开头' : '单字母参数以一个短横线开头'}：应写 \`${meant}\`，而不是 \`${typed}\`。`,
+  unknownFlag: ({ command, flag }) => `\`${command}\` 没有 \`${flag}\` 这个参数。`,
+  missingFlag: ({ command, flag }) => `这里的 \`${command}\` 需要加上 \`${flag}\`。`,
+  missingValue: ({ flag }) => `\`${flag}\` 后面需要跟一个值。`,
+  wholeNumber: ({ flag, typed }) =>
+    `\`${flag}\` 的值必须是一个整数${typed ? `，不能是 \`${typed}\`` : ''}。`,
+  usage: ({ usage }) =>
+    `参数的个数不对。格式是 \`${usage}\`${/[A-Z]/.test(usage) ? '，大写部分要换成实际的值' : ''}。`,
+
+  notInImage: ({ program }) => `这个容器里没有 \`${program}\`。容器启动时只有镜像自带的程序。`,
+  runOnLaptop: ({ program, machine, isInside }) =>
+    `这条命令是在${machine ? ` \`${machine}\` 上` : '容器里'}执行的，那里没有配置好的 \`${program}\`。它可以在笔记本电脑上使用${isInside ? '：输入 `exit` 退出当前 shell' : ''}。`,
+  runOnNode: ({ program, example }) =>
+    `你现在在笔记本电脑上，而 \`${program}\` 要在节点上执行。请先登录节点，例如 \`${example}\`。`,
+  noKubeconfig: ({ machine, hasAdminConfig }) =>
+    `kubectl 在 \`${machine}\` 上没有找到 kubeconfig，所以去连接 localhost:8080。${hasAdminConfig ? '请把 `/etc/kubernetes/admin.conf` 复制为 `~/.kube/config`，并把属主改为当前用户。' : '`kubeadm init` 会在控制平面上生成 kubeconfig。'}`,
+  needsRoot: () => '当前用户没有权限。在命令前加上 `sudo`，以 root 身份执行。',
+  rootRedirect: ({ path }) =>
+    `当前用户不能写入 \`${path}\`，而 \`sudo\` 对 \`>\` 不起作用。请改用 \`| sudo tee ${path}\`，追加内容则用 \`tee -a\`。`,
+  notExecutable: ({ path }) => `要运行脚本 \`${path}\`，请在前面加上 \`bash\`。`,
+  manifestAsCommand: ({ path }) =>
+    `\`${path}\` 是文件，不是命令。把清单提交给集群要用 \`kubectl apply -f\`。`,
+  sshToPod: ({ name }) => `\`${name}\` 是 Pod，不是主机。进入 Pod 要用 \`kubectl exec\`。`,
+  noFile: ({ path, directory }) =>
+    `${directory ? `当前目录 \`${directory}\` 下` : '这台机器上'}没有 \`${path}\`。`,
+  fileElsewhere: ({ path, found }) => `当前目录下没有 \`${path}\`，不过找到了 \`${found}\`。`,
+
+  missingType: ({ name, kinds }) =>
+    `名称前面要先写资源类型${
+      kinds.length === 0
+        ? `，例如 \`deployment ${name}\` 或 \`pod ${name}\``
+        : `：${codes(
+            kinds.map((kind) => `${kind.toLowerCase()} ${name}`),
+            ' 或 ',
+          )}`
+    }。`,
+  typeWithSlash: ({ verb, meant }) =>
+    `\`kubectl ${verb}\` 后面直接写 Pod 的名称，或者用斜杠连接类型和名称：\`${meant}\`。`,
+  typeList: ({ meant }) => `多个资源类型要用逗号连接：\`${meant}\`。`,
+  misspeltName: ({ kind, typed, meant }) =>
+    `没有名为 \`${typed}\` 的 ${kind}。是不是想写 \`${meant}\`？`,
+  ownerAsPod: ({ kind, name }) =>
+    `\`${name}\` 是 ${kind}，不是 Pod。它的 Pod 名称更长，以 \`${name}-\` 开头。`,
+  otherKind: ({ kind, name, found }) =>
+    `没有名为 \`${name}\` 的 ${kind}，但有一个同名的 ${found}。`,
+  replacedPod: ({ name, kind, owner }) =>
+    `${kind} \`${owner}\` 现在没有 \`${name}\` 这个 Pod。每个新 Pod 的名称都是随机生成的，请使用当前的名称。`,
+  noObject: ({ kind, name, namespace }) =>
+    `${namespace ? `命名空间 \`${namespace}\` 里` : ''}没有名为 \`${name}\` 的 ${kind}。`,
+  otherNamespace: ({ kind, name, searched, found }) =>
+    `这条命令只查找了命名空间 \`${searched}\`，而 ${name ? `${kind} \`${name}\` 在 ${codes(found)} 里` : `${codes(found)} 里有 ${kind}`}。可以用 \`-n\` 指定命名空间。`,
+  otherContext: ({ kind, name, searched, found }) =>
+    `这条命令使用的上下文是 \`${searched}\`，而 ${kind} \`${name}\` 在上下文 \`${found}\` 的集群里。`,
+  noNamespace: ({ name }) => `命名空间 \`${name}\` 不存在。请检查名称，或者先创建它。`,
+  nameInAllNamespaces: () => '`-A` 不能和名称一起使用。请去掉名称，或者用 `-n` 指定一个命名空间。',
+
+  missingDash: () => 'kubectl 的参数和要在容器里执行的命令之间要用 `--` 隔开，两边都留空格。',
+  quotedCommand: ({ typed }) =>
+    `加了引号后，\`${typed}\` 整体被当成了程序名。请去掉引号，或者交给 \`sh -c\` 执行。`,
+  createPod: () => '没有 `kubectl create pod` 这条命令。创建 Pod 要用 `kubectl run`。',
+  runReplicas: () =>
+    '`kubectl run` 只创建一个 Pod，没有 `--replicas` 参数。需要多个副本时请用 `kubectl create deployment`。',
+  wrongKindForVerb: ({ verb, kind }) =>
+    `\`kubectl ${verb}\` 用于 Deployment 等工作负载，不能用于 ${kind}。`,
+  keyValue: ({ form }) => `这条命令需要 \`${form}\` 形式的参数：用等号连接，中间没有空格。`,
+  alreadyExists: ({ kind, name, isFromFile }) =>
+    `${kind} \`${name}\` 已经存在，这条命令没有改动它。${isFromFile ? '`kubectl apply` 可以更新已有的对象。' : '先看看它是否已经符合要求。'}`,
+  overwrite: ({ key }) => `\`${key}\` 已经有值了。要覆盖它，请加上 \`--overwrite\`。`,
+  drain: ({ flags }) =>
+    `有些 Pod 需要额外的参数，所以节点没有腾空。${flags.map((flag) => drainFlags[flag]).join('')}`,
+  notStarted: ({ name }) => `Pod \`${name}\` 里有容器没在运行。从 Pod 的事件可以看出它在等什么。`,
+  noMetrics: () => '`kubectl top` 依赖 metrics-server 插件，这个集群还没有安装它。',
+  immutableField: ({ kind, field }) =>
+    `${kind} 创建之后，不能这样修改 \`${field}\`。请保留原值，或者删除这个 ${kind} 后重新创建。`,
+  immutablePod: () =>
+    'Pod 创建之后，`spec` 里的大多数字段都不能修改。请删除 Pod 后重新创建，或者修改其属主的模板。',
+  selectorMismatch: () =>
+    '`spec.selector.matchLabels` 里的每个标签，都必须以相同的值出现在 `spec.template.metadata.labels` 里。',
+  invalidName: ({ name }) =>
+    `\`${name}\` 不是合法的名称。请只用小写字母、数字和 \`-\`，以字母开头，以字母或数字结尾。`,
+  invalidLabel: () =>
+    '标签的值只能包含英文字母、数字、`-`、`_` 和 `.`，并且必须以字母或数字开头和结尾。',
+  outOfRange: ({ field, value, min, max }) =>
+    `\`${field}\` 必须在 ${min} 到 ${max} 之间，现在是 ${value}。`,
+  requiredField: ({ field }) => `必填字段 \`${field}\` 没有写，或者是空的。`,
+  unknownField: ({ field }) => `没有 \`${field}\` 这个字段。请检查拼写和缩进。`,
+  undefinedVolume: ({ name }) =>
+    `容器要挂载卷 \`${name}\`，但 Pod 的 \`volumes\` 里没有正确定义这个卷。`,
+  requestAboveLimit: ({ resource }) => `容器的 \`${resource}\` 请求不能高于它的限制。`,
+  wrongApiVersion: ({ kind, typed, meant }) =>
+    `${kind} 要写 \`apiVersion: ${meant}\`，而不是 \`${typed}\`。`,
+  unknownKind: ({ kind }) =>
+    `集群在这个 API 组里找不到 \`${kind}\`。使用自定义资源之前，要先安装它的 CustomResourceDefinition。`,
+  namespaceConflict: ({ inFile, inFlag }) =>
+    `清单里的命名空间是 \`${inFile}\`，命令里却是 \`${inFlag}\`。请修改其中一处。`,
+
+  buildContext: () => '构建命令的最后要写 Dockerfile 所在的目录。`.` 表示当前目录。',
+  noDockerfile: ({ directory }) =>
+    `\`${directory}\` 下没有名为 \`Dockerfile\` 的文件。请指定它所在的目录。`,
+  imageCase: () => '镜像名称必须是小写。',
+  notLoggedIn: ({ registry }) => `你还没有登录镜像仓库 \`${registry}\`。请先登录，再推送。`,
+  pushWithoutAccount: ({ image }) =>
+    `\`${image}\` 没有写仓库地址或账号，所以指的是 Docker Hub 的官方镜像。请先用 \`tag\` 给镜像起一个完整的名称，再推送这个名称。`,
+  flagAfterImage: ({ flag }) => `镜像名称后面的内容都会传给容器。请把 \`${flag}\` 写在镜像前面。`,
+  containerExists: ({ name }) =>
+    `已经有名为 \`${name}\` 的容器，已停止的容器也会占用名称。请删除它，或者换一个名称。`,
+  containerRuns: ({ program }) => `不能删除正在运行的容器。请先用 \`${program} stop\` 停止它。`,
+  portInUse: ({ port }) =>
+    `端口 ${port} 已被另一个容器占用。请停止那个容器，或者修改 \`-p\` 中冒号前面的端口。`,
+  releaseExists: ({ name }) => `release \`${name}\` 已经存在。修改它要用 \`helm upgrade\`。`,
+  noRepository: ({ name }) => `Helm 里还没有 \`${name}\` 这个仓库。请先用 \`helm repo add\` 添加。`,
+};
+
+export const messages: typeof english = {
+  problems,
+  atLine: (line, path) => `${path ? `\`${path}\` ` : '清单'}第 ${line} 行：`,
+  corrected: '改用',
+  next: '试试',
+  putAtPrompt: '把这条命令填到提示符后面，按回车才会执行。',
+  unfinished: 'shell 正在 `>` 处等待后续输入，按 Ctrl+C 可以取消。',
+  withheld: 'Kubarium 可以解释这个结果。',
+  close: '关闭说明',
+};

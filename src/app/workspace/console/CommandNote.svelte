@@ -1,0 +1,161 @@
+<script lang="ts">
+  /** Explains the last command if it failed, and offers the corrected line. */
+  import { untrack } from 'svelte';
+  import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
+  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
+  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { messages as english } from '../../locales/en/command-note.ts';
+  import { translated } from '../../locales/i18n.svelte.ts';
+  import { isAudience } from '../../state/page-mode.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { explainYamlCause } from '../editor/problem-text.ts';
+  import { shell } from './console.svelte.ts';
+
+  /** How often a note is checked against the cluster's present state. */
+  const RECHECK_MS = 700;
+  const messages = translated(
+    english,
+    import.meta.glob('../../locales/*/command-note.ts', { eager: true }),
+  );
+
+  let note = $state.raw<CommandExplanation>();
+  /** Counts requests and closings, so that a late answer is ignored. */
+  let round = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const words = $derived(messages.current);
+  const offered = $derived(note?.corrected ?? note?.next);
+
+  function describe(problem: CommandProblem): string {
+    if (problem.is === 'diagnosis') return describeCause(problem.diagnosis);
+    if (problem.is === 'yaml')
+      return words.atLine(problem.line, problem.path) + explainYamlCause(problem.cause);
+    return words.problems[problem.is](problem as never);
+  }
+
+  function close(): void {
+    round += 1;
+    clearTimeout(timer);
+    note = undefined;
+  }
+
+  async function explain(): Promise<void> {
+    // The prompts of `ssh` and `kubectl exec -it` show only in the text.
+    const isWaiting = world.isAtPrompt || /[$#>] $/.test(world.transcript.slice(-2));
+    if (!isWaiting || help.level === 'none' || isAudience()) return close();
+    const asked = (round += 1);
+    const answer = await world.director?.explainCommand(world.terminal, help.showsCauses);
+    if (asked !== round) return;
+    if (JSON.stringify(answer) !== JSON.stringify(note)) note = answer;
+    if (answer !== undefined) timer = setTimeout(() => void explain(), RECHECK_MS);
+  }
+
+  $effect(() =>
+    untrack(() => {
+      const unsubscribe = world.onTerminal((_, isWhole) => {
+        close();
+        if (!isWhole) void explain();
+      });
+      // The command that caused this component to load may have ended already.
+      void explain();
+      return () => {
+        unsubscribe();
+        close();
+      };
+    }),
+  );
+
+  function offer(line: string): void {
+    if (note?.isUnfinished) void world.act({ type: 'interrupt', terminal: world.terminal });
+    shell.offer(line);
+  }
+
+  function dismiss({ detail }: MouseEvent): void {
+    close();
+    // After a tap, focusing would open the on-screen keyboard.
+    if (detail === 0) shell.view?.focus();
+  }
+</script>
+
+{#if note}
+  <div class="command-note">
+    <div class="body">
+      <p>
+        {#each note.problems as problem, index (index)}
+          <CodeText text="{describe(problem)} " />
+        {:else}
+          {words.withheld}
+        {/each}
+        {#if note.isUnfinished}<CodeText text={words.unfinished} />{/if}
+      </p>
+      {#if offered}
+        <button class="offer" title={words.putAtPrompt} onclick={() => offer(offered)}>
+          <b>{note.corrected ? words.corrected : words.next}</b>
+          <code>{offered}</code>
+        </button>
+      {:else if note.isWithheld}
+        <AskForDiagnosis />
+      {/if}
+    </div>
+    <button
+      class="button close"
+      aria-label={words.close}
+      onmousedown={(event) => event.preventDefault()}
+      onclick={dismiss}
+    >
+      <Icon name="close" />
+    </button>
+  </div>
+{/if}
+
+<style>
+  .command-note {
+    display: flex;
+    align-items: start;
+    padding: 3px 2px 3px 9px;
+    border-left: 3px solid var(--warning);
+    background: color-mix(in srgb, var(--warning) 10%, var(--paper));
+    line-height: 1.4;
+    font-variant-ligatures: none;
+  }
+  .body {
+    display: flex;
+    flex: 1;
+    flex-wrap: wrap;
+    align-items: center;
+    align-self: center;
+    gap: 3px 10px;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin: 0;
+    user-select: text;
+  }
+  .offer {
+    min-height: 26px;
+    padding: 2px 8px;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--raised);
+    text-align: left;
+  }
+  .offer:hover {
+    border-color: var(--accent);
+  }
+  b {
+    margin-right: 4px;
+    font-weight: 620;
+  }
+  code {
+    font-size: 0.93em;
+  }
+  .close {
+    position: sticky;
+    top: 3px;
+    flex: none;
+    padding: 0;
+  }
+</style>

@@ -1,0 +1,348 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { observedPlayer } from '../diagnosis/testing.ts';
+import { explainLastCommand } from './explain.ts';
+import { lastCommandOf } from './last-command.ts';
+
+function consoleIn(name: string) {
+  const { player, world } = observedPlayer(name);
+  const explain = (showsCauses = true) => explainLastCommand(world, 'console', showsCauses);
+  /** Runs a line up to the next prompt, also that of an inner shell. */
+  async function run(line: string) {
+    let output = player.command('console', line, 500);
+    for (
+      let waited = 0;
+      waited < 200 && !/[$#>] $/.test(world.observer.terminals.find('console')?.text ?? '');
+      waited += 1
+    )
+      player.advance(500);
+    const last = await lastCommandOf(world, 'console');
+    output = last?.output ?? output;
+    const note = await explain();
+    if (last?.isUnfinished) player.answer('console', '^C');
+    const problems = note?.problems.map(({ is }) => is).join(' ');
+    return {
+      note,
+      problems,
+      output,
+      hasSucceeded: last?.status === 0 && !last.hasFailed && !last.isUnfinished,
+    };
+  }
+  return { player, explain, run };
+}
+
+/** Reads a table whose columns are separated by `→`. */
+const rows = (table: string) =>
+  table
+    .trim()
+    .split('\n')
+    .map((row) => row.trim().split(' → ') as [string, string, string]);
+
+let shared: ReturnType<typeof consoleIn>;
+const run = (line: string) => shared.run(line);
+
+beforeAll(async () => {
+  shared = consoleIn('three-nodes');
+  shared.player.write('site/Dockerfile', 'FROM busybox\n');
+  for (const line of [
+    'kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml',
+    'kubectl apply -f web.yaml; kubectl expose deployment web --port=80',
+    'kubectl run solo --image=nginx; kubectl run broken --image=nginx:none',
+    'kubectl create namespace shop; kubectl run db -n shop --image=nginx',
+    'kubectl create secret generic key -n shop; echo true > job.sh',
+    'for name in old settings data-1 app; do kubectl create configmap $name; done',
+    'docker run -d --name proxy -p 8080:80 nginx; docker tag nginx learner/site',
+    'helm create chart; helm install blog ./chart -n shop --set replicaCount=0',
+    'sleep 30',
+  ])
+    await run(line);
+}, 120_000);
+
+describe('a line that can be corrected', () => {
+  it.each(
+    rows(`
+    Kubectl get pods → wrongCase → kubectl get pods
+    k Get pods → wrongCase → k get pods
+    kubectl get pods -a → wrongCase → kubectl get pods -A
+    kubectl get pod Solo → wrongCase → kubectl get pod solo
+    kubectl get pods -o wdie → misspelt → kubectl get pods -o wide
+    kubctl get pods → misspelt → kubectl get pods
+    sudo kubeclt get pods → misspelt → sudo kubectl get pods
+    kubectl get pods | gerp solo → misspelt → kubectl get pods | grep solo
+    kubectl get pdos | wc -l → misspelt → kubectl get pods | wc -l
+    kubectl -n shop descibe pod db → misspelt → kubectl -n shop describe pod db
+    kubectl aply -f web.yaml → misspelt → kubectl apply -f web.yaml
+    kubectl list pods → misspelt → kubectl get pods
+    kubectl history deploy/web → misspelt → kubectl rollout history deploy/web
+    kubectl rollout staus deploy/web → misspelt → kubectl rollout status deploy/web
+    kubectl create deploymnt a --image=nginx --replicas=0 → misspelt → kubectl create deployment a --image=nginx --replicas=0
+    kubectl --namspace shop get pods → misspelt → kubectl --namespace shop get pods
+    kubectl get pods --all → misspelt → kubectl get pods --all-namespaces
+    kubectl get pods,servces → misspelt → kubectl get pods,services
+    kubectl get deploy/wbe → misspeltName → kubectl get deploy/web
+    kubectl delete cm setings → misspeltName → kubectl delete cm settings
+    kubectl get pods -n shpo → misspeltName → kubectl get pods -n shop
+    kubectl uncordon worker1 → misspeltName → kubectl uncordon worker-1
+    kubectl logs deploy/web -c ngnix → misspelt → kubectl logs deploy/web -c nginx
+    kubectl set image deploy/web web=nginx → unknownWord → kubectl set image deploy/web nginx=nginx
+    kubectl apply -f web.yml → misspelt → kubectl apply -f web.yaml
+    cat stie/dockerfile → misspelt → cat site/Dockerfile
+    cat Dockerfile → fileElsewhere → cat site/Dockerfile
+    ls --recursiv-e site → misspelt → ls --recursive site
+    ./job.sh → notExecutable → bash ./job.sh
+    web.yaml → manifestAsCommand → kubectl apply -f web.yaml
+    kubectl describe solo → missingType → kubectl describe pod solo
+    kubectl delete old → missingType → kubectl delete configmap old
+    kubectl scale web --replicas=1 → missingType → kubectl scale deployment web --replicas=1
+    get pods → missingWord → kubectl get pods
+    kubectl pods → missingWord → kubectl get pods
+    kubectl pods get → verbFirst → kubectl get pods
+    kubectl getpods → missingSpace → kubectl get pods
+    kubectl get pods-A → missingSpace → kubectl get pods -A
+    kubectl kubectl get pods → extraWord → kubectl get pods
+    kubectl get logs solo → extraWord → kubectl logs solo
+    kubectl uncordon node worker-1 → extraWord → kubectl uncordon worker-1
+    kubectl get pods svc → typeList → kubectl get pods,svc
+    kubectl get pods wide → missingWord → kubectl get pods -o wide
+    kubectl apply web.yaml → missingWord → kubectl apply -f web.yaml
+    kubectl logs pod solo → typeWithSlash → kubectl logs pod/solo
+    kubectl logs web → ownerAsPod → kubectl logs web-*
+    kubectl logs web-7c5ddbdf54-x2x9q → replacedPod → kubectl logs web-*
+    kubectl logs <solo> → placeholder → kubectl logs solo
+    kubectl logs <pod-name> -n shop → placeholder → kubectl logs db -n shop
+    kubectl get pods [flags] → optionalPart → kubectl get pods
+    kubectl exec db -- ls → otherNamespace → kubectl exec db -n shop -- ls
+    kubectl get secrets → otherNamespace → kubectl get secrets -n shop
+    $ kubectl get pods → copiedPrompt → kubectl get pods
+    learner@laptop:~$ ls → copiedPrompt → ls
+    [root@master ~]# kubectl get nodes → copiedPrompt → kubectl get nodes
+    # kubectl get pods → comment → kubectl get pods
+    kubectl get pods \\ -A → backslash → kubectl get pods -A
+    kubectl get pods —all-namespaces –o wide → characters → kubectl get pods --all-namespaces -o wide
+    kubectl get pods ——show-labels → characters → kubectl get pods --show-labels
+    kubectl exec solo — ls → characters → kubectl exec solo -- ls
+    kubectl get pods -l “app=web” → characters → kubectl get pods -l "app=web"
+    kubectl get pods | grep ‘solo’ → characters → kubectl get pods | grep 'solo'
+    ｋｕｂｅｃｔｌ get pods，svc ｜ cat → characters → kubectl get pods,svc | cat
+    kubectl apply -f web。yaml → characters → kubectl apply -f web.yaml
+    kubectl patch deploy web -p '{“spec”：{}}' → characters → kubectl patch deploy web -p '{"spec":{}}'
+    echo -n “secret” | base64 → characters → echo -n "secret" | base64
+    kubectl\u3000get pods → invisibleCharacter → kubectl get pods
+    kubectl get\u200b pods → invisibleCharacter → kubectl get pods
+    $ Kubectl gte pdo db —namespace shpo → copiedPrompt characters wrongCase misspelt misspelt misspeltName → kubectl get pod db --namespace shop
+    kubectl get pods -namespace shop → dashes → kubectl get pods --namespace shop
+    kubectl get pods -show-labels → dashes → kubectl get pods --show-labels
+    kubectl get pods --o wide → dashes → kubectl get pods -o wide
+    kubectl scale deploy web replicas=1 → dashes → kubectl scale deploy web --replicas=1
+    kubectl scale deploy web --replicas = 1 → extraSpace → kubectl scale deploy web --replicas=1
+    kubectl get pods - n shop → extraSpace → kubectl get pods -n shop
+    kubectl get pods, svc → extraSpace → kubectl get pods,svc
+    kubectl label pod solo a = b → extraSpace → kubectl label pod solo a=b
+    kubectl label pod solo c:d → keyValue → kubectl label pod solo c=d
+    kubectl label pod solo run=x → overwrite → kubectl label pod solo run=x --overwrite
+    kubectl scale deploy web 1 → missingFlag → kubectl scale deploy web --replicas=1
+    kubectl create pod b nginx --dry-run=client → createPod missingFlag → kubectl run b --image=nginx --dry-run=client
+    kubectl create secret c --from-literal=a=b -n shop → missingWord → kubectl create secret generic c --from-literal=a=b -n shop
+    kubectl exec solo ls -l → missingDash → kubectl exec solo -- ls -l
+    kubectl exec solo -- "ls /" → quotedCommand → kubectl exec solo -- sh -c "ls /"
+    kubectl exec solo -- cta /etc/hosts → misspelt → kubectl exec solo -- cat /etc/hosts
+    kubectl exec solo -- sh -c 'cat /etc/hotss' → misspelt → kubectl exec solo -- sh -c 'cat /etc/hosts'
+    kubectl exec solo -- kubectl get pods → runOnLaptop → kubectl get pods
+    kubectl get pods -l "app=web → unclosedQuote → kubectl get pods -l "app=web"
+    kubectl create -f web.yaml → alreadyExists → kubectl apply -f web.yaml
+    kubectl create cm My_Map → invalidName → kubectl create cm my-map
+    kubectl expose pod solo --name=d --port=80 --type=nodeport → wrongCase → kubectl expose pod solo --name=d --port=80 --type=NodePort
+    kubectl drain control-plane --dry-run=client → drain → kubectl drain control-plane --dry-run=client --ignore-daemonsets
+    ssh worker1 hostname → misspelt → ssh worker-1 hostname
+    ssh worker-1 kubectl get pods → runOnLaptop → kubectl get pods
+    ssh worker-1 sudo crictl imges → misspelt → ssh worker-1 sudo crictl images
+    ssh worker-1 'systemctl staus kublet' → misspelt misspelt → ssh worker-1 'systemctl status kubelet'
+    ssh worker-1 journalctl -u kublet → misspelt → ssh worker-1 journalctl -u kubelet
+    ssh control-plane kubeadm tokn lst → misspelt misspelt → ssh control-plane kubeadm token list
+    apt-get update → needsRoot → sudo apt-get update
+    docker biuld -t site → misspelt buildContext noDockerfile → docker build -t site site
+    docker build -t Site:V1 site → imageCase → docker build -t site:V1 site
+    docker ps -all --quite → dashes misspelt → docker ps --all --quiet
+    docker logs porxy → misspelt → docker logs proxy
+    helm lsit → misspelt → helm list
+    helm get valeus blog -n shop → misspelt → helm get values blog -n shop
+    helm status blog → otherNamespace → helm status blog -n shop
+    minikube verison → misspelt → minikube version
+  `),
+  )('%s', async (line, problems, corrected) => {
+    const result = await run(line);
+    const offered = result.note?.corrected ?? '';
+    expect([result.problems, offered.replace(/web-\w+-\w+/, 'web-*')], result.output).toEqual([
+      problems,
+      corrected,
+    ]);
+    expect(await run(offered)).toMatchObject({ hasSucceeded: true, note: undefined });
+  });
+});
+
+describe('a line that is explained without a guess', () => {
+  it.each(
+    rows(`
+    kubectl describe pod NAME → placeholder
+    kubectl logs POD → placeholder
+    kubectl logs {x} → placeholder
+    kubectl get pods -n <namespace> → placeholder
+    kubectl delete pod <pod-name> -n shop → placeholder
+    kubectl delete web → missingType
+    kubectl delete pod web → ownerAsPod
+    kubectl delete pod db → otherNamespace
+    kubectl delete cm data-2 → noObject
+    kubectl delete cm api → noObject
+    kubectl delete pods -a → unknownFlag
+    kubectl get deployment solo → otherKind
+    kubectl get pods -n nowhere → noNamespace
+    kubectl create cm e -n nowhere → noNamespace
+    kubectl get pod db -A → nameInAllNamespaces
+    kubectl config use-context prod → unknownWord
+    kubectl get bananas → unknownWord
+    kubectl get pods -n → missingValue
+    kubectl logs → usage
+    kubectl delete pod → usage
+    kubectl run e → missingFlag
+    kubectl run e --image=nginx --replicas=2 → runReplicas
+    kubectl run solo --image=nginx → alreadyExists
+    kubectl scale pod solo --replicas=2 → wrongKindForVerb
+    kubectl scale deploy web --replicas=two → wholeNumber
+    kubectl set image deploy/web nginx:1.27 → keyValue
+    kubectl label pod solo "e=a b" → invalidLabel
+    kubectl logs broken → notStarted
+    kubectl top pods → noMetrics
+    kubectl apply -f app.yaml → noFile
+    kubectl create cm quoted --from-literal=a=“b” → characters
+    kubectl expose deploy web --name=e --port=99999 → outOfRange
+    kubectl patch pod solo -p '{"spec":{"restartPolicy":"Never"}}' → immutablePod
+    sed 's/app: web/app: x/' web.yaml | kubectl apply -f - → immutableField
+    sed 's/^      app: web/      app: x/' web.yaml | kubectl apply -f - → selectorMismatch
+    sed s,apps/v1,v1, web.yaml | kubectl apply -f - → wrongApiVersion
+    sed s/Deployment/Deploymnet/ web.yaml | kubectl apply -f - → misspelt
+    sed s/Deployment/deployment/ web.yaml | kubectl create -f - → wrongCase
+    sed s/replicas/replica/ web.yaml | kubectl apply -f - → unknownField
+    sed 's/image: nginx/image: ""/' web.yaml | kubectl apply -f - → requiredField
+    sed 's/name: web/name:web/' web.yaml > bad.yaml; kubectl apply -f bad.yaml → yaml
+    curl -s -m 2 localhost:9999 → diagnosis
+    kubectl exec db -n shop -- curl -s web → diagnosis
+    apiVersion: v1 → pastedYaml
+    crictl ps → runOnNode
+    kubeadm token list → runOnNode
+    sudo systemctl restart kubelet → runOnNode
+    ssh solo → sshToPod
+    kubectl exec solo -- jq → notInImage
+    docker push learner/site → notLoggedIn
+    docker push nginx → pushWithoutAccount
+    docker run -d --name proxy nginx → containerExists
+    docker run -d -p 8080:80 nginx → portInUse
+    docker run nginx -p 80:80 → flagAfterImage
+    docker rm proxy → containerRuns
+    helm install blog ./chart -n shop → releaseExists
+    helm install e charts/nginx → noRepository
+    helm install ./chart → usage
+  `),
+  )('%s', async (line, problems) => {
+    const result = await run(line);
+    expect([result.problems, result.note?.corrected], result.output).toEqual([problems, undefined]);
+  });
+});
+
+describe('a line that gets no note', () => {
+  it.each(
+    rows(`
+    kubectl get pods
+    kubectl get pods | grep nothing
+    kubectl get pods -o custom-columns=NAME:.metadata.name | grep NAME; false
+    kubectl get jobs
+    kubectl get daemonsets
+    kubectl get pods -l app=nothing
+    kubectl auth can-i get pods --as=nobody
+    sed 's/replicas: 1/replicas: 2/' web.yaml | kubectl diff -f -
+    diff web.yaml job.sh
+    kubectl exec solo -- cat /data/missing
+    kubectl exec solo -- sh -c 'exit 3'
+    kubectl create cm apps; kubectl delete cm apps; kubectl get cm apps
+    kubectl annotate pod solo note=你好，世界！
+    kubectl annotate pod solo text='it’s “fine” — really'
+    echo “hello”
+    echo 'error: unknown flag: --x'
+    echo '<h1>NAME</h1>' > page.html
+    # kubectl is the client
+    cat <<EOF
+    for name in a b; do
+    xyzzy
+    kind create cluster
+    python3 app.py
+    docker compose up
+    ssh worker-1 crictl stats
+    ssh worker-1 systemctl is-active nothing
+  `),
+  )('%s', async (line) => {
+    expect((await run(line)).note).toBeUndefined();
+  });
+
+  it('is one that was interrupted', async () => {
+    shared.player.answer('console', 'kubctl; sleep 60');
+    shared.player.answer('console', '^C');
+    expect(await shared.explain()).toBeUndefined();
+  });
+});
+
+it.each(['ssh worker-1', 'kubectl exec -it solo -- sh'])(
+  'explains commands inside %s, but not its end',
+  async (line) => {
+    expect((await run(line)).note).toBeUndefined();
+    expect((await run('cat /etc/hotss')).note?.corrected).toBe('cat /etc/hosts');
+    expect((await run('kubectl get pods')).note).toMatchObject({
+      problems: [{ is: 'runOnLaptop' }],
+      next: 'exit',
+    });
+    expect((await run('exit')).note).toBeUndefined();
+  },
+);
+
+it("explains a typo but withholds the cluster's state", async () => {
+  await run('Kubectl logs db');
+  const note = await shared.explain(false);
+  expect(note).toMatchObject({ isWithheld: true, corrected: 'kubectl logs db' });
+  expect(JSON.stringify(note)).not.toContain('shop');
+});
+
+it('drops a note when it becomes untrue', async () => {
+  const { player, explain } = shared;
+  expect((await run('kubectl create cm f -n later')).problems).toBe('noNamespace');
+  player.command('second', 'kubectl create namespace later');
+  expect(await explain()).toBeUndefined();
+  expect((await run('kubectl apply -f later.yaml')).problems).toBe('noFile');
+  player.write('later.yaml', 'apiVersion: v2\nkind: ConfigMap\nmetadata:\n  name: f\n');
+  expect(await explain()).toBeUndefined();
+  expect((await run('kubectl apply -f later.yaml')).problems).toBe('yaml');
+  player.write('later.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: f\n');
+  expect(await explain()).toBeUndefined();
+});
+
+it('names the line of a here-document', async () => {
+  const { note } = await run(
+    'kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name：g\nEOF',
+  );
+  expect(note?.problems).toMatchObject([{ is: 'yaml', line: 4, cause: { key: 'character' } }]);
+});
+
+it('finds an object in the cluster of another context', async () => {
+  const clusters = consoleIn('two-clusters');
+  await clusters.run('kubectl create cm far --context member2');
+  const { note, problems } = await clusters.run('kubectl get cm far --context membre1');
+  expect([problems, note?.corrected]).toEqual([
+    'misspelt otherContext',
+    'kubectl get cm far --context member2',
+  ]);
+}, 60_000);
+
+it('adds sudo on a server', async () => {
+  const servers = consoleIn('prepared');
+  await servers.run('ssh learner@control-plane');
+  expect((await servers.run('kubectl get nodes')).problems).toBe('noKubeconfig');
+  const { note } = await servers.run('systemctl restart containerd');
+  expect(note?.corrected).toBe('sudo systemctl restart containerd');
+  expect((await servers.run(note?.corrected ?? '')).hasSucceeded).toBe(true);
+}, 60_000);

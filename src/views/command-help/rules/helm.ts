@@ -1,0 +1,63 @@
+/** Helm's releases and repositories. */
+import { splitWord } from '../command-line.ts';
+import {
+  checkWord,
+  type CommandFinding,
+  errorOf,
+  type Invocation,
+  readPath,
+  respell,
+  withWords,
+} from '../invocation.ts';
+import { findObject, type Scope } from '../kubectl-scope.ts';
+import { nearMiss } from '../near-miss.ts';
+import { inOtherNamespaces } from './kubectl-names.ts';
+
+export function checkRelease(invocation: Invocation, scope: Scope): CommandFinding | undefined {
+  const [word] = invocation.args;
+  if (!word?.isLiteral) return undefined;
+  const { namespace, cluster } = scope;
+  if (
+    errorOf(invocation, /namespaces "(.*)" not found/)?.[0] === namespace &&
+    !findObject(scope, 'Namespace', namespace)
+  )
+    return {
+      problem: { is: 'noNamespace', name: namespace },
+      corrected: withWords(invocation, '--create-namespace'),
+    };
+  const revisions = [...cluster.of('Secret').values()].filter(
+    ({ metadata }) => metadata.labels?.['owner'] === 'helm',
+  );
+  const names = new Set(
+    revisions.flatMap(({ metadata }) =>
+      metadata.namespace === namespace ? (metadata.labels?.['name'] ?? []) : [],
+    ),
+  );
+  if (names.has(word.text))
+    return (
+      errorOf(invocation, /name that is still in use/) && {
+        problem: { is: 'releaseExists', name: word.text },
+      }
+    );
+  if (!errorOf(invocation, /release: not found|has no deployed releases/)) return undefined;
+  const elsewhere = revisions.filter(({ metadata }) => metadata.labels?.['name'] === word.text);
+  if (elsewhere.length > 0)
+    return {
+      ...inOtherNamespaces(invocation, scope, 'release', word.text, elsewhere),
+      next: 'helm list -A',
+    };
+  return checkWord(invocation, 'release', word, [...names], 'helm list -A');
+}
+
+export async function checkRepository(invocation: Invocation): Promise<CommandFinding | undefined> {
+  const { args, line } = invocation;
+  const [name] = errorOf(invocation, /repo (\S+) not found/) ?? [];
+  const chart = args.find(({ text }) => text.startsWith(`${name}/`));
+  const word = chart && splitWord(line, chart, '/')[0];
+  if (name === undefined || word === undefined) return undefined;
+  const file = await readPath(invocation, '~/.config/helm/repositories.yaml');
+  const meant = nearMiss(name, file?.text?.match(/(?<= name: )\S+/g) ?? []);
+  return meant === undefined
+    ? { problem: { is: 'noRepository', name } }
+    : respell(invocation, 'repository', word, meant);
+}

@@ -1,0 +1,69 @@
+/** The rules for one command, in the order in which the shell and the tool read it. */
+import type { CommandRule, Invocation } from '../invocation.ts';
+import { type Scope, scopeOf } from '../kubectl-scope.ts';
+import { checkBuild, checkEngineContainer, checkImage } from './docker.ts';
+import { checkFiles } from './files.ts';
+import { checkArgumentCount, checkFlags, checkSpaces, checkValues } from './flags.ts';
+import { checkRelease, checkRepository } from './helm.ts';
+import { checkEmptyList, checkNames } from './kubectl-names.ts';
+import { checkDrain, checkPairs, checkRequiredFlags, checkSeparators } from './kubectl-syntax.ts';
+import {
+  checkContainer,
+  checkContext,
+  checkNamespace,
+  checkTargetState,
+  checkTypes,
+} from './kubectl-targets.ts';
+import { checkHost, checkMachine, checkRoot, checkUnit } from './machines.ts';
+import { checkManifests } from './manifests.ts';
+import { checkPlaceholders } from './placeholders.ts';
+import { checkProgram } from './program.ts';
+import { checkRequest } from './requests.ts';
+import { checkSubcommand } from './subcommands.ts';
+
+const forProgram = (names: RegExp, ...own: readonly CommandRule[]): CommandRule[] =>
+  own.map(
+    (rule) => (invocation) => (names.test(invocation.program) ? rule(invocation) : undefined),
+  );
+
+const inCluster =
+  (rule: (invocation: Invocation, scope: Scope) => ReturnType<CommandRule>): CommandRule =>
+  (invocation) => {
+    const scope = scopeOf(invocation);
+    return scope && rule(invocation, scope);
+  };
+
+export const rules: readonly CommandRule[] = [
+  checkProgram,
+  checkPlaceholders,
+  checkSpaces,
+  ...forProgram(/^kubectl$/, checkSeparators),
+  checkSubcommand,
+  checkFlags,
+  checkValues,
+  checkMachine,
+  checkRoot,
+  checkHost,
+  checkUnit,
+  checkFiles,
+  ...forProgram(
+    /^kubectl$/,
+    checkRequiredFlags,
+    checkPairs,
+    checkContext,
+    ...[
+      checkTypes,
+      checkNamespace,
+      checkNames,
+      checkEmptyList,
+      checkContainer,
+      checkTargetState,
+      checkManifests,
+    ].map(inCluster),
+    checkDrain,
+  ),
+  ...forProgram(/^(docker|podman)$/, checkBuild, checkImage, checkEngineContainer),
+  ...forProgram(/^helm$/, checkRepository, inCluster(checkRelease)),
+  checkRequest,
+  checkArgumentCount,
+];

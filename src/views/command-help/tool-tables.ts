@@ -1,0 +1,195 @@
+/** The subcommands and flags of the programs, converted from their own tables to one form. */
+import { realCommand } from '../../host/real-options-data.ts';
+import { systemctl, verbs as unitVerbs } from '../../host/systemctl.ts';
+import { type FlagTable, takesValue } from '../../lib/flags.ts';
+import { declaredOptions } from '../../lib/getopt.ts';
+import { commands as crictlCommands, globalSpec } from '../../programs/crictl/index.ts';
+import { commandsOf } from '../../programs/docker/commands.ts';
+import { flagsOf, refusedFlagsOf } from '../../programs/docker/flags.ts';
+import { type Command as HelmCommand, nameOf } from '../../programs/helm/command.ts';
+import { rootCommand } from '../../programs/helm/commands/index.ts';
+import { globalFlags as helmFlags } from '../../programs/helm/flags.ts';
+import {
+  type Command as KubeadmCommand,
+  commandTree,
+} from '../../programs/kubeadm/commands/command-tree.ts';
+import { flagsNamed, globalFlags as kubeadmFlags } from '../../programs/kubeadm/commands/flags.ts';
+import type { Command as KubectlCommand } from '../../programs/kubectl/command.ts';
+import { commands as kubectlCommands } from '../../programs/kubectl/commands/index.ts';
+import { globalFlags as kubectlFlags } from '../../programs/kubectl/help/flags.gen.ts';
+import {
+  aliases,
+  globalFlags as minikubeFlags,
+  subcommands,
+} from '../../programs/minikube/commands.ts';
+
+export interface ToolFlag {
+  /** The names without dashes, the long one first. */
+  readonly names: readonly string[];
+  readonly takesValue: boolean;
+}
+
+export interface ToolCommand {
+  /** The name, and then its aliases. */
+  readonly names: readonly string[];
+  /** The flags, including the global ones. */
+  readonly flags: readonly ToolFlag[];
+  readonly children: ToolCommand[];
+  /** The arguments as the help shows them. */
+  readonly usage?: string | undefined;
+  /** Whether everything after the first argument is an argument too. */
+  readonly endsFlagsAtArgument?: boolean | undefined;
+}
+
+const help: ToolFlag = { names: ['help', 'h'], takesValue: false };
+
+const fromTable = (table: FlagTable): ToolFlag[] => [
+  ...Object.entries(table).map(([name, flag]) => ({
+    names: flag.short === undefined ? [name] : [name, flag.short],
+    takesValue: takesValue(flag),
+  })),
+  help,
+];
+
+/** Converts lists in the format of `lib/getopt.ts`. */
+const fromLists = (...lists: readonly (string | undefined)[]): ToolFlag[] => [
+  ...declaredOptions({ simulated: lists.join(' ') }).map(({ names, takes }) => ({
+    names: names.toSorted((a, b) => b.length - a.length),
+    takesValue: takes === 'value',
+  })),
+  help,
+];
+
+type ListedCommand = Omit<ToolCommand, 'names' | 'children'> & { readonly path: string };
+
+/** Builds a tree from commands with paths such as `image ls`. */
+function fromPaths(flags: readonly ToolFlag[], commands: readonly ListedCommand[]): ToolCommand {
+  const root: ToolCommand = { names: [], flags, children: [] };
+  for (const { path, ...own } of commands) {
+    let parent = root;
+    for (const name of path.split(' ')) {
+      let child = parent.children.find(({ names }) => names[0] === name);
+      if (child === undefined)
+        parent.children.push((child = { names: [name], flags, children: [] }));
+      parent = child;
+    }
+    Object.assign(parent, own, { flags: [...own.flags, ...flags] });
+  }
+  return root;
+}
+
+const fromKubectl = ({ help: own, children = [] }: KubectlCommand): ToolCommand => ({
+  names: [own.name, ...(own.aliases ?? [])],
+  flags: fromTable({ ...kubectlFlags, ...own.flags }),
+  children: children.map(fromKubectl),
+  usage: children.length === 0 ? own.usage.split(` ${own.name} `)[1] : undefined,
+});
+
+const fromHelm = (command: HelmCommand): ToolCommand => ({
+  names: [nameOf(command), ...(command.aliases ?? [])],
+  flags: fromTable({ ...helmFlags, ...command.flags }),
+  children: (command.children ?? []).map(fromHelm),
+  usage: command.run && command.use.split(' ').slice(1).join(' '),
+});
+
+const fromKubeadm = ({ name, flags, below, argument }: KubeadmCommand): ToolCommand => ({
+  names: [name],
+  flags: fromTable(flagsNamed([...flags, ...kubeadmFlags])),
+  children: below.map(fromKubeadm),
+  usage: argument,
+});
+
+function engineTable(flavor: 'docker' | 'podman'): ToolCommand {
+  const commands = commandsOf(flavor).flatMap((command) => {
+    const { names, usage, endsFlagsAtArgument } = command;
+    const flags = [...flagsOf(command, flavor), ...refusedFlagsOf(command)].map(
+      ({ name, letter, type }) => ({
+        names: letter === undefined ? [name] : [name, letter],
+        takesValue: type !== undefined,
+      }),
+    );
+    return names.map((path) => ({ path, flags, usage, endsFlagsAtArgument }));
+  });
+  return fromPaths(fromLists('version'), commands);
+}
+
+function minikubeTable(): ToolCommand {
+  const table = subcommands();
+  const commands = [...Object.keys(table), ...Object.keys(aliases)].map((path) => {
+    const { simulated, noEffect, noted, notSimulated, operands } =
+      table[aliases[path] ?? path] ?? {};
+    return { path, flags: fromLists(simulated, noEffect, noted, notSimulated), usage: operands };
+  });
+  return fromPaths(fromLists(minikubeFlags), commands);
+}
+
+function crictlTable(): ToolCommand {
+  const commands = Object.entries(crictlCommands).map(([path, { flags, notSimulated }]) => ({
+    path,
+    flags: fromLists(flags, notSimulated),
+    endsFlagsAtArgument: path === 'exec',
+  }));
+  return fromPaths(fromLists(globalSpec.flags), commands);
+}
+
+function systemctlTable(): ToolCommand {
+  const { simulated, noEffect, noted } = systemctl.options ?? {};
+  return fromPaths(fromLists(simulated, noEffect, noted), [
+    ...unitVerbs.map((path) => ({ path, flags: [], usage: 'UNIT' })),
+    ...['daemon-reload', 'list-units', 'list-unit-files'].map((path) => ({ path, flags: [] })),
+  ]);
+}
+
+const builders = new Map<string, () => ToolCommand>([
+  [
+    'kubectl',
+    () => ({
+      names: [],
+      flags: fromTable(kubectlFlags),
+      children: kubectlCommands.map(fromKubectl),
+    }),
+  ],
+  ['helm', () => fromHelm(rootCommand)],
+  ['kubeadm', () => fromKubeadm(commandTree())],
+  ['docker', () => engineTable('docker')],
+  ['podman', () => engineTable('podman')],
+  ['minikube', minikubeTable],
+  ['crictl', crictlTable],
+  ['systemctl', systemctlTable],
+  [
+    'ssh',
+    () => ({
+      names: [],
+      flags: fromLists('i= l= o= p= F= J= L= R='),
+      children: [],
+      endsFlagsAtArgument: true,
+    }),
+  ],
+]);
+const tables = new Map<string, ToolCommand>();
+
+/** Whether a program has subcommands, and a table that says which of its flags take values. */
+export const isTool = (program: string): boolean => builders.has(program) && program !== 'ssh';
+
+/** Returns a program's root command. A small command has only the names of its flags. */
+export function tableOf(program: string): ToolCommand {
+  const table = tables.get(program) ?? builders.get(program)?.();
+  if (table !== undefined) {
+    tables.set(program, table);
+    return table;
+  }
+  const options = realCommand(program)?.options ?? [];
+  const flags = options.map((each) => ({ names: [each.replace(/^-+/, '')], takesValue: false }));
+  return { names: [], flags, children: [] };
+}
+
+export const childNamed = ({ children }: ToolCommand, name: string): ToolCommand | undefined =>
+  children.find(({ names }) => names.includes(name));
+
+export const flagNamed = ({ flags }: ToolCommand, name: string): ToolFlag | undefined =>
+  flags.find(({ names }) => names.includes(name));
+
+/** Whether a command or any command below it has a flag. */
+export const hasFlagBelow = (command: ToolCommand, name: string): boolean =>
+  flagNamed(command, name) !== undefined ||
+  command.children.some((child) => hasFlagBelow(child, name));
