@@ -19,7 +19,7 @@ export interface StepSnapshot {
   readonly unsent: readonly string[];
   /** The request and the outcome of each other missed `request` goal. */
   readonly responses: readonly string[];
-  /** The automatic hints that have appeared in this step. */
+  /** The automatic hints that were triggered in this step. */
   readonly advised: readonly string[];
   /** The cues triggered so far, as `STEP/cue/ID`. */
   readonly cued: readonly string[];
@@ -138,7 +138,7 @@ export class LessonEvaluator {
     const { view } = this;
     if (view === this.lastView) return;
     this.lastView = view;
-    for (const hint of view.advice) this.advised.add(hint);
+    for (const hint of this.progress.triggeredHints) this.advised.add(hint);
     if (view.cue !== undefined) this.cued.add(`${view.step}/cue/${view.cue.id}`);
     this.collectDiagram();
   }

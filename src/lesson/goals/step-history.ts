@@ -11,7 +11,7 @@ const pagesMax = 50;
 const writesMax = 200;
 
 /** Matches the users of the cluster's own components. */
-const systemUser = /^system:(?!serviceaccount:(?!kube-system:))/;
+export const systemUser = /^system:(?!serviceaccount:(?!kube-system:))/;
 
 /** The pages that the browser opened and the writes that were made in one step, oldest first. */
 export class StepHistory {

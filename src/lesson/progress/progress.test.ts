@@ -113,14 +113,14 @@ describe("a learner's progress", () => {
     expect(progress.view.advice).toEqual(['asked-help']);
     type(`kubectl delete pod ${progress.view.names['web']} --now`);
     player.advance(10_000);
-    expect(progress.view.advice).toEqual(['asked-help', 'deleted']);
+    expect(progress.view.advice).toEqual(['deleted']);
     const broken = progress.view.goals.find(({ id }) => id === 'all-stay');
     expect(broken).toMatchObject({ isMet: false });
     expect(broken?.brokenAt).toBeGreaterThan(begun);
     expect(met()).toEqual(['ready', 'no-service']);
   });
 
-  test('hides a hint when its condition ends, after time to read it', () => {
+  test('hides a hint as soon as the learner ends its condition', () => {
     const hints = [{ id: 'exists', when: '"web" in po' }];
     const goals: Goal[] = [{ id: 'never', cel: 'false' }];
     const { player, progress, type, move } = begin({
@@ -134,9 +134,6 @@ describe("a learner's progress", () => {
     player.advance(5_000);
     expect(progress.view.advice).toEqual(['exists']);
     type('kubectl delete pod web --now');
-    player.advance(10_000);
-    expect(progress.view.advice).toEqual(['exists']);
-    player.advance(20_000);
     expect(progress.view.advice).toEqual([]);
   });
 

@@ -295,6 +295,11 @@ export class Progress {
     return this.compiled.lesson.steps.find(({ id }) => id === step?.id) ?? {};
   }
 
+  /** The automatic hints that the current step has triggered, including those that are not shown. */
+  get triggeredHints(): readonly string[] {
+    return [...(this.steps.at(-1)?.automaticHints.triggered ?? [])];
+  }
+
   /** The diagram of the current step. */
   get diagram(): StepProgress['scene']['diagram'] {
     return this.steps.at(-1)?.scene.diagram;

@@ -13,20 +13,7 @@ import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
 import type { Answer } from '../goals/answer.ts';
 import type { RequestTarget } from '../../trace/goal-request.ts';
-
-/** A hint appears once its condition has lasted a while, and stays long enough to be read. */
-const hintDelayMs: Ms = 2_000;
-const hintLingerMs: Ms = 20_000;
-
-interface AutomaticHint {
-  readonly id: string;
-  readonly when: CompiledExpression;
-  isActive: boolean;
-  /** When the condition last changed. */
-  since: Ms;
-  /** When the hint appeared; undefined while it is hidden. */
-  shownAt: Ms | undefined;
-}
+import { AutomaticHints } from './hints/automatic-hints.ts';
 
 export class StepProgress {
   readonly step: CompiledStep;
@@ -42,7 +29,7 @@ export class StepProgress {
   private readonly questionProgress: ReadonlyMap<string, QuizProgress>;
   /** When the last of them was answered correctly. */
   private answeredAt: Ms | undefined;
-  private readonly automaticHints: AutomaticHint[];
+  readonly automaticHints: AutomaticHints;
   private answer: string | undefined;
   private doneAt: Ms | undefined;
   private outcome: string | undefined;
@@ -59,12 +46,7 @@ export class StepProgress {
     this.step = step;
     this.begunAt = begunAt;
     this.context = context;
-    this.automaticHints = step.automaticHints.map((hint) => ({
-      ...hint,
-      isActive: false,
-      since: begunAt,
-      shownAt: undefined,
-    }));
+    this.automaticHints = new AutomaticHints(step.automaticHints, begunAt, context);
     this.quizProgress = step.quiz && new QuizProgress(step.quiz);
     this.questionProgress = new Map(
       step.questions.map((each) => [each.id, new QuizProgress(each)]),
@@ -101,6 +83,7 @@ export class StepProgress {
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-ssh') commands.end(watched);
     effort.handleEntry(entry);
+    this.automaticHints.handleEntry(entry);
     const record = recordOf(entry);
     if (record !== undefined) commands.handleRecord(record);
     return calls?.handleEntry(entry) === true;
@@ -115,9 +98,7 @@ export class StepProgress {
       if (this.isTrue(prediction.done)) this.doneAt = now;
     }
     if (this.solvedAt !== undefined) return;
-    for (const hint of this.automaticHints) {
-      if (concerns(hint.when)) this.updateHint(hint, now);
-    }
+    this.automaticHints.evaluate(now, kind);
     this.scene.evaluate(now, kind);
     this.stepGoals.evaluate(now, kind);
     this.recordCost();
@@ -187,13 +168,7 @@ export class StepProgress {
     }
     if (this.stepGoals.advanceTo(now)) isChanged = true;
     this.recordCost();
-    for (const hint of this.automaticHints) {
-      const isShown = hint.shownAt !== undefined;
-      if (hint.isActive === isShown) continue;
-      if (now - hint.since < (isShown ? hintLingerMs : hintDelayMs)) continue;
-      hint.shownAt = isShown ? undefined : now;
-      isChanged = true;
-    }
+    if (this.solvedAt === undefined && this.automaticHints.advanceTo(now)) isChanged = true;
     return isChanged;
   }
 
@@ -228,9 +203,7 @@ export class StepProgress {
 
   /** The hints that appeared automatically, newest last. */
   get shownAutomaticHints(): readonly string[] {
-    if (this.solvedAt !== undefined) return [];
-    const shown = this.automaticHints.filter(({ shownAt }) => shownAt !== undefined);
-    return shown.sort((a, b) => (a.shownAt ?? 0) - (b.shownAt ?? 0)).map(({ id }) => id);
+    return this.solvedAt === undefined ? this.automaticHints.shown : [];
   }
 
   private recordCost(): void {
@@ -240,12 +213,5 @@ export class StepProgress {
 
   private isTrue(expr: CompiledExpression): boolean {
     return expr.value(this.context.lookUp) === true;
-  }
-
-  private updateHint(hint: AutomaticHint, now: Ms): void {
-    const isActive = this.isTrue(hint.when);
-    if (isActive === hint.isActive) return;
-    hint.isActive = isActive;
-    hint.since = now;
   }
 }
