@@ -70,8 +70,11 @@ export class Learner {
   private changedAt: Ms = 0;
   private stuck: { readonly action: number; readonly cause: string } | undefined;
 
-  /** @param seedOffset added to the lesson's seed, to get a different cluster. */
-  constructor(lesson: Lesson, seedOffset = 0) {
+  /**
+   * @param seedOffset added to the lesson's seed, to get a different cluster.
+   * @param observe also receives every entry of the trace.
+   */
+  constructor(lesson: Lesson, seedOffset = 0, observe?: (entry: TraceEntry) => void) {
     this.lesson = lesson;
     let take = (entry: TraceEntry): void => {
       this.mark(entry);
@@ -81,7 +84,10 @@ export class Learner {
       world: lesson.world.name,
       seed: lesson.world.seed + seedOffset,
       epoch: defaultEpoch,
-      sink: (entry) => take(entry),
+      sink: (entry) => {
+        observe?.(entry);
+        take(entry);
+      },
     });
     this.recording = startRecording(this.cluster);
     this.evaluator = new LessonEvaluator(lesson, this.cluster);

@@ -69,7 +69,7 @@ const missesOf = (fields: readonly RuleField[] = []): number =>
   fields.reduce((sum, { name, matches }) => sum + (matches ? 0 : name === 'resources' ? 3 : 1), 0);
 
 /** Tests each field of a rule on its own, in a rule whose other fields match everything. */
-function fieldsOf(rule: PolicyRule, attempted: AccessAttributes): RuleField[] {
+export function fieldsOf(rule: PolicyRule, attempted: AccessAttributes): RuleField[] {
   const any = { verbs: ['*'], apiGroups: ['*'], resources: ['*'], nonResourceURLs: ['*'] };
   const isPath = attempted.path !== undefined;
   return (['apiGroups', 'resources', 'resourceNames', 'nonResourceURLs', 'verbs'] as const).flatMap(

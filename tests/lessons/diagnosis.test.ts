@@ -1,0 +1,46 @@
+/** The diagnosis names each challenge's planted cause or none, and is silent after every repair. */
+import { expect, test } from 'vitest';
+import { LessonFolder, readerOf } from '../../src/cli/lesson/folder.ts';
+import { type LessonSource, readLesson } from '../../src/lesson/read/index.ts';
+import { diagnose } from '../../src/views/diagnosis/diagnose.ts';
+import { observedLearner } from '../../src/views/diagnosis/testing.ts';
+import type { ObservedWorld } from '../../src/views/observed-world.ts';
+import { plantedCauses } from './planted-causes.ts';
+
+const ids = new LessonFolder('lessons').ids('challenges');
+const step = 'mend';
+
+/** Returns the known causes in order, each with the object that has it. */
+const namedCauses = async (world: ObservedWorld): Promise<object[]> =>
+  (await diagnose(world))
+    .filter(({ cause }) => cause.is !== 'unknown')
+    .map(({ cause, chain }) => ({ ...cause, at: `${chain.at(-1)?.kind} ${chain.at(-1)?.name}` }));
+
+test('every challenge has a row', () => {
+  expect(Object.keys(plantedCauses).toSorted()).toEqual(ids.toSorted());
+});
+
+test.each(ids)('%s', async (id) => {
+  const { lesson, proofs } = readLesson(readerOf('lessons'), id).value as LessonSource;
+  const expected = (plantedCauses[id] ?? []).map(({ at, ...cause }) => ({
+    ...cause,
+    at: expect.stringMatching(`^${at}$`),
+  }));
+  for (const [number, [name, repair]] of Object.entries(proofs.solutions).entries()) {
+    const { learner, world } = observedLearner(lesson);
+    expect(learner.setUp()).toBe(true);
+    learner.begin(step);
+    if (number === 0) {
+      const atStart = await namedCauses(world);
+      expect.soft(atStart, 'at the start').toMatchObject(expected.slice(0, atStart.length));
+      learner.wait(60_000);
+      expect.soft(await namedCauses(world), 'after a minute').toMatchObject(expected);
+    }
+    learner.act(repair[step] ?? []);
+    expect(
+      learner.until(() => learner.isSolved, proofs.waits[step] ?? 0),
+      name,
+    ).toBe(true);
+    expect.soft(await diagnose(world), `after ${name}`).toEqual([]);
+  }
+});
