@@ -70,7 +70,8 @@ export function describe(
   const isDocker = variable === 'builds' || variable === 'dockerContainers';
   const isNamed = isDocker || (kind ?? file ?? machine ?? comparison) !== undefined;
   const isNumber = typeof actual === 'bigint' && field === undefined;
-  if (!(isNamed || isNumber) || source.isAtStart) return undefined;
+  const isComputed = variable === undefined && relation === '==' && typeof want !== 'boolean';
+  if (!(isNamed || isNumber || isComputed) || source.isAtStart) return undefined;
   return {
     is: 'value',
     subject: subjectOf(

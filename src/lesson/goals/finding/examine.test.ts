@@ -43,6 +43,18 @@ it.each([
     'size(pods) == 2 && machines["one"].files["/answer"].contains("yes")',
     { subject: { machine: 'one', file: '/answer' }, relation: 'contains', actual: 'no' },
   ],
+  ['pods.map(p, p.metadata.name) == ["web"]', { subject: { kind: 'Pod' }, actual: 'db, web' }],
+  [
+    'pods[0].spec.containers.map(c, c.image + "!") == ["a"]',
+    { subject: { name: 'db', field: 'spec.containers' }, actual: 'redis!' },
+  ],
+  ['pods.filter(p, p.metadata.name == "api").map(p, p.kind) == ["Pod"]', { is: 'absent' }],
+  ['!has(pods[0].spec) || pods[0].spec == null || size(pods) == 1', { want: '1', actual: '2' }],
+  [
+    'pods[0].spec.volumes.all(v, v.name == "a")',
+    { subject: { field: 'spec.volumes' }, relation: 'set' },
+  ],
+  ['quantity("1Gi") == quantity("1Gi").add(quantity("1Gi"))', { want: '2Gi', actual: '1Gi' }],
   ['size(pods) > 2', { subject: { kind: 'Pod', isCount: true }, want: '2', actual: '2' }],
 ])('finds why %s is false', (expression, finding) => {
   expect(examine(expression, new PartCompiler(), (name) => variables[name])).toMatchObject(finding);

@@ -153,6 +153,8 @@ function findInLoop(loop: Loop, frame: Frame, wanted: boolean): Finding | undefi
       1,
     );
   }
+  if (wanted && items.length === 0)
+    return describe(sourceOf(loop.list, frame), 'set', true, '', '');
   const culprit = items.find((item) => item.valueOf(loop.body) !== wanted);
   const binding = culprit?.bindings.at(-1);
   if (!culprit || !binding) return undefined;

@@ -107,6 +107,9 @@ function variable(name: string, value: unknown, { compiler, root }: Frame): Sour
 export function sourceOfItem({ loop, item, index, outer }: Binding): Source {
   const written = loop.list.op === 'list' ? loop.list.args[index] : undefined;
   if (written) return sourceOf(written, outer);
+  const mapping = loopOf(loop.list);
+  const mapped = mapping?.method === 'map' ? outer.enter(mapping)[index] : undefined;
+  if (mapping && mapped) return sourceOf(mapping.body, mapped);
   const key = ['name', 'type', 'key']
     .map((field) => isMap(item) && requiredOf(loop, field, outer) === item[field] && item[field])
     .find((each) => typeof each === 'string');
@@ -177,8 +180,13 @@ function sourceOfLoop(loop: Loop, frame: Frame): Source {
   const source = sourceOf(loop.list, frame);
   if (loop.method === 'filter') return { ...requiredObject(source, loop, frame), isFiltered: true };
   const items = loop.method === 'map' ? frame.enter(loop) : [];
-  if (items[0] === undefined) return source;
+  if (items[0] === undefined) {
+    const isAbsent = loop.method === 'map' && source.name && source.field === undefined;
+    return isAbsent ? itemOf(source, undefined) : source;
+  }
   const mapped = sourceOf(loop.body, items[0]);
+  if (!(mapped.kind ?? mapped.file ?? mapped.machine) || mapped.field === 'metadata.name')
+    return source;
   const areSeveral = items.length > 1 && objectIn(items[0].item) !== undefined;
   return { ...mapped, isFiltered: source.isFiltered, ...(areSeveral && { name: undefined }) };
 }
@@ -206,7 +214,7 @@ function sourceOfCall(node: ASTNode, frame: Frame): Source {
   }
   const part = partsOfObjects[name];
   if (part === undefined) return {};
-  const key = name === 'mountAt' || name === 'containerOf' ? `[${keys[0] ?? ''}]` : '';
+  const key = keys.length > 0 || name === 'containerOf' ? `[${keys[0] ?? ''}]` : '';
   const isPresent = part === 'pods' && name !== 'startPodsOf';
   return { ...source, field: part + key, ...(isPresent && { isAtStart: undefined }) };
 }

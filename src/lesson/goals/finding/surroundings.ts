@@ -177,7 +177,7 @@ export class Surroundings {
           transientKinds.test(kind) ||
           isOwned(this.find(subject)) ||
           (name ?? machine) === undefined));
-    const isText = /\b(env|data|command|args|annotations)\b/.test(field);
+    const isText = /^$|\b(env|data|command|args|annotations)\b/.test(field);
     return {
       ...finding,
       nearest: nearest && this.complete(nearest),

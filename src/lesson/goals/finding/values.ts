@@ -1,5 +1,7 @@
 /** Compares and prints the values in a finding. */
+import { Quantity } from '../../../api/cel/library-quantity.ts';
 import type { ApiObject } from '../../../api/object.ts';
+import { formatQuantity } from '../../../api/quantity.ts';
 
 const maxLength = 400;
 
@@ -21,6 +23,7 @@ const printItems = (items: readonly unknown[]): string =>
 
 function print(value: unknown): string {
   if (value === undefined || value === null) return '';
+  if (value instanceof Quantity) return formatQuantity(value.amount);
   if (value instanceof Date) return value.toISOString();
   if (Array.isArray(value)) return value.length === 0 ? '' : `[${value.map(print).join(', ')}]`;
   if (!isMap(value)) return String(value as string | number | bigint | boolean);
