@@ -45,7 +45,7 @@ beforeAll(async () => {
   shared.player.write('site/Dockerfile', 'FROM busybox\n');
   for (const line of [
     'kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml',
-    'kubectl apply -f web.yaml; kubectl expose deployment web --port=80',
+    'kubectl apply -f web.yaml; kubectl create service nodeport web --tcp=80 --node-port=30080',
     'kubectl run solo --image=nginx; kubectl run broken --image=nginx:none',
     'kubectl create namespace shop; kubectl run db -n shop --image=nginx',
     'kubectl create secret generic key -n shop; echo true > job.sh',
@@ -60,6 +60,7 @@ beforeAll(async () => {
 describe('a line that can be corrected', () => {
   it.each(
     rows(`
+    curl -s worker-1:80 → diagnosis → curl -s worker-1:30080
     Kubectl get pods → wrongCase → kubectl get pods
     k Get pods → wrongCase → k get pods
     kubectl get pods -a → wrongCase → kubectl get pods -A
@@ -158,6 +159,15 @@ describe('a line that can be corrected', () => {
     ssh worker-1 'systemctl staus kublet' → misspelt misspelt → ssh worker-1 'systemctl status kubelet'
     ssh worker-1 journalctl -u kublet → misspelt → ssh worker-1 journalctl -u kubelet
     ssh control-plane kubeadm tokn lst → misspelt misspelt → ssh control-plane kubeadm token list
+    kubectl get pods --all namespaces → misspelt → kubectl get pods --all-namespaces
+    kubectl get pods --wide → misspelt → kubectl get pods -o wide
+    kubectl get replica sets → extraSpace → kubectl get replicasets
+    kubectl get pods app=web → missingWord → kubectl get pods -l app=web
+    kubectl apply f web.yaml → dashes → kubectl apply -f web.yaml
+    "kubectl get pods" → quotedLine → kubectl get pods
+    kubectl label pod broken -run → removeKey → kubectl label pod broken run-
+    kubectl explain pod.spec.container.imgae → misspelt misspelt → kubectl explain pod.spec.containers.image
+    kubectl patch deploy web -p {"spec":{}} → unquotedJson → kubectl patch deploy web -p '{"spec":{}}'
     apt-get update → needsRoot → sudo apt-get update
     docker biuld -t site → misspelt buildContext noDockerfile → docker build -t site site
     docker build -t Site:V1 site → imageCase → docker build -t site:V1 site
@@ -225,6 +235,10 @@ describe('a line that is explained without a guess', () => {
     sed 's/name: web/name:web/' web.yaml > bad.yaml; kubectl apply -f bad.yaml → yaml
     curl -s -m 2 localhost:9999 → diagnosis
     kubectl exec db -n shop -- curl -s web → diagnosis
+    kubectl logs $POD → emptyVariable
+    kubectl taint node worker-1 a=b → format
+    kubectl run pod e --image=nginx → typeAsName
+    ls /etc/kubernetes/manifests → fileOnNode
     apiVersion: v1 → pastedYaml
     crictl ps → runOnNode
     kubeadm token list → runOnNode
@@ -346,3 +360,25 @@ it('adds sudo on a server', async () => {
   expect(note?.corrected).toBe('sudo systemctl restart containerd');
   expect((await servers.run(note?.corrected ?? '')).hasSucceeded).toBe(true);
 }, 60_000);
+
+it("explains a background job's error, and the command after it", async () => {
+  shared.player.answer('console', 'kubectl port-forward svc/web 9090 &');
+  expect((await shared.explain())?.corrected).toBe('kubectl port-forward svc/web 9090:80 &');
+  expect((await run('Kubectl version')).problems).toBe('wrongCase');
+});
+
+it('names the context as the source of a namespace that does not exist', async () => {
+  await run('kubectl config set-context --current --namespace=nowhere');
+  const { problems } = await run('kubectl get pods');
+  await run('kubectl config set-context --current --namespace=default');
+  expect(problems).toBe('contextNamespace');
+});
+
+it('explains Forbidden until the permission is granted', async () => {
+  await run('kubectl create rolebinding near --clusterrole=view --user=bob -n shop');
+  const { note } = await run('kubectl get pods --as=bob');
+  expect(note?.problems).toMatchObject([{ diagnosis: { cause: { is: 'accessBoundElsewhere' } } }]);
+  expect(await shared.explain(false)).toMatchObject({ problems: [], isWithheld: true });
+  shared.player.command('second', 'kubectl create rolebinding near --clusterrole=view --user=bob');
+  expect(await shared.explain()).toBeUndefined();
+});

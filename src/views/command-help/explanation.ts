@@ -9,6 +9,7 @@ export type CommandNoun =
   | 'flag'
   | 'type'
   | 'kind'
+  | 'field'
   | 'value'
   | 'container'
   | 'image'
@@ -27,6 +28,7 @@ export interface CommandProblems {
   // The line as a whole.
   copiedPrompt: Texts<'prompt'>;
   comment: object;
+  quotedLine: object;
   characters: Lists<'typed' | 'meant'> & { readonly hasRun: boolean };
   invisibleCharacter: Texts<'code'>;
   unclosedQuote: Texts<'quote'>;
@@ -47,6 +49,7 @@ export interface CommandProblems {
   verbFirst: Texts<'verb'>;
   dashes: Texts<'typed' | 'meant'>;
   unknownFlag: Texts<'command' | 'flag'>;
+  emptyVariable: Texts<'name'>;
   missingFlag: Texts<'command' | 'flag'>;
   missingValue: Texts<'flag'>;
   wholeNumber: Texts<'flag' | 'typed'>;
@@ -65,6 +68,7 @@ export interface CommandProblems {
   notExecutable: Texts<'path'>;
   manifestAsCommand: Texts<'path'>;
   sshToPod: Texts<'name'>;
+  fileOnNode: Texts<'path' | 'machine'>;
   noFile: Texts<'path'> & { readonly directory: string | undefined };
   fileElsewhere: Texts<'path' | 'found'>;
 
@@ -81,6 +85,7 @@ export interface CommandProblems {
     Lists<'found'> & { readonly name: string | undefined };
   otherContext: Texts<'kind' | 'name' | 'searched' | 'found'>;
   noNamespace: Texts<'name'>;
+  contextNamespace: Texts<'name'>;
   nameInAllNamespaces: object;
 
   // Requests that kubectl or the API server refuses.
@@ -90,6 +95,11 @@ export interface CommandProblems {
   runReplicas: object;
   wrongKindForVerb: Texts<'verb' | 'kind'>;
   keyValue: Texts<'form'>;
+  format: Texts<'form'>;
+  unquotedJson: object;
+  removeKey: Texts<'key'>;
+  typeAsName: Texts<'name' | 'meant'>;
+  forwardedPort: Texts<'name'> & Lists<'ports'>;
   alreadyExists: Texts<'kind' | 'name'> & { readonly isFromFile: boolean };
   overwrite: Texts<'key'>;
   drain: {

@@ -38,32 +38,38 @@ export async function lastCommandOf(
   const details = await Promise.all(
     names.map((name) => world.queryMachine(name, { type: 'prompts' })),
   );
-  const echoOf = ({ typedAt, typed }: WaitingShell): string =>
-    typedAt + typed.replaceAll('\n', '\n> ');
   const [shell] = details
     .flatMap((each) => each?.prompts ?? [])
-    .filter(
-      (each) => text.endsWith(each.text) && (each.status === 130 || text.includes(echoOf(each))),
-    )
+    .filter((each) => each.status === 130 || outputStart(text, each) >= 0)
     .sort((a, b) => b.at - a.at);
+  // A background job prints its error after the next prompt.
   if (
     shell === undefined ||
-    (shell.status === 130 && !shell.isUnfinished && !/^\s*#/.test(shell.typed))
+    !(text.endsWith(shell.text) || (isAtPrompt && /&\s*$/.test(shell.typed)))
   )
     return undefined;
-  const echo = `${echoOf(shell)}\n`;
-  const start = text.lastIndexOf(echo);
+  const start = outputStart(text, shell);
   const [line = '', ...body] = shell.typed
     .replaceAll(/ \\\n */g, ' ')
     .trimStart()
     .split('\n');
   if (start < 0 || line === '' || line.length > maxLine) return undefined;
-  const output = text
-    .slice(start + echo.length, text.length - shell.text.length)
-    .slice(-maxOutput)
-    .replaceAll(escapes, '');
+  const end = text.lastIndexOf(shell.text);
+  const printed = text.slice(start, end) + text.slice(end + shell.text.length);
+  const output = printed.slice(-maxOutput).replaceAll(escapes, '');
   if (innerShell.test(output) || output.includes('^C\n')) return undefined;
   const hasFailed =
     shell.status === 0 ? /[|;&]/.test(line) && errorLine.test(output) : output !== '';
   return { ...shell, line, body, output, earlier: text.slice(0, start), hasFailed };
+}
+
+/** Returns the position after the echo of a shell's last command, or -1. */
+function outputStart(text: string, { typed, typedAt }: WaitingShell): number {
+  const echo = `${typed.replaceAll('\n', '\n> ')}\n`;
+  // The output of a background job may have come between the prompt and the echo.
+  const ends = [typedAt + echo, `\n${echo}`].map((each) => {
+    const at = text.lastIndexOf(each);
+    return at < 0 ? -1 : at + each.length;
+  });
+  return Math.max(...ends);
 }

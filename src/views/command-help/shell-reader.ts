@@ -34,6 +34,8 @@ export interface ShellFacts {
   readonly hasAdvice: boolean;
   /** All programs, builtins, functions and aliases. */
   readonly programs: readonly string[];
+  /** The variables that have a value. Undefined if the shell is not interactive. */
+  readonly variables: readonly string[] | undefined;
   readonly isRoot: boolean;
   readonly isContainer: boolean;
   readonly pod: { readonly name: string; readonly namespace: string } | undefined;
@@ -122,6 +124,7 @@ function shellFacts(machine: Machine, around: Surroundings, typed: string): Shel
       ...Object.keys(process?.programs ?? {}).map(baseName),
       ...(variable('PATH') ?? defaultPath).split(':').flatMap((place) => files.list(place) ?? []),
     ],
+    variables: state && [...state.variables.keys()].filter((name) => variable(name)),
     isRoot: process?.user === 'root',
     isContainer: container !== undefined,
     pod: sandbox && { name: sandbox.name, namespace: sandbox.namespace },

@@ -7,6 +7,7 @@ const nouns: Readonly<Record<CommandNoun, string>> = {
   flag: 'flag',
   type: 'resource type',
   kind: 'kind',
+  field: 'field',
   value: 'allowed value',
   container: 'container',
   image: 'local image',
@@ -34,8 +35,9 @@ const problems: {
   copiedPrompt: ({ prompt }) => `\`${prompt}\` is a prompt, not part of the command. Leave it out.`,
   comment: () =>
     'Nothing ran, because `#` starts a comment. In manuals, `#` is the prompt: leave it out.',
+  quotedLine: () => 'The quotes around the whole line are not part of the command. Leave them out.',
   characters: ({ typed, meant, hasRun }) =>
-    `${hasRun ? `The command ran, but took ${codes(typed, ' ')} as part of a value.` : `The line has typographic or full-width characters: ${codes(typed, ' ')}.`} Type ${codes(meant, ' ')} instead.`,
+    `${hasRun ? `The command ran, but took ${codes(typed, ' ')} as part of a value.` : `The line has typographic or full-width characters (${codes(typed, ' ')}).`} Type ${codes(meant, ' ')} instead.`,
   invisibleCharacter: ({ code }) =>
     `The line has a special space or an invisible character (${code}). The shell reads it as part of a word.`,
   unclosedQuote: ({ quote }) => `The quote \`${quote}\` is not closed.`,
@@ -63,6 +65,8 @@ const problems: {
   dashes: ({ typed, meant }) =>
     `${meant.startsWith('--') ? 'A long flag starts with two dashes' : 'One-letter flags start with one dash'}: write \`${meant}\`, not \`${typed}\`.`,
   unknownFlag: ({ command, flag }) => `\`${command}\` has no flag \`${flag}\`.`,
+  emptyVariable: ({ name }) =>
+    `The variable \`$${name}\` is empty in this shell. Set it first, or type the real value.`,
   missingFlag: ({ command, flag }) => `\`${command}\` needs \`${flag}\` here.`,
   missingValue: ({ flag }) => `\`${flag}\` needs a value after it.`,
   wholeNumber: ({ flag, typed }) =>
@@ -87,6 +91,8 @@ const problems: {
     `\`${path}\` is a file, not a command. \`kubectl apply -f\` sends a manifest to the cluster.`,
   sshToPod: ({ name }) =>
     `\`${name}\` is a Pod, not a machine. \`kubectl exec\` opens a shell in a Pod.`,
+  fileOnNode: ({ path, machine }) =>
+    `You are on the laptop, which has no \`${path}\`. The node \`${machine}\` has it: log in with \`ssh\` first.`,
   noFile: ({ path, directory }) =>
     `\`${path}\` does not exist${directory ? ` in the current directory, \`${directory}\`` : ' on this machine'}.`,
   fileElsewhere: ({ path, found }) =>
@@ -120,6 +126,8 @@ const problems: {
     `The command used the context \`${searched}\`. The ${kind} \`${name}\` is in the cluster of the context \`${found}\`.`,
   noNamespace: ({ name }) =>
     `The namespace \`${name}\` does not exist. Check its name, or create it first.`,
+  contextNamespace: ({ name }) =>
+    `Your context sets the namespace \`${name}\`, which does not exist. \`kubectl config set-context --current --namespace=…\` changes it.`,
   nameInAllNamespaces: () =>
     '`-A` cannot be combined with a name. Leave out the name, or choose one namespace with `-n`.',
 
@@ -134,6 +142,14 @@ const problems: {
     `\`kubectl ${verb}\` works on a workload such as a Deployment, not on a ${kind}.`,
   keyValue: ({ form }) =>
     `This command needs a pair with an equals sign and no spaces: \`${form}\`.`,
+  format: ({ form }) => `Use the form \`${form}\`, with your values for the words in capitals.`,
+  unquotedJson: () =>
+    'The shell removes the double quotes that JSON needs. Put the whole JSON in single quotes.',
+  removeKey: ({ key }) => `To remove \`${key}\`, put the dash after it: \`${key}-\`.`,
+  typeAsName: ({ name, meant }) =>
+    `\`kubectl run\` takes no resource type. It created a Pod named \`${name}\`, and passed \`${meant}\` to its container.`,
+  forwardedPort: ({ name, ports }) =>
+    `In \`LOCAL:REMOTE\`, the second number must be a port of the Service. \`${name}\` has ${codes(ports)}.`,
   alreadyExists: ({ kind, name, isFromFile }) =>
     `The ${kind} \`${name}\` already exists, and this command did not change it. ${isFromFile ? '`kubectl apply` also updates existing objects.' : 'Check whether it is already what you need.'}`,
   overwrite: ({ key }) => `\`${key}\` already has a value. Add \`--overwrite\` to replace it.`,

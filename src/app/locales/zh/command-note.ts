@@ -7,6 +7,7 @@ const nouns: Readonly<Record<CommandNoun, string>> = {
   flag: '参数',
   type: '资源类型',
   kind: '类别（kind）',
+  field: '字段',
   value: '可选值',
   container: '容器',
   image: '本地镜像',
@@ -31,8 +32,9 @@ const codes = (texts: readonly string[], separator = '、'): string =>
 const problems: typeof english.problems = {
   copiedPrompt: ({ prompt }) => `\`${prompt}\` 是提示符，不属于命令，不用输入。`,
   comment: () => '以 `#` 开头的行是注释，所以什么也没有执行。文档里的 `#` 是提示符，不用输入。',
+  quotedLine: () => '整行两端的引号不属于命令，请去掉。',
   characters: ({ typed, meant, hasRun }) =>
-    `${hasRun ? `命令已执行，但 ${codes(typed, ' ')} 被当成了值的一部分。` : `命令里有中文标点或全角字符：${codes(typed, ' ')}。`}请切换到英文输入法，改用 ${codes(meant, ' ')}。`,
+    `${hasRun ? `命令已执行，但 ${codes(typed, ' ')} 被当成了值的一部分。` : `命令里有中文标点或全角字符（${codes(typed, ' ')}）。`}请用英文输入法的 ${codes(meant, ' ')} 代替。`,
   invisibleCharacter: ({ code }) =>
     `命令里有全角空格等特殊空白或不可见字符（${code}），shell 把它当成了单词的一部分。`,
   unclosedQuote: ({ quote }) => `引号 \`${quote}\` 没有闭合。`,
@@ -57,6 +59,8 @@ const problems: typeof english.problems = {
   dashes: ({ typed, meant }) =>
     `${meant.startsWith('--') ? '长参数以两个短横线开头' : '单字母参数以一个短横线开头'}：应写 \`${meant}\`，而不是 \`${typed}\`。`,
   unknownFlag: ({ command, flag }) => `\`${command}\` 没有 \`${flag}\` 这个参数。`,
+  emptyVariable: ({ name }) =>
+    `变量 \`$${name}\` 在当前 shell 里是空的。请先给它赋值，或者直接写实际的值。`,
   missingFlag: ({ command, flag }) => `这里的 \`${command}\` 需要加上 \`${flag}\`。`,
   missingValue: ({ flag }) => `\`${flag}\` 后面需要跟一个值。`,
   wholeNumber: ({ flag, typed }) =>
@@ -78,6 +82,8 @@ const problems: typeof english.problems = {
   manifestAsCommand: ({ path }) =>
     `\`${path}\` 是文件，不是命令。把清单提交给集群要用 \`kubectl apply -f\`。`,
   sshToPod: ({ name }) => `\`${name}\` 是 Pod，不是主机。进入 Pod 要用 \`kubectl exec\`。`,
+  fileOnNode: ({ path, machine }) =>
+    `你现在在笔记本电脑上，这里没有 \`${path}\`。节点 \`${machine}\` 上有，请先用 \`ssh\` 登录。`,
   noFile: ({ path, directory }) =>
     `${directory ? `当前目录 \`${directory}\` 下` : '这台机器上'}没有 \`${path}\`。`,
   fileElsewhere: ({ path, found }) => `当前目录下没有 \`${path}\`，不过找到了 \`${found}\`。`,
@@ -109,6 +115,8 @@ const problems: typeof english.problems = {
   otherContext: ({ kind, name, searched, found }) =>
     `这条命令使用的上下文是 \`${searched}\`，而 ${kind} \`${name}\` 在上下文 \`${found}\` 的集群里。`,
   noNamespace: ({ name }) => `命名空间 \`${name}\` 不存在。请检查名称，或者先创建它。`,
+  contextNamespace: ({ name }) =>
+    `当前上下文设置的命名空间 \`${name}\` 不存在。可以用 \`kubectl config set-context --current --namespace=…\` 修改。`,
   nameInAllNamespaces: () => '`-A` 不能和名称一起使用。请去掉名称，或者用 `-n` 指定一个命名空间。',
 
   missingDash: () => 'kubectl 的参数和要在容器里执行的命令之间要用 `--` 隔开，两边都留空格。',
@@ -120,6 +128,13 @@ const problems: typeof english.problems = {
   wrongKindForVerb: ({ verb, kind }) =>
     `\`kubectl ${verb}\` 用于 Deployment 等工作负载，不能用于 ${kind}。`,
   keyValue: ({ form }) => `这条命令需要 \`${form}\` 形式的参数：用等号连接，中间没有空格。`,
+  format: ({ form }) => `格式应为 \`${form}\`，大写部分要换成实际的值。`,
+  unquotedJson: () => 'shell 会去掉 JSON 所需的双引号。请用单引号把整段 JSON 括起来。',
+  removeKey: ({ key }) => `要删除 \`${key}\`，短横线应写在后面：\`${key}-\`。`,
+  typeAsName: ({ name, meant }) =>
+    `\`kubectl run\` 后面不写资源类型。刚才创建的 Pod 名叫 \`${name}\`，\`${meant}\` 被当成参数传给了容器。`,
+  forwardedPort: ({ name, ports }) =>
+    `\`本地端口:远程端口\` 中的第二个数必须是 Service 的端口。\`${name}\` 的端口是 ${codes(ports)}。`,
   alreadyExists: ({ kind, name, isFromFile }) =>
     `${kind} \`${name}\` 已经存在，这条命令没有改动它。${isFromFile ? '`kubectl apply` 可以更新已有的对象。' : '先看看它是否已经符合要求。'}`,
   overwrite: ({ key }) => `\`${key}\` 已经有值了。要覆盖它，请加上 \`--overwrite\`。`,

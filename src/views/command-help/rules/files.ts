@@ -9,6 +9,7 @@ import {
 } from '../invocation.ts';
 import { nearMiss } from '../near-miss.ts';
 import { isTool } from '../tool-tables.ts';
+import { isOnLaptop } from './machines.ts';
 
 const missingFile =
   /no such file or directory|the path ".*" does not exist|path ".*" not found|can't cd to/i;
@@ -43,6 +44,8 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
         problem: { is: 'fileElsewhere', path: text, found: elsewhere },
         corrected: mayGuess ? replaceSpan(line, word, elsewhere) : undefined,
       };
+    const machine = await nodeWith(invocation, text);
+    if (machine !== undefined) return { problem: { is: 'fileOnNode', path: text, machine } };
     // Looking for a file that may be gone is a normal experiment.
     if (shell.isContainer || !(isTool(program) || /^[^/]+$/.test(text))) continue;
     const isRelative = !/^[/~]/.test(text);
@@ -52,6 +55,17 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
     };
   }
   return undefined;
+}
+
+/** Returns a node that has one of Kubernetes' files, if the command ran on the laptop. */
+async function nodeWith(invocation: Invocation, path: string): Promise<string | undefined> {
+  if (!isOnLaptop(invocation) || !/^\/(etc|var\/lib)\/(kube|etcd|cni|containerd)/.test(path))
+    return undefined;
+  const machine =
+    invocation.world.definition.machines.find(({ role }) => role === 'control-plane')?.name ?? '';
+  return (await readPath({ ...invocation, address: { machine } }, path))?.exists
+    ? machine
+    : undefined;
 }
 
 /** Whether a path can be put into a command without quotes. */

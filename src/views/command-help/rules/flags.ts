@@ -1,4 +1,5 @@
 /** The spelling of flags, the spaces around them, and their values. */
+import { kinds } from '../../../api/kinds/index.ts';
 import { withDashes } from '../../../lib/getopt.ts';
 import type { TypedFlag } from '../arguments.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
@@ -12,6 +13,7 @@ import {
   isDestructive,
   respell,
 } from '../invocation.ts';
+import { typeNamed } from '../kubectl-scope.ts';
 import { nearMiss, only } from '../near-miss.ts';
 import { flagNamed, isTool } from '../tool-tables.ts';
 
@@ -57,6 +59,13 @@ function belongTogether(
   const raw = line.slice(word.from, word.to);
   if (next.text.startsWith('-')) return false;
   if (next.text.startsWith('=')) return true;
+  if (
+    word === args[0] &&
+    /^[a-z]+$/i.test(raw) &&
+    !typeNamed(kinds, raw) &&
+    typeNamed(kinds, raw + next.text)
+  )
+    return true;
   const isFlag = flagNamed(command, nameOf(next.text)) !== undefined;
   if (raw === '-') return args.includes(word) && (isFlag || next.text === 'it');
   if (raw === '--')
@@ -112,12 +121,42 @@ export function checkFlags(invocation: Invocation): CommandFinding | undefined {
   return undefined;
 }
 
+/** Corrects a flag whose letters are right, but whose separators are not. */
+function reshapeFlag(
+  invocation: Invocation,
+  word: Word,
+  names: readonly string[],
+): CommandFinding | undefined {
+  const { words, line, verb } = invocation;
+  const name = nameOf(word.text);
+  const next = words[words.indexOf(word) + 1];
+  if (next && names.includes(`${name}-${nameOf(next.text)}`)) {
+    const both = { ...word, to: next.to, text: `${word.text} ${next.text}` };
+    return respell(invocation, 'flag', both, `--${name}-${line.slice(next.from, next.to)}`);
+  }
+  const [start = '', value] = name.split(':');
+  if (value && names.includes(start))
+    return respell(invocation, 'flag', word, line.slice(word.from, word.to).replace(':', '='));
+  if (/^(wide|yaml|json)$/.test(name) && names.includes('output'))
+    return respell(invocation, 'flag', word, `-o ${name}`);
+  if (verb === 'get' && /^--labels?$/.test(word.text) && next === undefined)
+    return respell(invocation, 'flag', word, '--show-labels');
+  if (verb === 'label' && /^-\w[\w./-]+$/.test(word.text) && !line.includes('='))
+    return {
+      problem: { is: 'removeKey', key: name },
+      corrected: replaceSpan(line, word, `${name}-`),
+    };
+  return undefined;
+}
+
 function guessFlag(invocation: Invocation, flag: TypedFlag, typed: Word): CommandFinding {
   const { command, program } = invocation;
   const name = nameOf(typed.text);
   if (commandName(invocation) === 'kubectl run' && name === 'replicas')
     return { problem: { is: 'runReplicas' } };
   const names = command.flags.flatMap((each) => each.names);
+  const reshaped = reshapeFlag(invocation, flag.word, names);
+  if (reshaped !== undefined) return reshaped;
   if (
     /^-[a-z]{2,3}$/i.test(typed.text) &&
     name

@@ -4,6 +4,7 @@ import { type Scope, scopeOf } from '../kubectl-scope.ts';
 import { checkBuild, checkEngineContainer, checkImage } from './docker.ts';
 import { checkFiles } from './files.ts';
 import { checkArgumentCount, checkFlags, checkSpaces, checkValues } from './flags.ts';
+import { checkForbidden } from './forbidden.ts';
 import { checkRelease, checkRepository } from './helm.ts';
 import { checkEmptyList, checkNames } from './kubectl-names.ts';
 import { checkDrain, checkPairs, checkRequiredFlags, checkSeparators } from './kubectl-syntax.ts';
@@ -14,6 +15,12 @@ import {
   checkTargetState,
   checkTypes,
 } from './kubectl-targets.ts';
+import {
+  checkExplainedField,
+  checkFormats,
+  checkForwardedPort,
+  checkRunName,
+} from './kubectl-values.ts';
 import { checkHost, checkMachine, checkRoot, checkUnit } from './machines.ts';
 import { checkManifests } from './manifests.ts';
 import { checkPlaceholders } from './placeholders.ts';
@@ -51,6 +58,8 @@ export const rules: readonly CommandRule[] = [
     checkRequiredFlags,
     checkPairs,
     checkContext,
+    checkFormats,
+    checkExplainedField,
     ...[
       checkTypes,
       checkNamespace,
@@ -58,12 +67,15 @@ export const rules: readonly CommandRule[] = [
       checkEmptyList,
       checkContainer,
       checkTargetState,
+      checkForwardedPort,
+      checkRunName,
       checkManifests,
     ].map(inCluster),
     checkDrain,
   ),
   ...forProgram(/^(docker|podman)$/, checkBuild, checkImage, checkEngineContainer),
   ...forProgram(/^helm$/, checkRepository, inCluster(checkRelease)),
+  ...forProgram(/^(kubectl|helm)$/, checkForbidden),
   checkRequest,
   checkArgumentCount,
 ];

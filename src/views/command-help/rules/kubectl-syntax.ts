@@ -31,7 +31,7 @@ export function checkSeparators(invocation: Invocation): CommandFinding | undefi
     flags.some((flag) => !flag.isKnown && flag.word.from < (second ?? first).from)
   )
     return undefined;
-  const file = /^(apply|create|delete|replace|diff)$/.test(verb)
+  const file = /^(apply|create|delete|replace|diff|get|describe|edit)$/.test(verb)
     ? args.find(({ text }) => /\.(ya?ml|json)$|^\.$|\/$/.test(text))
     : undefined;
   if (file === first && flagNamed(command, 'filename'))
@@ -40,6 +40,11 @@ export function checkSeparators(invocation: Invocation): CommandFinding | undefi
       corrected: insertBefore(line, first, '-f '),
     };
   if (second === undefined) return undefined;
+  if (first.text === 'f' && file === second)
+    return {
+      problem: { is: 'dashes', typed: 'f', meant: '-f' },
+      corrected: insertBefore(line, first, '-'),
+    };
   const type = first.text.includes('/') ? undefined : typeNamed(kinds, first.text);
   const scope = scopeOf(invocation);
   if (type && scope && !findObject(scope, 'Pod', first.text)) {
@@ -58,10 +63,16 @@ export function checkSeparators(invocation: Invocation): CommandFinding | undefi
         corrected: replaceSpan(removeWord(line, second), first, meant),
       };
   }
-  if (verb !== 'exec' || dash !== undefined) return undefined;
+  const hasCommand =
+    verb === 'exec' ||
+    (verb === 'run' &&
+      /^(sh|bash|curl|wget)$/.test(second.text) &&
+      flags.some(({ isKnown }) => !isKnown));
+  if (!hasCommand || dash !== undefined) return undefined;
   // kubectl's own flags after the command would go to the container.
   const hasOwnFlags = flags.some(
-    ({ word, name }) => word.from > second.from && (name === 'namespace' || word.text === '-it'),
+    ({ word, name }) =>
+      word.from > second.from && (name === 'namespace' || name === 'image' || word.text === '-it'),
   );
   const corrected =
     second.text === '-' ? replaceSpan(line, second, '--') : insertBefore(line, second, '-- ');

@@ -62,6 +62,8 @@ export function checkNamespace(invocation: Invocation, scope: Scope): CommandFin
   const names = namesOf(objectsOf(scope, 'Namespace'));
   if (names.includes(name)) return undefined;
   const word = flagOf(invocation, 'namespace')?.value;
+  if (word === undefined && name === scope.namespace)
+    return { problem: { is: 'contextNamespace', name }, revealsState: true };
   const meant = hasExisted(invocation, scope, name)
     ? undefined
     : nearMiss(name, names, isDestructive(invocation));

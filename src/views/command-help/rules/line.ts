@@ -14,6 +14,9 @@ export function checkLine(line: string, last: LastCommand): CommandFinding | und
     (last.hasFailed || last.isUnfinished ? copiedPrompt.exec(line) : null) ?? [];
   if (prompt !== undefined && (prompt !== '> ' || last.status === 127))
     return { problem: { is: 'copiedPrompt', prompt: prompt.trim() }, corrected: command };
+  const unquoted = /^([`'"])([a-z]+ [^`'"]*)\1$/.exec(line)?.[2];
+  if (last.hasFailed && unquoted !== undefined)
+    return { problem: { is: 'quotedLine' }, corrected: unquoted };
   if (last.hasFailed && /^(---$|- \S|[\w./-]+:( |$))/.test(line))
     return { problem: { is: 'pastedYaml' } };
   if (last.hasFailed && /^[^'"]* \\ /.test(line))

@@ -18,6 +18,9 @@ export function checkPlaceholders(invocation: Invocation): CommandFinding | unde
     const raw = line.slice(word.from, word.to);
     if (/^\[(flags|options|args?\.*)\]$/i.test(raw) && isConfirmed(invocation))
       return { problem: { is: 'optionalPart', typed: raw }, corrected: removeWord(line, word) };
+    const name = /(?:^"?|[=/:])\$\{?([A-Za-z]\w*)\}?(?=$|["/:])/.exec(raw)?.[1];
+    if (name !== undefined && !raw.includes("'") && isEmptyVariable(invocation, name))
+      return { problem: { is: 'emptyVariable', name } };
     const bracketed =
       /['"]/.test(raw) || program === 'echo' ? undefined : inBrackets.exec(raw)?.[0];
     const typed =
@@ -39,6 +42,14 @@ export function checkPlaceholders(invocation: Invocation): CommandFinding | unde
   }
   return undefined;
 }
+
+/** Whether a variable has no value, in a line that cannot have set it. */
+const isEmptyVariable = ({ shell, line, last, outer }: Invocation, name: string): boolean =>
+  last.hasFailed &&
+  !outer &&
+  !/[;(]|&&/.test(line) &&
+  !/^(RANDOM|SECONDS|E?UID|PWD|HOSTNAME)$/.test(name) &&
+  shell.variables?.includes(name) === false;
 
 function describePlaceholder(
   invocation: Invocation,

@@ -94,6 +94,13 @@ function checkKubectlVerb(
     flags.some(({ name }) => name.startsWith('from-'))
   )
     return missing('generic');
+  if (
+    verb === 'create' &&
+    args.length === 1 &&
+    flags.some(({ name }) => name === 'image') &&
+    !nearMiss(text, ['deployment', 'job', 'cronjob'])
+  )
+    return missing('deployment');
   if (verb !== '') return undefined;
   const [, second] = args;
   if (typeNamed(kinds, text) !== undefined) {
