@@ -178,6 +178,10 @@ export class Systemd {
     this.scheduleShutdownCheck();
   }
 
+  get isShuttingDown(): boolean {
+    return this.shutdown !== undefined;
+  }
+
   /** Called by the kernel only. */
   receive(event: SystemdEvent): void {
     if (event.type === 'shutdown') return this.finishShutdown();

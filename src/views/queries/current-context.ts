@@ -1,5 +1,6 @@
 /** Finds the cluster that kubectl on the laptop uses, in a world with several clusters. */
 import { clientConfig, type Kubeconfig, parseKubeconfig } from '../../k8s/client/kubeconfig.ts';
+import type { ReadFile } from '../../k8s/client/tls-config.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { CurrentContext } from '../views.ts';
 
@@ -55,16 +56,16 @@ function readKubeconfig(machines: ContextSource['machines']): NonNullable<typeof
   return last;
 }
 
-function parseIfValid(text: string): Kubeconfig | undefined {
+export function parseIfValid(text: string, read?: ReadFile): Kubeconfig | undefined {
   try {
-    return parseKubeconfig(text);
+    return parseKubeconfig(text, read);
   } catch {
     // The learner may have written anything into the file.
     return undefined;
   }
 }
 
-function clientIfValid(config: Kubeconfig, name?: string): ReturnType<typeof clientConfig> {
+export function clientIfValid(config: Kubeconfig, name?: string): ReturnType<typeof clientConfig> {
   try {
     return clientConfig(config, name);
   } catch {

@@ -5,6 +5,7 @@
 import type { Pod } from '../../api/types.gen.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Machine } from '../../host/index.ts';
+import { type MachineHealth, readHealth } from '../diagnosis/cluster/health-reader.ts';
 import type { ConfigBinding } from '../diagrams/config-bindings.ts';
 import {
   type ConfigValue,
@@ -32,6 +33,7 @@ export type MachineQuery =
   | ShellQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
+  | { readonly type: 'health' }
   | { readonly type: 'usage' }
   | { readonly type: 'component'; readonly name: string }
   | {
@@ -55,6 +57,7 @@ export type MachineQuery =
 
 export interface MachineDetails extends ShellDetails {
   readonly tables: readonly Table[];
+  readonly health?: MachineHealth;
   readonly usage?: UsageSample;
   readonly completion?: Completion;
   readonly configValues?: readonly ConfigValue[];
@@ -74,6 +77,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { tables: podTables(request.pod, machine, request.decision) };
     case 'machine':
       return { tables: machine.isOn ? machineTables(machine) : [] };
+    case 'health':
+      return { ...noDetails, health: readHealth(machine) };
     case 'usage':
       return { ...noDetails, usage: sampleUsage(machine) };
     case 'component':

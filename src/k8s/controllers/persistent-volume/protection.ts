@@ -13,13 +13,14 @@ import {
   type ReconcileView,
 } from '../../client/index.ts';
 
-const claimFinalizer = 'kubernetes.io/pvc-protection';
-const volumeFinalizer = 'kubernetes.io/pv-protection';
+export const claimFinalizer = 'kubernetes.io/pvc-protection';
+export const volumeFinalizer = 'kubernetes.io/pv-protection';
 
 /** An index of Pods by the claims that they use. */
 const byClaim = (pod: ApiObject): readonly string[] => claimsOf(pod as Pod);
 
-const claimsOf = ({ metadata, spec }: Pod): string[] =>
+/** Returns the keys of the claims that a Pod uses. */
+export const claimsOf = ({ metadata, spec }: Pod): string[] =>
   (spec?.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
     if (persistentVolumeClaim !== undefined) {
       return [`${metadata.namespace}/${persistentVolumeClaim.claimName}`];

@@ -1,0 +1,70 @@
+/** Reads a machine's static Pod manifests, and what the container runtime has made of them. */
+import type { Pod } from '../../../api/types.gen.ts';
+import type { Machine } from '../../../host/index.ts';
+import { runtimeOf } from '../../../host/runtime/index.ts';
+import { readYaml } from '../../../k8s/client/read-yaml.ts';
+import { readStaticPods } from '../../../k8s/kubelet/static-pods.ts';
+import { errorLine, haveFilesChanged } from './error-line.ts';
+
+/** A valid manifest. Times are in ms since 1970. */
+export interface StaticPod {
+  readonly file: string;
+  readonly pod: Pod;
+  /** When its sandbox was created. Absent if the kubelet does not run this version of the file. */
+  readonly createdAt: number | undefined;
+  /** When its latest container was created. */
+  readonly attemptedAt: number | undefined;
+  readonly isRunning: boolean;
+  /** The error with which that container exited by itself. */
+  readonly error: string | undefined;
+}
+
+export interface StaticManifests {
+  /** The kubelet's `staticPodPath`, or empty. */
+  readonly directory: string;
+  readonly pods: readonly StaticPod[];
+  /** The errors of invalid files, by path. */
+  readonly problems: ReadonlyMap<string, string>;
+}
+
+/** Returns undefined if the kubelet's configuration or the manifests cannot be read. */
+export function readManifests(machine: Machine): StaticManifests | undefined {
+  const { files } = machine;
+  const config = files.read('/var/lib/kubelet/config.yaml');
+  if (config === undefined) return undefined;
+  try {
+    const { staticPodPath: directory = '' } = readYaml(config) as { staticPodPath?: string };
+    if (!directory) return { directory: '', pods: [], problems: new Map() };
+    const nodeName = (files.read('/etc/hostname') ?? machine.name).trim().toLowerCase();
+    const { pods, problems } = readStaticPods(machine, directory, nodeName);
+    return {
+      directory,
+      problems,
+      pods: [...pods].map(([file, pod]) => readPod(machine, file, pod)),
+    };
+  } catch {
+    // The learner may have written anything into the files.
+    return undefined;
+  }
+}
+
+function readPod(machine: Machine, file: string, pod: Pod): StaticPod {
+  const { sandboxes = [], containers = [] } = runtimeOf(machine)?.recordsOf(pod.metadata.uid) ?? {};
+  const createdAt = sandboxes.find(({ isReady }) => isReady)?.createdAt;
+  const [latest] = containers
+    .filter(({ sandbox }) => sandbox.isReady)
+    .sort((a, b) => b.createdAt - a.createdAt);
+  const state = {
+    file,
+    pod,
+    createdAt,
+    attemptedAt: latest?.createdAt,
+    isRunning: latest?.state === 'running',
+  };
+  if (!latest?.end?.exitCode || latest.process?.endedBy) return { ...state, error: undefined };
+  const { log, end, files } = latest;
+  const error = errorLine(
+    log.lines.length > 0 ? log.lines.map(({ text }) => text.trimEnd()) : [end.message],
+  );
+  return { ...state, error: haveFilesChanged(files, error, end.finishedAt) ? undefined : error };
+}
